@@ -237,5 +237,5 @@ def old_module(package: str, name: str) -> ModuleType:
 
 
 def install() -> None:
-    """Let Python ask this finder."""
+    """Register the finder of old module paths with Python's import system."""
     sys.meta_path.insert(0, OldNames())

@@ -208,8 +208,8 @@ class Problem:
 class InvalidValue(Struct, frozen=True):
     """A problem with a value, before its position is known. The first four fields are those of `Problem`.
 
-    `start` and `length` narrow the marker to a part of the value; length 0 marks all of it.
-    `meant` is the valid spelling of a text that has exactly one meaning; it is empty for a guess.
+    `start` and `length` narrow the marker to a part of the value; length 0 marks all of it. `correction` is the valid
+    spelling of a text that has exactly one meaning; it is empty for a guess.
     """
 
     code: str
@@ -218,7 +218,7 @@ class InvalidValue(Struct, frozen=True):
     advice: tuple[str, ...] = ()
     start: int = 0
     length: int = 0
-    meant: str = ""
+    correction: str = ""
 
 
 class ScenarioError(IpchainError):

@@ -124,7 +124,7 @@ class RandomStream:
         return block
 
 
-class ReadAhead(RandomStream):
+class BufferedRandomStream(RandomStream):
     """A faster stream that takes over the remaining numbers of another, which must not be used afterwards.
 
     Iterating over `numbers` costs no Python call. A shallow copy shares the iterator, so plugins never get this class.

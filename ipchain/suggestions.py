@@ -196,7 +196,7 @@ _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
 
 
 def find_nearest_word(word: str, known: Iterable[str]) -> str | None:
-    """The known word that was probably meant, or None."""
+    """Return the known word that was probably meant, or None."""
     words = list(dict.fromkeys(known))
     return find_synonym(word, words) or _find_similar(word, words)
 
@@ -219,7 +219,7 @@ def _find_similar(word: str, known: Sequence[str]) -> str | None:
 
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:
-    """The suggestion beside a marker; empty if nothing is near."""
+    """Return the suggestion that is shown beside an error's marker; empty if no known word is similar."""
     words = list(known)
     meant = find_nearest_word(word, words)
     for dealing, stems in _NOT_MODELLED.items():
@@ -230,7 +230,7 @@ def did_you_mean(word: str, known: Iterable[str]) -> str:
 
 
 def format_short_list(words: Iterable[str], limit: int = 12) -> str:
-    """`a, b, c` and how many more there are."""
+    """Format the first words as `a, b, c`, and say how many more there are."""
     names = list(words)
     more = f" and {len(names) - limit} more" if len(names) > limit else ""
     return ", ".join(names[:limit]) + more

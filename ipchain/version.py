@@ -23,7 +23,7 @@ def is_earlier_release(version: str) -> bool:
 
 @cache
 def code_sha256() -> str:
-    """SHA-256 over the code, the sentences, and the data of offices and networks; in hexadecimal."""
+    """Return the SHA-256, in hexadecimal, of the code, the sentences, and the data of offices and networks."""
     if (recorded := PACKAGE / RECORDED_DIGEST).is_file():
         return recorded.read_text(encoding="ascii")
     installed = PACKAGE / "shipped" / "nodes"

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.random_streams import RandomStream, ReadAhead
+from ipchain.random_streams import BufferedRandomStream, RandomStream
 
 GOLDEN = {
     (1, "network"): [28141, 62771, 36240, 21672, 7050, 15995, 20251, 1136],
@@ -179,4 +179,4 @@ def test_reading_ahead_changes_no_draw(used):
     plain.take16(used)
     taken_over.take16(used)
 
-    assert draws(ReadAhead(taken_over)) == draws(plain)
+    assert draws(BufferedRandomStream(taken_over)) == draws(plain)

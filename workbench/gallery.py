@@ -76,7 +76,7 @@ def answer(question: str, seeds: int, folder: Path) -> None:
 
     hints, thrown = {}, {}
     for switch in () if seeds and story and _is_heavy(story) else shown.switches:
-        hints[switch], show = workbench.throw(switch, found.name, text, files, SEEDS_OF_AN_EDIT)
+        hints[switch], show = workbench.toggle_switch(switch, found.name, text, files, SEEDS_OF_AN_EDIT)
         if show is not None:
             thrown[switch] = show()
     data = _script({"picture": shown.picture, "hints": hints, "thrown": thrown})

@@ -22,12 +22,12 @@ if TYPE_CHECKING:
 
 
 class OutgoingMessage(NamedTuple):
-    """One message to one office, sent after a delay. `is_false` means that an honest office would not have sent it."""
+    """One message to one office, sent after a delay. `is_forged` means that an honest office would not have sent it."""
 
     to: OfficeId
     message: Message
-    after_us: Micros = 0
-    is_false: bool = False
+    delay_us: Micros = 0
+    is_forged: bool = False
 
 
 UNKNOWN_KIND = MessageKind("repair")
@@ -38,17 +38,18 @@ UNKNOWN_KIND = MessageKind("repair")
 class AttackContext:
     """The knowledge of one Byzantine office.
 
-    `honest` is the honest office that it wraps. `liars` are all Byzantine offices of the run, this one included, and
-    `others` are all offices but this one. `memory` holds the messages that each attack keeps, under a key of its own.
+    `honest_office` is the office that it wraps. `byzantine_offices` are all those of the run, this one included, and
+    `other_offices` are all offices but this one. Each attack keeps messages in `remembered_messages`, under a key of
+    its own.
     """
 
-    honest: "Office"
+    honest_office: "Office"
     signer: Signer
     settings: Settings
-    random: RandomStream
-    others: tuple[OfficeId, ...]
-    liars: frozenset[OfficeId]
-    memory: dict[str, list[Message]] = field(default_factory=dict)
+    rng: RandomStream
+    other_offices: tuple[OfficeId, ...]
+    byzantine_offices: frozenset[OfficeId]
+    remembered_messages: dict[str, list[Message]] = field(default_factory=dict)
     _deceived_offices: frozenset[OfficeId] = frozenset()
     _last_conflict: tuple[Message | None, Message | None] = (None, None)
     now: Micros = 0
@@ -56,7 +57,9 @@ class AttackContext:
 
     def __post_init__(self) -> None:
         # All Byzantine offices split the honest ones in the same way, so each half sees a consistent history.
-        self._deceived_offices = frozenset([office for office in self.others if office not in self.liars][1::2])
+        self._deceived_offices = frozenset(
+            [office for office in self.other_offices if office not in self.byzantine_offices][1::2]
+        )
 
     @property
     def me(self) -> OfficeId:
@@ -69,13 +72,13 @@ class AttackContext:
         return model_of(self.settings).message_table
 
     @property
-    def among(self) -> MembersRef:
+    def current_members(self) -> MembersRef:
         """The members that decide the next block."""
         from ipchain.office.equivocation_detector import find_current_members  # noqa: PLC0415 - loads the whole office
 
-        return find_current_members(self.settings, self.honest)
+        return find_current_members(self.settings, self.honest_office)
 
-    def kind_of(self, message: Message) -> MessageKind:
+    def get_message_kind(self, message: Message) -> MessageKind:
         """Look up the message's type in the message table."""
         return self.message_table.kinds.get(type(message), UNKNOWN_KIND)
 
@@ -88,19 +91,21 @@ class AttackContext:
 
     def is_own(self, message: Message) -> bool:
         """Return whether the message is unsigned or signed by this office, rather than forwarded for another."""
-        kind = self.kind_of(message)
+        kind = self.get_message_kind(message)
         if kind.signs is None:
             return True
-        own_signature = self.signer.sign(self.message_table.purpose, kind.signs(message, self.among))
+        own_signature = self.signer.sign(self.message_table.purpose, kind.signs(message, self.current_members))
         return bool(field_of(message, kind.signature) == own_signature)
 
     def receives_conflicting(self, office: OfficeId) -> bool:
         """Return whether the office is in the half of the honest offices that receives the conflicting messages."""
         return office in self._deceived_offices
 
-    def signed(self, message: Message) -> Message:
+    def sign(self, message: Message) -> Message:
         """Sign the message again with this office's key."""
-        return signed(message, self.kind_of(message), self.among, self.signer, self.message_table.purpose)
+        return signed(
+            message, self.get_message_kind(message), self.current_members, self.signer, self.message_table.purpose
+        )
 
     def make_conflicting_message(self, message: Message) -> Message | None:
         """Make a conflicting message with a valid signature. None if the message is forwarded or makes no choice.
@@ -113,16 +118,16 @@ class AttackContext:
         return self._last_conflict[1]
 
     def _change_choice(self, message: Message) -> Message | None:
-        kind = self.kind_of(message)
+        kind = self.get_message_kind(message)
         batch = kind.batch(message)
         if batch is not None:
-            return self.signed(kind.with_batch(message, make_conflicting_batch(batch)))
+            return self.sign(kind.with_batch(message, make_conflicting_batch(batch)))
         if not kind.choice:
             return None
 
         choice = field_of(message, kind.choice)
         other_choice = not choice if isinstance(choice, bool) else digest(choice)
-        return self.signed(with_field(message, kind.choice, other_choice))
+        return self.sign(with_field(message, kind.choice, other_choice))
 
 
 def make_conflicting_batch(batch: Batch) -> Batch:
@@ -146,5 +151,5 @@ OnReceive = Callable[[AttackContext, OfficeId, Message], Message | None]
 OnTick = Callable[[AttackContext, Micros], Sequence[OutgoingMessage]]
 """Makes additional messages once a second."""
 
-Reply = Callable[[AttackContext, OfficeId, Message], Sequence[OutgoingMessage]]
+OnReply = Callable[[AttackContext, OfficeId, Message], Sequence[OutgoingMessage]]
 """Makes additional messages in reply to a received one."""

@@ -15,11 +15,14 @@ from ipchain.names import Height, OfficeId, Signature
 
 
 class BlankSignatures:
-    """The blanks of one run. It also serves as a factory of consensus cores whose signer and verifier report to it."""
+    """The placeholder signatures ("blanks") of one run.
+
+    It also serves as a factory of consensus cores whose signer and verifier report to it.
+    """
 
     def __init__(self, make_core: Callable[[CoreContext], Core]) -> None:
         self._make_core = make_core
-        self.signed_by: dict[bytes, OfficeId] = {}
+        self.signer_by_signature: dict[bytes, OfficeId] = {}
         """The office that made each signature and blank."""
         self._statements: dict[bytes, tuple[str, bytes] | None] = {}
         """The purpose and statement that each blank is bound to; None until it is first verified."""
@@ -30,16 +33,20 @@ class BlankSignatures:
         verifier = _BlankAcceptingVerifier(context.verifier, self)
         return self._make_core(replace(context, signer=signer, verifier=verifier))
 
-    def blank(self, office: OfficeId) -> bytes:
+    def issue_blank(self, office: OfficeId) -> bytes:
         """Issue a new blank to this office."""
         blank = digest_of(("blank", len(self._statements))) * 2
-        self.signed_by[blank] = office
+        self.signer_by_signature[blank] = office
         self._statements[blank] = None
         return blank
 
     def bind_blank(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """Return whether the signature is this office's blank for the statement. An unused blank is bound to it now."""
-        if type(signature) is not bytes or signature not in self._statements or self.signed_by[signature] != office:
+        if (
+            type(signature) is not bytes
+            or signature not in self._statements
+            or self.signer_by_signature[signature] != office
+        ):
             return False
         if self._statements[signature] is None:
             self._statements[signature] = (purpose, statement)
@@ -57,7 +64,7 @@ class _RecordingSigner:
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         signature = self.signer.sign(purpose, statement)
-        self.blanks.signed_by[signature] = self.office
+        self.blanks.signer_by_signature[signature] = self.office
         return signature
 
     def about(self, height: Height) -> Signer:

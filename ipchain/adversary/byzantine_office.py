@@ -17,8 +17,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.adversary.attack_context import AttackContext, OutgoingMessage
-from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, Behaviour, Double
-from ipchain.adversary.lies import RECORDED_LIES, Lie
+from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, ByzantineBehaviour, DoubleKind
+from ipchain.adversary.lies import RECORDED_DEVIATIONS, ByzantineDeviation
 from ipchain.consensus.catalogue import model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -56,28 +56,28 @@ OpenDouble = Callable[[Callable[[Record], bool]], Office]
 class Aside(Struct, frozen=True, array_like=True, gc=False, tag=265):
     """Wraps a message between the doubles of two Byzantine offices, whose history is separate from the originals'."""
 
-    said: Struct
+    message: Struct
 
 
 class ByzantineOffice:
-    """Wraps an office. It behaves honestly until `behave` says otherwise."""
+    """Wraps an office. It behaves honestly until `set_behaviours` is called."""
 
     def __init__(
         self,
         context: AttackContext,
         open_double: OpenDouble,
-        behaviours: Mapping[str, Behaviour] = BYZANTINE_BEHAVIOURS,
+        behaviours: Mapping[str, ByzantineBehaviour] = BYZANTINE_BEHAVIOURS,
     ) -> None:
         self._behaviours = behaviours
         self._context = context
-        self._honest = context.honest
+        self._honest_office = context.honest_office
         self._open_double = open_double
         self._active_behaviours: tuple[str, ...] = ()
         self._double: Office | None = None
-        self._double_kind: Double = ""
+        self._double_kind: DoubleKind = ""
         self._double_count = 0
         """The number of doubles so far; timers of earlier ones are ignored."""
-        self._ticks = 0
+        self._tick_count = 0
         self._delayed_messages: dict[str, OutgoingMessage] = {}
         self._delayed_count = 0
 
@@ -86,12 +86,12 @@ class ByzantineOffice:
         """The second copy, while two run side by side."""
         return self._double if self._double_kind == "twins" else None
 
-    def behave(self, now: Micros, behaviours: tuple[str, ...]) -> Sequence[Effect]:
+    def set_behaviours(self, now: Micros, behaviours: tuple[str, ...]) -> Sequence[Effect]:
         """Apply these behaviours in their order from now on. With none, the office is honest again."""
         was_byzantine = bool(self._active_behaviours)
         self._active_behaviours = behaviours
-        double_kinds = (self._behaviours[name].double for name in behaviours)
-        double_kind: Double = next((kind for kind in double_kinds if kind), "")
+        double_kinds = (self._behaviours[name].double_kind for name in behaviours)
+        double_kind: DoubleKind = next((kind for kind in double_kinds if kind), "")
 
         effects: list[Effect] = []
         if double_kind != self._double_kind:
@@ -107,7 +107,7 @@ class ByzantineOffice:
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start or restart the office."""
-        return self._apply_attacks(now, self._honest.start(now))
+        return self._apply_attacks(now, self._honest_office.start(now))
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Pass a message through the attacks to the office. Notes and proofs of equivocation are dropped."""
@@ -116,7 +116,7 @@ class ByzantineOffice:
         if type(message) is Aside:
             if self._double is None:
                 return NOTHING
-            return self._filter_effects_of_double(now, self._double.receive(now, sender, message.said))
+            return self._filter_effects_of_double(now, self._double.receive(now, sender, message.message))
 
         context = self._context
         context.now = now
@@ -124,26 +124,26 @@ class ByzantineOffice:
         delivered: Message | None = message
         for name in self._active_behaviours:
             attack = self._behaviours[name]
-            if attack.hears is not None and delivered is not None:
+            if attack.on_receive is not None and delivered is not None:
                 before_attack = delivered
-                delivered = attack.hears(context, sender, delivered)
+                delivered = attack.on_receive(context, sender, delivered)
                 if delivered is not before_attack:
                     attack_effects.append(Observe(Lied(context.me, name, type(message).__name__, ())))
-            if attack.answers is not None:
-                attack_effects += self._send_additional(now, name, attack.answers(context, sender, message))
+            if attack.on_reply is not None:
+                attack_effects += self._send_additional(now, name, attack.on_reply(context, sender, message))
         if delivered is None:
             return attack_effects
 
         effects: list[Effect] = []
         if self._double is None or self._is_for_original(sender, delivered):
-            effects += self._apply_attacks(now, self._honest.receive(now, sender, delivered))
+            effects += self._apply_attacks(now, self._honest_office.receive(now, sender, delivered))
         if self._double is not None and self._is_for_double(sender, delivered):
             effects += self._filter_effects_of_double(now, self._double.receive(now, sender, delivered))
         return [*effects, *attack_effects] if attack_effects or effects else NOTHING
 
     def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Submit a client's request."""
-        return self._apply_attacks(now, self._honest.submit(now, legal_date, reference, request))
+        return self._apply_attacks(now, self._honest_office.submit(now, legal_date, reference, request))
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle a timer of the honest office, of its double, or of an attack."""
@@ -159,7 +159,7 @@ class ByzantineOffice:
             if self._double is None or not timer.startswith(current_prefix):
                 return NOTHING
             return self._filter_effects_of_double(now, self._double.timeout(now, timer.removeprefix(current_prefix)))
-        return self._apply_attacks(now, self._honest.timeout(now, timer))
+        return self._apply_attacks(now, self._honest_office.timeout(now, timer))
 
     # ---- outgoing messages -----------------------------------------------------------------------
 
@@ -185,7 +185,7 @@ class ByzantineOffice:
         if isinstance(effect, Send):
             # A twin may reply to a forwarded message of the other twin. An office never sends to itself.
             return [] if effect.to == self._context.me else [OutgoingMessage(effect.to, effect.message)]
-        return [OutgoingMessage(receiver, effect.message) for receiver in self._context.others]
+        return [OutgoingMessage(receiver, effect.message) for receiver in self._context.other_offices]
 
     def _attack_message(self, now: Micros, effect: Broadcast | Send, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
         """Apply every attack to one message. Return the events that report the changes, and the resulting sends."""
@@ -193,7 +193,7 @@ class ByzantineOffice:
         message_type = type(effect.message).__name__
         original_outbox = outbox
         for name in self._active_behaviours:
-            on_send = self._behaviours[name].says
+            on_send = self._behaviours[name].on_send
             if on_send is None or not outbox:
                 continue
             before_attack = outbox
@@ -202,7 +202,7 @@ class ByzantineOffice:
                 self._record_lies(now, name, before_attack, outbox, effect.message)
                 reports.append(Observe(Lied(self._context.me, name, message_type, receivers)))
 
-        intended_count = 1 if isinstance(effect, Send) else len(self._context.others)
+        intended_count = 1 if isinstance(effect, Send) else len(self._context.other_offices)
         if outbox is original_outbox and len(outbox) == intended_count:
             return [effect]
         return reports + self._send_or_delay(outbox)
@@ -210,11 +210,11 @@ class ByzantineOffice:
     def _send_or_delay(self, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
         effects: list[Effect] = []
         for outgoing in outbox:
-            if outgoing.after_us:
+            if outgoing.delay_us:
                 self._delayed_count += 1
                 timer = f"{DELAYED_SEND_PREFIX}{self._delayed_count}"
                 self._delayed_messages[timer] = outgoing
-                effects.append(SetTimer(timer, outgoing.after_us))
+                effects.append(SetTimer(timer, outgoing.delay_us))
             else:
                 effects.append(Send(outgoing.to, outgoing.message))
         return effects
@@ -239,7 +239,7 @@ class ByzantineOffice:
         honest_message: Message | None,
     ) -> None:
         """Record the messages that a behaviour added, changed or dropped, if a caller is collecting them."""
-        lies = RECORDED_LIES.get()
+        lies = RECORDED_DEVIATIONS.get()
         if lies is None:
             return
 
@@ -249,23 +249,23 @@ class ByzantineOffice:
         for outgoing in after:
             is_new = id(outgoing.message) not in earlier_ids
             if is_new:
-                lies.append(Lie(now, office, behaviour, outgoing.to, outgoing.message, honest_message))
+                lies.append(ByzantineDeviation(now, office, behaviour, outgoing.to, outgoing.message, honest_message))
             if is_new or outgoing.message is honest_message:
                 served_offices.add(outgoing.to)
 
         for outgoing in before:
             if outgoing.message is honest_message and outgoing.to not in served_offices:
-                lies.append(Lie(now, office, behaviour, outgoing.to, None, honest_message))
+                lies.append(ByzantineDeviation(now, office, behaviour, outgoing.to, None, honest_message))
 
     def _tick(self, now: Micros) -> Sequence[Effect]:
         if not self._active_behaviours:
             return NOTHING
         effects: list[Effect] = [SetTimer(TICK, TICK_US)]
-        self._ticks += 1
-        if self._double_kind == "amnesia" and self._ticks % AMNESIA_TICKS == 0:
+        self._tick_count += 1
+        if self._double_kind == "amnesia" and self._tick_count % AMNESIA_TICKS == 0:
             effects += self._begin_double(now)
         for name in self._active_behaviours:
-            on_tick = self._behaviours[name].adds
+            on_tick = self._behaviours[name].on_tick
             if on_tick is not None:
                 effects += self._send_additional(now, name, on_tick(self._context, now))
         return effects
@@ -287,23 +287,25 @@ class ByzantineOffice:
             return False
         if self._double_kind != "twins":
             return True
-        return office in self._context.liars or not self._context.receives_conflicting(office)
+        return office in self._context.byzantine_offices or not self._context.receives_conflicting(office)
 
     def _double_speaks_to(self, office: OfficeId) -> bool:
         return (
-            self._double_kind != "twins" or office in self._context.liars or self._context.receives_conflicting(office)
+            self._double_kind != "twins"
+            or office in self._context.byzantine_offices
+            or self._context.receives_conflicting(office)
         )
 
     def _is_for_original(self, sender: OfficeId, message: Message) -> bool:
         return type(message) is not Relay or self._original_speaks_to(sender) or self._double_kind == "amnesia"
 
     def _is_for_double(self, sender: OfficeId, message: Message) -> bool:
-        if self._double_kind == "twins" and sender in self._context.liars:
+        if self._double_kind == "twins" and sender in self._context.byzantine_offices:
             return False
         return type(message) is not Relay or self._double_speaks_to(sender)
 
     def _wrap_for_other_double(self, outgoing: OutgoingMessage) -> OutgoingMessage:
-        is_between_twins = self._double_kind == "twins" and outgoing.to in self._context.liars
+        is_between_twins = self._double_kind == "twins" and outgoing.to in self._context.byzantine_offices
         return outgoing._replace(message=Aside(outgoing.message)) if is_between_twins else outgoing
 
     def _filter_effects_of_double(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:

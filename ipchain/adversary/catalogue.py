@@ -13,36 +13,37 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.adversary import equivocation, forgery, timing
-from ipchain.adversary.attack_context import AttackContext, OnReceive, OnSend, OnTick, Reply
+from ipchain.adversary.attack_context import AttackContext, OnReceive, OnReply, OnSend, OnTick
 from ipchain.adversary.blank_signatures import BlankSignatures
 from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
 from ipchain.adversary.false_certificates import certify_own_vote, find_certificate_types, substitute_old_certificates
 from ipchain.adversary.forgery import replace_messages, tamper_with_certificates
-from ipchain.adversary.plugin_liar import PluginLiar
+from ipchain.adversary.plugin_liar import PluginBehaviourAdapter
 from ipchain.adversary.variation import forward_mutated_messages, mutate_own_messages
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.message_table import MessageTable, Role
 from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
 
-Double = Literal["", "twins", "amnesia"]
+DoubleKind = Literal["", "twins", "amnesia"]
 """A second office with the same key: beside the original, or in its place without its safety records."""
 
 
-class Behaviour(Struct, frozen=True):
+class ByzantineBehaviour(Struct, frozen=True):
     """One Byzantine behaviour, as a set of hooks around an honest office.
 
-    `fits` tests whether a protocol has the messages that the behaviour needs. `says` alters outgoing messages and
-    `hears` incoming ones. `adds` makes additional messages once a second, and `answers` in response to a received one.
+    `is_applicable` tests whether a protocol has the messages that the behaviour needs. `on_send` alters outgoing
+    messages and `on_receive` incoming ones. `on_tick` makes additional messages once a second, and `on_reply` in
+    response to a received one.
     """
 
-    fits: Callable[[MessageTable], bool]
-    says: OnSend | None = None
-    hears: OnReceive | None = None
-    adds: OnTick | None = None
-    answers: Reply | None = None
-    double: Double = ""
-    needs_lead: bool = False
+    is_applicable: Callable[[MessageTable], bool]
+    on_send: OnSend | None = None
+    on_receive: OnReceive | None = None
+    on_tick: OnTick | None = None
+    on_reply: OnReply | None = None
+    double_kind: DoubleKind = ""
+    is_leader_only: bool = False
     """Whether the behaviour applies only while the office is the leader."""
 
 
@@ -68,146 +69,148 @@ def _fits_any_protocol(_message_table: MessageTable) -> bool:
     return True
 
 
-BYZANTINE_BEHAVIOURS: Final[Mapping[str, Behaviour]] = MappingProxyType(
+BYZANTINE_BEHAVIOURS: Final[Mapping[str, ByzantineBehaviour]] = MappingProxyType(
     {
         # ---- the classic attacks ----
-        "equivocate": Behaviour(_needs_role("proposal"), says=equivocation.equivocate, needs_lead=True),
-        "twins": Behaviour(_fits_any_protocol, double="twins"),
-        "double-vote": Behaviour(_needs_choice("vote"), says=equivocation.vote_twice),
-        "withhold-votes": Behaviour(_needs_role("vote"), says=timing.withhold("vote")),
-        "censor": Behaviour(_fits_any_protocol, hears=timing.censor),
-        "forge": Behaviour(_fits_any_protocol, adds=forgery.spread_forged_entry),
-        "stale": Behaviour(_fits_any_protocol, says=timing.replay_old_message),
-        "campaign-early": Behaviour(
+        "equivocate": ByzantineBehaviour(_needs_role("proposal"), on_send=equivocation.equivocate, is_leader_only=True),
+        "twins": ByzantineBehaviour(_fits_any_protocol, double_kind="twins"),
+        "double-vote": ByzantineBehaviour(_needs_choice("vote"), on_send=equivocation.vote_twice),
+        "withhold-votes": ByzantineBehaviour(_needs_role("vote"), on_send=timing.withhold("vote")),
+        "censor": ByzantineBehaviour(_fits_any_protocol, on_receive=timing.censor),
+        "forge": ByzantineBehaviour(_fits_any_protocol, on_tick=forgery.spread_forged_entry),
+        "stale": ByzantineBehaviour(_fits_any_protocol, on_send=timing.replay_old_message),
+        "campaign-early": ByzantineBehaviour(
             lambda message_table: message_table.campaign is not None,
-            adds=timing.campaign_early,
+            on_tick=timing.campaign_early,
         ),
         # ---- omission and delay ----
-        "silent": Behaviour(_fits_any_protocol, says=timing.drop_all),
-        "selective": Behaviour(_fits_any_protocol, says=timing.drop_for_half),
-        "withhold-certificates": Behaviour(_needs_role("certificate"), says=timing.withhold("certificate")),
-        "just-in-time": Behaviour(_fits_any_protocol, says=timing.delay_until_timeout),
-        "trickle": Behaviour(_needs_role("vote"), says=timing.trickle_votes),
-        "vote-after-timeout": Behaviour(
+        "silent": ByzantineBehaviour(_fits_any_protocol, on_send=timing.drop_all),
+        "selective": ByzantineBehaviour(_fits_any_protocol, on_send=timing.drop_for_half),
+        "withhold-certificates": ByzantineBehaviour(_needs_role("certificate"), on_send=timing.withhold("certificate")),
+        "just-in-time": ByzantineBehaviour(_fits_any_protocol, on_send=timing.delay_until_timeout),
+        "trickle": ByzantineBehaviour(_needs_role("vote"), on_send=timing.trickle_votes),
+        "vote-after-timeout": ByzantineBehaviour(
             lambda message_table: _needs_role("vote")(message_table) and _needs_role("change")(message_table),
-            says=timing.vote_after_timeout,
+            on_send=timing.vote_after_timeout,
         ),
         # ---- one wrong field ----
-        "wrong-digest": Behaviour(
+        "wrong-digest": ByzantineBehaviour(
             _needs_choice("proposal"),
-            says=replace_messages(forgery.with_wrong_digest, "proposal"),
-            needs_lead=True,
+            on_send=replace_messages(forgery.with_wrong_digest, "proposal"),
+            is_leader_only=True,
         ),
-        "skip-place": Behaviour(
+        "skip-place": ByzantineBehaviour(
             _needs_role("proposal"),
-            says=replace_messages(forgery.with_skipped_height, "proposal"),
-            needs_lead=True,
+            on_send=replace_messages(forgery.with_skipped_height, "proposal"),
+            is_leader_only=True,
         ),
-        "far-future": Behaviour(
+        "far-future": ByzantineBehaviour(
             _fits_any_protocol,
-            says=replace_messages(forgery.with_far_round, "proposal", "vote", "change"),
+            on_send=replace_messages(forgery.with_far_round, "proposal", "vote", "change"),
         ),
-        "nudge": Behaviour(
+        "nudge": ByzantineBehaviour(
             _fits_any_protocol,
-            says=replace_messages(forgery.with_nudged_number, "proposal", "vote", "change", "checkpoint"),
+            on_send=replace_messages(forgery.with_nudged_number, "proposal", "vote", "change", "checkpoint"),
         ),
-        "garbage-signatures": Behaviour(
+        "garbage-signatures": ByzantineBehaviour(
             _has_signatures,
-            says=replace_messages(
+            on_send=replace_messages(
                 forgery.with_invalid_signature, "proposal", "vote", "change", "checkpoint", sign=False
             ),
         ),
-        "false-checkpoint": Behaviour(
+        "false-checkpoint": ByzantineBehaviour(
             _needs_choice("checkpoint"),
-            says=replace_messages(forgery.with_wrong_digest, "checkpoint"),
+            on_send=replace_messages(forgery.with_wrong_digest, "checkpoint"),
         ),
-        "false-replies": Behaviour(
+        "false-replies": ByzantineBehaviour(
             _needs_role("reply"),
-            says=replace_messages(forgery.with_zero_height, "reply"),
+            on_send=replace_messages(forgery.with_zero_height, "reply"),
         ),
         # ---- invalid content ----
-        "forged-entry": Behaviour(
+        "forged-entry": ByzantineBehaviour(
             _needs_role("proposal"),
-            says=replace_messages(forgery.with_forged_entry, "proposal"),
-            needs_lead=True,
+            on_send=replace_messages(forgery.with_forged_entry, "proposal"),
+            is_leader_only=True,
         ),
-        "unreadable-entry": Behaviour(
+        "unreadable-entry": ByzantineBehaviour(
             _needs_role("proposal"),
-            says=replace_messages(forgery.with_unreadable_entry, "proposal"),
-            needs_lead=True,
+            on_send=replace_messages(forgery.with_unreadable_entry, "proposal"),
+            is_leader_only=True,
         ),
-        "hostile-time": Behaviour(
+        "hostile-time": ByzantineBehaviour(
             _needs_role("proposal"),
-            says=replace_messages(forgery.with_future_time, "proposal"),
-            needs_lead=True,
+            on_send=replace_messages(forgery.with_future_time, "proposal"),
+            is_leader_only=True,
         ),
-        "oversize": Behaviour(
+        "oversize": ByzantineBehaviour(
             _needs_role("proposal"),
-            says=replace_messages(forgery.with_oversize_batch, "proposal"),
-            needs_lead=True,
+            on_send=replace_messages(forgery.with_oversize_batch, "proposal"),
+            is_leader_only=True,
         ),
-        "false-ledger": Behaviour(
+        "false-ledger": ByzantineBehaviour(
             _needs_role("repair"),
-            says=replace_messages(lambda context, _kind, message: context.make_conflicting_message(message), "repair"),
+            on_send=replace_messages(
+                lambda context, _kind, message: context.make_conflicting_message(message), "repair"
+            ),
         ),
         # ---- invalid proofs ----
-        "forge-certificates": Behaviour(
+        "forge-certificates": ByzantineBehaviour(
             _has_signed_votes,
-            says=replace_messages(
+            on_send=replace_messages(
                 tamper_with_certificates(forgery.forge_all_signers), "proposal", "change", "certificate", "repair"
             ),
         ),
-        "repeat-signer": Behaviour(
+        "repeat-signer": ByzantineBehaviour(
             _has_signed_votes,
-            says=replace_messages(
+            on_send=replace_messages(
                 tamper_with_certificates(forgery.repeat_first_signer), "proposal", "change", "certificate", "repair"
             ),
         ),
-        "false-proof": Behaviour(
+        "false-proof": ByzantineBehaviour(
             _has_signed_votes,
-            says=replace_messages(tamper_with_certificates(forgery.change_certified_digest), "proposal", "change"),
+            on_send=replace_messages(tamper_with_certificates(forgery.change_certified_digest), "proposal", "change"),
         ),
-        "nudge-certificates": Behaviour(
+        "nudge-certificates": ByzantineBehaviour(
             _has_signed_votes,
-            says=forgery.nudge_certificates,
-            answers=forgery.reflect_certificates,
+            on_send=forgery.nudge_certificates,
+            on_reply=forgery.reflect_certificates,
         ),
-        "vary": Behaviour(
+        "vary": ByzantineBehaviour(
             _has_signed_votes,
-            says=mutate_own_messages,
-            answers=forward_mutated_messages,
+            on_send=mutate_own_messages,
+            on_reply=forward_mutated_messages,
         ),
-        "false-votes": Behaviour(
+        "false-votes": ByzantineBehaviour(
             lambda message_table: any(any(find_certificate_types(message_table, kind)) for kind in message_table.kinds),
-            says=certify_own_vote,
+            on_send=certify_own_vote,
         ),
-        "old-proof": Behaviour(
+        "old-proof": ByzantineBehaviour(
             lambda message_table: _has_signed_votes(message_table) and _needs_role("change")(message_table),
-            says=substitute_old_certificates,
+            on_send=substitute_old_certificates,
         ),
-        "thin-proof": Behaviour(
+        "thin-proof": ByzantineBehaviour(
             _has_signed_votes,
-            says=replace_messages(forgery.with_thin_quorum, "proposal", "certificate"),
+            on_send=replace_messages(forgery.with_thin_quorum, "proposal", "certificate"),
         ),
-        "no-proof": Behaviour(
+        "no-proof": ByzantineBehaviour(
             lambda message_table: any(kind.bare for kind in message_table.kinds.values()),
-            says=replace_messages(forgery.without_proof, "proposal", "change"),
+            on_send=replace_messages(forgery.without_proof, "proposal", "change"),
         ),
-        "accuse": Behaviour(
+        "accuse": ByzantineBehaviour(
             lambda message_table: bool(message_table.questions),
-            adds=forgery.accuse,
+            on_tick=forgery.accuse,
         ),
         # ---- ignoring turns and earlier votes ----
-        "out-of-turn": Behaviour(
+        "out-of-turn": ByzantineBehaviour(
             _needs_role("proposal"),
-            hears=timing.remember_proposal,
-            adds=timing.propose_out_of_turn,
+            on_receive=timing.remember_proposal,
+            on_tick=timing.propose_out_of_turn,
         ),
-        "amnesia": Behaviour(_has_signed_votes, double="amnesia"),
-        "agree-with-all": Behaviour(
+        "amnesia": ByzantineBehaviour(_has_signed_votes, double_kind="amnesia"),
+        "agree-with-all": ByzantineBehaviour(
             _needs_choice("vote"),
-            says=equivocation.drop_own_votes,
-            answers=equivocation.agree_with_all,
+            on_send=equivocation.drop_own_votes,
+            on_reply=equivocation.agree_with_all,
         ),
     }
 )
@@ -217,12 +220,14 @@ BYZANTINE_BEHAVIOURS: Final[Mapping[str, Behaviour]] = MappingProxyType(
 def is_possible_under(behaviour: str, model: str) -> bool:
     """Return whether an office can have this behaviour under the consensus model."""
     table = MODELS[model].message_table
-    return BYZANTINE_BEHAVIOURS[behaviour].fits(table) or (not table.kinds and behaviour in TYPE_DRIVEN_ATTACKS)
+    return BYZANTINE_BEHAVIOURS[behaviour].is_applicable(table) or (
+        not table.kinds and behaviour in TYPE_DRIVEN_ATTACKS
+    )
 
 
 def build_behaviours(
     context: AttackContext, seed: int, protocol: Plugin | None, liars: Iterable[Plugin], blanks: BlankSignatures | None
-) -> Mapping[str, Behaviour]:
+) -> Mapping[str, ByzantineBehaviour]:
     """Build the behaviours that one office can have, including those of the user's plugins in `liars`.
 
     `blanks` is given if the protocol has no message table. The behaviours derived from message types then replace the
@@ -230,16 +235,18 @@ def build_behaviours(
     """
 
     def make_rng(name: str) -> RandomStream:
-        return RandomStream(seed, f"adversary:{context.me}:{name}:{context.honest.height}")
+        return RandomStream(seed, f"adversary:{context.me}:{name}:{context.honest_office.height}")
 
     behaviours = dict(BYZANTINE_BEHAVIOURS)
     if blanks is not None:
         for name, make_attack in TYPE_DRIVEN_ATTACKS.items():
             attack = make_attack(context, blanks, make_rng(name))
-            behaviours[name] = Behaviour(
-                _fits_any_protocol, says=attack.says, hears=attack.hears, answers=attack.answers
+            behaviours[name] = ByzantineBehaviour(
+                _fits_any_protocol, on_send=attack.on_send, on_receive=attack.on_receive, on_reply=attack.on_reply
             )
     for plugin in liars:
-        plugin_attack = PluginLiar(plugin, protocol, context, blanks, make_rng(plugin.name))
-        behaviours[plugin.name] = Behaviour(_fits_any_protocol, says=plugin_attack.says, answers=plugin_attack.answers)
+        plugin_attack = PluginBehaviourAdapter(plugin, protocol, context, blanks, make_rng(plugin.name))
+        behaviours[plugin.name] = ByzantineBehaviour(
+            _fits_any_protocol, on_send=plugin_attack.on_send, on_reply=plugin_attack.on_reply
+        )
     return behaviours

@@ -20,7 +20,7 @@ def equivocate(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMe
         if conflicting_proposal is None:
             new_outbox.append(outgoing)
         else:
-            new_outbox.append(OutgoingMessage(outgoing.to, conflicting_proposal, outgoing.after_us, is_false=True))
+            new_outbox.append(OutgoingMessage(outgoing.to, conflicting_proposal, outgoing.delay_us, is_forged=True))
     return new_outbox
 
 
@@ -35,8 +35,8 @@ def vote_twice(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMe
             new_outbox.append(outgoing)
             continue
 
-        forgery = OutgoingMessage(outgoing.to, conflicting_vote, outgoing.after_us, is_false=True)
-        choice = field_of(outgoing.message, context.kind_of(outgoing.message).choice)
+        forgery = OutgoingMessage(outgoing.to, conflicting_vote, outgoing.delay_us, is_forged=True)
+        choice = field_of(outgoing.message, context.get_message_kind(outgoing.message).choice)
         if isinstance(choice, bool):
             new_outbox.append(outgoing if choice else forgery)
         else:
@@ -53,17 +53,21 @@ def drop_own_votes(
 
 def agree_with_all(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
     """Answer each office's vote with the same vote. Enough offices that do so split any ledger."""
-    if sender in context.liars or not context.has_role(message, "vote") or not context.kind_of(message).choice:
+    if (
+        sender in context.byzantine_offices
+        or not context.has_role(message, "vote")
+        or not context.get_message_kind(message).choice
+    ):
         return ()
 
-    kind = context.kind_of(message)
-    vote = context.signed(with_field(message, kind.signature, bytes(64)) if kind.signature else message)
+    kind = context.get_message_kind(message)
+    vote = context.sign(with_field(message, kind.signature, bytes(64)) if kind.signature else message)
     # With the sender's name in place of the signature, each office gets each signed vote once.
     echo_key = with_field(vote, kind.signature, sender.encode()) if kind.signature else vote
-    echoed_votes = context.memory.setdefault(ECHOED_VOTES_KEY, [])
+    echoed_votes = context.remembered_messages.setdefault(ECHOED_VOTES_KEY, [])
     if echo_key in echoed_votes:
         return ()
 
     echoed_votes.append(echo_key)
     del echoed_votes[:-256]
-    return (OutgoingMessage(sender, vote, is_false=True),)
+    return (OutgoingMessage(sender, vote, is_forged=True),)

@@ -40,11 +40,11 @@ def certify_own_vote(context: AttackContext, _now: Micros, outbox: Outbox) -> Ou
     if certificate_type is None:
         return outbox
 
-    members = context.honest.roster.at(context.honest.height).offices
-    signers = context.random.choose(((context.me,), (context.me,) * len(members), members))
+    members = context.honest_office.roster.at(context.honest_office.height).offices
+    signers = context.rng.choose(((context.me,), (context.me,) * len(members), members))
     vote_fields = {name: value for name, value in asdict(vote).items() if name != "signature"}
     certificate = certificate_type(**vote_fields, signers=signers, signatures=(vote.signature,) * len(signers))
-    return [*(OutgoingMessage(receiver, certificate, is_false=True) for receiver in context.others), *outbox]
+    return [*(OutgoingMessage(receiver, certificate, is_forged=True) for receiver in context.other_offices), *outbox]
 
 
 def substitute_old_certificates(context: AttackContext, _now: Micros, outbox: Outbox) -> Outbox:
@@ -53,7 +53,7 @@ def substitute_old_certificates(context: AttackContext, _now: Micros, outbox: Ou
     if type(message) not in context.message_table.kinds:
         return outbox
     certificates = [(path, part) for path, part in walk(message) if path and getattr(part, "signers", None)]
-    old_certificates = context.memory.setdefault("old-proof", [])
+    old_certificates = context.remembered_messages.setdefault("old-proof", [])
 
     forgeries = [
         with_part(message, path, old_certificate)
@@ -67,9 +67,9 @@ def substitute_old_certificates(context: AttackContext, _now: Micros, outbox: Ou
     del old_certificates[:-_MAX_OLD_CERTIFICATES]
 
     # Most messages have one certificate. Those with more come only after a failure, so they are never skipped.
-    if not forgeries or (len(certificates) == 1 and context.random.happens(3, 4)):
+    if not forgeries or (len(certificates) == 1 and context.rng.happens(3, 4)):
         return outbox
     if context.is_own(message):
-        forgeries = [context.signed(forgery) for forgery in forgeries]
-    forged_copies = [outgoing._replace(message=forgery, is_false=True) for forgery in forgeries for outgoing in outbox]
+        forgeries = [context.sign(forgery) for forgery in forgeries]
+    forged_copies = [outgoing._replace(message=forgery, is_forged=True) for forgery in forgeries for outgoing in outbox]
     return [*forged_copies, *outbox]

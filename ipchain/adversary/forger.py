@@ -18,11 +18,11 @@ from ipchain.adversary.attack_context import AttackContext, make_conflicting_bat
 from ipchain.adversary.blank_signatures import BlankSignatures
 from ipchain.adversary.forgery import MAX_FORGED_NUMBER, make_forged_entry
 from ipchain.adversary.message_parts import (
-    Path,
+    FieldPath,
     find_claim_values,
     find_optional_fields,
     find_proofs,
-    is_list,
+    is_homogeneous_collection,
     list_parts,
     rewrite_parts,
     walk,
@@ -35,7 +35,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId, Signature
 from ipchain.random_streams import RandomStream
 
-_Scope = Callable[[Any], Iterable[tuple[Path, Any]]]
+_Scope = Callable[[Any], Iterable[tuple[FieldPath, Any]]]
 """Yields the parts of a message, with their paths, that a change applies to."""
 
 _MAX_REMEMBERED_PROOFS: Final = 40
@@ -49,43 +49,43 @@ class Forger:
         self._blanks = blanks
         self._rng = rng
         self._me = context.me
-        self._offices = (context.me, *context.others)
+        self._offices = (context.me, *context.other_offices)
         self._non_members = tuple(OfficeId(office.lower()) for office in self._offices)
-        self._remembered_proofs: dict[tuple[type, Path], list[object]] = {}
-        self.made_up: set[bytes] = set()
+        self._remembered_proofs: dict[tuple[type, FieldPath], list[object]] = {}
+        self.forged_digests: set[bytes] = set()
         """The digests of the batches that it has put into forgeries."""
 
     # ---- signatures ------------------------------------------------------------------------------
 
     def _find_signer(self, value: object) -> OfficeId | None:
         """Find the office that made this signature. Return None if the value is no signature."""
-        return self._blanks.signed_by.get(value) if type(value) is bytes else None
+        return self._blanks.signer_by_signature.get(value) if type(value) is bytes else None
 
     def _is_signed_by_another(self, value: object) -> bool:
-        if is_list(value):
+        if is_homogeneous_collection(value):
             return False
         return any(self._find_signer(part) not in {None, self._me} for part in list_parts(value))
 
-    def _walk_alterable(self, value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+    def _walk_alterable(self, value: object, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
         """Yield the parts that can be altered without breaking another office's signature."""
         if not self._is_signed_by_another(value):
             yield path, value
             for index, part in enumerate(list_parts(value)):
                 yield from self._walk_alterable(part, (*path, index))
 
-    def signed(self, value: Any) -> Any:
+    def sign(self, value: Any) -> Any:
         """Renew this office's signatures in the value, except inside what another office has signed."""
         if self._find_signer(value) == self._me:
-            return self._blanks.blank(self._me)
+            return self._blanks.issue_blank(self._me)
         if self._is_signed_by_another(value):
             return value
-        return with_parts(value, [self.signed(part) for part in list_parts(value)])
+        return with_parts(value, [self.sign(part) for part in list_parts(value)])
 
-    def adopted(self, message: Any, sender: OfficeId) -> Any:
+    def adopt_as_own(self, message: Any, sender: OfficeId) -> Any:
         """Replace the sender's name and signature in the message's claim with this office's."""
         for path, value in tuple(find_claim_values(message)):
             if self._find_signer(value) == sender:
-                message = with_part(message, path, self._blanks.blank(self._me))
+                message = with_part(message, path, self._blanks.issue_blank(self._me))
             elif value == sender:
                 message = with_part(message, path, self._me)
         return message
@@ -100,7 +100,7 @@ class Forger:
         path, signature = self._rng.choose(signatures)
         return with_part(message, path, digest(signature) * 2)
 
-    def gist(self, message: object) -> tuple[object, ...]:
+    def extract_anonymous_claim(self, message: object) -> tuple[object, ...]:
         """Return the message's type and claim without names and signatures, to compare it across senders."""
         values = (
             value
@@ -160,7 +160,7 @@ class Forger:
 
     def _swap_batch(self, message: Any, old_batch: Batch, new_batch: Batch, scope: _Scope) -> Any:
         """Replace the batch and its digest in those parts of the message that `scope` yields."""
-        self.made_up.add(new_batch.digest)
+        self.forged_digests.add(new_batch.digest)
         for path, value in tuple(scope(message)):
             if type(value) in {Batch, bytes} and value in (old_batch, old_batch.digest):
                 message = with_part(message, path, new_batch if type(value) is Batch else new_batch.digest)
@@ -236,7 +236,7 @@ class Forger:
 
     def multiply_vote(self, vote: Any) -> list[Any]:
         """Copy this office's vote in the name of every office, of as many non-members, and repeatedly in its own."""
-        own_name_repeated = [self._me] * len(self._context.others)
+        own_name_repeated = [self._me] * len(self._context.other_offices)
         return self._copy_under_names(vote, (*self._offices, *self._non_members, *own_name_repeated))
 
     def build_decision(self, template: Any, batch: Batch, votes: Mapping[OfficeId, Any]) -> Any:
@@ -271,7 +271,9 @@ class Forger:
 
     def _change_some_lists(self, message: Any, change: Callable[[Any], Any]) -> Any:
         """Change all outermost lists, or a single list, which may lie inside this office's item of another."""
-        lists = [(path, part) for path, part in self._walk_alterable(message) if is_list(part) and part]
+        lists = [
+            (path, part) for path, part in self._walk_alterable(message) if is_homogeneous_collection(part) and part
+        ]
         if len(lists) < 2 or self._rng.happens(1, 6):
             return _change_lists(message, change)
         path, items = self._rng.choose(lists)
@@ -287,9 +289,9 @@ class Forger:
         wrapped_item = (item, None)  # as in `_is_own`
         possible_authors = (self._find_signer(value) or value for _, value in find_claim_values(wrapped_item))
         author = next((name for name in possible_authors if name in self._offices), self._me)
-        return clear_optional_fields(self.adopted(wrapped_item, author)[0])
+        return clear_optional_fields(self.adopt_as_own(wrapped_item, author)[0])
 
-    def remember(self, message: object) -> None:
+    def remember_proofs(self, message: object) -> None:
         """Keep the proofs of a message, to borrow them later."""
         for path, proof in find_proofs(message):
             history = self._remembered_proofs.setdefault((type(message), path), [])
@@ -374,7 +376,7 @@ def clear_optional_fields(value: Any) -> Any:
 def _change_lists(value: Any, change: Callable[[Any], Any]) -> Any:
     """Apply the change to each outermost list that is not empty."""
     old_parts = list_parts(value)
-    if old_parts and is_list(value):
+    if old_parts and is_homogeneous_collection(value):
         return with_parts(value, change(old_parts))
     return with_parts(value, [_change_lists(part, change) for part in old_parts])
 

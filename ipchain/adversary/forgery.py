@@ -31,14 +31,14 @@ def accuse(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Send two conflicting votes in the name of an honest office, both signed with the attacker's key."""
     message_table = context.message_table
     statement_kind, question = next(iter(message_table.questions.items()))
-    position = (context.honest.height,) * max(question.fields)
+    position = (context.honest_office.height,) * max(question.fields)
     first = encode((statement_kind, *position, b"one"))
     second = encode((statement_kind, *position, b"other"))
 
     first_signature = context.signer.sign(message_table.purpose, first)
     second_signature = context.signer.sign(message_table.purpose, second)
     evidence = Evidence(pick_victim(context), message_table.purpose, first, first_signature, second, second_signature)
-    return [OutgoingMessage(receiver, evidence, is_false=True) for receiver in context.others]
+    return [OutgoingMessage(receiver, evidence, is_forged=True) for receiver in context.other_offices]
 
 
 # Invalid batches. Each must be refused, or do no harm.
@@ -100,7 +100,7 @@ def _with_entries(kind: MessageKind, message: Message, change: Callable[[Entries
 def spread_forged_entry(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Relay an entry that the office named in it never made."""
     message = Relay((make_forged_entry(context),))
-    return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]
+    return [OutgoingMessage(receiver, message, is_forged=True) for receiver in context.other_offices]
 
 
 Tampering = Callable[[AttackContext, Any], Any]
@@ -113,7 +113,7 @@ VIEW_CHANGES: Final[Path] = ("view_changes",)
 def forge_all_signers(context: AttackContext, certificate: Any) -> Any:
     """Name every member as a signer, and make each signature with the attacker's key."""
     signature = context.signer.sign(context.message_table.purpose, encode(certificate))
-    members = context.honest.roster.at(context.honest.height).offices
+    members = context.honest_office.roster.at(context.honest_office.height).offices
     new_fields = {"signers": members, "signatures": (signature,) * len(members)}
     if "certified" in certificate.__struct_fields__:
         new_fields["certified"] = (certificate.view,) * len(members)
@@ -209,8 +209,8 @@ def replace_messages(change: Change, *roles: Role, sign: bool = True) -> OnSend:
     def forge(context: AttackContext, message: Message) -> Message | None:
         if not context.is_own(message):
             return None
-        altered = change(context, context.kind_of(message), message)
-        return context.signed(altered) if altered is not None and sign else altered
+        altered = change(context, context.get_message_kind(message), message)
+        return context.sign(altered) if altered is not None and sign else altered
 
     def on_send(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
         new_outbox: list[OutgoingMessage] = []
@@ -227,7 +227,7 @@ def replace_messages(change: Change, *roles: Role, sign: bool = True) -> OnSend:
             if forgery is None:
                 new_outbox.append(outgoing)
             else:
-                new_outbox.append(OutgoingMessage(outgoing.to, forgery, outgoing.after_us, is_false=True))
+                new_outbox.append(OutgoingMessage(outgoing.to, forgery, outgoing.delay_us, is_forged=True))
         return new_outbox
 
     return on_send
@@ -251,7 +251,7 @@ def with_far_round(context: AttackContext, kind: MessageKind, message: Message) 
     if not path:
         return None
     return with_field(
-        message, path, context.random.choose((field_of(message, path) + FAR_ROUND_OFFSET, MAX_FORGED_NUMBER))
+        message, path, context.rng.choose((field_of(message, path) + FAR_ROUND_OFFSET, MAX_FORGED_NUMBER))
     )
 
 
@@ -260,8 +260,8 @@ def with_nudged_number(context: AttackContext, kind: MessageKind, message: Messa
     paths = [path for path in (kind.round, kind.height) if path]
     if not paths:
         return None
-    path = context.random.choose(paths)
-    offset = context.random.choose((1, -1))
+    path = context.rng.choose(paths)
+    offset = context.rng.choose((1, -1))
     return with_field(message, path, max(0, min(MAX_FORGED_NUMBER, field_of(message, path) + offset)))
 
 
@@ -282,28 +282,28 @@ def nudge_certificates(
 
         # Proposals are frequent, and the other messages with proofs are rare.
         max_copies = 2 if context.has_role(message, "proposal") else 6
-        for mutate in context.random.sample(mutations, min(len(mutations), max_copies)):
+        for mutate in context.rng.sample(mutations, min(len(mutations), max_copies)):
             forgery = mutate()
             if context.is_own(message):
-                forgery = context.signed(forgery)
-            new_outbox.append(OutgoingMessage(outgoing.to, forgery, outgoing.after_us, is_false=True))
+                forgery = context.sign(forgery)
+            new_outbox.append(OutgoingMessage(outgoing.to, forgery, outgoing.delay_us, is_forged=True))
         new_outbox.append(outgoing)
     return outbox if len(new_outbox) == len(outbox) else new_outbox
 
 
 def reflect_certificates(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
     """Forward a certificate that has just arrived, with one number or signer changed, if it is a message by itself."""
-    if sender in context.liars:
+    if sender in context.byzantine_offices:
         return ()
     certificates = list(_find_standalone_certificates(context, message))
     if not certificates:
         return ()
 
-    mutations = list(_enumerate_mutations(context, context.random.choose(certificates), in_proof=True))
+    mutations = list(_enumerate_mutations(context, context.rng.choose(certificates), in_proof=True))
     outbox = []
-    for receiver in context.others:
-        mutate = context.random.choose(mutations)
-        outbox.append(OutgoingMessage(receiver, mutate(), is_false=True))
+    for receiver in context.other_offices:
+        mutate = context.rng.choose(mutations)
+        outbox.append(OutgoingMessage(receiver, mutate(), is_forged=True))
     return outbox
 
 
@@ -331,15 +331,17 @@ def _enumerate_mutations(context: AttackContext, value: Any, *, in_proof: bool) 
                 yield partial(_replace_part, value, name, mutate)
     elif isinstance(value, tuple) and value:
         # One item stands for all, or the signers would outnumber the other fields.
-        index = context.random.below(len(value))
+        index = context.rng.below(len(value))
         for mutate in _enumerate_mutations(context, value[index], in_proof=in_proof):
             yield partial(_replace_part, value, index, mutate)
     elif in_proof and isinstance(value, int):
         yield from (
             partial(int, neighbour) for neighbour in (value - 1, value + 1) if 0 <= neighbour <= MAX_FORGED_NUMBER
         )
-    elif in_proof and value in context.others:
-        yield partial(context.random.choose, [office for office in (context.me, *context.others) if office != value])
+    elif in_proof and value in context.other_offices:
+        yield partial(
+            context.rng.choose, [office for office in (context.me, *context.other_offices) if office != value]
+        )
 
 
 def _replace_part(value: Any, key: str | int, make_part: Callable[[], Any]) -> Any:

@@ -9,38 +9,38 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Final, NamedTuple
 
-from ipchain.adversary.message_parts import is_list, list_parts
+from ipchain.adversary.message_parts import is_homogeneous_collection, list_parts
 from ipchain.consensus.core import Message
 from ipchain.names import Micros, OfficeId
 
 
-class Lie(NamedTuple):
+class ByzantineDeviation(NamedTuple):
     """One forged or withheld message, at the Byzantine office's own time.
 
-    `how` is the name of the behaviour. `told` is the very object that the network carries, or None if the message was
-    withheld. `truth` is what the honest office would have sent, or None if the attack added a message of its own.
+    `sent_message` is the very object that the network carries, or None if the message was withheld. `honest_message` is
+    what the honest office would have sent, or None if the attack added a message of its own.
     """
 
     at_us: Micros
     office: OfficeId
-    how: str
+    behaviour: str
     to: OfficeId
-    told: Message | None
-    truth: Message | None
+    sent_message: Message | None
+    honest_message: Message | None
 
 
-RECORDED_LIES: Final[ContextVar[list[Lie] | None]] = ContextVar("recorded lies", default=None)
+RECORDED_DEVIATIONS: Final[ContextVar[list[ByzantineDeviation] | None]] = ContextVar("recorded lies", default=None)
 
 
 @contextmanager
-def record_lies() -> Iterator[list[Lie]]:
-    """Collect the lies of the simulations that this thread runs meanwhile. Their traces are not affected."""
-    lies: list[Lie] = []
-    token = RECORDED_LIES.set(lies)
+def record_deviations() -> Iterator[list[ByzantineDeviation]]:
+    """Collect the forged and withheld messages of this thread's simulations. Their traces are not affected."""
+    lies: list[ByzantineDeviation] = []
+    token = RECORDED_DEVIATIONS.set(lies)
     try:
         yield lies
     finally:
-        RECORDED_LIES.reset(token)
+        RECORDED_DEVIATIONS.reset(token)
 
 
 def diff_messages(
@@ -59,7 +59,7 @@ def diff_messages(
 
     names = getattr(original, "__struct_fields__", range(len(old_parts)))
     comparisons = list(zip(names, old_parts, new_parts, strict=True))
-    if is_list(original):
+    if is_homogeneous_collection(original):
         removed_indexes = [index for index, part in enumerate(old_parts) if part not in new_parts]
         added_parts = [part for part in new_parts if part not in old_parts]
         if removed_indexes and len(removed_indexes) == len(added_parts):

@@ -17,7 +17,7 @@ from msgspec.structs import astuple, force_setattr
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 
-Path = tuple[int, ...]
+FieldPath = tuple[int, ...]
 """The indexes that lead from a message to one of its nested parts."""
 
 _LEAVES: Final = frozenset((int, bytes, str, Batch))
@@ -51,14 +51,14 @@ def with_parts(value: Any, new_parts: Sequence[Any]) -> Any:
     return type(value)(*new_parts) if is_named_tuple else type(value)(new_parts)
 
 
-def walk(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def walk(value: object, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
     """Yield the value and all its nested parts with their paths, outer ones first."""
     yield path, value
     for index, part in enumerate(list_parts(value)):
         yield from walk(part, (*path, index))
 
 
-def with_part(value: Any, path: Path, new_part: object) -> Any:
+def with_part(value: Any, path: FieldPath, new_part: object) -> Any:
     """Copy the value, replacing the part at the end of the path."""
     if not path:
         return new_part
@@ -74,7 +74,7 @@ def rewrite_parts(value: Any, rule: Callable[[Any], Any]) -> Any:
     return rule(value)
 
 
-def is_list(value: object) -> bool:
+def is_homogeneous_collection(value: object) -> bool:
     """Return whether the value is a collection of items of one type, unlike a pair such as (office, signature)."""
     return isinstance(value, _COLLECTIONS) and len({type(part) for part in list_parts(value)}) <= 1
 
@@ -97,21 +97,21 @@ def _find_optional_fields_of_type(value_type: type) -> frozenset[int]:
     )
 
 
-def find_proofs(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def find_proofs(value: object, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
     """Yield the outermost proofs in a value with their paths, including empty ones."""
     optional_indexes = find_optional_fields(value)
     for index, part in enumerate(list_parts(value)):
-        if index in optional_indexes or is_list(part):
+        if index in optional_indexes or is_homogeneous_collection(part):
             yield (*path, index), part
         elif list_parts(part):
             yield from find_proofs(part, (*path, index))
 
 
-def find_claim_values(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def find_claim_values(value: object, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
     """Yield the leaves of a value that are outside every proof, with their paths."""
     optional_indexes = find_optional_fields(value)
     for index, part in enumerate(list_parts(value)):
-        if index in optional_indexes or is_list(part):
+        if index in optional_indexes or is_homogeneous_collection(part):
             continue
         if list_parts(part):
             yield from find_claim_values(part, (*path, index))
@@ -120,7 +120,7 @@ def find_claim_values(value: object, path: Path = ()) -> Iterator[tuple[Path, An
 
 
 @cache
-def is_plain(message_type: type) -> bool:
+def is_plain_message_type(message_type: type) -> bool:
     """Return whether the type has no batch, digest, signature or list. A status message is an example."""
     return not any(_find_content_types(inspect.type_info(message_type), ()))
 

@@ -1,4 +1,4 @@
-"""Runs a liar, a Byzantine behaviour that a user supplies as a plugin, and validates the messages that it sends."""
+"""Runs a Byzantine behaviour that a user supplies as a plugin of the kind `liar`, and validates its messages."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -18,9 +18,10 @@ from ipchain.random_streams import RandomStream
 
 @dataclass(frozen=True, slots=True)
 class LiarContext:
-    """What a liar knows: its own office, the other offices, and all Byzantine offices of the run (`liars`).
+    """The context of a Byzantine behaviour that is a plugin (of the kind `liar`).
 
-    `dice` is its random stream. `signed` renews the office's own signatures in an altered message.
+    `me` is its own office, `others` are the other offices, and `liars` all Byzantine offices of the run. `dice` is its
+    random stream. `signed` renews the office's own signatures in an altered message.
     """
 
     me: OfficeId
@@ -30,8 +31,11 @@ class LiarContext:
     signed: Callable[[Any], Any]
 
 
-class PluginLiar:
-    """Adapts one office's instance of a user's liar to a `Behaviour`. `protocol` is None for a built-in protocol."""
+class PluginBehaviourAdapter:
+    """Adapts one office's instance of a `liar` plugin to a `ByzantineBehaviour`.
+
+    `protocol` is None for a built-in protocol.
+    """
 
     def __init__(
         self,
@@ -45,11 +49,11 @@ class PluginLiar:
         self._context = context
         self._wire_types: Mapping[type, Any] = wire_types(protocol) if protocol else {}
         self._protocol_modules = {message_type.__module__ for message_type in context.message_table.kinds}
-        sign = context.signed if blanks is None else Forger(context, blanks, rng).signed
-        liar_context = LiarContext(context.me, context.others, context.liars, rng, sign)
-        self._liar = call_plugin(plugin.name, plugin.code(beside=protocol), liar_context)
+        sign = context.sign if blanks is None else Forger(context, blanks, rng).sign
+        liar_context = LiarContext(context.me, context.other_offices, context.byzantine_offices, rng, sign)
+        self._plugin_instance = call_plugin(plugin.name, plugin.code(beside=protocol), liar_context)
 
-    def says(
+    def on_send(
         self, _context: AttackContext, now: Micros, outbox: Sequence[OutgoingMessage]
     ) -> Sequence[OutgoingMessage]:
         """Replace each copy of a protocol message with what the plugin's `send` yields (`OnSend`)."""
@@ -60,20 +64,20 @@ class PluginLiar:
                 new_outbox.append(outgoing)
                 continue
 
-            for send in self._collect_sends(self._liar.send, now, outgoing.to, body):
+            for send in self._collect_sends(self._plugin_instance.send, now, outgoing.to, body):
                 if send == Send(outgoing.to, body):
                     new_outbox.append(outgoing)
                 else:
-                    new_outbox.append(self._wrap_forgery(send, self._liar.send, outgoing.after_us))
+                    new_outbox.append(self._wrap_forgery(send, self._plugin_instance.send, outgoing.delay_us))
         return new_outbox
 
-    def answers(self, _context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
-        """Send what the plugin's `receive` yields, if it has that method (`Reply`)."""
+    def on_reply(self, _context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
+        """Send what the plugin's `receive` yields, if it has that method (`OnReply`)."""
         body = self._unwrap(message)
-        if not self._is_protocol_message(body) or not hasattr(self._liar, "receive"):
+        if not self._is_protocol_message(body) or not hasattr(self._plugin_instance, "receive"):
             return ()
-        sends = self._collect_sends(self._liar.receive, self._context.now, sender, body)
-        return [self._wrap_forgery(send, self._liar.receive, 0) for send in sends]
+        sends = self._collect_sends(self._plugin_instance.receive, self._context.now, sender, body)
+        return [self._wrap_forgery(send, self._plugin_instance.receive, 0) for send in sends]
 
     def _unwrap(self, message: Message) -> Any:
         body = getattr(message, "body", None)
@@ -88,7 +92,7 @@ class PluginLiar:
         result = call_plugin(self._name, method, *arguments) or ()
         # A result that is not iterable becomes [None], which fails the check below.
         sends: list[Any] = call_plugin(self._name, list, result) if isinstance(result, Iterable) else [None]
-        if not all(type(send) is Send and send.to in self._context.others for send in sends):
+        if not all(type(send) is Send and send.to in self._context.other_offices for send in sends):
             raise make_plugin_error(self._name, "a liar yields Send(to, message), to another office", method)
         return sends
 
@@ -99,4 +103,4 @@ class PluginLiar:
                 self._name, f"this {message_type.__name__} does not fit the types of the protocol", method
             )
         message = self._wire_types[message_type](send.message) if message_type in self._wire_types else send.message
-        return OutgoingMessage(send.to, message, after_us, is_false=True)
+        return OutgoingMessage(send.to, message, after_us, is_forged=True)

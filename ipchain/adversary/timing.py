@@ -22,7 +22,7 @@ def delay_until_timeout(
     """Delay proposals and votes so that they arrive at about the time when the others time out."""
     delay_us = context.message_table.leader_timeout_us(context.settings) * 9 // 10
     return [
-        outgoing._replace(after_us=outgoing.after_us + delay_us, is_false=True)
+        outgoing._replace(delay_us=outgoing.delay_us + delay_us, is_forged=True)
         if context.has_role(outgoing.message, "proposal", "vote")
         else outgoing
         for outgoing in outbox
@@ -32,7 +32,7 @@ def delay_until_timeout(
 def trickle_votes(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Send a vote to one office after another, with a pause in between."""
     return [
-        outgoing._replace(after_us=outgoing.after_us + index * PAUSE_US, is_false=index > 0 or outgoing.is_false)
+        outgoing._replace(delay_us=outgoing.delay_us + index * PAUSE_US, is_forged=index > 0 or outgoing.is_forged)
         if context.has_role(outgoing.message, "vote")
         else outgoing
         for index, outgoing in enumerate(outbox)
@@ -45,15 +45,15 @@ def replay_old_message(
     """Send an old message along with every new one."""
     if not outbox or not context.has_role(outbox[0].message, "proposal", "vote", "change", "certificate", "checkpoint"):
         return outbox
-    old_messages = context.memory.setdefault(OLD_MESSAGES_KEY, [])
-    replayed_message = context.random.choose(old_messages) if old_messages else None
+    old_messages = context.remembered_messages.setdefault(OLD_MESSAGES_KEY, [])
+    replayed_message = context.rng.choose(old_messages) if old_messages else None
     old_messages.append(outbox[0].message)
     del old_messages[1:-200]
     if replayed_message is None:
         return outbox
     return [
         *outbox,
-        *(OutgoingMessage(outgoing.to, replayed_message, outgoing.after_us, is_false=True) for outgoing in outbox),
+        *(OutgoingMessage(outgoing.to, replayed_message, outgoing.delay_us, is_forged=True) for outgoing in outbox),
     ]
 
 
@@ -61,14 +61,14 @@ def vote_after_timeout(
     context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
 ) -> Sequence[OutgoingMessage]:
     """Keep voting for a leader's proposals after timing out on it."""
-    votes = context.memory.setdefault(LAST_VOTES_KEY, [])
+    votes = context.remembered_messages.setdefault(LAST_VOTES_KEY, [])
     new_outbox = list(outbox)
     for outgoing in outbox:
         if context.has_role(outgoing.message, "vote") and outgoing.message not in votes[-3:]:
             votes.append(outgoing.message)
             del votes[:-3]
         elif context.has_role(outgoing.message, "change"):
-            new_outbox += (OutgoingMessage(outgoing.to, vote, outgoing.after_us, is_false=True) for vote in votes)
+            new_outbox += (OutgoingMessage(outgoing.to, vote, outgoing.delay_us, is_forged=True) for vote in votes)
     return new_outbox
 
 
@@ -96,7 +96,10 @@ def drop_for_half(context: AttackContext, _now: Micros, outbox: Sequence[Outgoin
 
 def pick_victim(context: AttackContext) -> OfficeId:
     """Pick the office to censor or impersonate: the first honest one."""
-    return next((office for office in context.others if office not in context.liars), context.others[0])
+    return next(
+        (office for office in context.other_offices if office not in context.byzantine_offices),
+        context.other_offices[0],
+    )
 
 
 def censor(context: AttackContext, _sender: OfficeId, message: Message) -> Message | None:
@@ -115,33 +118,33 @@ def censor(context: AttackContext, _sender: OfficeId, message: Message) -> Messa
 
 def campaign_early(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Once a second, time out on a working leader or start an election against it."""
-    status = context.honest.status
+    status = context.honest_office.status
     campaign = context.message_table.campaign
     if campaign is None or status.leader in {None, context.me}:
         return ()
-    message = context.signed(campaign(status, context.me, context.among))
-    return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]
+    message = context.sign(campaign(status, context.me, context.current_members))
+    return [OutgoingMessage(receiver, message, is_forged=True) for receiver in context.other_offices]
 
 
 def remember_proposal(context: AttackContext, _sender: OfficeId, message: Message) -> Message | None:
     """Keep the leader's proposal for `propose_out_of_turn`."""
     if context.has_role(message, "proposal"):
-        context.memory[LAST_PROPOSAL_KEY] = [message]
+        context.remembered_messages[LAST_PROPOSAL_KEY] = [message]
     return message
 
 
 def propose_out_of_turn(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Claim to lead the next round, and send a proposal that conflicts with the leader's."""
-    proposals = context.memory.pop(LAST_PROPOSAL_KEY, [])
+    proposals = context.remembered_messages.pop(LAST_PROPOSAL_KEY, [])
     if not proposals:
         return ()
     (proposal,) = proposals
-    kind = context.kind_of(proposal)
+    kind = context.get_message_kind(proposal)
     batch = kind.batch(proposal)
     if batch is None:
         return ()
 
     round_path = kind.round or kind.height
     next_round_proposal = with_field(proposal, round_path, field_of(proposal, round_path) + 1)
-    message = context.signed(kind.with_batch(next_round_proposal, make_conflicting_batch(batch)))
-    return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]
+    message = context.sign(kind.with_batch(next_round_proposal, make_conflicting_batch(batch)))
+    return [OutgoingMessage(receiver, message, is_forged=True) for receiver in context.other_offices]

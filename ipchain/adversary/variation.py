@@ -26,7 +26,7 @@ def mutate_own_messages(
 ) -> Sequence[OutgoingMessage]:
     """Send mutated copies before each message, different ones to each receiver. Rarer messages get more copies."""
     message = outbox[0].message
-    if type(message) is Relay or (context.has_role(message, "vote") and context.random.happens(1, 2)):
+    if type(message) is Relay or (context.has_role(message, "vote") and context.rng.happens(1, 2)):
         return outbox
 
     if context.has_role(message, "change"):
@@ -36,7 +36,7 @@ def mutate_own_messages(
     else:
         copy_count = 1
     copies = [
-        outgoing._replace(message=_mutate_message(context, outgoing.message), is_false=True)
+        outgoing._replace(message=_mutate_message(context, outgoing.message), is_forged=True)
         for _ in range(copy_count)
         for outgoing in outbox
     ]
@@ -45,36 +45,36 @@ def mutate_own_messages(
 
 def forward_mutated_messages(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
     """Sometimes forward an honest office's message: unchanged, with this office's signature, or mutated."""
-    rng = context.random
+    rng = context.rng
     is_rare = context.has_role(message, "change")
-    if sender in context.liars or type(message) is Relay or not rng.happens(1, 2 if is_rare else 8):
+    if sender in context.byzantine_offices or type(message) is Relay or not rng.happens(1, 2 if is_rare else 8):
         return ()
 
     variant = rng.below(4)
     if variant == 0:
         copy = message
     elif variant == 1:
-        copy = context.signed(message)
+        copy = context.sign(message)
     else:
         copy = _mutate_message(context, message)
-    receivers = context.others if is_rare else (rng.choose(context.others),)
-    return [OutgoingMessage(receiver, copy, is_false=True) for receiver in receivers]
+    receivers = context.other_offices if is_rare else (rng.choose(context.other_offices),)
+    return [OutgoingMessage(receiver, copy, is_forged=True) for receiver in receivers]
 
 
 def _mutate_message(context: AttackContext, message: Message) -> Message:
     """Make a mutated copy. Sign this office's own message again, unless the signature is what changed."""
-    kind = context.kind_of(message)
+    kind = context.get_message_kind(message)
     batch = kind.batch(message)
-    if batch is not None and context.random.happens(1, 3):
+    if batch is not None and context.rng.happens(1, 3):
         copy = kind.with_batch(message, _mutate(context, batch))
     else:
         copy = _mutate(context, message)
     keeps_signature = kind.signature and field_of(copy, kind.signature) == field_of(message, kind.signature)
-    return context.signed(copy) if keeps_signature and context.is_own(message) else copy
+    return context.sign(copy) if keeps_signature and context.is_own(message) else copy
 
 
 def _mutate(context: AttackContext, value: Any) -> Any:
-    rng = context.random
+    rng = context.rng
     match value:
         case bool():
             return not value
@@ -83,7 +83,7 @@ def _mutate(context: AttackContext, value: Any) -> Any:
         case bytes():
             return value[::-1]
         case str():
-            return rng.choose([office for office in (context.me, *context.others) if office != value])
+            return rng.choose([office for office in (context.me, *context.other_offices) if office != value])
         case Batch():
             return _mutate_batch(context, value)
         case Struct():
@@ -98,7 +98,7 @@ def _mutate_struct(context: AttackContext, struct: Struct) -> Struct:
     weighted_names: list[str] = []
     for name in struct.__struct_fields__:
         weighted_names += [name] * _weigh_field(getattr(struct, name))
-    chosen_name = context.random.choose(weighted_names)
+    chosen_name = context.rng.choose(weighted_names)
     return replace(struct, **{chosen_name: _mutate(context, getattr(struct, chosen_name))})
 
 
@@ -112,7 +112,7 @@ def _weigh_field(value: object) -> int:
 
 def _mutate_tuple(context: AttackContext, items: tuple[Any, ...]) -> tuple[Any, ...]:
     """Drop one item, replace it with the item before it, or mutate it. The last item is chosen most often."""
-    rng = context.random
+    rng = context.rng
     index = rng.choose((rng.below(len(items)), len(items) - 1))
     before = items[:index]
     after = items[index + 1 :]
@@ -131,11 +131,11 @@ def _mutate_batch(context: AttackContext, batch: Batch) -> Batch:
     proposed_at = batch.proposed_at
     entries = batch.entries
 
-    variant = context.random.below(4)
+    variant = context.rng.below(4)
     if variant == 0:
         proposer = _mutate(context, proposer)
     elif variant == 1:
-        proposed_at = context.random.choose((0, proposed_at + TEN_YEARS_US))
+        proposed_at = context.rng.choose((0, proposed_at + TEN_YEARS_US))
     elif variant == 2 or not entries:
         entries = (*entries, make_forged_entry(context))
     else:

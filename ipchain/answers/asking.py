@@ -35,7 +35,7 @@ _say: Final = Section("asking")
 
 
 class Offer(Struct, frozen=True, kw_only=True):
-    """A question that a run can answer."""
+    """A question that a run can answer. `how` is the command or call that asks it."""
 
     kind: str
     slots: dict[str, str]

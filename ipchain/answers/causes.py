@@ -8,12 +8,12 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any, Final
 
-from ipchain.answers.model import Cause, Reply
-from ipchain.answers.replays import ReplayResult, Replays, can_replay, compute_replay_deadline
+from ipchain.answers.model import Cause, QuestionReply
+from ipchain.answers.replays import ButForTester, ReplayResult, can_replay, compute_replay_deadline
 from ipchain.answers.replies import reply_to
 from ipchain.answers.suspects import list_candidate_changes
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.scenario.changes import Change, Unplayable
+from ipchain.scenario.changes import CounterfactualChange, InvalidChange
 from ipchain.scenario.completing.change_names import describe_change
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import Question
@@ -39,7 +39,7 @@ def find_all_causes(run: RunFacts, *, searches: bool = False) -> Causes:
     )
 
 
-def find_listed_causes(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
+def find_listed_causes(run: RunFacts, question: Question, reply: QuestionReply) -> tuple[Cause, ...]:
     """Test the changes that the question lists.
 
     The result is empty if the run cannot be replayed: it was live, ended early, or is part of a larger run.
@@ -47,52 +47,55 @@ def find_listed_causes(run: RunFacts, question: Question, reply: Reply) -> tuple
     return _find_causes(run, question, reply, compute_replay_deadline(run), searches=False)
 
 
-def search_causes(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
+def search_causes(run: RunFacts, question: Question, reply: QuestionReply) -> tuple[Cause, ...]:
     """Test the listed changes, then search for other informative ones. It may be that none of them is decisive."""
     return _find_causes(run, question, reply, compute_replay_deadline(run), searches=True)
 
 
 def _find_causes(
-    run: RunFacts, question: Question, reply: Reply | None, deadline_ns: int | None, *, searches: bool
+    run: RunFacts, question: Question, reply: QuestionReply | None, deadline_ns: int | None, *, searches: bool
 ) -> tuple[Cause, ...]:
     if not (question.but_for or searches) or not can_replay(run):
         return ()
     reply = reply or reply_to(run, question)
-    replays = Replays(run, question, reply, reply_to, deadline_ns)
+    replays = ButForTester(run, question, reply, reply_to, deadline_ns)
 
-    trials: list[ReplayResult[Reply]] = []
+    trials: list[ReplayResult[QuestionReply]] = []
     invalid_changes: list[Cause] = []
     for change_text in dict.fromkeys(question.but_for):
         try:
-            change = replays.change(change_text)
+            change = replays.parse_change(change_text)
             if not change.is_empty:
-                trials.append(replays.test(change))
-        except Unplayable:  # `answers.central` is not validated when the scenario is loaded
+                trials.append(replays.test_change(change))
+        except InvalidChange:  # `answers.central` is not validated when the scenario is loaded
             sentence = as_sentence(_say("unplayable", change=change_text))
             invalid_changes.append(Cause(change=change_text, finding="unknown", value=None, said=sentence))
 
     if searches:
-        candidates = list_candidate_changes(run, question, replays.story)
+        candidates = list_candidate_changes(run, question, replays.scenario)
         listed_changes = [trial.change for trial in trials]
         trials += _try_candidates(replays, candidates, listed_changes, reply)
 
-    joint_trial = replays.together(trials)
-    if joint_trial and all(joint_trial.change.gone != trial.change.gone for trial in trials):
+    joint_trial = replays.find_joint_cause(trials)
+    if joint_trial and all(joint_trial.change.removed_ids != trial.change.removed_ids for trial in trials):
         trials.append(joint_trial)
     return (*(_build_cause(run, trial, reply) for trial in trials), *invalid_changes)
 
 
 def _try_candidates(
-    replays: Replays[Reply], candidates: Iterable[str], listed_changes: list[Change], reply: Reply
-) -> Iterator[ReplayResult[Reply]]:
+    replays: ButForTester[QuestionReply],
+    candidates: Iterable[str],
+    listed_changes: list[CounterfactualChange],
+    reply: QuestionReply,
+) -> Iterator[ReplayResult[QuestionReply]]:
     """Replay with each candidate change that is not listed already, and yield the informative trials."""
     for change_text in candidates:
-        with suppress(Unplayable):
-            change = replays.change(change_text)
+        with suppress(InvalidChange):
+            change = replays.parse_change(change_text)
             if change.is_empty or any(_is_same_change(change, listed) for listed in listed_changes):
                 continue
 
-            trial = replays.test(change)
+            trial = replays.test_change(change)
             if trial.finding in {"out-of-time", "no-code"}:
                 yield trial
                 return
@@ -100,11 +103,11 @@ def _try_candidates(
                 yield trial
 
 
-def _is_same_change(first: Change, second: Change) -> bool:
-    return first.gone == second.gone and first.altered == second.altered
+def _is_same_change(first: CounterfactualChange, second: CounterfactualChange) -> bool:
+    return first.removed_ids == second.removed_ids and first.changed_fields == second.changed_fields
 
 
-def _changes_only_burdens(trial: ReplayResult[Reply], reply: Reply) -> bool:
+def _changes_only_burdens(trial: ReplayResult[QuestionReply], reply: QuestionReply) -> bool:
     """Return whether the answers differ in encumbrances alone. A licence is no cause of who owns a right."""
     if not trial.answer or trial.finding == "same":
         return False
@@ -118,7 +121,7 @@ def _strip_burdens(value: Any) -> Any:
     return {key: _strip_burdens(inner_value) for key, inner_value in value.items() if key != "burdens"}
 
 
-def _build_cause(run: RunFacts, trial: ReplayResult[Reply], reply: Reply) -> Cause:
+def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], reply: QuestionReply) -> Cause:
     change, finding, new_reply = trial
     has_metric_changed = new_reply and isinstance(new_reply.value, float) and new_reply.value != reply.value
     key = f"{finding}-figure" if has_metric_changed and finding != "decides" else finding

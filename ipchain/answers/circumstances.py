@@ -17,9 +17,9 @@ def describe_active_fault(
     clause can call it `it`.
     """
     for span in run.faults:
-        is_affected = office is None or office in span.offices or isinstance(span.fault.what, Broker)
+        is_affected = office is None or office in span.affected_offices or isinstance(span.fault.what, Broker)
         if is_affected and span.from_us <= at_us < span.until_us:
-            return describe_fault_span(run, span, is_named=is_named and span.offices == (office,))
+            return describe_fault_span(run, span, is_named=is_named and span.affected_offices == (office,))
     return None
 
 
@@ -36,7 +36,7 @@ def describe_fault_span(run: RunFacts, span: FaultSpan, *, is_named: bool = Fals
     is_stopped = fault.kind in ("crash", "pause") and not fault.can_miss
     has_simple_description = is_cut_off or is_stopped or isinstance(details, FullDisk) or fault.kind == "slow"
 
-    if span.offices and has_simple_description:
+    if span.affected_offices and has_simple_description:
         key = f"while-own-{fault.kind}" if is_named else f"while-{fault.kind}"
-        return answer_clause(key, offices=run.names.offices(span.offices), count=len(span.offices))
+        return answer_clause(key, offices=run.names.offices(span.affected_offices), count=len(span.affected_offices))
     return answer_clause("while-fault", fault=fault.id)

@@ -1,8 +1,8 @@
 """Builds the answer that opens every report of a run.
 
 It gives a failure of the register first, if there was one, and then each question of the scenario with its reply.
-The outcome of each step and the general remarks follow. A `Draft` holds these as clauses that can still be inspected;
-an `Answer` holds them as finished sentences in every language.
+The outcome of each step and the general remarks follow. A `AnswerDraft` holds these as clauses that can still be
+inspected; an `Answer` holds them as finished sentences in every language.
 """
 
 from typing import Final, NamedTuple
@@ -14,13 +14,13 @@ from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.answers.diagnosis import diagnose_register
 from ipchain.answers.expected import summarise_expectations
 from ipchain.answers.following import describe_registry_steps
-from ipchain.answers.model import Answer, Asked, Draft, Reply, Statement, StepLine, Tone, Topic
+from ipchain.answers.model import Answer, AnswerDraft, Asked, QuestionReply, StepLine, Tone, Topic, TopicStatement
 from ipchain.answers.remarks import collect_remarks
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.answers.steps import describe_step, format_decision_time, list_refusal_rules
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
-from ipchain.scenario.checking.left_out import describe_omissions
+from ipchain.scenario.checking.left_out import describe_law_simplifications
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import Question, QuestionKind
 from ipchain.sentences.clauses import answer_clause, as_sentence, round_duration, with_as_of_date
@@ -49,7 +49,7 @@ class _Subject(NamedTuple):
     source: str
 
 
-def build_answer(run: RunFacts, causes: Causes | None = None, draft: Draft | None = None) -> Answer:
+def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft | None = None) -> Answer:
     """Build the answer of a run in every language.
 
     Without `causes`, the scenario is replayed now with each change that its questions list under `but_for`.
@@ -59,19 +59,23 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: Draft | Non
     causes = causes or find_all_causes(run)
     answered_questions = tuple(map(localize_reply, questions, draft.replies, causes))
 
-    grounds = (ground for reply in draft.replies for ground in reply.because)
+    grounds = (ground for reply in draft.replies for ground in reply.grounds)
     first_ground = next(grounds, answer_clause("no-ground"))
-    step_lines = tuple(_build_step_line(run, step_id, line, tone) for step_id, (line, tone) in draft.steps.items())
+    step_lines = tuple(
+        _build_step_line(run, step_id, line, tone) for step_id, (line, tone) in draft.step_outcomes.items()
+    )
     subject = _find_subject(run, draft, questions[0])
-    model_limits = describe_omissions(run.scenario, _collect_step_reasons(run), dict(deadlines.count_days_late(run)))
+    model_limits = describe_law_simplifications(
+        run.scenario, _collect_step_reasons(run), dict(deadlines.count_days_late(run))
+    )
 
     return Answer(
         sentences=_list_opening_sentences(draft, answered_questions),
         questions=answered_questions,
-        register=draft.register,
+        register=draft.register_state,
         law=as_sentence(first_ground),
         remarks=tuple(map(as_sentence, draft.remarks)),
-        expected=summarise_expectations(run, draft.register).stored(),
+        expected=summarise_expectations(run, draft.register_state).localize(),
         steps=step_lines,
         topic=subject.topic,
         step=subject.step,
@@ -81,31 +85,33 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: Draft | Non
     )
 
 
-def build_draft(run: RunFacts) -> Draft:
+def build_draft(run: RunFacts) -> AnswerDraft:
     """Build the clauses of the answer. Every legal claim states its date, or stands under a question that does."""
     register_state, failure = diagnose_register(run)
-    failure_text = " ".join(filter(None, (failure.first, failure.more))) if failure else ""
+    failure_text = " ".join(filter(None, (failure.main_clause, failure.extra_clause))) if failure else ""
     replies = tuple(
         _drop_repeated_grounds(reply_to(run, question), failure_text) for question in list_questions(run.scenario)
     )
 
     step_lines = {step.id: describe_step(run, step) for step in run.scenario.steps}
-    if run.parts:
+    if run.ledgers:
         step_lines.update(describe_registry_steps(run))
     caveat = _find_caveat(run, failure)
 
-    deciding_grounds = [reply.because[0] for reply in replies if reply.because]
+    deciding_grounds = [reply.grounds[0] for reply in replies if reply.grounds]
     text_so_far = " ".join((failure_text, *deciding_grounds))
-    remarks = tuple(with_as_of_date(remark, run.day) for remark in collect_remarks(run) if remark not in text_so_far)
+    remarks = tuple(
+        with_as_of_date(remark, run.end_date) for remark in collect_remarks(run) if remark not in text_so_far
+    )
 
-    return Draft(
+    return AnswerDraft(
         failure=failure,
         replies=replies,
         caveat=caveat,
-        register=register_state,
+        register_state=register_state,
         remarks=remarks,
-        steps={
-            step_id: (with_as_of_date(line, run.day, "line-as-of"), tone)
+        step_outcomes={
+            step_id: (with_as_of_date(line, run.end_date, "line-as-of"), tone)
             for step_id, (line, tone) in step_lines.items()
         },
     )
@@ -116,17 +122,19 @@ def list_warnings(run: RunFacts) -> tuple[LocalizedText, ...]:
     register_state, failure = diagnose_register(run)
     warnings: list[Sentence | None] = []
     if failure and register_state != "whole":
-        warnings.append(failure.first)
-    if not run.result.complete:
+        warnings.append(failure.main_clause)
+    if not run.result.is_complete:
         warnings.append(_find_caveat(run, failure))
     return tuple(as_sentence(warning) for warning in warnings if warning)
 
 
-def _list_opening_sentences(draft: Draft, answered_questions: tuple[Asked, ...]) -> tuple[LocalizedText, ...]:
+def _list_opening_sentences(draft: AnswerDraft, answered_questions: tuple[Asked, ...]) -> tuple[LocalizedText, ...]:
     """List the failure, each question with its answer, and the caveat. `ipchain.answers.layout` needs this order."""
     sentences: list[LocalizedText] = []
     if draft.failure:
-        sentences += (as_sentence(clause) for clause in (draft.failure.first, draft.failure.more) if clause)
+        sentences += (
+            as_sentence(clause) for clause in (draft.failure.main_clause, draft.failure.extra_clause) if clause
+        )
     for answered in answered_questions:
         sentences += (answered.question, answered.answer)
     if draft.caveat:
@@ -138,30 +146,30 @@ def _build_step_line(run: RunFacts, step_id: str, line: Sentence, tone: Tone) ->
     return StepLine(
         step=step_id,
         when=format_decision_time(run, step_id),
-        became=line.stored(),
+        became=line.localize(),
         tone=tone,
         rules=tuple(map(as_sentence, list_refusal_rules(run, run.steps[step_id]))),
     )
 
 
-def _find_subject(run: RunFacts, draft: Draft, first_question: Question) -> _Subject:
+def _find_subject(run: RunFacts, draft: AnswerDraft, first_question: Question) -> _Subject:
     """Take the subject from the failure of the register, or else from the first question."""
     if failure := draft.failure:
-        return _Subject(failure.topic, failure.step, failure.at_us, failure.source)
+        return _Subject(failure.topic, failure.step_id, failure.at_us, failure.source_events)
 
-    supporting_steps = draft.replies[0].steps
+    supporting_steps = draft.replies[0].step_ids
     step_id = first_question.step or first_question.of or first_question.proposal
     if not step_id:
         step_id = supporting_steps[-1] if supporting_steps else ""
 
-    decided_us = run.results[step_id].decided_us if step_id else None
+    decided_us = run.step_results[step_id].decided_us if step_id else None
     source = f"StepDecided {', '.join(supporting_steps)}" if supporting_steps else "the whole trace"
     return _Subject(_classify_question(run, first_question), step_id, decided_us, source)
 
 
 def _classify_question(run: RunFacts, question: Question) -> Topic:
     if question.kind == "always":
-        return "fault" if run.faults and not run.liars else "requests"
+        return "fault" if run.faults and not run.byzantine_offices else "requests"
     if question.deal:
         return "deal"
     return _TOPIC_BY_QUESTION_KIND.get(question.kind, "right")
@@ -174,20 +182,20 @@ def _collect_step_reasons(run: RunFacts) -> dict[str, str]:
     }
     return {
         step_id: result.reason or entry_reasons.get(step_id, "")
-        for step_id, result in run.results.items()
+        for step_id, result in run.step_results.items()
         if result.outcome
     }
 
 
-def _drop_repeated_grounds(reply: Reply, earlier_text: str) -> Reply:
-    return replace(reply, because=tuple(ground for ground in reply.because if ground not in earlier_text))
+def _drop_repeated_grounds(reply: QuestionReply, earlier_text: str) -> QuestionReply:
+    return replace(reply, grounds=tuple(ground for ground in reply.grounds if ground not in earlier_text))
 
 
-def _find_caveat(run: RunFacts, failure: Statement | None) -> Sentence | None:
+def _find_caveat(run: RunFacts, failure: TopicStatement | None) -> Sentence | None:
     """Say why the answers may be incomplete: the run ended early, requests still wait, or a fault hit nothing."""
     if run.result.ended != "completed":
         return answer_clause("cut-short", at=round_duration(run.end_us), planned=run.scenario.duration_us)
-    if failure is not None or run.parts:
+    if failure is not None or run.ledgers:
         return None
     if waiting_requests := list_undecided_requests(run):
         return failures.describe_waiting_requests(run, waiting_requests)

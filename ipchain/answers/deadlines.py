@@ -7,7 +7,7 @@ from typing import Final
 from ipchain.answers.grounds import find_grounds_by_office, is_time_limit
 from ipchain.answers.states import list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.rights import periods
 from ipchain.rights.calendar import day_before
 from ipchain.rights.grounds import Grounds
@@ -20,12 +20,12 @@ from ipchain.sentences.clauses import answer_clause, format_date, join_with_and,
 from ipchain.sentences.sentence import Sentence
 
 _STATES_AFTER_TERM: Final = frozenset({State.IN_GRACE, State.EXPIRED})
-_SUCCESSFUL_OUTCOMES: Final = frozenset({*TAKES_EFFECT, "accepted", "partly"})
+_SUCCESSFUL_OUTCOMES: Final = frozenset({*EFFECTIVE_OUTCOMES, "accepted", "partly"})
 
 
 def list_time_limits(run: RunFacts, step: Step) -> list[Grounds]:
     """List the time limits that the step had to meet, as each office computed them."""
-    reason_code = run.results[step.id].reason
+    reason_code = run.step_results[step.id].reason
     all_grounds = find_grounds_by_office(run, step).values()
     return [grounds for grounds in all_grounds if grounds.last_day and is_time_limit(grounds, reason_code)]
 
@@ -34,12 +34,12 @@ def describe_open_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
     """Point out each invalidity request that was refused as late, where absolute grounds have no time limit."""
     for step in run.steps.values():
         act = step.act
-        right = run.law.rights.get(step.right)
-        if not isinstance(act, Challenge) or not right or run.results[step.id].reason != "challenge-too-late":
+        right = run.legal_state.rights.get(step.right)
+        if not isinstance(act, Challenge) or not right or run.step_results[step.id].reason != "challenge-too-late":
             continue
 
         fact_path = f"registers.KIND.challenges.{act.ground}.absolute_within"
-        limit = run.files[act.at_office].legal.fact(fact_path, right.kind)
+        limit = run.all_profiles[act.at_office].legal.fact(fact_path, right.kind)
         if limit is not None and not isinstance(limit.value, Term):
             yield answer_clause("absolute-open", office=run.names.office(act.at_office), act=run.names.act(step))
 
@@ -48,14 +48,14 @@ def count_days_late(run: RunFacts) -> Iterator[tuple[str, int]]:
     """Yield each step that had a time limit, with the days by which it missed the latest; 0 or less is in time."""
     for step in run.steps.values():
         if last_days := [limit.last_day for limit in list_time_limits(run, step) if limit.last_day]:
-            decided_on = run.results[step.id].decided_on or run.day
+            decided_on = run.step_results[step.id].decided_on or run.end_date
             yield step.id, (decided_on - max(last_days)).days
 
 
 def describe_unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
     """Point out the steps that were in time only thanks to a weekend for which the legal profile has no source."""
     for step in run.steps.values():
-        result = run.results[step.id]
+        result = run.step_results[step.id]
         if result.outcome not in _SUCCESSFUL_OUTCOMES:
             continue
 
@@ -63,9 +63,14 @@ def describe_unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
             weekend = dict(limit.facts).get("calendar.weekend")
             if weekend is None or weekend.confidence is not Confidence.UNVERIFIED:
                 continue
-            decided_on = result.decided_on or run.day
-            if limit.office and limit.unmoved and limit.last_day and limit.unmoved < decided_on <= limit.last_day:
-                office = run.names.marked(limit.office, unverified=True)
+            decided_on = result.decided_on or run.end_date
+            if (
+                limit.office
+                and limit.nominal_last_day
+                and limit.last_day
+                and limit.nominal_last_day < decided_on <= limit.last_day
+            ):
+                office = run.names.office_with_caveat(limit.office, unverified=True)
                 last_day = format_date(limit.last_day)
                 yield answer_clause("moved-by-weekend", act=run.names.act(step), office=office, day=last_day)
 
@@ -78,7 +83,7 @@ def describe_earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Senten
         if not step.received_on or not request:
             continue
 
-        submitted_on = run.calendar.on(request.due_us)
+        submitted_on = run.calendar.date_at(request.due_us)
         if step.received_on < submitted_on:
             facts = {"office": run.names.office(request.office), "act": run.names.act(step)}
             yield answer_clause(
@@ -91,7 +96,11 @@ def describe_applications_awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
     licensed_rights = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
     for right_id in dict.fromkeys(licensed_rights):
         for part in list_territorial_parts(run, right_id):
-            if part.phase is Phase.PENDING and part.opposable_until is None and run.files[part.office].legal.is_known:
+            if (
+                part.phase is Phase.PENDING
+                and part.opposable_until is None
+                and run.all_profiles[part.office].legal.is_known
+            ):
                 office = run.names.office(part.office)
                 yield answer_clause("awaits-grant", right=run.names.right(right_id), office=office)
 
@@ -103,7 +112,7 @@ def describe_expired_terms(run: RunFacts) -> Iterator[Sentence]:
         for part in list_territorial_parts(run, right_id):
             if not part.expires_on or not part.grace_until or part.state not in _STATES_AFTER_TERM:
                 continue
-            if part.expires_on > part.stays[-1].since:  # the part reached this state before its term ended
+            if part.expires_on > part.status_history[-1].since:  # the part reached this state before its term ended
                 continue
             key = "term-in-grace" if part.is_live else "term-not-renewed"
             expiry = (key, day_before(part.expires_on), day_before(part.grace_until))
@@ -121,9 +130,9 @@ def describe_expired_terms(run: RunFacts) -> Iterator[Sentence]:
 
 def _name_office(run: RunFacts, right_id: str, part: RegisterPart) -> Sentence:
     """Name the office of this part, with a mark if its dates rest on an unverified legal fact."""
-    kind = run.law.rights[right_id].kind
-    law = build_office_law(run.files[part.office].legal)
-    has_grace = part.state in _STATES_AFTER_TERM and not part.shares_term and kind in law.kinds
+    kind = run.legal_state.rights[right_id].kind
+    law = build_office_law(run.all_profiles[part.office].legal)
+    has_grace = part.state in _STATES_AFTER_TERM and not part.has_international_term and kind in law.kinds
     grounds = periods.find_renewal_period(kind, part, law) if has_grace else periods.cite_paid_term(kind, part, law)
-    is_unverified = any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated)
-    return run.names.marked(part.office, unverified=is_unverified)
+    is_unverified = any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated_facts)
+    return run.names.office_with_caveat(part.office, unverified=is_unverified)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ipchain.answers.model import Statement
+from ipchain.answers.model import TopicStatement
 from ipchain.answers.states import list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
@@ -17,27 +17,29 @@ from ipchain.trace import DecisionEnacted
 
 def find_deposit(run: RunFacts, step: Step) -> Deposited | None:
     """Find the deposit that a step made, or return None if it made none."""
-    return run.law.deposits.get((step.office, step.id)) if step.is_deposit else None
+    return run.legal_state.deposits.get((step.office, step.id)) if step.is_deposit else None
 
 
-def describe_deposit(run: RunFacts, step: Step) -> Statement | None:
+def describe_deposit(run: RunFacts, step: Step) -> TopicStatement | None:
     """Say whether the step's deposit is erased, published or still held, and who had access. None if it has none."""
     deposit = find_deposit(run, step)
     if deposit is None:
         return None
 
-    read_attempts = run.tried.get(step.id, ())
+    read_attempts = run.read_attempts.get(step.id, ())
     checked_offices = {attempt.office for attempt in read_attempts}
     readers = list(dict.fromkeys(attempt.office for attempt in read_attempts if attempt.came_of_it == "read"))
     facts = {"contents": step.id, "count": len(readers), "total": len(checked_offices)}
     holders = run.names.offices(deposit.holders)
     access = legal_clause("deposit-access", contents=step.id, offices=holders)
 
-    if deposit.erased_on is not None and deposit.is_erased(run.day):
+    if deposit.erased_on is not None and deposit.is_erased(run.end_date):
         key = "deposit-erased-but" if readers else "deposit-erased"
         summary = legal_clause(key, day=format_date(deposit.erased_on), offices=run.names.offices(readers), **facts)
         clauses = [legal_clause("deposit-was-public", contents=step.id) if deposit.published_on else access]
-        unchecked = [office for office in run.files if deposit.is_open_to(office) and office not in checked_offices]
+        unchecked = [
+            office for office in run.all_profiles if deposit.is_open_to(office) and office not in checked_offices
+        ]
         if unchecked:
             clauses.append(legal_clause("deposit-unknown", contents=step.id, offices=run.names.offices(unchecked)))
         clauses.append(answer_clause("deposit-remains"))
@@ -50,17 +52,17 @@ def describe_deposit(run: RunFacts, step: Step) -> Statement | None:
         summary = legal_clause("deposit-dated", contents=step.id, day=format_date(deposit.day))
         detail = access
 
-    decided_us = run.results[step.id].decided_us
-    return Statement("secret", summary, detail, f"EntryExecuted and ContentsTried {step.id}", step.id, decided_us)
+    decided_us = run.step_results[step.id].decided_us
+    return TopicStatement("secret", summary, detail, f"EntryExecuted and ContentsTried {step.id}", step.id, decided_us)
 
 
-def describe_deposit_step(run: RunFacts, step: Step) -> Statement | None:
+def describe_deposit_step(run: RunFacts, step: Step) -> TopicStatement | None:
     """Give the result of a step that makes, verifies, publishes or erases a deposit.
 
     Return None for any other step, and for one that is refused or undecided.
     """
     act = step.act
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     if not isinstance(act, Disclose | Prove | OnDeposit):
         return describe_deposit(run, step) if step.verb == "deposit" else None
 
@@ -87,11 +89,11 @@ def describe_deposit_step(run: RunFacts, step: Step) -> Statement | None:
         summary = join_clauses((summary, handover))
     elif _was_expelled(run.find_ledger(step), deposit.office, result.decided_us):
         detail = answer_clause("deposit-office-left", office=run.names.office(deposit.office))
-    return Statement("secret", summary, detail, f"StepDecided {step.id}", step.id, result.decided_us)
+    return TopicStatement("secret", summary, detail, f"StepDecided {step.id}", step.id, result.decided_us)
 
 
 def _was_expelled(run: RunFacts, office: OfficeId, until_us: Micros) -> bool:
-    for at_us, decision in run.events(DecisionEnacted):
+    for at_us, decision in run.list_events(DecisionEnacted):
         is_expulsion = decision.kind == "expel-office" and decision.concerns == office
         if is_expulsion and not decision.obstacle and at_us <= until_us:
             return True
@@ -102,24 +104,26 @@ def describe_erasures(run: RunFacts) -> Iterator[Sentence]:
     """Say of each erased deposit that it is erased, and who had access to it."""
     for step in run.scenario.steps:
         deposit = find_deposit(run, step)
-        if deposit is None or not deposit.is_erased(run.day):
+        if deposit is None or not deposit.is_erased(run.end_date):
             continue
         statement = describe_deposit(run, step)
-        if statement and statement.more:
-            yield statement.first
-            yield statement.more
+        if statement and statement.extra_clause:
+            yield statement.main_clause
+            yield statement.extra_clause
 
 
 def describe_unregistered_protection(run: RunFacts) -> Iterator[Sentence]:
     """Say where a right is protected without registration or excludes no independent creator, and until when."""
-    for right_id, right in run.law.rights.items():
+    for right_id, right in run.legal_state.rights.items():
         for part in list_territorial_parts(run, right_id):
-            legal_profile = run.files[part.office].legal
+            legal_profile = run.all_profiles[part.office].legal
             clauses = []
             for fact_name in ("needs_entry", "excludes_others"):
                 fact = legal_profile.fact(f"registers.KIND.{fact_name}", right.kind)
                 if fact is not None and not fact.value and part.is_live:
-                    office = run.names.marked(part.office, unverified=fact.confidence is Confidence.UNVERIFIED)
+                    office = run.names.office_with_caveat(
+                        part.office, unverified=fact.confidence is Confidence.UNVERIFIED
+                    )
                     key = f"not-{fact_name.replace('_', '-')}"
                     clauses.append(legal_clause(key, right=run.names.right(right_id), office=office))
             if not clauses:

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 from msgspec.structs import replace
 
 from ipchain.answers import failures, moves
-from ipchain.answers.model import RegisterState, Statement
+from ipchain.answers.model import RegisterState, TopicStatement
 from ipchain.answers.rewrites import describe_rewrite
 from ipchain.answers.settings import add_cause_to_failure
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -20,16 +20,16 @@ from ipchain.sentences.sentence import Sentence
 _STATE_BY_TOPIC: Final[dict[str, RegisterState]] = {"split": "split", "break": "broken", "stall": "stalled"}
 
 
-class Diagnosis(NamedTuple):
+class RegisterDiagnosis(NamedTuple):
     """The state of the register, and the failure to report, if any. A register that is only overloaded is "whole"."""
 
     state: RegisterState
-    failure: Statement | None
+    failure: TopicStatement | None
 
 
-def diagnose_register(run: RunFacts) -> Diagnosis:
+def diagnose_register(run: RunFacts) -> RegisterDiagnosis:
     """Find the state of the register, whether the run has one ledger or several."""
-    return _diagnose_linked_ledgers(run) if run.parts else _diagnose_ledger(run)
+    return _diagnose_linked_ledgers(run) if run.ledgers else _diagnose_ledger(run)
 
 
 def prefix_with_ledger(ledger: str, clause: Sentence) -> Sentence:
@@ -37,14 +37,14 @@ def prefix_with_ledger(ledger: str, clause: Sentence) -> Sentence:
     return answer_clause("link-on-ledger", ledger=ledger, clause=clause)
 
 
-def _diagnose_ledger(run: RunFacts) -> Diagnosis:
+def _diagnose_ledger(run: RunFacts) -> RegisterDiagnosis:
     """Look for a split, then for lost final entries, a violated guarantee and a stall."""
-    split = run.split
-    failure: Statement | None
+    split = run.fork
+    failure: TopicStatement | None
     if split:
         failure = failures.describe_split(run, split)
     elif rewrite := describe_rewrite(run):
-        return Diagnosis("broken", rewrite)
+        return RegisterDiagnosis("broken", rewrite)
     else:
         failure = failures.describe_violation(run) or failures.describe_stall(run)
     state = _STATE_BY_TOPIC.get(failure.topic, "whole") if failure else "whole"
@@ -55,26 +55,29 @@ def _diagnose_ledger(run: RunFacts) -> Diagnosis:
     )
     overload = failures.describe_overload(run) if is_at_worst_late else None
     if overload and failure and has_stalled(run):
-        return Diagnosis(state, replace(failure, more=overload.first))
+        return RegisterDiagnosis(state, replace(failure, extra_clause=overload.main_clause))
     if overload:
-        return Diagnosis(state, overload)
+        return RegisterDiagnosis(state, overload)
     if failure:
-        return Diagnosis(state, add_cause_to_failure(run, failure))
-    return Diagnosis(state, None)
+        return RegisterDiagnosis(state, add_cause_to_failure(run, failure))
+    return RegisterDiagnosis(state, None)
 
 
-def _diagnose_linked_ledgers(run: RunFacts) -> Diagnosis:
+def _diagnose_linked_ledgers(run: RunFacts) -> RegisterDiagnosis:
     """Look for a violated guarantee of the links between the ledgers, then for a failure of one ledger."""
     has_link_failed = any(guarantee in LINK_GUARANTEES for guarantee, _ in failures.find_violated_guarantees(run))
     violation = failures.describe_violation(run) if has_link_failed else None
     if violation:
-        return Diagnosis("broken", moves.describe_duplicate_title(run, violation))
+        return RegisterDiagnosis("broken", moves.describe_duplicate_title(run, violation))
 
-    diagnoses = {ledger: _diagnose_ledger(ledger_run) for ledger, ledger_run in run.parts.items()}
+    diagnoses = {ledger: _diagnose_ledger(ledger_run) for ledger, ledger_run in run.ledgers.items()}
     # A failed ledger is reported in preference to one that is only overloaded.
     for ledger in sorted(diagnoses, key=lambda name: diagnoses[name].state == "whole"):
         state, failure = diagnoses[ledger]
         if failure is not None:
-            first_clause = prefix_with_ledger(ledger, failure.first)
-            return Diagnosis(state, replace(failure, first=first_clause, source=f"ledgers/{ledger}: {failure.source}"))
-    return Diagnosis("whole", None)
+            first_clause = prefix_with_ledger(ledger, failure.main_clause)
+            return RegisterDiagnosis(
+                state,
+                replace(failure, main_clause=first_clause, source_events=f"ledgers/{ledger}: {failure.source_events}"),
+            )
+    return RegisterDiagnosis("whole", None)

@@ -1,6 +1,6 @@
 """Describe the fees, declarations and royalties that are due on a right.
 
-An `Account` holds the state of one such duty. This module turns accounts into the clauses of an answer, using the
+An `DutyAccount` holds the state of one such duty. This module turns accounts into the clauses of an answer, using the
 `duty-*` and `royalty-*` templates in `sentences/en.toml`.
 """
 
@@ -11,9 +11,9 @@ from ipchain.answers.states import qualify_uncertain_end
 from ipchain.answers.unverified import fact_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
-from ipchain.rights.accounts import Account
+from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.items import RENEWAL_FEE, ROYALTY
-from ipchain.rights.royalties import AFTER_END
+from ipchain.rights.royalties import ROYALTY_AFTER_END_FACT
 from ipchain.scenario.sections.steps import License
 from ipchain.sentences.amounts import format_currency_amount
 from ipchain.sentences.clauses import MAX_LISTED, answer_clause, format_date, join_with_and, legal_clause
@@ -25,12 +25,12 @@ _STATES_BY_URGENCY = ("missed", "overdue", "stopped", "due", "running", "upcomin
 
 def describe_defaults(run: RunFacts, right: str) -> Iterator[Sentence]:
     """Describe the fees and declarations on a right that were missed or are overdue."""
-    for account in _rank_by_urgency(run.law.accounts(right)):
+    for account in _rank_by_urgency(run.legal_state.list_accounts(right)):
         if account.state in {"missed", "overdue"}:
             yield from _describe_account(run, account)
 
 
-def explain_debt(run: RunFacts, accounts: Iterable[Account]) -> Iterator[Sentence]:
+def explain_debt(run: RunFacts, accounts: Iterable[DutyAccount]) -> Iterator[Sentence]:
     """Explain the state of these accounts. Omit royalty balances, which the answer itself already states."""
     for account in _rank_by_urgency(accounts):
         for clause in _describe_account(run, account):
@@ -40,37 +40,37 @@ def explain_debt(run: RunFacts, accounts: Iterable[Account]) -> Iterator[Sentenc
 
 def describe_duties(run: RunFacts, right: str) -> Iterator[Sentence]:
     """Describe everything that is due on a right."""
-    for account in _rank_by_urgency(run.law.accounts(right)):
+    for account in _rank_by_urgency(run.legal_state.list_accounts(right)):
         yield from _describe_account(run, account)
 
 
 def describe_most_urgent(run: RunFacts) -> Iterator[Sentence]:
     """Describe the most urgent duties across all rights, up to a limit that keeps the answer short."""
-    accounts = (account for right in run.law.rights for account in run.law.accounts(right))
+    accounts = (account for right in run.legal_state.rights for account in run.legal_state.list_accounts(right))
     for account in _rank_by_urgency(accounts)[:MAX_LISTED]:
         yield from _describe_account(run, account)
 
 
-def _rank_by_urgency(accounts: Iterable[Account]) -> list[Account]:
+def _rank_by_urgency(accounts: Iterable[DutyAccount]) -> list[DutyAccount]:
     """Return the accounts worth reporting, the most urgent first."""
     reportable = [account for account in accounts if account.state in _STATES_BY_URGENCY]
     return sorted(reportable, key=lambda account: _STATES_BY_URGENCY.index(account.state))
 
 
-def _describe_account(run: RunFacts, account: Account) -> Iterator[Sentence]:
+def _describe_account(run: RunFacts, account: DutyAccount) -> Iterator[Sentence]:
     if account.duty == ROYALTY:
         yield from _describe_royalty(run, account)
     else:
         yield _describe_fee(run, account)
 
 
-def _describe_fee(run: RunFacts, account: Account) -> Sentence:
+def _describe_fee(run: RunFacts, account: DutyAccount) -> Sentence:
     """Describe when a fee or declaration is due and what it costs, or when missing it ended the right."""
     fact_path = "protection.grace" if account.duty == RENEWAL_FEE else f"duties.{account.duty}.due"
     is_unverified = fact_is_unverified(run, account.office, account.right, fact_path)
     names = {
         "right": run.names.right(account.right),
-        "office": run.names.marked(account.office, unverified=is_unverified),
+        "office": run.names.office_with_caveat(account.office, unverified=is_unverified),
         "duty": account.duty,
     }
     if account.due_on is None or account.last_day is None:
@@ -103,13 +103,13 @@ def _describe_fee(run: RunFacts, account: Account) -> Sentence:
     return clause
 
 
-def _is_lapse_date_known(run: RunFacts, account: Account) -> bool:
-    right = run.law.rights[account.right]
-    part = right.part(account.office, run.day)
-    return part is None or right.end(part).day is not None
+def _is_lapse_date_known(run: RunFacts, account: DutyAccount) -> bool:
+    right = run.legal_state.rights[account.right]
+    part = right.find_part(account.office, run.end_date)
+    return part is None or right.find_ending(part).day is not None
 
 
-def _describe_royalty(run: RunFacts, account: Account) -> Iterator[Sentence]:
+def _describe_royalty(run: RunFacts, account: DutyAccount) -> Iterator[Sentence]:
     """Describe a royalty: its end, its balance, charges for the time after the right, and the next instalment."""
     (licensee,) = account.debtors
     names = {"right": run.names.right(account.right), "party": run.names.party(licensee), "licence": account.reference}
@@ -145,7 +145,7 @@ def _describe_royalty(run: RunFacts, account: Account) -> Iterator[Sentence]:
         yield legal_clause("royalty-next", day=format_date(account.due_on), **names)
 
 
-def _find_offices_forbidding_royalty(run: RunFacts, account: Account) -> list[OfficeId]:
+def _find_offices_forbidding_royalty(run: RunFacts, account: DutyAccount) -> list[OfficeId]:
     """Find the offices whose law forbids the royalty that the licence still claims after the right has ended."""
     step = run.steps.get(account.reference)
     if step is None or not isinstance(step.act, License):
@@ -154,11 +154,11 @@ def _find_offices_forbidding_royalty(run: RunFacts, account: Account) -> list[Of
     if not (account.right_ended_on and licence.royalty and licence.royalty.after_end):
         return []
 
-    kind = run.law.rights[account.right].kind
+    kind = run.legal_state.rights[account.right].kind
     offices = []
     for code in licence.territory:
-        office = run.files[code]
-        permission = office.legal.fact(AFTER_END, kind)
+        office = run.all_profiles[code]
+        permission = office.legal.fact(ROYALTY_AFTER_END_FACT, kind)
         if permission is not None and not permission.value:
             offices.append(office.code)
     return offices

@@ -47,14 +47,14 @@ def classify_effect(row: EffectShown) -> Standing:
 
 def has_reportable_effect(run: RunFacts, step: str) -> bool:
     """Return whether the act was recorded, or counts in law although it was not."""
-    rows = run.effects.get(step, ())
-    is_entered = run.ruling(step) not in ("", "refused")
+    rows = run.legal_effects.get(step, ())
+    is_entered = run.get_step_or_entry_outcome(step) not in ("", "refused")
     return any(is_entered or row.has_effect == "yes" or row.reason == "crossed" for row in rows)
 
 
 def is_assignment_undone(run: RunFacts, step: Step) -> bool:
     """Return whether the step is an assignment that a decision on the title has undone."""
-    return any(row.reason == "sale-undone" for row in run.effects.get(step.id, ()))
+    return any(row.reason == "sale-undone" for row in run.legal_effects.get(step.id, ()))
 
 
 def explain_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iterator[Sentence]:
@@ -99,8 +99,8 @@ def _cite_deciding_fact(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:
     if not row.grounds:
         return
     fact_path, _, source, *_ = row.grounds[0]
-    kind = run.law.rights[row.right].kind if row.right in run.law.rights else None
-    fact = run.files[row.office].legal.fact(fact_path, kind)
+    kind = run.legal_state.rights[row.right].kind if row.right in run.legal_state.rights else None
+    fact = run.all_profiles[row.office].legal.fact(fact_path, kind)
     yield answer_clause("source", text=cite_fact(fact) if fact and fact.source == source else source)
 
 
@@ -108,8 +108,8 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
     """Describe what the step's outcome does not suggest, such as a recordal without effect, or effect without one."""
     if not has_reportable_effect(run, step.id):
         return
-    rows = run.effects.get(step.id, ())
-    is_entered = run.outcome(step.id) not in ("", "refused")
+    rows = run.legal_effects.get(step.id, ())
+    is_entered = run.get_step_outcome(step.id) not in ("", "refused")
 
     conflicting_steps = dict.fromkeys(step_id for row in rows for step_id in row.conflicts)
     if conflicting_steps:
@@ -117,11 +117,11 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
 
     for (state, reason_code, day), group in _group_by_standing(rows).items():
         if state == "contested":
-            if step.id not in run.crossed:
+            if step.id not in run.crossed_steps:
                 yield legal_clause("line-contested", why=legal_clause(reason_code))
         elif state == "ended":
             key = "line-right-ended" if reason_code in {"ended-with-right", "ended-with-goods"} else "line-act-ended"
-            yield legal_clause(key, offices=_name_offices(run, group), day=format_date(day or run.day))
+            yield legal_clause(key, offices=_name_offices(run, group), day=format_date(day or run.end_date))
         elif step.verb == "extend":
             continue
         elif state == "in-effect" and not is_entered:
@@ -155,4 +155,6 @@ def _group_by_standing(rows: _Rows) -> dict[tuple[Standing, str, date | None], l
 def _name_offices(run: RunFacts, rows: _Rows) -> Sentence:
     """List the offices of the rows, marking those where the effect rests on an unverified legal fact."""
     is_unverified = {row.office: effect_is_unverified(row) for row in rows}
-    return join_with_and(run.names.marked(office, unverified=is_unverified[office]) for office in is_unverified)
+    return join_with_and(
+        run.names.office_with_caveat(office, unverified=is_unverified[office]) for office in is_unverified
+    )

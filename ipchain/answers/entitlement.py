@@ -21,8 +21,8 @@ _ROUTES_WITH_ENTITLEMENT: Final = frozenset({"madrid", "hague"})
 def describe_unknown_entitlement(run: RunFacts) -> Iterator[Sentence]:
     """Name the parties without a home that came to hold a Madrid or Hague designation during the run."""
     holders: set[PartyId] = set()
-    for ledger in run.parts.values() or (run,):
-        for changes in ledger.law.changes.values():
+    for ledger in run.ledgers.values() or (run,):
+        for changes in ledger.legal_state.changes.values():
             for change in changes:
                 if change.entry.verb != IMPORT:
                     holders |= _find_holders(change.after, change.day) - _find_holders(change.before, change.day)
@@ -37,7 +37,9 @@ def _find_holders(right: Right | None, day: date) -> set[PartyId]:
     """Return the owners of a right that has a Madrid or Hague designation; of any other right, nobody."""
     if right is None:
         return set()
-    routes = {part.route for part in right.live_parts(day)} | {designation.route for designation in right.awaiting}
+    routes = {part.route for part in right.list_live_parts(day)} | {
+        designation.route for designation in right.pending_designations
+    }
     if routes.isdisjoint(_ROUTES_WITH_ENTITLEMENT):
         return set()
     return {token.owner for token in right.title.tokens}

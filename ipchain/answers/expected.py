@@ -54,9 +54,11 @@ def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sen
     if untested_ids and not unmet and result.ended == "completed":
         yield answer_clause("count-untested", checks=_name_checks(untested_ids))
 
-    if result.held_before:  # these checks hold under an earlier edition of the law
-        checks = _name_checks(result.held_before)
-        yield answer_clause("count-held-before", checks=checks, count=len(result.held_before), law=result.held_under)
+    if result.passing_under_older_law:  # these checks hold under an earlier edition of the law
+        checks = _name_checks(result.passing_under_older_law)
+        yield answer_clause(
+            "count-held-before", checks=checks, count=len(result.passing_under_older_law), law=result.older_law_edition
+        )
 
 
 def _name_checks(check_ids: Iterable[str]) -> Sentence:

@@ -6,17 +6,17 @@ A failure is reported before every other topic, whatever the scenario expected.
 from collections.abc import Iterator, Sequence
 
 from ipchain.answers.circumstances import describe_active_fault
-from ipchain.answers.model import Statement
+from ipchain.answers.model import TopicStatement
 from ipchain.answers.owners import describe_owners
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.overload import find_overload
 from ipchain.experiment.facts.records import Request
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.split import Side, Split
+from ipchain.experiment.facts.split import ForkBranch, LedgerFork
 from ipchain.experiment.facts.stalls import has_stalled, has_stopped, list_undecided_requests
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.office.endorsements import REFOUND
-from ipchain.scenario.completing.guarantees import FAULTS_STRIKE
+from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.scenario.sections.expectations import Always
 from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS, GUARANTEE_DESCRIPTIONS
 from ipchain.sentences.amounts import format_measured_rate
@@ -46,23 +46,23 @@ def find_violated_guarantees(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
         if (
             verdict.finding is finding_if_violated
             and guarantee in GUARANTEE_DESCRIPTIONS
-            and guarantee != FAULTS_STRIKE
+            and guarantee != FAULTS_TAKE_EFFECT
         ):
             yield guarantee, verdict
 
 
-def describe_split(run: RunFacts, split: Split) -> Statement:
+def describe_split(run: RunFacts, split: LedgerFork) -> TopicStatement:
     """Say when the ledger split, which offices hold each branch, and which entries they lack."""
     split_us = round_duration(split.at_us)
     source = f"BlockCommitted of {' and '.join(split.offices)} at height {split.height}; LedgerShown"
-    if len(split.sides) < 2:
+    if len(split.branches) < 2:
         offices = run.names.offices(split.offices)
         summary = answer_clause("split-ended", at=split_us, offices=offices, height=split.height)
-        return Statement("split", summary, answer_clause("split-one-left"), source, at_us=split.at_us)
+        return TopicStatement("split", summary, answer_clause("split-one-left"), source, at_us=split.at_us)
 
-    largest = split.sides[0]
-    smallest = split.sides[-1]
-    if len(split.sides) == 2:
+    largest = split.branches[0]
+    smallest = split.branches[-1]
+    if len(split.branches) == 2:
         facts = {
             "few": run.names.offices(smallest.offices),
             "count": len(smallest.offices),
@@ -70,7 +70,7 @@ def describe_split(run: RunFacts, split: Split) -> Statement:
         }
         summary = answer_clause("split", at=split_us, **facts)
     else:
-        groups = tuple(run.names.offices(side.offices) for side in split.sides)
+        groups = tuple(run.names.offices(side.offices) for side in split.branches)
         summary = answer_clause("split-several", at=split_us, count=len(groups), groups=groups)
 
     differences = [
@@ -79,31 +79,31 @@ def describe_split(run: RunFacts, split: Split) -> Statement:
         if other_side.entries - side.entries
     ]
     detail = join_clauses(differences) if differences else answer_clause("split-order")
-    return Statement("split", summary, detail, source, at_us=split.at_us)
+    return TopicStatement("split", summary, detail, source, at_us=split.at_us)
 
 
-def _describe_missing_entries(run: RunFacts, side: Side, other_side: Side) -> Sentence:
+def _describe_missing_entries(run: RunFacts, side: ForkBranch, other_side: ForkBranch) -> Sentence:
     """Name the entries that only the other side has if all are acts on rights; otherwise count them."""
-    facts = {"office": run.names.office(side.holder), "other": run.names.office(other_side.holder)}
+    facts = {"office": run.names.office(side.representative), "other": run.names.office(other_side.representative)}
     missing_digests = other_side.entries - side.entries
     entries = {
         entry.entry: entry
-        for _, entry in run.events(EntryExecuted)
-        if entry.office == other_side.holder and entry.entry in missing_digests and entry.verb != REFOUND
+        for _, entry in run.list_events(EntryExecuted)
+        if entry.office == other_side.representative and entry.entry in missing_digests and entry.verb != REFOUND
     }
 
-    steps = [run.steps.get(entry.reference) for entry in entries.values() if entry.outcome in TAKES_EFFECT]
+    steps = [run.steps.get(entry.reference) for entry in entries.values() if entry.outcome in EFFECTIVE_OUTCOMES]
     acts = [run.names.act(step) for step in steps if step and step.right]
     if acts and len(acts) == len(entries):
         return answer_clause("split-lacks-acts", acts=join_with_and(acts), **facts)
     return answer_clause("split-lacks", count=len(missing_digests), **facts)
 
 
-def describe_legal_effect_of_split(run: RunFacts, split: Split) -> Sentence:
+def describe_legal_effect_of_split(run: RunFacts, split: LedgerFork) -> Sentence:
     """Name a right whose owner differs between the branches, or else count the entries that some branch lacks."""
-    side_by_office = {office: side for side in split.sides for office in side.offices}
+    side_by_office = {office: side for side in split.branches for office in side.offices}
     first_record_by_right: dict[str, RegisterShown] = {}
-    for _, record in run.events(RegisterShown):
+    for _, record in run.list_events(RegisterShown):
         if record.office not in side_by_office or not record.owners:
             continue
         first_record = first_record_by_right.setdefault(record.right, record)
@@ -112,7 +112,7 @@ def describe_legal_effect_of_split(run: RunFacts, split: Split) -> Sentence:
             owners = join_with_and((_describe_owners(run, first_record), _describe_owners(run, record)))
             return legal_clause("law-two-owners", right=run.names.right(record.right), owners=owners)
 
-    branches = [side.entries for side in split.sides]
+    branches = [side.entries for side in split.branches]
     disputed_entries = frozenset.union(*branches) - frozenset.intersection(*branches)
     signers = {run.entries[entry][1].signer for entry in disputed_entries if entry in run.entries}
     if not signers:
@@ -125,7 +125,7 @@ def _describe_owners(run: RunFacts, record: RegisterShown) -> Sentence:
     return answer_clause("right-at", right=describe_owners(run, record.owners), office=run.names.office(record.office))
 
 
-def describe_violation(run: RunFacts) -> Statement | None:
+def describe_violation(run: RunFacts) -> TopicStatement | None:
     """Describe the first guarantee that was violated, or return None.
 
     Late agreement after faults comes last, and is left out while requests are undecided: a stall explains it better.
@@ -142,7 +142,7 @@ def describe_violation(run: RunFacts) -> Statement | None:
     else:
         summary = answer_clause("broke-agreement")
     source = f"the evidence of the check {verdict.id}"
-    return Statement("break", summary, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
+    return TopicStatement("break", summary, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
 
 
 def _rank_violation(violation: tuple[str, Verdict]) -> tuple[bool, int]:
@@ -157,25 +157,25 @@ def describe_waiting_requests(run: RunFacts, waiting: Sequence[Request]) -> Sent
     return answer_clause("left-waiting", count=len(waiting), offices=offices, waited=waited_us)
 
 
-def describe_overload(run: RunFacts) -> Statement | None:
+def describe_overload(run: RunFacts) -> TopicStatement | None:
     """Give the offered load, the throughput and the growth of the queue. None if the register was not overloaded."""
-    overload = find_overload(run, run.timings) if run.scenario.load else None
+    overload = find_overload(run, run.request_timings) if run.scenario.load else None
     if overload is None:
         return None
 
     summary = answer_clause(
         "overload",
-        offered=format_measured_rate(overload.per_second(overload.offered)),
-        finished=format_measured_rate(overload.per_second(overload.finished)),
+        offered=format_measured_rate(overload.to_rate_per_second(overload.offered)),
+        finished=format_measured_rate(overload.to_rate_per_second(overload.finished)),
         queued=f"{overload.queued:,}",
         since=round_duration(overload.since_us),
         until=round_duration(overload.until_us),
     )
     detail = answer_clause("overload-left", left=f"{overload.left:,}")
-    return Statement("overload", summary, detail, "Requested and EntryExecuted", at_us=overload.until_us)
+    return TopicStatement("overload", summary, detail, "Requested and EntryExecuted", at_us=overload.until_us)
 
 
-def describe_stall(run: RunFacts) -> Statement | None:
+def describe_stall(run: RunFacts) -> TopicStatement | None:
     """Describe a stall, or return None if there was none.
 
     In a stall, requests stay undecided, and either no office makes progress or the faults ended long before.
@@ -205,4 +205,4 @@ def describe_stall(run: RunFacts) -> Statement | None:
     summary = answer_clause("stall", waiting=describe_waiting_requests(run, waiting))
     source = f"Requested {oldest_request.id} without EntryExecuted"
     step_id = oldest_request.id if oldest_request.is_step else ""
-    return Statement("stall", summary, detail, source, step_id, oldest_request.due_us)
+    return TopicStatement("stall", summary, detail, source, step_id, oldest_request.due_us)

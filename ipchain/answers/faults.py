@@ -5,21 +5,21 @@ from itertools import islice
 
 from ipchain.answers.circumstances import describe_active_fault
 from ipchain.answers.failures import describe_waiting_requests
-from ipchain.answers.model import Statement
+from ipchain.answers.model import TopicStatement
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.records import Request
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
-from ipchain.metrics.requests import IN_TIME_US
+from ipchain.metrics.requests import AVAILABILITY_LIMIT_US
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.scenario.completing.guarantees import FAULTS_STRIKE
+from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.sentences.clauses import answer_clause, as_clause, join_clauses, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, LedgerShown, OfficeStarted
 from ipchain.trace.events import EvidenceHeld, Lied
 
 
-def describe_agreed_ledger(run: RunFacts) -> Statement:
+def describe_agreed_ledger(run: RunFacts) -> TopicStatement:
     """Say that the offices agreed on one ledger, and how many entries it has. This fits any run without a split."""
     entry_count = run.count_entries_after(-1)
     if not entry_count:
@@ -27,35 +27,37 @@ def describe_agreed_ledger(run: RunFacts) -> Statement:
     elif len(run.profiles) == 1:
         summary = answer_clause("one-office", office=run.names.offices(run.profiles), count=entry_count)
     else:
-        key = "one-ledger-honest" if run.liars else "one-ledger"
-        summary = answer_clause(key, offices=len(run.honest), count=entry_count)
-    return Statement(
+        key = "one-ledger-honest" if run.byzantine_offices else "one-ledger"
+        summary = answer_clause(key, offices=len(run.honest_offices), count=entry_count)
+    return TopicStatement(
         "requests", summary, describe_fault_impact(run), "BlockCommitted and EntryExecuted of every office"
     )
 
 
-def describe_durability(run: RunFacts) -> Statement:
+def describe_durability(run: RunFacts) -> TopicStatement:
     """Say whether every committed block still exists at the end of the run."""
-    end_heights = [event.height for _, event in run.events(LedgerShown)]
+    end_heights = [event.height for _, event in run.list_events(LedgerShown)]
     entry_count = run.count_entries_after(-1)
     if not end_heights or not entry_count:
         return describe_agreed_ledger(run)
 
-    blocks = [event for _, event in run.events(BlockCommitted)]
+    blocks = [event for _, event in run.list_events(BlockCommitted)]
     committed_height = max((block.height for block in blocks), default=0)
     if max(end_heights) < committed_height:
         summary = answer_clause("blocks-gone", held=max(end_heights), final=committed_height)
     else:
         last_entry_height = max((block.height for block in blocks if block.entries), default=0)
         complete_copies = sum(height >= last_entry_height for height in end_heights)
-        summary = answer_clause("nothing-lost", count=entry_count, holders=complete_copies, offices=len(run.honest))
+        summary = answer_clause(
+            "nothing-lost", count=entry_count, holders=complete_copies, offices=len(run.honest_offices)
+        )
 
     first_fault_us = run.faults[0].from_us if run.faults else None
     source = "BlockCommitted, LedgerShown; LeaderChosen, Requested"
-    return Statement("fault", summary, describe_fault_impact(run), source, at_us=first_fault_us)
+    return TopicStatement("fault", summary, describe_fault_impact(run), source, at_us=first_fault_us)
 
 
-def describe_lost_votes(run: RunFacts) -> Statement | None:
+def describe_lost_votes(run: RunFacts) -> TopicStatement | None:
     """Name an office that may have forgotten its votes, and say whether the others made progress. None if none did."""
     if not run.lost_votes:
         return None
@@ -68,7 +70,7 @@ def describe_lost_votes(run: RunFacts) -> Statement | None:
         summary = answer_clause("vote-lost", office=office, since=since_us)
     else:
         summary = answer_clause("vote-regained", office=office, since=since_us, until=round_duration(loss.until_us))
-    return Statement(
+    return TopicStatement(
         "fault",
         summary,
         describe_progress_since(run, loss.since_us),
@@ -79,8 +81,8 @@ def describe_lost_votes(run: RunFacts) -> Statement | None:
 
 def describe_untested_fault(run: RunFacts) -> Sentence | None:
     """Warn that a fault hit nothing, so that the run does not show how the register copes with it. Otherwise None."""
-    verdict = next((check for check in run.result.verdicts if check.built_in and check.id == FAULTS_STRIKE), None)
-    if verdict is None or not verdict.checks or verdict.finding is not Finding.NOT_TESTED or not run.result.complete:
+    verdict = next((check for check in run.result.verdicts if check.built_in and check.id == FAULTS_TAKE_EFFECT), None)
+    if verdict is None or not verdict.checks or verdict.finding is not Finding.NOT_TESTED or not run.result.is_complete:
         return None
     return answer_clause("fault-missed", what=as_clause(verdict.observed))
 
@@ -107,7 +109,7 @@ def _describe_longest_wait(run: RunFacts, office: str) -> Sentence | None:
     requests = [
         request
         for request in run.requests.values()
-        if office in {"", request.office} and (request.decided_us is not None or request.office in run.honest)
+        if office in {"", request.office} and (request.decided_us is not None or request.office in run.honest_offices)
     ]
     if not requests or list_undecided_requests(run):
         return None
@@ -115,7 +117,7 @@ def _describe_longest_wait(run: RunFacts, office: str) -> Sentence | None:
     slowest = max(requests, key=run.measure_wait)
     if slowest.decided_us is None:
         return describe_waiting_requests(run, [request for request in requests if request.decided_us is None])
-    if slowest.is_step and run.measure_wait(slowest) >= IN_TIME_US:
+    if slowest.is_step and run.measure_wait(slowest) >= AVAILABILITY_LIMIT_US:
         return None
     return answer_clause(
         "slowest", office=run.names.office(slowest.office), waited=round_duration(run.measure_wait(slowest))
@@ -132,7 +134,7 @@ def name_step_with_fault(run: RunFacts, step_id: str) -> Sentence:
 
 def describe_long_wait(run: RunFacts, request: Request) -> Sentence | None:
     """Say how long a step waited and how many later requests overtook it. None if it was in time or has no entry."""
-    if request.entry is None or run.measure_wait(request) < IN_TIME_US:
+    if request.entry is None or run.measure_wait(request) < AVAILABILITY_LIMIT_US:
         return None
     return join_clauses((_describe_step_wait(run, request), _describe_overtaking(run, request, request.entry)))
 
@@ -166,9 +168,9 @@ def _describe_consequences(run: RunFacts) -> Iterator[Sentence]:
     if waiting := list_undecided_requests(run):
         yield describe_waiting_requests(run, waiting)
 
-    if misbehaviour := run.events(Lied):
+    if misbehaviour := run.list_events(Lied):
         byzantine_offices = run.names.offices(event.office for _, event in misbehaviour)
-        evidence_holders = {event.office for _, event in run.events(EvidenceHeld)}
+        evidence_holders = {event.office for _, event in run.list_events(EvidenceHeld)}
         if evidence_holders:
             yield answer_clause("lied-proven", liars=byzantine_offices, count=len(evidence_holders))
         else:
@@ -177,7 +179,7 @@ def _describe_consequences(run: RunFacts) -> Iterator[Sentence]:
     decided_steps = [request for request in run.requests.values() if request.is_step and request.decided_us is not None]
     if decided_steps:
         slowest = max(decided_steps, key=run.measure_wait)
-        if run.measure_wait(slowest) >= IN_TIME_US:
+        if run.measure_wait(slowest) >= AVAILABILITY_LIMIT_US:
             yield _describe_step_wait(run, slowest)
 
     yield from _describe_longest_lag(run)
@@ -187,7 +189,7 @@ def _describe_consequences(run: RunFacts) -> Iterator[Sentence]:
 def _describe_longest_lag(run: RunFacts) -> Iterator[Sentence]:
     """Name the office that lacked a non-empty committed block for the longest time, if that was long."""
     first_commit_times: dict[Height, Micros] = {}
-    for at_us, event in run.events(BlockCommitted):
+    for at_us, event in run.list_events(BlockCommitted):
         if event.entries:
             first_commit_times.setdefault(event.height, at_us)
 
@@ -197,7 +199,7 @@ def _describe_longest_lag(run: RunFacts) -> Iterator[Sentence]:
         for height, committed_us in first_commit_times.items()
     )
     lag_us, since_us, office, has_caught_up = max(lags, default=(0, 0, OfficeId(""), True))
-    if lag_us < IN_TIME_US:
+    if lag_us < AVAILABILITY_LIMIT_US:
         return
 
     halfway_us = since_us + lag_us // 2
@@ -211,10 +213,10 @@ def _describe_longest_lag(run: RunFacts) -> Iterator[Sentence]:
 
 def _find_block_arrival_times(run: RunFacts) -> dict[OfficeId, dict[Height, Micros]]:
     """Find when each office first had each height, whether it committed the block or started with it."""
-    commits = [(at_us, event.office, event.height) for at_us, event in run.events(BlockCommitted)]
-    starts = [(at_us, event.office, event.height) for at_us, event in run.events(OfficeStarted)]
+    commits = [(at_us, event.office, event.height) for at_us, event in run.list_events(BlockCommitted)]
+    starts = [(at_us, event.office, event.height) for at_us, event in run.list_events(OfficeStarted)]
 
-    times_by_office: dict[OfficeId, dict[Height, Micros]] = {office: {} for office in run.honest}
+    times_by_office: dict[OfficeId, dict[Height, Micros]] = {office: {} for office in run.honest_offices}
     for at_us, office, height in sorted(commits + starts):
         arrival_times = times_by_office.setdefault(office, {})
         new_heights = range(len(arrival_times) + 1, height + 1)
@@ -224,7 +226,7 @@ def _find_block_arrival_times(run: RunFacts) -> dict[OfficeId, dict[Height, Micr
 
 def _describe_leaderless_time(run: RunFacts) -> Iterator[Sentence]:
     """Give the longest time without a leader that began during a fault, if it lasted at least half a second."""
-    vacancies = run.leadership.vacancies(run.end_us)
+    vacancies = run.leadership.list_vacancies(run.end_us)
     durations = [
         end_us - start_us for start_us, end_us in vacancies if start_us and describe_active_fault(run, start_us, None)
     ]

@@ -28,20 +28,22 @@ def build_metric_check(question: Question) -> Expectation:
     office = OfficeId(question.at_office) or None
     template = question.like or Expectation("asked", "limit", Limit(question.name, ""), "should", "", "", "", 0)
     verb = template.check.of if isinstance(template.check, Limit) else None
-    check = Limit(question.name, question.stat or ALL_METRICS[question.name].stat, verb, office, low=Fraction(0))
+    check = Limit(
+        question.name, question.stat or ALL_METRICS[question.name].default_stat, verb, office, low=Fraction(0)
+    )
     return replace(template, check=check)
 
 
 def measure_interoperability(result: Result) -> Interoperability:
     """Return the run's own measures of interoperability. Those of a stored run are taken from its trace."""
-    return result.interoperability or Interoperability(result.scenario, result.trace.compact, result.on_record)
+    return result.interoperability or Interoperability(result.scenario, result.trace.compact, result.record_counts)
 
 
 def read_metric(run: RunFacts, limit: Expectation) -> MetricReading:
     """Read the metric that the limit names. With several ledgers, a per-ledger metric is that of the worst ledger."""
     check = limit.check
     assert isinstance(check, Limit), check
-    if run.parts and check.metric not in LINK_METRICS:
+    if run.ledgers and check.metric not in LINK_METRICS:
         return _read_worst_ledger(run, limit, check)
 
     measurement = next((candidate for candidate in run.result.measurements if candidate.name == check.metric), None)
@@ -53,7 +55,7 @@ def read_metric(run: RunFacts, limit: Expectation) -> MetricReading:
 
 def _read_worst_ledger(run: RunFacts, limit: Expectation, check: Limit) -> MetricReading:
     readings: list[tuple[Fraction, int]] = []
-    for ledger, ledger_run in run.parts.items():
+    for ledger, ledger_run in run.ledgers.items():
         if limit.ledger in {"", ledger} and check.at_office in {None, *ledger_run.profiles}:
             value, samples = read_metric(ledger_run, limit)
             if value is not None:
@@ -67,16 +69,16 @@ def _read_worst_ledger(run: RunFacts, limit: Expectation, check: Limit) -> Metri
 def _compute_from_trace(run: RunFacts, limit: Expectation) -> MetricReading:
     """Feed the trace to a checker of the limit, and take the value that it observed."""
     folds = Folds(run.scenario)
-    folds.of(InteropSource).measures = measure_interoperability(run.result)
+    folds.get_or_create(InteropSource).measures = measure_interoperability(run.result)
     checker = (
         build_cross_ledger_checker(limit, run.scenario)
-        if run.parts
+        if run.ledgers
         else build_limit_checker(limit, run.scenario, folds)
     )
     show_events([checker], run.trace.compact, attach_meters(folds, run.trace))
 
-    verdict = checker.verdict(run.end_us)
-    facts = getattr(verdict.observed, "facts", {})
+    verdict = checker.evaluate(run.end_us)
+    facts = getattr(verdict.observed, "arguments", {})
     if isinstance(facts.get("value"), Amount):
         return facts["value"].value, verdict.checks
     return None, facts.get("samples", 0)

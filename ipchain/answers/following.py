@@ -8,15 +8,15 @@ from collections.abc import Iterator
 from functools import partial
 
 from ipchain.answers.effects import is_assignment_undone
-from ipchain.answers.model import Statement, Tone
+from ipchain.answers.model import Tone, TopicStatement
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.fit import compute_fit, compute_required_quorum, count_offices_needed, find_remedies
 from ipchain.governance.motions import KIND_OF
-from ipchain.metrics.following import Constitutions, find_following_tests
-from ipchain.metrics.identities import Identities, Revocation
-from ipchain.metrics.packets import Journey
+from ipchain.metrics.following import ConstitutionTracker, find_following_tests
+from ipchain.metrics.identities import IdentityMetrics, RevocationProgress
+from ipchain.metrics.packets import PacketJourney
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.describing.fit_forecast import format_fit
 from ipchain.scenario.reading.figures import format_exact_share
@@ -34,15 +34,15 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BallotTaken, HolderNamed, MotionOpened, OnLedger
 
 
-def describe_followed_decision(run: RunFacts, step: Step) -> Statement:
+def describe_followed_decision(run: RunFacts, step: Step) -> TopicStatement:
     """Say whether the receiving ledger followed the decision, and what would have helped if it had too few votes."""
     assert isinstance(step.act, Recognise), step
     proposal = run.steps[step.act.source]
     assert isinstance(proposal.act, Propose), proposal
-    purpose = run.names.written(partial(describe_motion, proposal.act.content))
+    purpose = run.names.build_localized_text(partial(describe_motion, proposal.act.content))
     facts = {"receiver": step.ledger, "sender": proposal.ledger, "purpose": purpose}
-    result = run.results[step.id]
-    journey = next((candidate for candidate in run.journeys if candidate.step == step.id), None)
+    result = run.step_results[step.id]
+    journey = next((candidate for candidate in run.packet_journeys if candidate.step_id == step.id), None)
 
     remedy = None
     if not result.outcome:
@@ -58,30 +58,32 @@ def describe_followed_decision(run: RunFacts, step: Step) -> Statement:
         else:
             summary = answer_clause("follows-too-few", **facts, **counts)
             remedy = _describe_remedy(run, journey, step)
-    return Statement("crossing", summary, remedy, f"OnLedger and StepDecided of {step.id}", step.id, result.decided_us)
+    return TopicStatement(
+        "crossing", summary, remedy, f"OnLedger and StepDecided of {step.id}", step.id, result.decided_us
+    )
 
 
-def _find_constitutions_before(run: RunFacts, until_us: int | None) -> Constitutions:
-    earlier_events = ((at_us, event) for at_us, event in run.events(OnLedger) if at_us < (until_us or 0))
-    return Constitutions(run.scenario, earlier_events)
+def _find_constitutions_before(run: RunFacts, until_us: int | None) -> ConstitutionTracker:
+    earlier_events = ((at_us, event) for at_us, event in run.list_events(OnLedger) if at_us < (until_us or 0))
+    return ConstitutionTracker(run.scenario, earlier_events)
 
 
-def _count_votes(run: RunFacts, journey: Journey, receiver: str) -> dict[str, int]:
+def _count_votes(run: RunFacts, journey: PacketJourney, receiver: str) -> dict[str, int]:
     """Count the `yes` votes, the sender's `members`, and the votes `needed` by the receiver.
 
     If the turnout misses the receiver's quorum, give it as `voted` in place of `yes`; `needed` is then the quorum.
     """
     motion = journey.sent.right
-    events = [(at_us, event.seen) for at_us, event in run.events(OnLedger) if at_us <= journey.sent_at]
+    events = [(at_us, event.seen) for at_us, event in run.list_events(OnLedger) if at_us <= journey.sent_at]
     ballots = [event.choice for _, event in events if type(event) is BallotTaken and event.motion == motion]
     turnout = len(ballots) - ballots.count("abstain")
     opened_us = next((at_us for at_us, event in events if type(event) is MotionOpened and event.motion == motion), 0)
-    member_count = len(_find_constitutions_before(run, opened_us).of[journey.sender].members)
+    member_count = len(_find_constitutions_before(run, opened_us).by_ledger[journey.sender].members)
 
-    constitutions = _find_constitutions_before(run, journey.taken_at)
-    kind = KIND_OF[type(constitutions.contents[motion])]
+    constitutions = _find_constitutions_before(run, journey.received_at)
+    kind = KIND_OF[type(constitutions.motion_contents[motion])]
     test = find_following_tests(run.scenario, journey.sender, receiver).get(kind, DEFAULT_TEST)
-    rule = constitutions.of[receiver].rule_for(kind)
+    rule = constitutions.by_ledger[receiver].rule_for(kind)
 
     if test == "own-quota":
         quorum = compute_required_quorum(rule, member_count)
@@ -91,15 +93,15 @@ def _count_votes(run: RunFacts, journey: Journey, receiver: str) -> dict[str, in
     return {"yes": ballots.count("yes"), "members": member_count, "needed": needed}
 
 
-def _describe_remedy(run: RunFacts, journey: Journey, step: Step) -> Sentence | None:
+def _describe_remedy(run: RunFacts, journey: PacketJourney, step: Step) -> Sentence | None:
     """Say how well the two constitutions fitted at the refusal, and which change of a quota would make them fit.
 
     Add how many later decisions were followed. Return None if the fit or the change cannot be computed.
     """
-    constitutions = _find_constitutions_before(run, journey.taken_at)
-    kind = KIND_OF[type(constitutions.contents[journey.sent.right])]
-    sender = constitutions.of[journey.sender]
-    receiver = constitutions.of[step.ledger]
+    constitutions = _find_constitutions_before(run, journey.received_at)
+    kind = KIND_OF[type(constitutions.motion_contents[journey.sent.right])]
+    sender = constitutions.by_ledger[journey.sender]
+    receiver = constitutions.by_ledger[step.ledger]
     test = find_following_tests(run.scenario, journey.sender, step.ledger)[kind]
     try:
         fit = format_fit(compute_fit(sender, receiver, kind, test).share)
@@ -109,30 +111,32 @@ def _describe_remedy(run: RunFacts, journey: Journey, step: Step) -> Sentence | 
     if quotas is None:
         return None
 
-    if quotas.raised:
+    if quotas.raised_sender_quota:
         remedy = answer_clause(
-            "follows-remedy", fit=fit, quota=format_exact_share(quotas.raised), ledger=journey.sender
+            "follows-remedy", fit=fit, quota=format_exact_share(quotas.raised_sender_quota), ledger=journey.sender
         )
-    elif quotas.lowered:
-        remedy = answer_clause("follows-remedy", fit=fit, quota=format_exact_share(quotas.lowered), ledger=step.ledger)
+    elif quotas.lowered_receiver_quota:
+        remedy = answer_clause(
+            "follows-remedy", fit=fit, quota=format_exact_share(quotas.lowered_receiver_quota), ledger=step.ledger
+        )
     else:
         remedy = answer_clause("follows-no-remedy", fit=fit)
 
     followed_later = sum(
         later.sent.kind == "decision" and later.has_effect and later.sent_at > journey.sent_at
-        for later in run.journeys
+        for later in run.packet_journeys
         if later.sent.link == journey.sent.link and later.sender == journey.sender
     )
     return join_clauses((remedy, answer_clause("follows-later", count=followed_later) if followed_later else None))
 
 
-def describe_registry(run: RunFacts, *, holders_first: bool = False) -> Statement | None:
+def describe_registry(run: RunFacts, *, holders_first: bool = False) -> TopicStatement | None:
     """Describe the slowest key revocation, and how holders' names were resolved. None if the registry did neither."""
-    identities = Identities(run.scenario, run.trace.compact)
+    identities = IdentityMetrics(run.scenario, run.trace.compact)
     # A revocation that is still incomplete counts as the slowest.
     slowest = max(
         identities.revocations.values(),
-        key=lambda revocation: (revocation.took_us is None, revocation.took_us),
+        key=lambda revocation: (revocation.duration_us is None, revocation.duration_us),
         default=None,
     )
 
@@ -148,42 +152,42 @@ def describe_registry(run: RunFacts, *, holders_first: bool = False) -> Statemen
 
     detail = clauses[1] if len(clauses) > 1 else None
     source = "OnLedger: KeyChanged, MembersBelieved, HolderNamed"
-    return Statement("key", clauses[0], detail, source, at_us=slowest.at if slowest else None)
+    return TopicStatement("key", clauses[0], detail, source, at_us=slowest.revoked_at if slowest else None)
 
 
-def _describe_revocation(run: RunFacts, revocation: Revocation) -> Sentence:
+def _describe_revocation(run: RunFacts, revocation: RevocationProgress) -> Sentence:
     """Say how long the revoked key stayed valid, and how many entries that its thief made meanwhile still stand."""
     office = run.names.office(revocation.office)
-    if revocation.took_us is None:
-        ledgers = join_with_and(make_literal_clause(f'"{ledger}"') for ledger in revocation.counts_on)
-        waited_us = round_duration(run.end_us - revocation.at)
+    if revocation.duration_us is None:
+        ledgers = join_with_and(make_literal_clause(f'"{ledger}"') for ledger in revocation.accepting_ledgers)
+        waited_us = round_duration(run.end_us - revocation.revoked_at)
         clause = answer_clause("revoked-not-yet", office=office, ledgers=ledgers, waited=waited_us)
     else:
         clause = answer_clause(
             "revoked-everywhere",
             office=office,
-            count=len({*revocation.for_entries, *revocation.for_proofs}),
-            took=round_duration(revocation.took_us, up=True),
+            count=len({*revocation.entry_cutoffs, *revocation.proof_cutoffs}),
+            took=round_duration(revocation.duration_us, up=True),
         )
 
     standing_entries = sum(not is_assignment_undone(run, step) for step in _find_steps_by_thief(run, revocation))
     return answer_clause("revoked-but", clause=clause, count=standing_entries) if standing_entries else clause
 
 
-def _find_steps_by_thief(run: RunFacts, revocation: Revocation) -> Iterator[Step]:
+def _find_steps_by_thief(run: RunFacts, revocation: RevocationProgress) -> Iterator[Step]:
     """Yield the thief's steps that took effect after the revocation, but before it reached their ledger."""
     for step in run.scenario.steps:
         uses_revoked_key = step.by_thief and getattr(step.act, "at_office", None) == revocation.office
-        if not uses_revoked_key or run.outcome(step.id) not in EFFECTIVE_OUTCOMES:
+        if not uses_revoked_key or run.get_step_outcome(step.id) not in EFFECTIVE_OUTCOMES:
             continue
-        decided_us = run.results[step.id].decided_us or 0
-        valid_until_us = revocation.for_entries.get(step.ledger) or run.end_us
-        if revocation.at <= decided_us <= valid_until_us:
+        decided_us = run.step_results[step.id].decided_us or 0
+        valid_until_us = revocation.entry_cutoffs.get(step.ledger) or run.end_us
+        if revocation.revoked_at <= decided_us <= valid_until_us:
             yield step
 
 
 def _find_corrections(run: RunFacts) -> Iterator[HolderNamed]:
-    for _, event in run.events(OnLedger):
+    for _, event in run.list_events(OnLedger):
         if type(event.seen) is HolderNamed and event.seen.version and event.ledger == run.scenario.registry:
             yield event.seen
 
@@ -193,25 +197,25 @@ def describe_registry_steps(run: RunFacts) -> Iterator[tuple[str, tuple[Sentence
 
     An enrolment or correction shows the holder's identifier, and a recognised decision shows `followed`.
     """
-    registry_events = (event.seen for _, event in run.events(OnLedger) if event.ledger == run.scenario.registry)
+    registry_events = (event.seen for _, event in run.list_events(OnLedger) if event.ledger == run.scenario.registry)
     holder_by_step = {event.reference: event.holder for event in registry_events if type(event) is HolderNamed}
     for step in run.scenario.steps:
         if step.id in holder_by_step:
             yield step.id, (answer_clause("line-holder", number=str(holder_by_step[step.id])), "done")
-        elif isinstance(step.act, Recognise) and step.act.decision_of and run.outcome(step.id) == "final":
+        elif isinstance(step.act, Recognise) and step.act.decision_of and run.get_step_outcome(step.id) == "final":
             yield step.id, (answer_clause("line-followed"), "done")
 
 
-def _describe_holders(run: RunFacts, identities: Identities) -> Sentence | None:
+def _describe_holders(run: RunFacts, identities: IdentityMetrics) -> Sentence | None:
     """Say whether the registry linked every spelling to its true holder. None if no name was enrolled."""
-    records = identities.named.get(run.scenario.registry, {}).values()
+    records = identities.holder_identifiers.get(run.scenario.registry, {}).values()
     if not records:
         return None
     facts = {"count": len(records), "holders": len({record.party for record in records})}
 
-    pairs = identities.pairs
-    false_matches = pairs.joined - pairs.right
-    missed_matches = pairs.true - pairs.right
+    pairs = identities.linkage_pairs
+    false_matches = pairs.joined_count - pairs.correct_count
+    missed_matches = pairs.true_count - pairs.correct_count
     if false_matches or missed_matches:
         return answer_clause("holders-wrong", wrong=false_matches, missed=missed_matches, **facts)
 

@@ -30,23 +30,23 @@ _CLAUSES_WITH_TIME_LIMIT: Final = (clauses.RENEWAL, clauses.DUTIES, clauses.INTE
 
 def find_grounds_by_office(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]:
     """Find, by office, the grounds of the step's own entry and of the responses of the offices that it addressed."""
-    if not run.law.is_known:
+    if not run.legal_state.is_known:
         return {}
 
-    journeys = [journey for journey in run.journeys if journey.step == step.id]
+    journeys = [journey for journey in run.packet_journeys if journey.step_id == step.id]
     addressed_offices = {journey.sent.to_office for journey in journeys}
     if isinstance(step.act, Extend):
         addressed_offices.update(step.act.to)
     # A recognition names no right and has no entry of its own on it: the entry that took its packet decides.
-    deliveries = {(journey.taken_at, journey.sent.to_office) for journey in journeys if not step.right}
+    deliveries = {(journey.received_at, journey.sent.to_office) for journey in journeys if not step.right}
     right_id = step.right or next((journey.sent.right for journey in journeys), step.id)
 
     grounds_by_office: dict[OfficeId, Grounds] = {}
     awaited_offices: set[OfficeId] = set()
-    for entry, receipt in run.law.receipts.get(right_id, ()):
+    for entry, receipt in run.legal_state.receipts.get(right_id, ()):
         office = receipt.grounds.office if receipt.grounds else None
-        if receipt.changed:
-            office = receipt.changed[0]
+        if receipt.changed_registers:
+            office = receipt.changed_registers[0]
         is_response = entry.verb in {"answer", "take"}
         is_awaited_response = is_response and office in awaited_offices
 
@@ -107,7 +107,7 @@ def describe_grounds(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True)
     if periods:
         rule = question_clause("rule-with", words=rule, facts=join_with_and(periods))
     if grounds.office and grounds.facts:
-        office = run.names.marked(grounds.office, unverified=grounds.is_unverified)
+        office = run.names.office_with_caveat(grounds.office, unverified=grounds.is_unverified)
         rule = question_clause("rule-at", office=office, rule=rule)
     rule = answer_clause("by-sources", clause=rule, sources=cite_sources(grounds))
     return _add_dates(rule, grounds, is_time_limit_of_act=is_of_act)
@@ -127,13 +127,13 @@ def cite_sources(grounds: Grounds) -> Sentence:
     """Cite the article of the treaty and the sources of the office's legal facts, each source once."""
     citations = [make_literal_clause(grounds.article)] if grounds.article else []
 
-    fact_by_source = {(fact.source, fact.borrowed_from): fact for fact in grounds.stated}
+    fact_by_source = {(fact.source, fact.borrowed_from): fact for fact in grounds.stated_facts}
     for source, last_fact in fact_by_source.items():
-        articles = [fact.article for fact in grounds.stated if (fact.source, fact.borrowed_from) == source]
+        articles = [fact.article for fact in grounds.stated_facts if (fact.source, fact.borrowed_from) == source]
         combined_fact = replace(last_fact, article=", ".join(_keep_most_specific(articles)))
         citations.append(answer_clause("source", text=cite_fact(combined_fact)))
 
-    if grounds.missing:
+    if grounds.missing_paths:
         citations.append(answer_clause("file-is-silent", office=grounds.office))
     return join_clauses(citations) if citations else answer_clause("rule-of-the-model")
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.imports import Imports, OfficeImport
+from ipchain.metrics.imports import ImportTracker, OfficeImport
 from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 
@@ -12,7 +12,7 @@ def describe_imports(run: RunFacts) -> Iterator[Sentence]:
     """Yield one clause for each office that has existing rights to import."""
     if not run.scenario.holdings:
         return
-    imports = run.apply_fold(Imports())
+    imports = run.apply_fold(ImportTracker())
     for holdings in run.scenario.holdings:
         progress = imports.by_office.get(holdings.office)
         if progress is None:
@@ -24,8 +24,8 @@ def describe_imports(run: RunFacts) -> Iterator[Sentence]:
 def _describe_progress(run: RunFacts, progress: OfficeImport) -> Sentence:
     facts = {
         "office": run.names.office(progress.office),
-        "entered": Count(progress.entered),
-        "total": Count(progress.records),
+        "entered": Count(progress.entered_count),
+        "total": Count(progress.record_count),
     }
     duration_us = progress.catch_up_us
     if duration_us is None:
@@ -33,11 +33,11 @@ def _describe_progress(run: RunFacts, progress: OfficeImport) -> Sentence:
     else:
         clauses = [answer_clause("import-done", took=round_duration(duration_us, up=True), **facts)]
 
-    if progress.unreadable:
-        clauses.append(answer_clause("import-unreadable", count=Count(progress.unreadable)))
-    if progress.refused:
+    if progress.unreadable_count:
+        clauses.append(answer_clause("import-unreadable", count=Count(progress.unreadable_count)))
+    if progress.refused_count:
         reasons = join_clauses(map(describe_reason_code, progress.reasons))
-        clauses.append(answer_clause("import-refused", count=Count(progress.refused), reason=reasons))
-    if waiting_records := sum(progress.waiting.values()):
+        clauses.append(answer_clause("import-refused", count=Count(progress.refused_count), reason=reasons))
+    if waiting_records := sum(progress.pending_entries.values()):
         clauses.append(answer_clause("import-waiting", count=Count(waiting_records)))
     return join_clauses(clauses)

@@ -39,7 +39,7 @@ _Owners = tuple[tuple[str, int, int], ...]
 
 def describe_items(run: RunFacts, right_id: str) -> list[Sentence]:
     """Describe each item of a right in one clause, the most important first."""
-    items = run.items.get(right_id)
+    items = run.registered_items.get(right_id)
     if not items:
         return []
     return [
@@ -55,7 +55,7 @@ def describe_items(run: RunFacts, right_id: str) -> list[Sentence]:
 
 def describe_challenges(run: RunFacts, right_id: str, ground: str = "") -> Iterator[Sentence]:
     """Describe the challenges to a right on this ground. Without a ground, describe all but those to its title."""
-    items = run.items.get(right_id)
+    items = run.registered_items.get(right_id)
     if not items:
         return
     if ground:
@@ -67,20 +67,20 @@ def describe_challenges(run: RunFacts, right_id: str, ground: str = "") -> Itera
 
 def describe_proof_of_use(run: RunFacts, right_id: str) -> Iterator[Sentence]:
     """Describe the recorded use of a right, if it was challenged for non-use."""
-    right = run.law.rights[right_id]
-    items = run.items.get(right_id)
+    right = run.legal_state.rights[right_id]
+    items = run.registered_items.get(right_id)
     if items and any(challenge.ground == "non-use" for challenge in right.items.challenges):
         yield from _describe_uses(run, items)
 
 
-def remark_on_items(run: RunFacts) -> Iterator[Sentence]:
+def list_item_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Point out, for every right, an owner in law who is not on record, what the right lost, and gaps in the law."""
     rights_by_mark: dict[str, list[Right]] = {}
-    for right in run.law.rights.values():
+    for right in run.legal_state.rights.values():
         rights_by_mark.setdefault(normalise_mark(right.words), []).append(right)
 
-    for items in run.items.values():
-        mark = normalise_mark(run.law.rights[items.right].words)
+    for items in run.registered_items.values():
+        mark = normalise_mark(run.legal_state.rights[items.right].words)
         yield from _describe_owners_in_law(run, items)
         yield from _describe_lost_classes(run, items)
         yield from _describe_assigned_territories(run, items)
@@ -92,7 +92,7 @@ def _describe_missing_facts(run: RunFacts, items: ItemsShown) -> Iterator[Senten
     """Name the points of law that acts depended on, and on which the office's legal profile is silent."""
     steps_by_fact: dict[tuple[OfficeId, str], list[str]] = {}
     for office, step_id, fact_path in items.missing_facts:
-        if run.files[office].legal.is_known:
+        if run.all_profiles[office].legal.is_known:
             steps_by_fact.setdefault((office, fact_path), []).append(step_id)
 
     for (office, fact_path), step_ids in list(steps_by_fact.items())[:MAX_LISTED]:
@@ -122,11 +122,12 @@ def _name_act(run: RunFacts, reference: str) -> Sentence:
 
 def _describe_owners_in_law(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
     """Name the registers under whose law someone other than the owner of record owns the right, or may own it."""
-    right = run.law.rights[items.right]
-    owners_of_record = right.title.owners()
+    right = run.legal_state.rights[items.right]
+    owners_of_record = right.title.list_owners()
     for owners, offices in _group_offices_by_owners_in_law(run, right, items).items():
         office_names = [
-            run.names.marked(office, unverified=owner_is_unverified(run, office, items.right)) for office in offices
+            run.names.office_with_caveat(office, unverified=owner_is_unverified(run, office, items.right))
+            for office in offices
         ]
         facts = {
             "right": run.names.right(items.right),
@@ -144,11 +145,11 @@ def _group_offices_by_owners_in_law(run: RunFacts, right: Right, items: ItemsSho
 
     An empty key means that the owners are unknown, because of a rival deal or a flawed assignment.
     """
-    owners_of_record = sorted(right.title.owners())
-    live_offices = {part.office for part in right.live_parts(run.day)}
+    owners_of_record = sorted(right.title.list_owners())
+    live_offices = {part.office for part in right.list_live_parts(run.end_date)}
     contested_offices = {office for office, *_ in items.rival_deals}
     has_flawed_assignment = any(
-        step.verb == "assign" and step.id in run.flaws for step in run.list_steps_on(items.right)
+        step.verb == "assign" and step.id in run.step_flaws for step in run.list_steps_on(items.right)
     )
 
     offices_by_owners: dict[_Owners, list[OfficeId]] = {}
@@ -210,7 +211,7 @@ def _describe_separate_assignments(
     run: RunFacts, items: ItemsShown, identical_marks: Sequence[Right]
 ) -> Iterator[Sentence]:
     """Point out that a mark was assigned without the assignor's identical mark, where the law on that is unknown."""
-    right = run.law.rights[items.right]
+    right = run.legal_state.rights[items.right]
     if right.kind is not Kind.TRADE_MARK or not right.words:
         return
 
@@ -218,7 +219,7 @@ def _describe_separate_assignments(
         office = run.profiles.get(assignment.at_office)
         if office is None or not office.legal.is_known or office.legal.fact(MOVE_TOGETHER) is not None:
             continue
-        if any(_is_kept_by_assignor(mark, right, assignment, run.day) for mark in identical_marks):
+        if any(_is_kept_by_assignor(mark, right, assignment, run.end_date) for mark in identical_marks):
             act = answer_clause("act-sale", right=run.names.right(right.id), to=run.names.party(assignment.assignee))
             point = answer_clause("point-together")
             yield answer_clause("fact-missing", office=run.names.office(assignment.at_office), point=point, acts=act)
@@ -228,15 +229,15 @@ def _is_kept_by_assignor(mark: Right, assigned_right: Right, assignment: Assign,
     """Return whether `mark` is another mark of the assignor, in an assigned class and in force at the same office."""
     if mark.id == assigned_right.id or not mark.title.share_of(assignment.assignor):
         return False
-    assigned_classes = assignment.part_of or assigned_right.scope
-    if set(mark.scope).isdisjoint(assigned_classes):
+    assigned_classes = assignment.part_of or assigned_right.nice_classes
+    if set(mark.nice_classes).isdisjoint(assigned_classes):
         return False
-    return any(part.office == assignment.at_office for part in mark.live_parts(day))
+    return any(part.office == assignment.at_office for part in mark.list_live_parts(day))
 
 
 def _find_recorded_assignments(run: RunFacts, items: ItemsShown) -> Iterator[Assign]:
     for step in run.list_steps_on(items.right):
-        if run.ruling(step.id) == "final" and isinstance(step.act, Assign):
+        if run.get_step_or_entry_outcome(step.id) == "final" and isinstance(step.act, Assign):
             yield step.act
 
 
@@ -260,14 +261,16 @@ def _describe_interests(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
 def _describe_claims(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
     """Describe the refused deals that still rank as claims, because they have no flaw and have not ended."""
     for office, step_id, _, _, contract_on, is_claim, result, _ in items.rival_deals:
-        effect = next((row for row in run.effects.get(step_id, ()) if row.office == office), None)
+        effect = next((row for row in run.legal_effects.get(step_id, ()) if row.office == office), None)
         if not is_claim or effect is None or effect.reason != result:
             continue
 
         act = run.names.act(run.steps[step_id])
         claim = legal_clause("claim-of", act=act, day=format_date(date.fromisoformat(contract_on)))
         key = "claim-outranked" if result == "grantor-not-owner" else f"claim-{result}"
-        yield legal_clause(key, claim=claim, office=run.names.marked(office, unverified=effect_is_unverified(effect)))
+        yield legal_clause(
+            key, claim=claim, office=run.names.office_with_caveat(office, unverified=effect_is_unverified(effect))
+        )
 
 
 def _describe_uses(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:

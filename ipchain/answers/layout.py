@@ -11,7 +11,7 @@ from ipchain.answers.model import Answer, Asked
 from ipchain.sentences.clauses import as_sentence, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 
-GROUNDS_SHOWN: Final = 2
+MAX_VISIBLE_GROUNDS: Final = 2
 
 Texts = tuple[LocalizedText, ...]
 
@@ -19,45 +19,49 @@ Texts = tuple[LocalizedText, ...]
 class QuestionLayout(Struct, frozen=True):
     """One question, ready for display.
 
-    `answer` ends with the run's caveat, if it has one and this is the last question. `because` has the first grounds
-    and the steps that the answer rests on; `further` has the other grounds, which are collapsed. `but_for` has the
-    tested changes, except those that leave the answer as it is, which are in `same`.
+    `answer` ends with the run's caveat, if it has one and this is the last question. `main_grounds` has the first
+    grounds and the steps that the answer rests on; `further` has the other grounds, which are collapsed.
+    `but_for_results` has the tested changes, except those that leave the answer as it is: the `immaterial_changes`.
     """
 
     question: LocalizedText
     answer: Texts
-    because: Texts
+    main_grounds: Texts
     further: Texts
-    but_for: Texts
-    same: Texts
+    but_for_results: Texts
+    immaterial_changes: Texts
 
     def lines(self) -> list[tuple[LocalizedText, Texts]]:
         """List the sections that are not empty, each with its label."""
-        sections = {"label-because": self.because, "label-but-for": self.but_for, "label-same": self.same}
+        sections = {
+            "label-because": self.main_grounds,
+            "label-but-for": self.but_for_results,
+            "label-same": self.immaterial_changes,
+        }
         return [(_format_label(key), texts) for key, texts in sections.items() if texts]
 
     def fold(self) -> LocalizedText:
         """Return the label of the control that expands `further`."""
-        return question_clause("further-grounds", count=len(self.further)).stored()
+        return question_clause("further-grounds", count=len(self.further)).localize()
 
 
-class Layout(Struct, frozen=True):
+class AnswerLayout(Struct, frozen=True):
     """An answer, ready for display.
 
-    `opening` describes a failure of the register. `law` is None unless the run has no questions. `remarks` leaves out
-    those that already appear as a ground.
+    `failure_texts` describe a failure of the register. `legal_ground` is None unless the run has no questions.
+    `remarks` leaves out those that already appear as a ground.
     """
 
-    opening: Texts
+    failure_texts: Texts
     questions: tuple[QuestionLayout, ...]
-    law: LocalizedText | None
+    legal_ground: LocalizedText | None
     remarks: Texts
 
 
-def lay_out_answer(answer: Answer) -> Layout:
+def lay_out_answer(answer: Answer) -> AnswerLayout:
     """Arrange an answer for display."""
     if not answer.questions:
-        return Layout(answer.sentences, (), answer.law, answer.remarks)
+        return AnswerLayout(answer.sentences, (), answer.law, answer.remarks)
 
     # `sentences` has the opening, then two sentences for each question, then the caveat.
     questions_start = answer.sentences.index(answer.questions[0].question)
@@ -70,9 +74,9 @@ def lay_out_answer(answer: Answer) -> Layout:
     )
 
     # Compare the endings, because a remark may begin with a date that the same ground lacks.
-    visible_grounds = tuple(ground.en.lower() for question in questions for ground in question.because)
+    visible_grounds = tuple(ground.en.lower() for question in questions for ground in question.main_grounds)
     remarks = tuple(remark for remark in answer.remarks if not remark.en.lower().endswith(visible_grounds))
-    return Layout(opening, questions, None, remarks)
+    return AnswerLayout(opening, questions, None, remarks)
 
 
 def _format_label(key: str) -> LocalizedText:
@@ -81,7 +85,7 @@ def _format_label(key: str) -> LocalizedText:
 
 def lay_out_question(answered: Asked, caveat: Texts = ()) -> QuestionLayout:
     """Arrange one answered question for display."""
-    visible_grounds = answered.because[:GROUNDS_SHOWN]
+    visible_grounds = answered.because[:MAX_VISIBLE_GROUNDS]
     if answered.steps:
         steps = join_with_and(map(make_literal_clause, answered.steps))
         visible_grounds = (*visible_grounds, as_sentence(question_clause("rests-on", steps=steps)))
@@ -89,8 +93,8 @@ def lay_out_question(answered: Asked, caveat: Texts = ()) -> QuestionLayout:
     return QuestionLayout(
         question=answered.question,
         answer=(answered.answer, *caveat),
-        because=visible_grounds,
-        further=answered.because[GROUNDS_SHOWN:],
-        but_for=tuple(cause.said for cause in answered.but_for if cause.finding != "same"),
-        same=tuple(cause.said for cause in answered.but_for if cause.finding == "same"),
+        main_grounds=visible_grounds,
+        further=answered.because[MAX_VISIBLE_GROUNDS:],
+        but_for_results=tuple(cause.said for cause in answered.but_for if cause.finding != "same"),
+        immaterial_changes=tuple(cause.said for cause in answered.but_for if cause.finding == "same"),
     )

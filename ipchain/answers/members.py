@@ -7,7 +7,7 @@ from functools import partial
 
 from ipchain.answers.effects import is_assignment_undone
 from ipchain.answers.faults import describe_progress_since
-from ipchain.answers.model import Statement
+from ipchain.answers.model import TopicStatement
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.amendment import amend_constitution, refound_constitution
@@ -25,12 +25,12 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, MotionOpened, Refounded
 
 
-def describe_motion_load(run: RunFacts) -> Statement | None:
+def describe_motion_load(run: RunFacts) -> TopicStatement | None:
     """Give the outcomes of the generated motions, their median duration, and the office that was outvoted most.
 
     Return None if the scenario generates no motions.
     """
-    motions = run.motions_of_load
+    motions = run.generated_motions
     if not motions:
         return None
     counts = Counter(motion.outcome or "open" for motion in motions)
@@ -45,7 +45,9 @@ def describe_motion_load(run: RunFacts) -> Statement | None:
     if counts["open"]:
         details = [answer_clause("motions-open", count=counts["open"])]
     else:
-        durations = sorted((run.end_us if motion.known is None else motion.known) - motion.due for motion in motions)
+        durations = sorted(
+            (run.end_us if motion.known_at is None else motion.known_at) - motion.due_at for motion in motions
+        )
         median_us = durations[(len(durations) - 1) // 2]
         details = [answer_clause("motions-median", time=round_duration(median_us))]
 
@@ -57,10 +59,10 @@ def describe_motion_load(run: RunFacts) -> Statement | None:
         details.append(
             answer_clause("motions-losing", office=run.names.office(office), lost=record.lost, total=record.sided)
         )
-    return Statement("motion", summary, join_clauses(details), "BallotTaken and MotionDecided of the motions")
+    return TopicStatement("motion", summary, join_clauses(details), "BallotTaken and MotionDecided of the motions")
 
 
-def describe_membership_changes(run: RunFacts, motion: str = "") -> Statement | None:
+def describe_membership_changes(run: RunFacts, motion: str = "") -> TopicStatement | None:
     """Say who joined and who left. Return None unless there were several changes, including `motion` if it is given."""
     changes = [
         (enacted_us, decision)
@@ -86,7 +88,7 @@ def describe_membership_changes(run: RunFacts, motion: str = "") -> Statement | 
     last_change_us, last_decision = changes[-1]
     summary = answer_clause("members", changes=join_with_and(clauses))
     source = f"DecisionEnacted of {', '.join(motion_ids)}"
-    return Statement(
+    return TopicStatement(
         "motion", summary, describe_progress_since(run, last_change_us), source, last_decision.motion, last_change_us
     )
 
@@ -118,7 +120,7 @@ def describe_reduced_tolerance(run: RunFacts) -> Iterator[Sentence]:
         )
 
 
-def describe_motion(run: RunFacts, step: Step) -> Statement | None:
+def describe_motion(run: RunFacts, step: Step) -> TopicStatement | None:
     """Give the result of a motion, with the votes that it got and needed. None if the step opened no motion."""
     act = step.act
     motion = run.motions.get(step.id)
@@ -130,7 +132,7 @@ def describe_motion(run: RunFacts, step: Step) -> Statement | None:
     electorate = find_electorate(run, act, motion.opened)
     summary = answer_clause(
         f"motion-{outcome}",
-        purpose=run.names.written(partial(purpose_of, act.content)),
+        purpose=run.names.build_localized_text(partial(purpose_of, act.content)),
         count=sum(choice == "yes" for choice in ballots.values()),
         offices=len(motion.opened.entitled),
         votes=join_clauses(_describe_tally(electorate, ballots)),
@@ -147,19 +149,19 @@ def describe_motion(run: RunFacts, step: Step) -> Statement | None:
         detail = answer_clause("motion-veto", offices=run.names.offices(vetoes))
     elif motion.enacted and motion.enacted.obstacle:
         detail = answer_clause("motion-obstacle", reason=describe_reason_code(motion.enacted.obstacle))
-    elif motion.enacted and 0 < motion.named_block < motion.enacted.height:
-        detail = answer_clause("motion-block-passed", block=motion.named_block, height=motion.enacted.height)
-    elif motion.enacted and run.find_ledger(step).is_future_height(motion.named_block):
-        detail = answer_clause("motion-block-ahead", block=motion.named_block)
+    elif motion.enacted and 0 < motion.requested_height < motion.enacted.height:
+        detail = answer_clause("motion-block-passed", block=motion.requested_height, height=motion.enacted.height)
+    elif motion.enacted and run.find_ledger(step).is_future_height(motion.requested_height):
+        detail = answer_clause("motion-block-ahead", block=motion.requested_height)
     elif other_outcomes:
         membership = describe_membership_changes(run) if outcome == "rejected" else None
         if membership:
-            detail = membership.first
+            detail = membership.main_clause
         else:
             detail = answer_clause("motion-others", count=len(other_outcomes), adopted=other_outcomes.count("adopted"))
 
     source = f"BallotTaken and MotionDecided of {step.id}"
-    return Statement("motion", summary, detail, source, step.id, motion.decided_us)
+    return TopicStatement("motion", summary, detail, source, step.id, motion.decided_us)
 
 
 def _list_enacted_decisions(run: RunFacts) -> list[tuple[int, DecisionEnacted]]:
@@ -177,7 +179,7 @@ def find_electorate(run: RunFacts, act: Propose, opened: MotionOpened) -> Electo
     changes: dict[str, tuple[Height, DecisionEnacted | Refounded]] = {
         decision.motion: (decision.height, decision) for _, decision in _list_enacted_decisions(run)
     }
-    for at_us, refounding in run.events(Refounded):
+    for at_us, refounding in run.list_events(Refounded):
         if refounding.office == opened.proposer and at_us <= opened.opened_at:
             changes[refounding.step] = (refounding.last_block + 1, refounding)
     heights = {step_id: height for step_id, (height, _) in changes.items()}
@@ -207,7 +209,7 @@ def _describe_tally(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> 
         yes_votes = sum(weight for office, weight in chamber.weights if ballots.get(office) == "yes")
         no_votes = sum(weight for office, weight in chamber.weights if ballots.get(office) == "no")
         base = chamber.total if is_quota_of_all else yes_votes + no_votes
-        needed = electorate.needed(chamber, base)
+        needed = electorate.count_needed_votes(chamber, base)
         if has_one_chamber and is_quota_of_all and all(weight == 1 for _, weight in chamber.weights):
             yield answer_clause("votes-by-head", needed=needed)
             continue
@@ -216,7 +218,7 @@ def _describe_tally(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> 
         yield tally if has_one_chamber else answer_clause("votes-in", votes=tally, chamber=chamber.name)
 
 
-def describe_key_theft(run: RunFacts) -> Statement | None:
+def describe_key_theft(run: RunFacts) -> TopicStatement | None:
     """Say what a thief recorded with an office's key, and when the key was revoked. None if no thief tried anything.
 
     Of several stolen keys, the first that was used with success is described, or else the first that was tried.
@@ -224,15 +226,15 @@ def describe_key_theft(run: RunFacts) -> Statement | None:
     thefts = [
         span for span in run.faults if isinstance(span.fault.what, KeyFault) and span.fault.what.event == "stolen"
     ]
-    all_attempts = [step for step in run.scenario.steps if step.by_thief and run.outcome(step.id)]
+    all_attempts = [step for step in run.scenario.steps if step.by_thief and run.get_step_outcome(step.id)]
     if not thefts or not all_attempts:
         return None
 
-    first_step = next((step for step in all_attempts if run.outcome(step.id) != "refused"), all_attempts[0])
+    first_step = next((step for step in all_attempts if run.get_step_outcome(step.id) != "refused"), all_attempts[0])
     office = first_step.office
     attempts = [step for step in all_attempts if step.office == office]
-    recorded_steps = [step for step in attempts if run.outcome(step.id) != "refused"]
-    stolen_us = next((theft.from_us for theft in thefts if office in theft.offices), thefts[0].from_us)
+    recorded_steps = [step for step in attempts if run.get_step_outcome(step.id) != "refused"]
+    stolen_us = next((theft.from_us for theft in thefts if office in theft.affected_offices), thefts[0].from_us)
 
     key_end = _describe_key_end(run, office, stolen_us)
     if recorded_steps:
@@ -253,34 +255,34 @@ def describe_key_theft(run: RunFacts) -> Statement | None:
         details.append(answer_clause("thief-refused", count=refused_count))
 
     source = f"StepDecided {first_step.id}; FaultBegan and KeyChanged of {office}"
-    decided_us = run.results[first_step.id].decided_us
-    return Statement("key", summary, join_clauses(details), source, first_step.id, decided_us)
+    decided_us = run.step_results[first_step.id].decided_us
+    return TopicStatement("key", summary, join_clauses(details), source, first_step.id, decided_us)
 
 
 def _describe_key_end(run: RunFacts, office: str, stolen_us: Micros) -> Sentence:
     """Say how long the office's event key stayed valid after the theft."""
-    for at_us, event in run.events(KeyChanged):
+    for at_us, event in run.list_events(KeyChanged):
         if event.owner == office and event.role == KeyRole.EVENT.value and at_us >= stolen_us:
             return answer_clause("key-ended", after=round_duration(at_us - stolen_us))
     return answer_clause("key-never-ended")
 
 
-def describe_key_rotation(run: RunFacts, step: Step) -> Statement | None:
+def describe_key_rotation(run: RunFacts, step: Step) -> TopicStatement | None:
     """Describe a planned key rotation. Return None if the step is none, or if it did not take effect."""
     request = run.requests.get(step.id)
     if not isinstance(step.act, RotateKey) or request is None or request.entry is None:
         return None
-    if run.outcome(step.id) != "final":
+    if run.get_step_outcome(step.id) != "final":
         return None
 
     role = step.act.role.value
     office = step.act.at_office
     entry_height = request.entry.height
-    for at_us, event in run.events(KeyChanged):
+    for at_us, event in run.list_events(KeyChanged):
         if event.owner == office and event.role == role and event.height >= entry_height:
             summary = answer_clause(
                 "new-key", office=run.names.office(office), which=role, entered=entry_height, counts=event.height + 1
             )
             source = f"StepDecided {step.id}; KeyChanged of {office}"
-            return Statement("key", summary, describe_progress_since(run, at_us), source, step.id, at_us)
+            return TopicStatement("key", summary, describe_progress_since(run, at_us), source, step.id, at_us)
     return None

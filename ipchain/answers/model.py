@@ -1,7 +1,7 @@
 """The data types for a run's answer: replies to its questions, their grounds and causes, and each step's outcome.
 
-`Statement`, `Reply` and `Draft` hold clauses that still have their keys and facts. The other types hold finished text
-in every language, and are stored in `summary.json` and in the report page's data.
+`TopicStatement`, `QuestionReply` and `AnswerDraft` hold clauses that still have their keys and facts. The other types
+hold finished text in every language, and are stored in `summary.json` and in the report page's data.
 """
 
 from typing import Annotated, Any, Final, Literal
@@ -24,35 +24,35 @@ Tone = Literal["done", "doubt", "refused", "open"]
 _say: Final = Section("rerun")
 
 
-class Statement(Struct, frozen=True):
+class TopicStatement(Struct, frozen=True):
     """What a run shows on one topic.
 
-    `first` is the main clause, and `more` an optional clause for a second sentence. `source` names the trace events on
-    which it rests. `step`, `at_us` and `right` say what it is about.
+    `extra_clause` is an optional second sentence. `source_events` names the trace events on which the statement rests.
+    `step_id`, `at_us` and `right` say what it is about.
     """
 
     topic: Topic
-    first: Sentence
-    more: Sentence | None
-    source: str
-    step: str = ""
+    main_clause: Sentence
+    extra_clause: Sentence | None
+    source_events: str
+    step_id: str = ""
     at_us: int | None = None
     right: str = ""
 
 
-class Reply(Struct, frozen=True):
+class QuestionReply(Struct, frozen=True):
     """A run's reply to one question.
 
     `value` is what two runs are compared by: plain JSON data without waiting times, wording or refusal codes. It is
-    None if the run lacks the subject, and "unknown" if the run cannot tell. `answer` is the value in words. `because`
-    has the grounds, the deciding one first, and `steps` the ids of the steps on which the value rests.
+    None if the run lacks the subject, and "unknown" if the run cannot tell. `answer` is the value in words. `grounds`
+    has the deciding ground first, and `step_ids` are the steps on which the value rests.
     """
 
     question: Sentence
     value: Any
     answer: Sentence
-    because: tuple[Sentence, ...] = ()
-    steps: tuple[str, ...] = ()
+    grounds: tuple[Sentence, ...] = ()
+    step_ids: tuple[str, ...] = ()
 
 
 class Cause(Struct, frozen=True, kw_only=True):
@@ -114,15 +114,15 @@ class Asked(Struct, frozen=True, kw_only=True):
         return join_sentences((self.question, self.answer), language)
 
 
-class Draft(Struct, frozen=True, kw_only=True):
-    """An answer whose clauses still have their keys and facts. `steps` has the outcome of each step."""
+class AnswerDraft(Struct, frozen=True, kw_only=True):
+    """An answer whose clauses are not yet localised: they still have their keys and placeholder values."""
 
-    failure: Statement | None
-    replies: tuple[Reply, ...]
+    failure: TopicStatement | None
+    replies: tuple[QuestionReply, ...]
     caveat: Sentence | None
-    register: RegisterState
+    register_state: RegisterState
     remarks: tuple[Sentence, ...]
-    steps: dict[str, tuple[Sentence, Tone]]
+    step_outcomes: dict[str, tuple[Sentence, Tone]]
 
 
 class StepLine(Struct, frozen=True, kw_only=True):

@@ -1,20 +1,20 @@
 """Describes what happened between ledgers: steps sent over a link, titles that moved, and forged proofs.
 
-A `Journey` follows one packet from the sending ledger to the receiving one, and its acknowledgement back.
+A `PacketJourney` follows one packet from the sending ledger to the receiving one, and its acknowledgement back.
 """
 
 from collections.abc import Iterator
 
 from ipchain.answers.failures import find_violated_guarantees
 from ipchain.answers.following import describe_followed_decision
-from ipchain.answers.model import Statement
+from ipchain.answers.model import TopicStatement
 from ipchain.answers.standstill import describe_link_stalls
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.packets import Journey
+from ipchain.metrics.packets import PacketJourney
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.acts import get_act_kind
-from ipchain.scenario.parts import list_offices_abroad
+from ipchain.scenario.parts import list_remote_offices
 from ipchain.scenario.sections.steps import Move, Recognise, Step
 from ipchain.sentences.clauses import answer_clause, describe_reason_code, join_with_and, round_duration
 from ipchain.sentences.sentence import Section, Sentence
@@ -24,25 +24,25 @@ _DUPLICATE_TITLE_KEYS = frozenset({"one-title.lock", "one-title.released", "one-
 _FORGERIES_WITHOUT_VALID_KEYS = frozenset({"too-few-keys", "former-keys", "non-members"})
 
 
-def describe_cross_ledger_step(run: RunFacts, step: Step) -> Statement:
+def describe_cross_ledger_step(run: RunFacts, step: Step) -> TopicStatement:
     """Describe the outcome of a step that goes to another ledger."""
-    journeys = [journey for journey in run.journeys if journey.step == step.id]
+    journeys = [journey for journey in run.packet_journeys if journey.step_id == step.id]
     if isinstance(step.act, Recognise) and step.act.decision_of:
         return describe_followed_decision(run, step)
     if isinstance(step.act, Move) and journeys:
         return _describe_move(run, step, journeys[0])
 
     summary = _describe_delivery(run, step, journeys)
-    decided_us = run.results[step.id].decided_us
-    return Statement("crossing", summary, None, f"OnLedger and StepDecided of {step.id}", step.id, decided_us)
+    decided_us = run.step_results[step.id].decided_us
+    return TopicStatement("crossing", summary, None, f"OnLedger and StepDecided of {step.id}", step.id, decided_us)
 
 
-def _describe_delivery(run: RunFacts, step: Step, journeys: list[Journey]) -> Sentence:
+def _describe_delivery(run: RunFacts, step: Step, journeys: list[PacketJourney]) -> Sentence:
     """Describe whether the act was sent to the other ledgers, and whether they entered it."""
     original_step = run.steps[step.act.entry_of] if isinstance(step.act, Recognise) else step
     facts = {"act": run.names.act(original_step), "ledger": original_step.ledger}
-    destinations = list_offices_abroad(step, run.scenario)
-    result = run.results[step.id]
+    destinations = list_remote_offices(step, run.scenario)
+    result = run.step_results[step.id]
     if result.due_us is None:
         return answer_clause("link-never-due", offices=run.names.offices(destinations), **facts)
     if result.decided_us is None:
@@ -55,11 +55,15 @@ def _describe_delivery(run: RunFacts, step: Step, journeys: list[Journey]) -> Se
         code = refused_journey.reason
         if code == "too-late":
             return answer_clause("link-late", office=run.names.office(office), **facts)
-        office_name = run.names.marked(office, unverified=refusal_is_unverified(run, original_step, office, code))
+        office_name = run.names.office_with_caveat(
+            office, unverified=refusal_is_unverified(run, original_step, office, code)
+        )
         return answer_clause("link-refused", office=office_name, reason=describe_reason_code(code), **facts)
 
     if not journeys:
-        failed_result = run.results[original_step.id] if run.outcome(original_step.id) == "refused" else result
+        failed_result = (
+            run.step_results[original_step.id] if run.get_step_outcome(original_step.id) == "refused" else result
+        )
         return answer_clause("link-not-sent", reason=describe_reason_code(failed_result.reason), **facts)
 
     offices = run.names.offices(journey.sent.to_office for journey in journeys)
@@ -67,7 +71,7 @@ def _describe_delivery(run: RunFacts, step: Step, journeys: list[Journey]) -> Se
     return answer_clause("link-entered", offices=offices, took=latency_us, **facts)
 
 
-def _describe_move(run: RunFacts, step: Step, journey: Journey) -> Statement:
+def _describe_move(run: RunFacts, step: Step, journey: PacketJourney) -> TopicStatement:
     """Describe where a title that was sent ended up, and for how long nobody could deal in it."""
     link = next(link for link in run.scenario.links if link.id == journey.sent.link)
     office = journey.sent.to_office
@@ -77,7 +81,7 @@ def _describe_move(run: RunFacts, step: Step, journey: Journey) -> Statement:
         "office": run.names.office(office),
         "took": round_duration((journey.arrived_at or run.end_us) - journey.sent_at),
     }
-    refusal_code = run.results[step.id].reason if run.outcome(step.id) else journey.settled_as
+    refusal_code = run.step_results[step.id].reason if run.get_step_outcome(step.id) else journey.settled_as
 
     detail = answer_clause("move-no-dealing")
     if journey.arrived_at is None:
@@ -93,9 +97,11 @@ def _describe_move(run: RunFacts, step: Step, journey: Journey) -> Statement:
     elif refusal_code == "too-late":
         summary = answer_clause("move-lapsed" if link.proof == "hash-lock" else "move-late", **facts)
     else:
-        facts["office"] = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, refusal_code))
+        facts["office"] = run.names.office_with_caveat(
+            office, unverified=refusal_is_unverified(run, step, office, refusal_code)
+        )
         summary = answer_clause("move-refused", reason=describe_reason_code(refusal_code), **facts)
-    return Statement("crossing", summary, detail, f"OnLedger of {step.id}", step.id, journey.arrived_at)
+    return TopicStatement("crossing", summary, detail, f"OnLedger of {step.id}", step.id, journey.arrived_at)
 
 
 def find_accepted_forgeries(run: RunFacts) -> Iterator[tuple[Micros, str, PacketTaken | PacketSettled]]:
@@ -104,18 +110,18 @@ def find_accepted_forgeries(run: RunFacts) -> Iterator[tuple[Micros, str, Packet
     A "second story" is a false list of what left a ledger, signed with real keys: Byzantine or stolen ones.
     """
     forgeries = {
-        (proof.ledger, proof.reference) for _, proof in run.events(ProofCarried) if proof.how == "second-story"
+        (proof.ledger, proof.reference) for _, proof in run.list_events(ProofCarried) if proof.how == "second-story"
     }
     if not forgeries:
         return
-    for time_us, event in run.events(OnLedger):
+    for time_us, event in run.list_events(OnLedger):
         if isinstance(event.seen, PacketTaken | PacketSettled) and (event.ledger, event.seen.reference) in forgeries:
             yield time_us, event.ledger, event.seen
 
 
 def describe_dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
     """Describe the dealings that other ledgers entered while a title was in transit."""
-    for journey in run.journeys:
+    for journey in run.packet_journeys:
         if journey.sent.kind != "title":
             continue
         dealings = [step for step in run.steps.values() if _is_dealing_in_transit(run, step, journey)]
@@ -125,22 +131,26 @@ def describe_dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
             yield answer_clause("move-dealt-meanwhile", right=right_name, sender=journey.sender, acts=acts)
 
 
-def _is_dealing_in_transit(run: RunFacts, step: Step, journey: Journey) -> bool:
-    if step.right != journey.sent.right or not get_act_kind(step.verb).is_dealing or run.outcome(step.id) != "final":
+def _is_dealing_in_transit(run: RunFacts, step: Step, journey: PacketJourney) -> bool:
+    if (
+        step.right != journey.sent.right
+        or not get_act_kind(step.verb).is_dealing
+        or run.get_step_outcome(step.id) != "final"
+    ):
         return False
-    decided_us = run.results[step.id].decided_us or 0
+    decided_us = run.step_results[step.id].decided_us or 0
     arrival_us = journey.arrived_at or run.end_us + 1
     return journey.sent_at < decided_us < arrival_us
 
 
 def describe_titles_in_transit(run: RunFacts) -> Iterator[Sentence]:
     """Describe the titles that are still in transit at the end of the run."""
-    for journey in run.journeys:
-        if journey.sent.kind == "title" and journey.arrived_at is None and journey.step in run.steps:
-            yield _describe_move(run, run.steps[journey.step], journey).first
+    for journey in run.packet_journeys:
+        if journey.sent.kind == "title" and journey.arrived_at is None and journey.step_id in run.steps:
+            yield _describe_move(run, run.steps[journey.step_id], journey).main_clause
 
 
-def describe_duplicate_title(run: RunFacts, failure: Statement) -> Statement:
+def describe_duplicate_title(run: RunFacts, failure: TopicStatement) -> TopicStatement:
     """Describe a second title that arose from a hash lock, a release or a forged proof. Otherwise return `failure`."""
     for guarantee, verdict in find_violated_guarantees(run):
         finding = verdict.observed
@@ -150,16 +160,20 @@ def describe_duplicate_title(run: RunFacts, failure: Statement) -> Statement:
         if forgery is None and finding.key == "one-title.two":
             continue
 
-        right_name = run.names.right(str(finding.facts["right"]))
+        right_name = run.names.right(str(finding.arguments["right"]))
         violation_us = round_duration(verdict.first_bad_at or 0)
         if forgery is None:
-            cause = Section(finding.section)(finding.key, **{**finding.facts, "right": right_name, "at": violation_us})
+            cause = Section(finding.section)(
+                finding.key, **{**finding.arguments, "right": right_name, "at": violation_us}
+            )
         else:
             ledger, signers = forgery
             cause = answer_clause("move-lied", at=violation_us, ledger=ledger, offices=run.names.offices(signers))
 
         summary = answer_clause("move-doubled", right=right_name)
-        return Statement("break", summary, cause, f"the evidence of the check {verdict.id}", at_us=verdict.first_bad_at)
+        return TopicStatement(
+            "break", summary, cause, f"the evidence of the check {verdict.id}", at_us=verdict.first_bad_at
+        )
     return failure
 
 
@@ -175,7 +189,7 @@ def list_link_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Yield warnings about the links that matter even if no guarantee broke."""
     links = {link.id: link for link in run.scenario.links}
     releases = [
-        journey for journey in run.journeys if journey.settled_as == "released" and journey.sent.kind == "title"
+        journey for journey in run.packet_journeys if journey.settled_as == "released" and journey.sent.kind == "title"
     ]
     if releases:
         first_release = releases[0]
@@ -183,7 +197,7 @@ def list_link_remarks(run: RunFacts) -> Iterator[Sentence]:
         right_name = run.names.right(first_release.sent.right)
         yield answer_clause("move-danger", right=right_name, receiver=receiver, count=len(releases))
 
-    if legal_gaps := [journey for journey in run.journeys if journey.is_legal_gap]:
+    if legal_gaps := [journey for journey in run.packet_journeys if journey.is_legal_gap]:
         offices = run.names.offices(journey.sent.to_office for journey in legal_gaps)
         yield answer_clause("link-gap", count=len(legal_gaps), offices=offices)
 
@@ -196,10 +210,10 @@ def _count_refused_forgeries(run: RunFacts) -> int:
     """Count the refusals of forged proofs that lacked enough valid keys."""
     forgeries = {
         (proof.ledger, proof.reference)
-        for _, proof in run.events(ProofCarried)
+        for _, proof in run.list_events(ProofCarried)
         if proof.how in _FORGERIES_WITHOUT_VALID_KEYS
     }
     return sum(
         type(event.seen) is ProofRefused and (event.ledger, event.seen.reference) in forgeries
-        for _, event in run.events(OnLedger)
+        for _, event in run.list_events(OnLedger)
     )

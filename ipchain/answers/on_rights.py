@@ -1,8 +1,8 @@
 """Answers the six legal questions that a scenario can ask about a right after a run.
 
 They are: who owns it, whether it is in force, from when it ranks, when it is safe from opposition, where an act has
-effect against third parties, and what a party owes. Each `Reply` has the answer as data (`value`) and as text, the
-grounds for it, and the steps on which it rests.
+effect against third parties, and what a party owes. Each `QuestionReply` has the answer as data (`value`) and as text,
+the grounds for it, and the steps on which it rests.
 
 A right has one `RegisterPart` in each register that holds it. A partial assignment splits off a division, which is a
 right of its own with an id such as `mark/2`.
@@ -15,7 +15,7 @@ from typing import Any
 
 from ipchain.answers import deadlines, duties, effects, items, moves, rights, states, window
 from ipchain.answers.grounds import describe_grounds, find_grounds_by_office
-from ipchain.answers.model import Reply
+from ipchain.answers.model import QuestionReply
 from ipchain.answers.owners import describe_owners, format_shares
 from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -53,17 +53,17 @@ _OfficeAnswer = tuple[Sentence, bool]
 # ---- who owns the right ----------------------------------------------------------------------------
 
 
-def answer_owner(run: RunFacts, question: Question) -> Reply:
+def answer_owner(run: RunFacts, question: Question) -> QuestionReply:
     """Answer who owns the right, on the record and in law.
 
     The value maps the right and each of its divisions to `record`, `in_law` (by office) and `burdens`.
     """
     question_text = _format_question(run, question)
-    if question.right not in run.law.rights:
+    if question.right not in run.legal_state.rights:
         return _reply_without_right(run, question, question_text)
 
     family = _list_with_divisions(run, question.right)
-    family_at_office = [right for right in family if right.part(OfficeId(question.at_office), run.day)]
+    family_at_office = [right for right in family if right.find_part(OfficeId(question.at_office), run.end_date)]
     family = family_at_office or family
 
     titles = {}
@@ -74,7 +74,7 @@ def answer_owner(run: RunFacts, question: Question) -> Reply:
 
     grounds = _explain_ownership(run, question, family)
     step_ids = [step_id for right_id in titles for step_id in _find_steps_that_changed(run, right_id, _get_owners)]
-    return Reply(question_text, titles, join_clauses(clauses), grounds, tuple(dict.fromkeys(step_ids)))
+    return QuestionReply(question_text, titles, join_clauses(clauses), grounds, tuple(dict.fromkeys(step_ids)))
 
 
 def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right]) -> tuple[Sentence, ...]:
@@ -86,23 +86,25 @@ def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right
     assignment_grounds: list[Sentence] = []
     for step in reversed(assignments):
         if effects.has_reportable_effect(run, step.id):
-            office_effects = _filter_effects(run.effects[step.id], question.at_office)
+            office_effects = _filter_effects(run.legal_effects[step.id], question.at_office)
             assignment_grounds += effects.explain_effect(run, office_effects, step)
 
     grounds: list[Sentence] = []
-    if run.parts:
+    if run.ledgers:
         grounds += [clause for right_id, clause in window.describe_ledger_disagreements(run) if right_id in right_ids]
     for right_id in right_ids:
         grounds += items.describe_challenges(run, right_id, ground="title")
     grounds += assignment_grounds[:1]
     grounds += deadlines.describe_earlier_receipts(run, question.right)
     grounds += assignment_grounds[1:]
-    grounds += [rights.describe_refusal(run, step) for step in assignments if run.outcome(step.id) == "refused"]
+    grounds += [
+        rights.describe_refusal(run, step) for step in assignments if run.get_step_outcome(step.id) == "refused"
+    ]
 
-    has_decided_assignment = any(run.ruling(step.id) for step in assignments)
+    has_decided_assignment = any(run.get_step_or_entry_outcome(step.id) for step in assignments)
     if not has_decided_assignment and not grounds:
         grounds.append(question_clause("never-sold"))
-    if has_decided_assignment and question.right not in run.items:
+    if has_decided_assignment and question.right not in run.registered_items:
         edition = run.scenario.law.partition(" ")[0]
         grounds.append(question_clause("edition-without-owners", edition=edition))
     if any(step.verb == "license" for step in run.list_steps_on(question.right)):
@@ -112,11 +114,11 @@ def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right
 
 def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[str, Any], Sentence]:
     """Describe the owners and the encumbrances of one right or division, as data and as text."""
-    owners_of_record = right.title.owners()
-    live_offices = [part.office for part in _list_territorial_parts(right, run.day, at_office) if part.is_live]
+    owners_of_record = right.title.list_owners()
+    live_offices = [part.office for part in _list_territorial_parts(right, run.end_date, at_office) if part.is_live]
     owners_in_law = _find_owners_in_law(run, right, live_offices)
 
-    right_items = run.items.get(right.id)
+    right_items = run.registered_items.get(right.id)
     interests = right_items.interests if right_items else ()
     burdens = [(sort, holder, office) for office, _, sort, holder, _ in interests if office in live_offices]
 
@@ -134,7 +136,7 @@ def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[s
     }
     law_matches_record = all(shares == shares_of_record for shares in shares_in_law.values())
     if not live_offices:
-        has_ended = right.part(OfficeId(at_office), run.day) is not None or not at_office
+        has_ended = right.find_part(OfficeId(at_office), run.end_date) is not None or not at_office
         answer = question_clause("owner-of-ended" if has_ended else "owner-abroad", owners=owner_names)
     elif law_matches_record and not unverified_offices:
         answer = question_clause("owner-alike", owners=owner_names)
@@ -147,13 +149,15 @@ def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[s
 
 def _find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> dict[OfficeId, Owners | str]:
     """Find who owns the right under the law of each office: the owners, "contested" or "unknown"."""
-    if right_items := run.items.get(right.id):
+    if right_items := run.registered_items.get(right.id):
         known_owners = dict(right_items.owners_in_law)
-    elif any(run.ruling(step.id) for step in _list_assignments(run, right)):
+    elif any(run.get_step_or_entry_outcome(step.id) for step in _list_assignments(run, right)):
         # Editions of the law before 2027-01 do not track the owner in law through an assignment.
         known_owners = {}
     else:
-        known_owners = {office: right.title.owners() for office in offices if run.files[office].legal.is_known}
+        known_owners = {
+            office: right.title.list_owners() for office in offices if run.all_profiles[office].legal.is_known
+        }
 
     owners_in_law: dict[OfficeId, Owners | str] = {}
     for office in offices:
@@ -167,18 +171,18 @@ def _find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId]
 
 def _is_title_contested(run: RunFacts, right: Right, owners_in_law: Owners) -> bool:
     """Return whether ledgers disagree on the owners, or an owner in law or of record took by a flawed assignment."""
-    if run.parts:
+    if run.ledgers:
         distinct_owners = {frozenset(owners) for owners in window.find_owners_by_ledger(run, right.id).values()}
         if len(distinct_owners) > 1:
             return True
-    if not run.flaws:
+    if not run.step_flaws:
         return False
 
-    parties = {party for party, _, _ in (*owners_in_law, *right.title.owners())}
+    parties = {party for party, _, _ in (*owners_in_law, *right.title.list_owners())}
     for step in _list_assignments(run, right):
-        still_stands = run.ruling(step.id) == "final" and not effects.is_assignment_undone(run, step)
+        still_stands = run.get_step_or_entry_outcome(step.id) == "final" and not effects.is_assignment_undone(run, step)
         is_to_an_owner = isinstance(step.act, Assign) and step.act.assignee in parties
-        if still_stands and is_to_an_owner and step.id in run.flaws:
+        if still_stands and is_to_an_owner and step.id in run.step_flaws:
             return True
     return False
 
@@ -220,11 +224,11 @@ def _was_assigned(run: RunFacts, right: Right) -> bool:
 
 def _label_division(run: RunFacts, right: Right, family: Sequence[Right], clause: Sentence) -> Sentence:
     """Prefix the clause with the classes and offices that distinguish this right from the others of its family."""
-    if any(member.scope != right.scope for member in family):
-        clause = question_clause("for-classes", classes=right.scope, count=len(right.scope), what=clause)
+    if any(member.nice_classes != right.nice_classes for member in family):
+        clause = question_clause("for-classes", classes=right.nice_classes, count=len(right.nice_classes), what=clause)
 
     offices_by_right = {
-        member.id: [part.office for part in _list_territorial_parts(member, run.day)] for member in family
+        member.id: [part.office for part in _list_territorial_parts(member, run.end_date)] for member in family
     }
     own_offices = offices_by_right[right.id]
     if own_offices and any(offices != own_offices for offices in offices_by_right.values()):
@@ -233,13 +237,13 @@ def _label_division(run: RunFacts, right: Right, family: Sequence[Right], clause
 
 
 def _get_owners(right: Right, _day: date) -> Owners:
-    return right.title.owners()
+    return right.title.list_owners()
 
 
 # ---- whether the right is in force -----------------------------------------------------------------
 
 
-def answer_status(run: RunFacts, question: Question) -> Reply:
+def answer_status(run: RunFacts, question: Question) -> QuestionReply:
     """Answer whether the right is in force, and until when.
 
     The value maps each office to `is` (yes, no, not-yet, if-renewed or unknown), the `day` that goes with it, and
@@ -247,7 +251,7 @@ def answer_status(run: RunFacts, question: Question) -> Reply:
     """
     question_text = _format_question(run, question)
     right_id = question.right
-    if right_id not in run.law.rights:
+    if right_id not in run.legal_state.rights:
         return _reply_without_right(run, question, question_text)
 
     parts_by_office = _group_parts_by_office(run, right_id, question.at_office)
@@ -259,18 +263,18 @@ def answer_status(run: RunFacts, question: Question) -> Reply:
 
     if not parts_by_office:
         office = OfficeId(question.at_office)
-        is_designated = bool(run.law.rights[right_id].designation(office))
+        is_designated = bool(run.legal_state.rights[right_id].find_designation(office))
         value[office] = {"is": "not-yet" if is_designated else "no", "day": None, "classes": []}
         answers[office] = (question_clause("unanswered" if is_designated else "not-there"), False)
 
     def get_status(right: Right, day: date) -> object:
         parts = _list_territorial_parts(right, day, question.at_office)
-        return [(part.state, part.expires_on, right.classes_in(part)) for part in parts]
+        return [(part.state, part.expires_on, right.list_remaining_classes(part)) for part in parts]
 
     is_single_office = bool(question.at_office) or len(answers) == 1
     answer = _join_by_office(run, answers, "at-what", omit_offices=is_single_office)
     grounds = _drop_empty(_explain_status(run, question, chain(*parts_by_office.values())))
-    return Reply(question_text, value, answer, grounds, _find_steps_that_changed(run, right_id, get_status))
+    return QuestionReply(question_text, value, answer, grounds, _find_steps_that_changed(run, right_id, get_status))
 
 
 def _explain_status(
@@ -307,7 +311,7 @@ def _describe_status_at_office(
 
     if any(clause != answer for _, _, clause in divisions):
         answer = join_clauses(
-            question_clause("for-classes", classes=right.scope, count=len(right.scope), what=clause)
+            question_clause("for-classes", classes=right.nice_classes, count=len(right.nice_classes), what=clause)
             for right, _, clause in statuses
         )
     division_values = {division.id: division_value for division, division_value, _ in divisions}
@@ -318,8 +322,8 @@ def _describe_part_status(run: RunFacts, right: Right, part: RegisterPart) -> tu
     """Describe the status of one register part, as data and as text."""
     in_force, day, answer = _decide_in_force(run, right, part)
 
-    classes = right.classes_in(part) if part.is_live else ()
-    if classes and classes != right.scope:
+    classes = right.list_remaining_classes(part) if part.is_live else ()
+    if classes and classes != right.nice_classes:
         answer = question_clause("only-classes", what=answer, classes=classes, count=len(classes))
     return {"is": in_force, "day": day.isoformat() if day else None, "classes": list(classes)}, answer
 
@@ -327,10 +331,10 @@ def _describe_part_status(run: RunFacts, right: Right, part: RegisterPart) -> tu
 def _decide_in_force(run: RunFacts, right: Right, part: RegisterPart) -> tuple[str, date | None, Sentence]:
     """Decide whether the part is in force. Return the verdict, the day that goes with it, and both as text."""
     if not part.is_live:
-        ended_on = right.for_part(part).ended_on(part)
+        ended_on = right.narrow_to_part(part).find_end_date(part)
         answer = question_clause("ended", state=part.state.value, day=format_date(ended_on))
-        return "no", ended_on, states.qualify_uncertain_end(answer, is_known=right.end(part).day is not None)
-    if not run.files[part.office].legal.is_known:
+        return "no", ended_on, states.qualify_uncertain_end(answer, is_known=right.find_ending(part).day is not None)
+    if not run.all_profiles[part.office].legal.is_known:
         return "unknown", None, question_clause("unknown")
     if part.phase is Phase.PENDING:
         return "not-yet", None, question_clause("not-yet", state=part.state.value)
@@ -340,8 +344,8 @@ def _decide_in_force(run: RunFacts, right: Right, part: RegisterPart) -> tuple[s
         answer = question_clause("if-renewed", day=format_date(renew_by), ended=format_date(term_end))
         return "if-renewed", renew_by, answer
 
-    last_day = right.last_day(part)
-    if last_day and last_day < run.day:
+    last_day = right.find_last_day(part)
+    if last_day and last_day < run.end_date:
         # A register does not end a right while it is challenged.
         return "unknown", last_day, question_clause("term-over-challenged", day=format_date(last_day))
 
@@ -353,7 +357,7 @@ def _decide_in_force(run: RunFacts, right: Right, part: RegisterPart) -> tuple[s
 
 def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:
     """Cite the rule behind the part's current state. Return None if the office has no known law for such rights."""
-    legal_profile = run.files[part.office].legal
+    legal_profile = run.all_profiles[part.office].legal
     law = build_office_law(legal_profile)
     if right.kind not in law.kinds or not legal_profile.is_known:
         return None
@@ -370,7 +374,7 @@ def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence 
 # ---- from when the right ranks ---------------------------------------------------------------------
 
 
-def answer_ranks_from(run: RunFacts, question: Question) -> Reply:
+def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
     """Answer from which day the right ranks at one office.
 
     The value has that `day`, the fate of a priority `claim` (counts, lost, or empty without one), and whether the
@@ -378,21 +382,21 @@ def answer_ranks_from(run: RunFacts, question: Question) -> Reply:
     """
     office = _choose_ranking_office(run, question)
     question_text = _format_question(run, question, office)
-    if question.right not in run.law.rights:
+    if question.right not in run.legal_state.rights:
         return _reply_without_right(run, question, question_text)
 
     parts_by_office = _group_parts_by_office(run, question.right, office)
     if not parts_by_office:
-        return Reply(question_text, None, question_clause("no-rank"))
+        return QuestionReply(question_text, None, question_clause("no-rank"))
     right, part = parts_by_office[office][0]
-    if not run.files[office].legal.is_known:
+    if not run.all_profiles[office].legal.is_known:
         ground = question_clause("law-unknown", office=run.names.office(office))
-        return Reply(question_text, "unknown", question_clause("unknown"), (ground,))
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,))
 
     # A filing's claim counts at its own office. A designation has priority if it ranks before its own filing date.
-    rank_day = right.ranks_from(part)
+    rank_day = right.find_rank_date(part)
     basis = right.basis if office == right.origin else None
-    if basis and basis.lost:
+    if basis and basis.failure_reason:
         claim = "lost"
     elif basis or rank_day < part.filed_on:
         claim = "counts"
@@ -401,7 +405,7 @@ def answer_ranks_from(run: RunFacts, question: Question) -> Reply:
 
     if not claim:
         key = "from-day"
-    elif basis is None or basis.route == "priority" or basis.lost:
+    elif basis is None or basis.route == "priority" or basis.failure_reason:
         key = f"from-day-{claim}"
     else:
         key = "from-day-earlier"
@@ -409,19 +413,19 @@ def answer_ranks_from(run: RunFacts, question: Question) -> Reply:
     rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _find_rivals(run, right, office)}
     clauses = [question_clause(key, day=format_date(rank_day))]
     for rival_id, position in rivals.items():
-        rival_owners = run.law.rights[rival_id].title.owners()
+        rival_owners = run.legal_state.rights[rival_id].title.list_owners()
         clauses.append(question_clause(f"rank-{position}", owners=describe_owners(run, rival_owners)))
     if not part.is_live:
         clauses.append(question_clause("has-ended"))
 
     def get_rank_day(version: Right, day: date) -> date | None:
-        part_on_day = version.part(office, day)
-        return version.ranks_from(part_on_day) if part_on_day else None
+        part_on_day = version.find_part(office, day)
+        return version.find_rank_date(part_on_day) if part_on_day else None
 
     value = {"day": rank_day.isoformat(), "claim": claim, "rivals": rivals}
     grounds = _drop_empty(_explain_rank(run, right, claim, has_basis=basis is not None))
     step_ids = _find_steps_that_changed(run, right.id, get_rank_day)
-    return Reply(question_text, value, join_clauses(clauses), grounds, step_ids)
+    return QuestionReply(question_text, value, join_clauses(clauses), grounds, step_ids)
 
 
 def _choose_ranking_office(run: RunFacts, question: Question) -> OfficeId:
@@ -430,7 +434,7 @@ def _choose_ranking_office(run: RunFacts, question: Question) -> OfficeId:
         return OfficeId(question.at_office)
     if filing := run.names.filings.get(question.right):
         return OfficeId(filing.at_office)
-    if right := run.law.rights.get(question.right):
+    if right := run.legal_state.rights.get(question.right):
         return right.origin
     return OfficeId("")
 
@@ -446,7 +450,7 @@ def _compare_rank(rank_day: date, rival_day: date) -> str:
 def _explain_rank(run: RunFacts, right: Right, claim: str, *, has_basis: bool) -> Iterator[Sentence | None]:
     """Yield the grounds for a right's rank. `has_basis` means that its filing here names an earlier right."""
     if has_basis:
-        for priority_claim in run.claims:
+        for priority_claim in run.priority_claims:
             if priority_claim.right == right.id:
                 yield rights.describe_priority_dates(run, priority_claim)
     yield from deadlines.describe_earlier_receipts(run, right.id)
@@ -467,26 +471,26 @@ def _find_rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tupl
     """Yield the id and rank date of each live mark of other owners with the same words and a class in common."""
     if not right.words:
         return
-    for candidate in run.namesakes[normalise_mark(right.words)]:
-        if candidate.kind != right.kind or set(candidate.scope).isdisjoint(right.scope):
+    for candidate in run.rights_by_mark_text[normalise_mark(right.words)]:
+        if candidate.kind != right.kind or set(candidate.nice_classes).isdisjoint(right.nice_classes):
             continue
-        if set(candidate.title.owners()) == set(right.title.owners()):
+        if set(candidate.title.list_owners()) == set(right.title.list_owners()):
             continue
-        part = candidate.part(office, run.day)
+        part = candidate.find_part(office, run.end_date)
         if part is not None and part.is_live:
-            yield candidate.id, candidate.ranks_from(part)
+            yield candidate.id, candidate.find_rank_date(part)
 
 
 # ---- when the right is safe from opposition --------------------------------------------------------
 
 
-def answer_settles(run: RunFacts, question: Question) -> Reply:
+def answer_settles(run: RunFacts, question: Question) -> QuestionReply:
     """Answer when the right became safe from opposition.
 
     The value maps each office to the day since which nobody can oppose, or to open, ended or unknown.
     """
     question_text = _format_question(run, question)
-    right = run.law.rights.get(question.right)
+    right = run.legal_state.rights.get(question.right)
     if right is None:
         return _reply_without_right(run, question, question_text)
 
@@ -494,8 +498,8 @@ def answer_settles(run: RunFacts, question: Question) -> Reply:
     lives: list[LifeShown] = []
     offices_of_unknown_law = []
     for office, (right_at_office, _) in first_parts.items():
-        if run.files[office].legal.is_known:
-            lives += [life for life in run.law.lives(right_at_office.id) if life.office == office]
+        if run.all_profiles[office].legal.is_known:
+            lives += [life for life in run.legal_state.list_life_cycles(right_at_office.id) if life.office == office]
         else:
             offices_of_unknown_law.append(office)
     lives.sort(key=lambda life: (life.settled_on or "9999", life.office))  # those still open come last
@@ -506,7 +510,7 @@ def answer_settles(run: RunFacts, question: Question) -> Reply:
     for life in lives:
         value[life.office], clause = _describe_opposition_period(life)
         answers[life.office] = (clause, life.confidence == "unverified")
-        law = build_office_law(run.files[life.office].legal)
+        law = build_office_law(run.all_profiles[life.office].legal)
         if right.kind in law.kinds and life.mode != "none":
             _, part = first_parts[life.office]
             grounds.append(describe_grounds(run, periods.find_opposition_period(right.kind, part, law)))
@@ -517,7 +521,9 @@ def answer_settles(run: RunFacts, question: Question) -> Reply:
         grounds.append(question_clause("law-unknown", office=run.names.office(office)))
 
     answer = _join_by_office(run, answers, "at-what")
-    return Reply(question_text, value, answer, tuple(grounds), _find_steps_that_changed(run, right.id, _list_states))
+    return QuestionReply(
+        question_text, value, answer, tuple(grounds), _find_steps_that_changed(run, right.id, _list_states)
+    )
 
 
 def _describe_opposition_period(life: LifeShown) -> tuple[str, Sentence]:
@@ -538,13 +544,13 @@ def _count_days(first_day: str, last_day: str) -> int:
 
 
 def _list_states(right: Right, day: date) -> object:
-    return [(part.office, part.state) for part in right.parts_on(day)]
+    return [(part.office, part.state) for part in right.list_parts_on(day)]
 
 
 # ---- where an act has legal effect -----------------------------------------------------------------
 
 
-def answer_legal_effect(run: RunFacts, question: Question) -> Reply:
+def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
     """Answer where an act binds third parties or, for an extension, gives protection.
 
     The value maps each office to in-effect, no-effect, ended, contested or unknown.
@@ -555,24 +561,24 @@ def answer_legal_effect(run: RunFacts, question: Question) -> Reply:
 
     recognitions = [
         later_step
-        for later_step in run.list_steps_naming(step.id)
+        for later_step in run.list_steps_referring_to(step.id)
         if isinstance(later_step.act, Recognise) and later_step.act.entry_of == step.id
     ]
     related_steps = (step, *recognitions)
     effect_by_office = {
-        effect.office: effect for related in related_steps for effect in run.effects.get(related.id, ())
+        effect.office: effect for related in related_steps for effect in run.legal_effects.get(related.id, ())
     }
     office_effects = _filter_effects(effect_by_office.values(), at_office)
 
     refusals = [clause for related in related_steps for clause in _explain_refusal(run, related)]
-    if run.parts:
-        unfinished = [recognition for recognition in recognitions if run.outcome(recognition.id) != "final"]
-        refusals += [moves.describe_cross_ledger_step(run, recognition).first for recognition in unfinished]
+    if run.ledgers:
+        unfinished = [recognition for recognition in recognitions if run.get_step_outcome(recognition.id) != "final"]
+        refusals += [moves.describe_cross_ledger_step(run, recognition).main_clause for recognition in unfinished]
 
     is_pledge_at_wipo = step.verb == "pledge" and step.office == INTERNATIONAL_BUREAU
-    if not office_effects and is_pledge_at_wipo and run.ruling(step.id) == "final":
+    if not office_effects and is_pledge_at_wipo and run.get_step_or_entry_outcome(step.id) == "final":
         ground = question_clause("pledge-at-wipo")
-        return Reply(question_text, "unknown", question_clause("unknown"), (ground,), (step.id,))
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (ground,), (step.id,))
 
     unanswered_offices = [
         office for office in _list_unanswered_designations(run, step, at_office) if office not in effect_by_office
@@ -582,13 +588,13 @@ def answer_legal_effect(run: RunFacts, question: Question) -> Reply:
     if unknown_effects:
         caveats.append(question_clause("sold-unanswered", offices=run.names.offices(unknown_effects)))
     if unknown_effects and not office_effects:
-        return Reply(question_text, unknown_effects, question_clause("unknown"), tuple(caveats), (step.id,))
+        return QuestionReply(question_text, unknown_effects, question_clause("unknown"), tuple(caveats), (step.id,))
 
     if not office_effects:
         answer = _describe_absent_effect(run, step, at_office)
-        if not run.law.is_known:
-            return Reply(question_text, "unknown", answer, (answer_clause("law-not-known"),))
-        return Reply(question_text, None, answer, tuple(refusals))
+        if not run.legal_state.is_known:
+            return QuestionReply(question_text, "unknown", answer, (answer_clause("law-not-known"),))
+        return QuestionReply(question_text, None, answer, tuple(refusals))
 
     value = {effect.office: effects.classify_effect(effect) for effect in office_effects} | unknown_effects
     if at_office:
@@ -598,16 +604,18 @@ def answer_legal_effect(run: RunFacts, question: Question) -> Reply:
         answer = _describe_effects_by_office(run, office_effects, value, unknown_effects)
 
     effect_grounds = (*effects.explain_effect(run, office_effects), *_describe_conflicts(office_effects), *caveats)
-    refusal_decides = run.outcome(step.id) == "refused" and "in-effect" not in value.values()
+    refusal_decides = run.get_step_outcome(step.id) == "refused" and "in-effect" not in value.values()
     grounds = (*refusals, *effect_grounds) if refusal_decides else (*effect_grounds, *refusals)
 
     recordals = _list_recordals(run, step, office_effects)
-    step_ids = tuple(related.id for related in (*related_steps, *recordals) if run.ruling(related.id))
-    return Reply(question_text, value, answer, grounds, step_ids)
+    step_ids = tuple(
+        related.id for related in (*related_steps, *recordals) if run.get_step_or_entry_outcome(related.id)
+    )
+    return QuestionReply(question_text, value, answer, grounds, step_ids)
 
 
 def _format_effect_question(run: RunFacts, step: Step, at_office: str) -> Sentence:
-    facts = {"act": run.names.act(step), "day": format_date(run.day)}
+    facts = {"act": run.names.act(step), "day": format_date(run.end_date)}
     key = "protects" if step.verb == "extend" else "binds"
     if at_office:
         return question_clause(f"{key}-at", office=run.names.office(at_office), **facts)
@@ -616,22 +624,28 @@ def _format_effect_question(run: RunFacts, step: Step, at_office: str) -> Senten
 
 def _list_unanswered_designations(run: RunFacts, step: Step, at_office: str) -> list[OfficeId]:
     """List the offices that were designated before an assignment of the whole right, and accepted on a later day."""
-    right = run.law.rights.get(step.right)
-    assigned_on = run.results[step.id].decided_on
+    right = run.legal_state.rights.get(step.right)
+    assigned_on = run.step_results[step.id].decided_on
     if right is None or assigned_on is None:
         return []
-    if not isinstance(step.act, Assign) or step.act.territory or run.outcome(step.id) != "final":
+    if not isinstance(step.act, Assign) or step.act.territory or run.get_step_outcome(step.id) != "final":
         return []
 
-    parts = (part for part in _list_territorial_parts(right, run.day, at_office) if part.office != INTERNATIONAL_BUREAU)
-    return [part.office for part in parts if part.is_live and part.filed_on <= assigned_on < part.stays[0].since]
+    parts = (
+        part for part in _list_territorial_parts(right, run.end_date, at_office) if part.office != INTERNATIONAL_BUREAU
+    )
+    return [
+        part.office for part in parts if part.is_live and part.filed_on <= assigned_on < part.status_history[0].since
+    ]
 
 
 def _describe_absent_effect(run: RunFacts, step: Step, at_office: str) -> Sentence:
     """Word the answer for an act of which no office in question reports an effect."""
-    if run.results[step.id].due_us is None:
+    if run.step_results[step.id].due_us is None:
         return question_clause("no-such-act")
-    is_known = run.law.is_known and run.ruling(step.id) and step.right in run.law.rights
+    is_known = (
+        run.legal_state.is_known and run.get_step_or_entry_outcome(step.id) and step.right in run.legal_state.rights
+    )
     if not is_known:
         return question_clause("unknown")
     return question_clause("not-concerned" if at_office else "nowhere")
@@ -639,7 +653,7 @@ def _describe_absent_effect(run: RunFacts, step: Step, at_office: str) -> Senten
 
 def _describe_effect_at_office(run: RunFacts, effect: EffectShown, standing: str) -> Sentence:
     since = effect.since or dict(effect.facts).get("on", "")
-    day = date.fromisoformat(since) if since else run.day
+    day = date.fromisoformat(since) if since else run.end_date
     answer = question_clause(f"effect-{standing}", day=format_date(day))
     return answer_clause("unverified", what=answer) if effect_is_unverified(effect) else answer
 
@@ -655,7 +669,7 @@ def _describe_effects_by_office(
         standing: [] for standing in ("in-effect", "no-effect", "ended", "contested", "unknown")
     }
     for effect in office_effects:
-        office_name = run.names.marked(effect.office, unverified=effect_is_unverified(effect))
+        office_name = run.names.office_with_caveat(effect.office, unverified=effect_is_unverified(effect))
         names_by_standing[standing_by_office[effect.office]].append(office_name)
     names_by_standing["unknown"] += map(run.names.office, unanswered_offices)
 
@@ -687,7 +701,7 @@ def _list_recordals(run: RunFacts, step: Step, office_effects: Sequence[EffectSh
 # ---- what a party owes -----------------------------------------------------------------------------
 
 
-def answer_owed(run: RunFacts, question: Question) -> Reply:
+def answer_owed(run: RunFacts, question: Question) -> QuestionReply:
     """Answer which fees and royalties a party owes, on one right or on all.
 
     In the value, `owes` lists creditor, amount (null if unknown) and currency; `overpaid` lists amount and currency.
@@ -696,15 +710,18 @@ def answer_owed(run: RunFacts, question: Question) -> Reply:
         "owed" if question.right else "owed-all",
         party=run.names.party(question.by),
         right=run.names.right(question.right),
-        day=format_date(run.day),
+        day=format_date(run.end_date),
     )
-    requested_ids = [question.right] if question.right else list(run.law.rights)
-    if not run.law.is_known or any(right_id not in run.law.rights for right_id in requested_ids):
+    requested_ids = [question.right] if question.right else list(run.legal_state.rights)
+    if not run.legal_state.is_known or any(right_id not in run.legal_state.rights for right_id in requested_ids):
         return _reply_without_right(run, question, question_text)
 
     right_ids = dict.fromkeys(right.id for right_id in requested_ids for right in _list_with_divisions(run, right_id))
     accounts = [
-        account for right_id in right_ids for account in run.law.accounts(right_id) if question.by in account.debtors
+        account
+        for right_id in right_ids
+        for account in run.legal_state.list_accounts(right_id)
+        if question.by in account.debtors
     ]
     debts = [
         (creditor, amount, account.currency) for account in accounts for creditor, amount in account.owed if amount != 0
@@ -727,11 +744,11 @@ def answer_owed(run: RunFacts, question: Question) -> Reply:
         step_ids += [step_id for step_id in changing_ids if run.steps[step_id].verb != "register"]
 
     grounds = tuple(duties.explain_debt(run, accounts))
-    return Reply(question_text, value, join_clauses(clauses), grounds, tuple(dict.fromkeys(step_ids)))
+    return QuestionReply(question_text, value, join_clauses(clauses), grounds, tuple(dict.fromkeys(step_ids)))
 
 
 def _describe_debt(run: RunFacts, creditor: str, amount: int | None, currency: str) -> Sentence:
-    creditor_name = run.names.office(creditor) if creditor in run.files else run.names.party(creditor)
+    creditor_name = run.names.office(creditor) if creditor in run.all_profiles else run.names.party(creditor)
     key = "debt" if amount else "debt-unknown"
     return question_clause(key, amount=format_currency_amount(amount or 0, currency), to=creditor_name)
 
@@ -754,22 +771,27 @@ def _format_question(run: RunFacts, question: Question, office: str = "") -> Sen
     else:
         right_name = run.names.right_without_office(question.right)
         where = ""
-    return question_clause(question.kind, right=right_name, where=where, day=format_date(run.day))
+    return question_clause(question.kind, right=right_name, where=where, day=format_date(run.end_date))
 
 
-def _reply_without_right(run: RunFacts, question: Question, question_text: Sentence) -> Reply:
+def _reply_without_right(run: RunFacts, question: Question, question_text: Sentence) -> QuestionReply:
     """Reply that the right does not exist, citing any refused filing, or that the run cannot tell."""
-    if not run.law.is_known:
-        return Reply(question_text, "unknown", question_clause("unknown"), (answer_clause("law-not-known"),))
+    if not run.legal_state.is_known:
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (answer_clause("law-not-known"),))
 
     filings = [step for step in run.list_steps_on(question.right) if step.verb == "register"]
     grounds = tuple(clause for step in filings for clause in _explain_refusal(run, step))
-    return Reply(question_text, None, question_clause("no-such-right"), grounds, tuple(step.id for step in filings))
+    return QuestionReply(
+        question_text, None, question_clause("no-such-right"), grounds, tuple(step.id for step in filings)
+    )
 
 
 def _explain_refusal(run: RunFacts, step: Step, at_office: str = "") -> Iterator[Sentence]:
     """Yield who refused a step, and under which rule. Yield nothing if `at_office` is given and did not refuse it."""
-    if run.outcome(step.id) in {"refused", "partly"} and at_office in {"", *rights.find_refusing_offices(run, step)}:
+    if run.get_step_outcome(step.id) in {"refused", "partly"} and at_office in {
+        "",
+        *rights.find_refusing_offices(run, step),
+    }:
         yield rights.describe_refusal(run, step)
         yield from rights.describe_refusal_grounds(run, step)
 
@@ -777,7 +799,7 @@ def _explain_refusal(run: RunFacts, step: Step, at_office: str = "") -> Iterator
 def _list_with_divisions(run: RunFacts, right_id: str) -> list[Right]:
     """List the right and the divisions that were split off it."""
     parent_id = right_id.partition("/")[0]
-    relatives = run.families.get(parent_id, ())
+    relatives = run.right_families.get(parent_id, ())
     return [right for right in relatives if right.id == right_id or right.id.startswith(f"{right_id}/")]
 
 
@@ -787,7 +809,7 @@ def _group_parts_by_office(
     """Group the parts of a right and its divisions by office. Keep the International Bureau only if it is alone."""
     parts_by_office: dict[OfficeId, list[tuple[Right, RegisterPart]]] = {}
     for right in _list_with_divisions(run, right_id):
-        for part in _list_territorial_parts(right, run.day, at_office):
+        for part in _list_territorial_parts(right, run.end_date, at_office):
             parts_by_office.setdefault(part.office, []).append((right, part))
 
     territorial_parts = {office: parts for office, parts in parts_by_office.items() if office != INTERNATIONAL_BUREAU}
@@ -799,7 +821,7 @@ def _list_territorial_parts(right: Right, day: date, at_office: str = "") -> lis
 
     The International Bureau has no territory, so its part is listed only if there is no other.
     """
-    parts = list(right.parts_on(day))
+    parts = list(right.list_parts_on(day))
     if at_office:
         return [part for part in parts if part.office == at_office]
     return [part for part in parts if part.office != INTERNATIONAL_BUREAU] or parts
@@ -820,7 +842,7 @@ def _join_by_office(
 
     names_by_answer: dict[Sentence, list[Sentence]] = {}
     for office, (answer, is_unverified) in answers.items():
-        names_by_answer.setdefault(answer, []).append(run.names.marked(office, unverified=is_unverified))
+        names_by_answer.setdefault(answer, []).append(run.names.office_with_caveat(office, unverified=is_unverified))
     clauses = tuple(
         question_clause(key, what=answer, offices=join_with_and(office_names))
         for answer, office_names in names_by_answer.items()
@@ -833,7 +855,7 @@ def _find_steps_that_changed(
 ) -> tuple[str, ...]:
     """Find the ids of the steps whose entries created the right, or changed what `get_aspect` returns for it."""
     step_ids = []
-    for change in run.law.changes.get(right_id, ()):
+    for change in run.legal_state.changes.get(right_id, ()):
         if change.entry.reference not in run.steps:
             continue
         if change.before is None or get_aspect(change.before, change.day) != get_aspect(change.after, change.day):

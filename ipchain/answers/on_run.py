@@ -29,7 +29,7 @@ from ipchain.answers.circumstances import describe_fault_span
 from ipchain.answers.figures import build_metric_check, read_metric
 from ipchain.answers.grounds import explain_refusal, find_refusal_grounds
 from ipchain.answers.imports import describe_imports
-from ipchain.answers.model import Reply, Statement
+from ipchain.answers.model import QuestionReply, TopicStatement
 from ipchain.answers.steps import describe_step
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.checkers.guarantees import build_window
@@ -38,7 +38,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.game import build_blocking_game
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.requirements import describe_limited_metric
-from ipchain.scenario.parts import list_offices_abroad
+from ipchain.scenario.parts import list_remote_offices
 from ipchain.scenario.sections.expectations import Always, Expectation, Limit
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS, REGISTRY_METRICS
@@ -67,7 +67,7 @@ _EXPLAINED_BY_DELAYS: Final = frozenset({"technical_pass_rate", "divergence", "s
 # ---- how a step ended ------------------------------------------------------------------------------
 
 
-def answer_outcome(run: RunFacts, question: Question) -> Reply:
+def answer_outcome(run: RunFacts, question: Question) -> QuestionReply:
     """Answer whether a step or a deal went through.
 
     The value is yes, no, in-part, waits, outdated or lost. For a query it is the response, and for a deal the number
@@ -77,37 +77,37 @@ def answer_outcome(run: RunFacts, question: Question) -> Reply:
         return _answer_deal_outcome(run, question.deal)
 
     step = run.steps[question.step]
-    result = run.results[question.step]
+    result = run.step_results[question.step]
     question_text = _format_step_question(run, step)
     response, tone = queries.describe_query_response(run, step) or (None, None)
     grounds = tuple(filter(None, _explain_outcome(run, step)))
     step_ids = (step.id,)
 
     if not result.outcome and result.due_us is None:
-        return Reply(question_text, None, question_clause("never-due"), grounds, step_ids)
+        return QuestionReply(question_text, None, question_clause("never-due"), grounds, step_ids)
     if not result.outcome:
-        return Reply(question_text, "waits", question_clause("waits"), grounds, step_ids)
+        return QuestionReply(question_text, "waits", question_clause("waits"), grounds, step_ids)
     if step.verb == "query" and response is not None:
-        return Reply(question_text, queries.format_response_as_data(run, step), response, grounds, step_ids)
+        return QuestionReply(question_text, queries.format_response_as_data(run, step), response, grounds, step_ids)
     if rewrites.find_missing_certified_block(run, step):
         value = "no" if result.outcome == "invalid" else "outdated"
         evidence = question_clause("evidence", office=run.names.office(step.office))
-        return Reply(question_text, value, question_clause(f"evidence-{value}"), (evidence,), step_ids)
+        return QuestionReply(question_text, value, question_clause(f"evidence-{value}"), (evidence,), step_ids)
 
     value, answer = _describe_decided_step(run, step, is_stale=tone == "doubt")
-    return Reply(question_text, value, answer, grounds, step_ids)
+    return QuestionReply(question_text, value, answer, grounds, step_ids)
 
 
 def _describe_decided_step(run: RunFacts, step: Step, *, is_stale: bool) -> tuple[str, Sentence]:
     """Describe whether a decided step went through, as a value and as text."""
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     if result.outcome in _FAILED_OUTCOMES:
         key = "no-answer" if step.verb == "query" else "no-because"
         return "no", question_clause(key, why=_describe_failure_reason(run, step))
     if result.outcome == "partly":
         accepting_offices = [office for office, response in result.by_office if response == "accepted"]
         return "in-part", question_clause("in-part", offices=run.names.offices(accepting_offices))
-    if step.id in run.lost:
+    if step.id in run.dropped_by_refounding:
         return "lost", question_clause("yes-but-lost")
     if rewrites.find_rollback_time(run, step) is not None:
         return "lost", question_clause("yes-but-taken-back")
@@ -145,13 +145,13 @@ def _list_addressed_offices(run: RunFacts, step: Step) -> Sequence[str]:
     """List the offices to which a step is sent. Empty for a step that concerns only its own office."""
     if step.verb not in {"recognise", "move", "extend", "disclose"}:
         return ()
-    may_cross_ledgers = run.parts and step.verb in {"recognise", "move"}
-    offices_on_other_ledgers = list_offices_abroad(step, run.scenario) if may_cross_ledgers else ()
+    may_cross_ledgers = run.ledgers and step.verb in {"recognise", "move"}
+    offices_on_other_ledgers = list_remote_offices(step, run.scenario) if may_cross_ledgers else ()
     return offices_on_other_ledgers or getattr(step.act, "to", ())
 
 
 def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     code_by_office = rights.find_refusing_offices(run, step)
     if not code_by_office or not result.reason:
         return describe_reason_code(result.reason or result.outcome, step.verb)
@@ -167,9 +167,11 @@ def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
 
 def _explain_outcome(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
     """Yield the grounds for a step's outcome, with None for each that does not apply."""
-    if step.id in run.crossed:
-        yield window.describe_crossing(run, run.crossed[step.id])
-    yield from (rights.describe_priority_dates(run, claim) for claim in run.claims if claim.reference == step.id)
+    if step.id in run.crossed_steps:
+        yield window.describe_crossing(run, run.crossed_steps[step.id])
+    yield from (
+        rights.describe_priority_dates(run, claim) for claim in run.priority_claims if claim.reference == step.id
+    )
     yield states.describe_missing_consent(run, step)
 
     statement = _find_statement_on_step(run, step)
@@ -182,7 +184,7 @@ def _explain_outcome(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
 
     description, tone = describe_step(run, step)
     request = run.requests.get(step.id)
-    if statement is not None or request is None or run.outcome(step.id) in {"", "refused", "partly"}:
+    if statement is not None or request is None or run.get_step_outcome(step.id) in {"", "refused", "partly"}:
         return
     if tone == "doubt":
         yield question_clause("became", act=run.names.act(step), line=description)
@@ -191,7 +193,7 @@ def _explain_outcome(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
         yield question_clause("in-block", height=request.entry.height)
 
 
-def _find_statement_on_step(run: RunFacts, step: Step) -> Statement | None:
+def _find_statement_on_step(run: RunFacts, step: Step) -> TopicStatement | None:
     """Find the statement that is specific to this kind of step. Return None for an ordinary step."""
     ledger = run.find_ledger(step)
     statement = settings.describe_setting_step(run, step) or deposits.describe_deposit_step(run, step)
@@ -199,23 +201,23 @@ def _find_statement_on_step(run: RunFacts, step: Step) -> Statement | None:
         statement = queries.build_query_statement(run, step)
     if statement is None:
         statement = members.describe_key_rotation(ledger, step)
-    if statement is None and run.parts and list_offices_abroad(step, run.scenario):
+    if statement is None and run.ledgers and list_remote_offices(step, run.scenario):
         statement = moves.describe_cross_ledger_step(run, step)
     if statement is None and isinstance(step.act, Vote):
         statement = members.describe_motion(ledger, run.steps[step.act.proposal])
     return statement
 
 
-def _list_clauses(statement: Statement | None) -> tuple[Sentence, ...]:
+def _list_clauses(statement: TopicStatement | None) -> tuple[Sentence, ...]:
     if statement is None:
         return ()
-    return tuple(filter(None, (statement.first, statement.more)))
+    return tuple(filter(None, (statement.main_clause, statement.extra_clause)))
 
 
-def _answer_deal_outcome(run: RunFacts, deal: str) -> Reply:
+def _answer_deal_outcome(run: RunFacts, deal: str) -> QuestionReply:
     steps = [step for step in run.steps.values() if step.deal == deal]
-    entered_steps = [step for step in steps if run.outcome(step.id) == "final"]
-    refused_steps = [step for step in steps if run.outcome(step.id) == "refused"]
+    entered_steps = [step for step in steps if run.get_step_outcome(step.id) == "final"]
+    refused_steps = [step for step in steps if run.get_step_outcome(step.id) == "refused"]
     if entered_steps == steps:
         key = "deal-whole"
     elif not refused_steps:
@@ -233,27 +235,29 @@ def _answer_deal_outcome(run: RunFacts, deal: str) -> Reply:
         grounds.extend(rights.describe_refusal_grounds(run, step))
 
     value = {"entered": len(entered_steps), "of": len(steps)}
-    return Reply(question_clause("deal", deal=deal), value, answer, tuple(grounds), tuple(step.id for step in steps))
+    return QuestionReply(
+        question_clause("deal", deal=deal), value, answer, tuple(grounds), tuple(step.id for step in steps)
+    )
 
 
 # ---- who can read a text ---------------------------------------------------------------------------
 
 
-def answer_confidential(run: RunFacts, question: Question) -> Reply:
+def answer_confidential(run: RunFacts, question: Question) -> QuestionReply:
     """Answer who can read a confidential text. The value lists the running offices that can at the end of the run."""
     step = run.steps[question.of]
-    attempts = run.tried.get(question.of)
+    attempts = run.read_attempts.get(question.of)
     if step.is_deposit:
         question_text = question_clause("readers-of-deposit", contents=step.id)
     else:
         question_text = question_clause("readers", act=run.names.act(step))
 
-    if run.outcome(step.id) == "refused":
-        return Reply(
+    if run.get_step_outcome(step.id) == "refused":
+        return QuestionReply(
             question_text, None, question_clause("not-entered"), (rights.describe_refusal(run, step),), (step.id,)
         )
     if not attempts:
-        return Reply(question_text, "unknown", question_clause("unknown"))
+        return QuestionReply(question_text, "unknown", question_clause("unknown"))
 
     readers = list(dict.fromkeys(attempt.office for attempt in attempts if attempt.came_of_it == "read"))
     tested_offices = {attempt.office for attempt in attempts}
@@ -264,13 +268,13 @@ def answer_confidential(run: RunFacts, question: Question) -> Reply:
 
     grounds = _list_clauses(rights.describe_confidentiality(run, step))
     related_ids = (related.id for related in run.steps.values() if getattr(related.act, "contents_of", "") == step.id)
-    return Reply(question_text, sorted(readers), join_clauses(clauses), grounds, (step.id, *related_ids))
+    return QuestionReply(question_text, sorted(readers), join_clauses(clauses), grounds, (step.id, *related_ids))
 
 
 # ---- motions ---------------------------------------------------------------------------------------
 
 
-def answer_decision(run: RunFacts, question: Question) -> Reply:
+def answer_decision(run: RunFacts, question: Question) -> QuestionReply:
     """Answer whether a motion passed. The value is adopted, rejected, lapsed or open."""
     step = run.steps[question.proposal]
     ledger = run.find_ledger(step)
@@ -281,11 +285,11 @@ def answer_decision(run: RunFacts, question: Question) -> Reply:
 
     value = motion.decided.outcome if motion.decided else "open"
     grounds = _list_clauses(members.describe_motion(ledger, step))
-    vote_ids = (related.id for related in run.list_steps_naming(step.id) if isinstance(related.act, Vote))
-    return Reply(question_text, value, question_clause(f"motion-{value}"), grounds, (step.id, *vote_ids))
+    vote_ids = (related.id for related in run.list_steps_referring_to(step.id) if isinstance(related.act, Vote))
+    return QuestionReply(question_text, value, question_clause(f"motion-{value}"), grounds, (step.id, *vote_ids))
 
 
-def answer_power(run: RunFacts, question: Question) -> Reply:
+def answer_power(run: RunFacts, question: Question) -> QuestionReply:
     """Answer who can block a motion, under the constitution that governs it.
 
     The value has the offices that can block it `alone`, and the `fewest` number of offices that can together.
@@ -300,18 +304,20 @@ def answer_power(run: RunFacts, question: Question) -> Reply:
     grounds = _list_clauses(members.describe_motion(ledger, step))
     game = build_blocking_game(members.find_electorate(ledger, step.act, motion.opened))
     veto_players = game.veto_players
-    fewest_to_block = game.fewest_to_block
+    fewest_to_block = game.smallest_blocking_size
     if veto_players:
         answer = question_clause("block-alone", offices=run.names.offices(veto_players), count=len(veto_players))
     else:
         answer = question_clause("block-together", count=fewest_to_block)
-    return Reply(question_text, {"alone": list(veto_players), "fewest": fewest_to_block}, answer, grounds, (step.id,))
+    return QuestionReply(
+        question_text, {"alone": list(veto_players), "fewest": fewest_to_block}, answer, grounds, (step.id,)
+    )
 
 
 def _describe_purpose(run: RunFacts, proposal_id: str) -> LocalizedText:
     act = run.steps[proposal_id].act
     assert isinstance(act, Propose), act
-    return run.names.written(partial(describe_motion, act.content))
+    return run.names.build_localized_text(partial(describe_motion, act.content))
 
 
 def _name_motion(run: RunFacts, step: Step) -> Sentence:
@@ -322,15 +328,15 @@ def _name_motion(run: RunFacts, step: Step) -> Sentence:
     return question_clause("named-motion" if same_purpose_count > 1 else "motion", purpose=purpose, step=step.id)
 
 
-def _reply_without_motion(run: RunFacts, step: Step, question_text: Sentence) -> Reply:
-    grounds = (rights.describe_refusal(run, step),) if run.outcome(step.id) == "refused" else ()
-    return Reply(question_text, None, question_clause("no-motion"), grounds, (step.id,))
+def _reply_without_motion(run: RunFacts, step: Step, question_text: Sentence) -> QuestionReply:
+    grounds = (rights.describe_refusal(run, step),) if run.get_step_outcome(step.id) == "refused" else ()
+    return QuestionReply(question_text, None, question_clause("no-motion"), grounds, (step.id,))
 
 
 # ---- guarantees ------------------------------------------------------------------------------------
 
 
-def answer_always(run: RunFacts, question: Question) -> Reply:
+def answer_always(run: RunFacts, question: Question) -> QuestionReply:
     """Answer whether a guarantee held throughout the run. The value is the checker's verdict: yes, no or unknown."""
     guarantee = question.guarantee
     if f"always-{guarantee}" in question_clause:
@@ -339,31 +345,31 @@ def answer_always(run: RunFacts, question: Question) -> Reply:
         question_text = question_clause("always", guarantee=as_clause(GUARANTEE_DESCRIPTIONS[guarantee]))
 
     violation = next((verdict for name, verdict in failures.find_violated_guarantees(run) if name == guarantee), None)
-    if guarantee == "same-ledger" and not run.parts and run.split is not None:
+    if guarantee == "same-ledger" and not run.ledgers and run.fork is not None:
         legal_consequences = (
-            [failures.describe_legal_effect_of_split(run, run.split)] if len(run.split.sides) > 1 else []
+            [failures.describe_legal_effect_of_split(run, run.fork)] if len(run.fork.branches) > 1 else []
         )
-        split_clauses = _list_clauses(failures.describe_split(run, run.split))
-        return Reply(question_text, "no", question_clause("no"), (*split_clauses, *legal_consequences))
+        split_clauses = _list_clauses(failures.describe_split(run, run.fork))
+        return QuestionReply(question_text, "no", question_clause("no"), (*split_clauses, *legal_consequences))
     if violation is not None:
-        return Reply(question_text, "no", question_clause("no"), (as_clause(violation.observed),))
+        return QuestionReply(question_text, "no", question_clause("no"), (as_clause(violation.observed),))
 
     verdict = _find_verdict(run, guarantee)
     if verdict is None:
-        return Reply(question_text, "unknown", question_clause("unknown"), (question_clause("not-checked"),))
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (question_clause("not-checked"),))
     if verdict.finding is Finding.NOT_TESTED:
-        return Reply(question_text, "unknown", question_clause("unknown"), (as_clause(verdict.observed),))
+        return QuestionReply(question_text, "unknown", question_clause("unknown"), (as_clause(verdict.observed),))
     if verdict.finding is Finding.DOES_NOT_HOLD and verdict.kind != "violates":
-        return Reply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
+        return QuestionReply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
 
     grounds: list[Sentence] = []
-    if not run.parts and not run.split:
+    if not run.ledgers and not run.fork:
         grounds += _list_clauses(faults.describe_lost_votes(run))
         grounds += _list_clauses(
             faults.describe_durability(run) if guarantee == "nothing-lost" else faults.describe_agreed_ledger(run)
         )
     grounds.append(question_clause("checked", count=Count(verdict.checks)))
-    return Reply(question_text, "yes", question_clause("yes"), tuple(grounds))
+    return QuestionReply(question_text, "yes", question_clause("yes"), tuple(grounds))
 
 
 def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
@@ -371,7 +377,7 @@ def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
     for verdict in run.result.verdicts:
         if verdict.built_in and verdict.id == guarantee:
             return verdict
-    for expectation, verdict in run.judged:
+    for expectation, verdict in run.expectation_verdicts:
         if expectation.check == Always(guarantee) and build_window(expectation).is_always and not expectation.ledger:
             return verdict
     return None
@@ -380,7 +386,7 @@ def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
 # ---- metrics ---------------------------------------------------------------------------------------
 
 
-def answer_metric(run: RunFacts, question: Question) -> Reply:
+def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
     """Answer what value a metric had. Times are in microseconds, and shares are fractions of 1."""
     expectation = build_metric_check(question)
     check = expectation.check
@@ -390,7 +396,7 @@ def answer_metric(run: RunFacts, question: Question) -> Reply:
     unit = ALL_METRICS[check.metric].unit
     if value is None:
         key = "too-few" if sample_count else "no-figure"
-        return Reply(question_text, "unknown", question_clause(key, count=sample_count))
+        return QuestionReply(question_text, "unknown", question_clause(key, count=sample_count))
 
     is_percentile = check.stat in _PERCENTILES
     display_value = Fraction(round_duration(int(value), up=is_percentile)) if unit == "time" else value
@@ -399,7 +405,7 @@ def answer_metric(run: RunFacts, question: Question) -> Reply:
     grounds = list(filter(None, _explain_metric(run, check)))
     if sample_count > 1:
         grounds.append(question_clause("samples", count=Count(sample_count)))
-    return Reply(question_text, float(value), answer, tuple(grounds))
+    return QuestionReply(question_text, float(value), answer, tuple(grounds))
 
 
 def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limit) -> Sentence:
@@ -414,10 +420,10 @@ def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limi
             return question_clause("final-within", share=_PERCENTILES[check.stat], **facts)
 
     key = f"figure-{check.metric}"
-    if key in question_clause and check.stat == ALL_METRICS[check.metric].stat and check.of is None:
+    if key in question_clause and check.stat == ALL_METRICS[check.metric].default_stat and check.of is None:
         return question_clause(key, **facts)
 
-    metric_name = run.names.written(partial(describe_limited_metric, check))
+    metric_name = run.names.build_localized_text(partial(describe_limited_metric, check))
     if period:
         return question_clause("figure", what=metric_name, **facts)
     name_without_comma = in_every_language(lambda language: metric_name.in_language(language).rstrip(","))
@@ -452,13 +458,15 @@ def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
         yield from _list_clauses(following.describe_registry(run, holders_first=check.metric != "revocation_time"))
     if check.metric == "charged_after_end":
         yield from duties.describe_most_urgent(run)
-    if run.parts:
+    if run.ledgers:
         return
 
-    if definition.needs == "holdings":
+    if definition.prerequisite == "holdings":
         yield from describe_imports(run)
     yield from _list_clauses(
-        members.describe_motion_load(run) if definition.needs == "motions" else settings.describe_late_upgrades(run)
+        members.describe_motion_load(run)
+        if definition.prerequisite == "motions"
+        else settings.describe_late_upgrades(run)
     )
     if run.faults:
         yield faults.describe_fault_impact(run, check.at_office or "")

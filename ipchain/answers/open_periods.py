@@ -19,11 +19,11 @@ def describe_missing_law(run: RunFacts) -> Iterator[Sentence]:
 
     The gaps are: offices of unknown law, kinds of right for which an office keeps no register, and missing facts.
     """
-    offices_of_unknown_law = [code for code, office in run.files.items() if not office.legal.is_known]
+    offices_of_unknown_law = [code for code, office in run.all_profiles.items() if not office.legal.is_known]
     if offices_of_unknown_law:
         yield answer_clause("offices-of-unknown-law", offices=run.names.offices(offices_of_unknown_law))
 
-    refused_acts = (step.act for step in run.steps.values() if run.results[step.id].reason == "kind-not-kept")
+    refused_acts = (step.act for step in run.steps.values() if run.step_results[step.id].reason == "kind-not-kept")
     for kind in dict.fromkeys(act.kind for act in refused_acts if isinstance(act, Register)):
         codes = tuple(code for code in list_offices_with_file() if kind in load_profile(code).legal.protection)
         yield answer_clause("kind-elsewhere", kind=kind.value, codes=codes, count=len(codes))
@@ -41,8 +41,8 @@ def _group_acts_by_missing_fact(run: RunFacts) -> dict[tuple[OfficeId, str], lis
     """Map each office and name of a missing fact to the acts that the fact might have decided."""
     acts_by_fact: dict[tuple[OfficeId, str], list[Sentence]] = {}
     for step in run.steps.values():
-        right = run.law.rights.get(step.right)
-        if right is None or not run.outcome(step.id):
+        right = run.legal_state.rights.get(step.right)
+        if right is None or not run.get_step_outcome(step.id):
             continue
         for office, path in dict.fromkeys(_list_deciding_facts(run, step, right)):
             if _is_fact_missing(run, office, path, right):
@@ -59,7 +59,7 @@ def _is_fact_missing(run: RunFacts, office: OfficeId, path: str, right: Right) -
 
 def _list_deciding_facts(run: RunFacts, step: Step, right: Right) -> Iterator[tuple[OfficeId, str]]:
     """Yield each fact on time limits that may have decided the step, as an office and a path in its profile."""
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     office = OfficeId(getattr(step.act, "at_office", ""))
     if office not in run.profiles:
         return
@@ -67,7 +67,7 @@ def _list_deciding_facts(run: RunFacts, step: Step, right: Right) -> Iterator[tu
     if step.verb == "renew" and result.outcome == "final" and not _was_in_grace(run, step):
         yield office, "registers.KIND.protection.renewal_opens"
 
-    part = right.part(office, run.day)
+    part = right.find_part(office, run.end_date)
     if part is not None and part.expires_on is not None and result.decided_on == day_before(part.expires_on):
         yield office, "registers.KIND.protection.ends"
 
@@ -78,16 +78,16 @@ def _list_deciding_facts(run: RunFacts, step: Step, right: Right) -> Iterator[tu
 def _list_deciding_facts_of_extension(
     run: RunFacts, step: Step, extension: Extend, right: Right
 ) -> Iterator[tuple[OfficeId, str]]:
-    if run.results[step.id].reason == "route-closed":
+    if run.step_results[step.id].reason == "route-closed":
         closed_offices = list(extension.to)
     else:
         closed_offices = [office for office, code in find_refusing_offices(run, step).items() if code == "route-closed"]
     if right.international is None:
         yield from ((office, "pct.national_phase") for office in closed_offices if office in run.profiles)
 
-    for part in right.parts_on(run.day):
+    for part in right.list_parts_on(run.end_date):
         # A part that arose by tacit acceptance was never open to opposition.
-        is_tacit = part.route and part.opposable_until == part.stays[0].since
+        is_tacit = part.route and part.opposable_until == part.status_history[0].since
         if is_tacit and part.office in extension.to and part.office in run.profiles:
             yield part.office, f"{part.route}.refusal_months"
 

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from datetime import date
 
 from ipchain.answers.circumstances import describe_active_fault
-from ipchain.answers.model import Statement, Tone
+from ipchain.answers.model import Tone, TopicStatement
 from ipchain.answers.owners import describe_owners, format_shares
-from ipchain.answers.states import describe_right_state, list_fallen_parts, list_territorial_parts
+from ipchain.answers.states import describe_right_state, list_parts_ended_with_basis, list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.run_law import Change, RunLaw
+from ipchain.experiment.facts.run_law import LegalState, RightChange
 from ipchain.rights.right import Right, list_licensees
 from ipchain.scenario.sections.steps import Certify, Query, Step, Verify
 from ipchain.sentences.clauses import (
@@ -33,7 +33,7 @@ def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] 
     """
     ledger = run.find_ledger(step)
     act = step.act
-    if isinstance(act, Verify) and run.outcome(step.id) in {"valid", "outdated"}:
+    if isinstance(act, Verify) and run.get_step_outcome(step.id) in {"valid", "outdated"}:
         return _describe_verification(ledger, step, act)
     if not isinstance(act, Query | Certify):
         return None
@@ -43,7 +43,7 @@ def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] 
 
     right = reported_change.after
     key = "asked-issued" if isinstance(act, Certify) else "asked-owner"
-    response = legal_clause(key, owners=describe_owners(ledger, right.title.owners()))
+    response = legal_clause(key, owners=describe_owners(ledger, right.title.list_owners()))
     if isinstance(act, Query):
         response = join_clauses((response, *_describe_states_and_licensees(ledger, step, right)))
 
@@ -55,7 +55,7 @@ def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] 
 def _describe_states_and_licensees(run: RunFacts, step: Step, right: Right) -> Iterator[Sentence]:
     day = _get_response_day(run, step)
     offices_by_state: dict[str, list[str]] = {}
-    for part in right.parts_on(day):
+    for part in right.list_parts_on(day):
         offices_by_state.setdefault(part.state.value, []).append(part.office)
     for state, offices in offices_by_state.items():
         yield legal_clause("asked-state", state=state, offices=run.names.offices(offices))
@@ -64,13 +64,13 @@ def _describe_states_and_licensees(run: RunFacts, step: Step, right: Right) -> I
         yield legal_clause("asked-licensees", parties=join_with_and(licensees))
 
 
-def build_query_statement(run: RunFacts, step: Step) -> Statement | None:
+def build_query_statement(run: RunFacts, step: Step) -> TopicStatement | None:
     """Build the statement on a `query`, `certify` or `verify` step, naming any fault that affected its office.
 
     Return None for any other step, and for one that got no response.
     """
     description = describe_query_response(run, step)
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     office = getattr(step.act, "at_office", None)
     if description is None or office is None:
         return None
@@ -89,13 +89,15 @@ def build_query_statement(run: RunFacts, step: Step) -> Statement | None:
 
     detail = _describe_retroactive_end(run, subject_step) if result.reason == "right-ended" else None
     if detail is None and tone == "doubt":
-        detail = describe_right_state(run, subject_step.right, list_fallen_parts(run, subject_step.right))
-    return Statement("right", summary, detail, f"StepDecided {step.id}; BlockCommitted", step.id, result.decided_us)
+        detail = describe_right_state(run, subject_step.right, list_parts_ended_with_basis(run, subject_step.right))
+    return TopicStatement(
+        "right", summary, detail, f"StepDecided {step.id}; BlockCommitted", step.id, result.decided_us
+    )
 
 
 def describe_response_source(run: RunFacts, step: Step) -> Sentence | None:
     """Describe from which copy of the ledger a query was answered, and during which fault. None if it was not."""
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     if not isinstance(step.act, Query) or result.outcome != "answered":
         return None
 
@@ -114,8 +116,8 @@ def format_response_as_data(run: RunFacts, step: Step) -> dict[str, object] | No
     right = reported_change.after
     day = _get_response_day(run, step)
     return {
-        "owners": format_shares(right.title.owners()),
-        "states": {part.office: part.state.value for part in right.parts_on(day)},
+        "owners": format_shares(right.title.list_owners()),
+        "states": {part.office: part.state.value for part in right.list_parts_on(day)},
         "licensees": list(list_licensees(right, day)),
     }
 
@@ -125,40 +127,40 @@ def _describe_retroactive_end(run: RunFacts, certify_step: Step) -> Sentence | N
     for part in list_territorial_parts(run, certify_step.right):
         if part.office != certify_step.office or part.is_live:
             continue
-        ended_on = run.law.rights[certify_step.right].for_part(part).ended_on(part)
-        if ended_on < part.stays[-1].since:
+        ended_on = run.legal_state.rights[certify_step.right].narrow_to_part(part).find_end_date(part)
+        if ended_on < part.status_history[-1].since:
             facts = {"right": run.names.right(certify_step.right), "office": run.names.office(part.office)}
             return legal_clause("asked-retroactive", day=format_date(ended_on), **facts)
     return None
 
 
 def _get_response_day(run: RunFacts, step: Step) -> date:
-    return run.results[step.id].decided_on or run.day
+    return run.step_results[step.id].decided_on or run.end_date
 
 
-def _get_ledger_at_response(run: RunFacts, step: Step) -> RunLaw:
+def _get_ledger_at_response(run: RunFacts, step: Step) -> LegalState:
     """Get the rights on the ledger that existed when the step was decided, before any later rewrite."""
-    return run.replay_copy_at(run.results[step.id].decided_us or 0)
+    return run.replay_legal_state_at(run.step_results[step.id].decided_us or 0)
 
 
-def _find_reported_change(run: RunFacts, step: Step) -> Change | None:
+def _find_reported_change(run: RunFacts, step: Step) -> RightChange | None:
     """Find the latest change of the right that the office knew when it answered the query or issued the certificate."""
-    if run.outcome(step.id) == "answered":
-        history = _get_ledger_at_response(run, step).history(step.right, run.heights[step.id].own)
+    if run.get_step_outcome(step.id) == "answered":
+        history = _get_ledger_at_response(run, step).list_changes(step.right, run.step_heights[step.id].office_height)
         return history[-1] if history else None
 
-    certificate = next((event for _, event in run.events(CertificateIssued) if event.step == step.id), None)
+    certificate = next((event for _, event in run.list_events(CertificateIssued) if event.step == step.id), None)
     if certificate is None:
         return None
-    history = _get_ledger_at_response(run, step).history(step.right, certificate.height)
+    history = _get_ledger_at_response(run, step).list_changes(step.right, certificate.height)
     return next((change for change in history if change.entry.entry == certificate.entry), None)
 
 
-def _describe_staleness(run: RunFacts, step: Step, reported_change: Change) -> Sentence | None:
+def _describe_staleness(run: RunFacts, step: Step, reported_change: RightChange) -> Sentence | None:
     """Describe the entries on the right that were final at the request, but that the office lacked. None if none."""
-    heights = run.heights[step.id]
-    history = _get_ledger_at_response(run, step).history(step.right, heights.when_asked)
-    missing_changes = [change for change in history if change.entry.height > heights.own]
+    heights = run.step_heights[step.id]
+    history = _get_ledger_at_response(run, step).list_changes(step.right, heights.max_height_at_request)
+    missing_changes = [change for change in history if change.entry.height > heights.office_height]
     if not missing_changes:
         return None
     office_name = run.names.office(getattr(step.act, "at_office", ""))
@@ -167,15 +169,17 @@ def _describe_staleness(run: RunFacts, step: Step, reported_change: Change) -> S
     day = _get_response_day(run, step)
     reported_right = reported_change.after
     actual_right = history[-1].after
-    reported_live_offices = {part.office for part in reported_right.live_parts(day)}
+    reported_live_offices = {part.office for part in reported_right.list_live_parts(day)}
     ended_offices = [
-        part.office for part in actual_right.parts_on(day) if part.office in reported_live_offices and not part.is_live
+        part.office
+        for part in actual_right.list_parts_on(day)
+        if part.office in reported_live_offices and not part.is_live
     ]
     if ended_offices:
         clause = legal_clause("asked-had-ended", clause=clause, offices=run.names.offices(ended_offices))
 
-    actual_owners = actual_right.title.owners()
-    if actual_owners == reported_right.title.owners():
+    actual_owners = actual_right.title.list_owners()
+    if actual_owners == reported_right.title.list_owners():
         return clause
     return legal_clause("asked-other-owner", clause=clause, owners=describe_owners(run, actual_owners))
 
@@ -187,10 +191,12 @@ def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sent
     if certified_change is None or not isinstance(certify_step.act, Certify):
         return legal_clause("asked-genuine"), "done"
 
-    heights = run.heights[step.id]
-    height = max(heights.when_asked, heights.own)
+    heights = run.step_heights[step.id]
+    height = max(heights.max_height_at_request, heights.office_height)
     day = _get_response_day(run, step)
-    outdated = _get_ledger_at_response(run, step).outdated(certified_change, certify_step.act.at_office, height, day)
+    outdated = _get_ledger_at_response(run, step).explain_outdated_certificate(
+        certified_change, certify_step.act.at_office, height, day
+    )
     if outdated is None:
         # If the title is elsewhere, another ledger may have changed the right without telling this one.
         is_title_here = certified_change.after.title_place == "here"
@@ -198,6 +204,6 @@ def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sent
 
     code, outdated_since = outdated
     clause = legal_clause("asked-outdated", day=format_date(outdated_since), why=answer_clause(f"outdated-{code}"))
-    if run.outcome(step.id) == "valid":
+    if run.get_step_outcome(step.id) == "valid":
         clause = join_clauses((clause, answer_clause("line-unaware", office=run.names.office(act.at_office))))
     return clause, "doubt"

@@ -21,11 +21,11 @@ def collect_remarks(run: RunFacts) -> Iterator[Sentence]:
     if sizes := run.scenario.signature_sizes:
         yield answer_clause("signature-sizes", signature=Count(sizes.signature), frame=Count(sizes.frame_signature))
 
-    yield from items.remark_on_items(run)
+    yield from items.list_item_remarks(run)
     yield from duties.describe_most_urgent(run)
     yield from deposits.describe_erasures(run)
     yield from deposits.describe_unregistered_protection(run)
-    if not run.parts:
+    if not run.ledgers:
         yield from members.describe_reduced_tolerance(run)
 
     yield from describe_missing_law(run)
@@ -37,10 +37,10 @@ def collect_remarks(run: RunFacts) -> Iterator[Sentence]:
 
     yield from describe_unknown_entitlement(run)
     yield from rights.describe_identical_marks(run)
-    if run.split is not None and len(run.split.sides) > 1:
-        yield failures.describe_legal_effect_of_split(run, run.split)
+    if run.fork is not None and len(run.fork.branches) > 1:
+        yield failures.describe_legal_effect_of_split(run, run.fork)
 
-    if run.parts:
+    if run.ledgers:
         yield from _remark_on_linked_ledgers(run)
     else:
         yield from _remark_on_single_ledger(run)
@@ -53,7 +53,7 @@ def _remark_on_single_ledger(run: RunFacts) -> Iterator[Sentence]:
         faults.describe_lost_votes(run),
     ):
         if statement:
-            yield statement.first
+            yield statement.main_clause
     yield from _list_ledger_remarks(run)
 
 
@@ -65,7 +65,7 @@ def _remark_on_linked_ledgers(run: RunFacts) -> Iterator[Sentence]:
     yield from moves.describe_dealings_in_transit(run)
     yield from moves.list_link_remarks(run)
 
-    for ledger, ledger_run in run.parts.items():
+    for ledger, ledger_run in run.ledgers.items():
         for clause in _list_ledger_remarks(ledger_run):
             yield prefix_with_ledger(ledger, clause)
 

@@ -26,7 +26,7 @@ from ipchain.experiment.runner import compute_deadline, compute_time_left, run
 from ipchain.metrics.legal_calendar import LegalCalendar
 from ipchain.names import DAY, SECOND, Micros
 from ipchain.plugins.mistakes import CodeNotAllowed
-from ipchain.scenario.changes import Change, Unplayable, apply_change, parse_change
+from ipchain.scenario.changes import CounterfactualChange, InvalidChange, apply_change, parse_change
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.loader import reread
@@ -66,7 +66,7 @@ AnswerT = TypeVar("AnswerT", bound=HasValue)
 class ReplayResult(NamedTuple, Generic[AnswerT]):
     """The result of testing one change. `answer` is that under the original seed, or None if it was inconclusive."""
 
-    change: Change
+    change: CounterfactualChange
     finding: ReplayFinding
     answer: AnswerT | None = None
 
@@ -74,16 +74,17 @@ class ReplayResult(NamedTuple, Generic[AnswerT]):
 class _RunSummary(NamedTuple, Generic[AnswerT]):
     """What is kept of a run, to compare it with others.
 
-    `day` is the legal day of the answer. `moments` has the time at which each step and fault began, and `calm_us`
-    the time at which the last was over. `handed_in` and `decided` have the legal days of the steps.
+    `day` is the legal day of the answer. `start_times_us` has the time at which each step and fault began, and
+    `activity_end_us` the time at which the last was over. `submission_days` and `decision_days` have the legal days of
+    the steps.
     """
 
     answer: AnswerT
     day: date
-    moments: Mapping[str, Micros]
-    handed_in: Mapping[str, date]
-    decided: Mapping[str, date]
-    calm_us: Micros | None
+    start_times_us: Mapping[str, Micros]
+    submission_days: Mapping[str, date]
+    decision_days: Mapping[str, date]
+    activity_end_us: Micros | None
     has_race: bool
 
 
@@ -98,20 +99,24 @@ def can_replay(facts: RunFacts) -> bool:
     """Return whether the run was simulated to its end, and is neither a comparison's cell nor one ledger of several."""
     result = facts.result
     scenario = facts.scenario
-    return result.complete and bool(result.digest) and not scenario.cell and scenario.part_of is None
+    return result.is_complete and bool(result.digest) and not scenario.cell and scenario.part_of is None
 
 
 def compute_replay_deadline(facts: RunFacts) -> int | None:
     """Compute when the run's time budget ends, on the monotonic clock. A stored run gets its whole budget again."""
-    left_us = facts.scenario.budget.wall_time_us if facts.result.left_us is None else facts.result.left_us
+    left_us = (
+        facts.scenario.budget.wall_time_us
+        if facts.result.remaining_budget_us is None
+        else facts.result.remaining_budget_us
+    )
     return compute_deadline(left_us)
 
 
-class Replays(Generic[AnswerT]):
-    """Tests changes to one run against one question.
+class ButForTester(Generic[AnswerT]):
+    """Tests changes to one run against one question, by replaying the run with each change.
 
-    `answer` is the original run's answer, and `answer_question` gets that of a replay. `until_ns` is the deadline on
-    the monotonic clock. `story` is the scenario with its random faults drawn. Ctrl-C raises KeyboardInterrupt.
+    `answer` is the original run's answer, and `answer_question` gets that of a replay. `deadline_ns` is on the
+    monotonic clock. `scenario` has its random faults drawn. Ctrl-C raises KeyboardInterrupt.
     """
 
     def __init__(
@@ -120,22 +125,22 @@ class Replays(Generic[AnswerT]):
         question: Question,
         answer: AnswerT,
         answer_question: Callable[[RunFacts, Question], AnswerT],
-        until_ns: int | None,
+        deadline_ns: int | None,
     ) -> None:
         self._question = structs.replace(question, but_for=())
         self._answer_question = answer_question
-        self.until_ns = until_ns
+        self.deadline_ns = deadline_ns
         self._is_measured = question.kind == "metric" and bool(facts.scenario.warm_up_us and facts.result.measurements)
         """Only a measured run excludes the warm-up from its metrics."""
-        self.story: Final = expand_random_faults(facts.scenario)
-        self._unchanged = {0: self._summarise(facts, answer)}
+        self.scenario: Final = expand_random_faults(facts.scenario)
+        self._baseline_runs = {0: self._summarise(facts, answer)}
         """The runs without any change, by the offset of their seed from the original seed."""
 
-    def change(self, text: str) -> Change:
-        """Parse a change as `but_for` writes it. Raise `Unplayable` if it cannot be applied."""
-        return parse_change(text, self.story, self._question, reread)
+    def parse_change(self, text: str) -> CounterfactualChange:
+        """Parse a change as `but_for` writes it. Raise an error if it cannot be applied."""
+        return parse_change(text, self.scenario, self._question, reread)
 
-    def test(self, change: Change) -> ReplayResult[AnswerT]:
+    def test_change(self, change: CounterfactualChange) -> ReplayResult[AnswerT]:
         """Replay the run with this change. Try further seeds only if the answer differs."""
         try:
             replay = self._replay_with_change(change, 0)
@@ -143,20 +148,20 @@ class Replays(Generic[AnswerT]):
         except _Inconclusive as inconclusive:
             return ReplayResult(change, inconclusive.finding)
 
-    def together(self, results: Sequence[ReplayResult[AnswerT]]) -> ReplayResult[AnswerT] | None:
+    def find_joint_cause(self, results: Sequence[ReplayResult[AnswerT]]) -> ReplayResult[AnswerT] | None:
         """Find steps and faults whose removal changes the answer together, though that of each alone does not.
 
         The faults are tried by themselves first. Return None if no such set is decisive.
         """
         removals = [result for result in results if result.change.kind == "without"]
         candidates = [result.change.text for result in removals if result.finding == "same"]
-        step_ids = {step.id for step in self.story.steps}
+        step_ids = {step.id for step in self.scenario.steps}
         faults = [name for name in candidates if name not in step_ids]
 
         groups = [candidates] if faults == candidates else [faults, candidates]
         for names in groups:
             if self._matter_together(names):
-                joint_result = self.test(self.change("+".join(self._minimise(names))))
+                joint_result = self.test_change(self.parse_change("+".join(self._minimise(names))))
                 return joint_result if joint_result.finding == "decides" else None
         return None
 
@@ -176,14 +181,14 @@ class Replays(Generic[AnswerT]):
         if len(names) < 2:
             return False
         try:
-            value = self._replay_with_change(self.change("+".join(names)), 0).answer.value
-        except (Unplayable, _Inconclusive):
+            value = self._replay_with_change(self.parse_change("+".join(names)), 0).answer.value
+        except (InvalidChange, _Inconclusive):
             return False
-        return value not in (None, "unknown") and values_differ([self._unchanged[0].answer.value], [value])
+        return value not in (None, "unknown") and values_differ([self._baseline_runs[0].answer.value], [value])
 
-    def _judge(self, change: Change, first_replay: _RunSummary[AnswerT]) -> ReplayFinding:
+    def _judge(self, change: CounterfactualChange, first_replay: _RunSummary[AnswerT]) -> ReplayFinding:
         """Decide whether the change causes a different answer, replaying under further seeds to rule out chance."""
-        baselines = [self._unchanged[0]]
+        baselines = [self._baseline_runs[0]]
         replays = [first_replay]
         if not _answers_differ(baselines, replays):
             return "same"
@@ -203,23 +208,29 @@ class Replays(Generic[AnswerT]):
         return "decides"
 
     def _replay_unchanged(self, seed_offset: int) -> _RunSummary[AnswerT]:
-        if seed_offset not in self._unchanged:
-            self._unchanged[seed_offset] = self._play(self.story, seed_offset, self._unchanged[0], keeps_day=True)
-        return self._unchanged[seed_offset]
+        if seed_offset not in self._baseline_runs:
+            self._baseline_runs[seed_offset] = self._play(
+                self.scenario, seed_offset, self._baseline_runs[0], keeps_day=True
+            )
+        return self._baseline_runs[seed_offset]
 
-    def _replay_with_change(self, change: Change, seed_offset: int) -> _RunSummary[AnswerT]:
+    def _replay_with_change(self, change: CounterfactualChange, seed_offset: int) -> _RunSummary[AnswerT]:
         """Replay with the change. Raise `_Inconclusive` if it moves a step to another legal day as a side effect."""
         baseline = self._replay_unchanged(seed_offset)
-        scenario = apply_change(self.story, change, baseline.moments)
+        scenario = apply_change(self.scenario, change, baseline.start_times_us)
         replay = self._play(scenario, seed_offset, baseline, keeps_day=not change.moves_steps)
         if change.moves_steps:
             return replay
 
         early_jumps = _find_early_jumps(scenario, baseline, replay)
-        has_later_decision = any(day > baseline.decided.get(step_id, day) for step_id, day in replay.decided.items())
+        has_later_decision = any(
+            day > baseline.decision_days.get(step_id, day) for step_id, day in replay.decision_days.items()
+        )
         if early_jumps and (has_later_decision or _submission_days_differ(baseline, replay)):
             pinned_steps = tuple(
-                structs.replace(step, after=None, at_us=baseline.moments[step.id]) if step.id in early_jumps else step
+                structs.replace(step, after=None, at_us=baseline.start_times_us[step.id])
+                if step.id in early_jumps
+                else step
                 for step in scenario.steps
             )
             replay = self._play(replace(scenario, steps=pinned_steps), seed_offset, baseline, keeps_day=True)
@@ -238,15 +249,15 @@ class Replays(Generic[AnswerT]):
         facts = self._run_shortened(scenario, baseline) or self._run(scenario)
 
         has_open_day = question.as_of is None and "as_of" in QUESTION_SLOTS[question.kind]
-        if keeps_day and has_open_day and facts.day != baseline.day:
+        if keeps_day and has_open_day and facts.end_date != baseline.day:
             question = structs.replace(question, as_of=baseline.day)
         return self._summarise(facts, self._answer_question(facts, question), question.as_of)
 
     def _run_shortened(self, scenario: Scenario, baseline: _RunSummary[AnswerT]) -> RunFacts | None:
         """Run only until the steps and faults are over. Return None if that saves little or may change the answer."""
-        if baseline.calm_us is None or not _is_settled_by_steps(scenario, self._question):
+        if baseline.activity_end_us is None or not _is_settled_by_steps(scenario, self._question):
             return None
-        duration_us = baseline.calm_us + 2 * _QUIET_MARGIN_US
+        duration_us = baseline.activity_end_us + 2 * _QUIET_MARGIN_US
         if duration_us >= scenario.duration_us * 3 // 4:
             return None
 
@@ -256,7 +267,7 @@ class Replays(Generic[AnswerT]):
 
     def _run(self, scenario: Scenario) -> RunFacts:
         """Run the scenario before the deadline, or raise `_Inconclusive`."""
-        left_us = compute_time_left(self.until_ns)
+        left_us = compute_time_left(self.deadline_ns)
         if left_us == 0:
             raise _Inconclusive("out-of-time")
 
@@ -266,9 +277,9 @@ class Replays(Generic[AnswerT]):
         except CodeNotAllowed:
             raise _Inconclusive("no-code") from None
 
-        if result.interrupted:
+        if result.is_interrupted:
             raise KeyboardInterrupt
-        if not result.complete:
+        if not result.is_complete:
             raise _Inconclusive("out-of-time")
         return RunFacts(result)
 
@@ -280,7 +291,7 @@ class Replays(Generic[AnswerT]):
         question = self._question
         if question.kind == "always":
             check = Always(question.guarantee)
-            for expectation in self.story.expect:
+            for expectation in self.scenario.expect:
                 is_same_guarantee = expectation.kind == "always" and expectation.check == check
                 if is_same_guarantee and not expectation.ledger and build_window(expectation).is_always:
                     return (expectation,)
@@ -289,15 +300,15 @@ class Replays(Generic[AnswerT]):
         if question.kind == "confidential":
             return tuple(
                 expectation
-                for expectation in self.story.expect
+                for expectation in self.scenario.expect
                 if isinstance(expectation.check, ReadBy) and expectation.check.step == question.of
             )
         return ()
 
     def _summarise(self, facts: RunFacts, answer: AnswerT, as_of: date | None = None) -> _RunSummary[AnswerT]:
-        results = facts.results
+        results = facts.step_results
         moments = {step_id: result.due_us for step_id, result in results.items() if result.due_us is not None}
-        for ledger in (facts, *facts.parts.values()):
+        for ledger in (facts, *facts.ledgers.values()):
             moments |= {span.fault.id: span.from_us for span in ledger.faults}
 
         relevant_ids = _find_relevant_steps(facts, self._question)
@@ -311,11 +322,11 @@ class Replays(Generic[AnswerT]):
         }
         return _RunSummary(
             answer=answer,
-            day=as_of or facts.day,
-            moments=moments,
-            handed_in=submission_days,
-            decided=decision_days,
-            calm_us=_find_end_of_activity(facts),
+            day=as_of or facts.end_date,
+            start_times_us=moments,
+            submission_days=submission_days,
+            decision_days=decision_days,
+            activity_end_us=_find_end_of_activity(facts),
             has_race=_has_race(facts, self._question, relevant_ids),
         )
 
@@ -332,7 +343,7 @@ def _answers_differ(baselines: Sequence[_RunSummary[AnswerT]], replays: Sequence
 
 
 def _submission_days_differ(baseline: _RunSummary[AnswerT], replay: _RunSummary[AnswerT]) -> bool:
-    return any(day != baseline.handed_in.get(step_id, day) for step_id, day in replay.handed_in.items())
+    return any(day != baseline.submission_days.get(step_id, day) for step_id, day in replay.submission_days.items())
 
 
 def _count_seeds_needed(summaries: Sequence[_RunSummary[AnswerT]]) -> int:
@@ -345,7 +356,7 @@ def _find_early_jumps(scenario: Scenario, baseline: _RunSummary[AnswerT], replay
     return {
         jump_id
         for jump_id in jump_ids
-        if replay.moments.get(jump_id, scenario.duration_us) < baseline.moments.get(jump_id, 0)
+        if replay.start_times_us.get(jump_id, scenario.duration_us) < baseline.start_times_us.get(jump_id, 0)
     }
 
 
@@ -367,7 +378,7 @@ def _has_race(facts: RunFacts, question: Question, relevant_ids: set[str]) -> bo
     for step in find_related_steps(facts, question):
         if step.id not in relevant_ids:
             continue
-        result = facts.results[step.id]
+        result = facts.step_results[step.id]
         if result.due_us is not None:
             end_us = facts.end_us if result.decided_us is None else result.decided_us
             spans.append((result.due_us, end_us))
@@ -384,19 +395,19 @@ def find_submission_days(facts: RunFacts) -> dict[str, date]:
     A calendar jump and the steps around it share one timestamp, so the order in the trace decides.
     """
     days: dict[str, date] = {}
-    marks = iter(facts.calendar.marks)
+    marks = iter(facts.calendar.anchors)
     calendar = LegalCalendar((next(marks),))
     for time_us, event in facts.trace.only(CalendarJumped, Requested):
         if type(event) is CalendarJumped:
             calendar = LegalCalendar((next(marks),))
         elif type(event) is Requested and event.step:
-            days.setdefault(event.request, calendar.on(time_us))
+            days.setdefault(event.request, calendar.date_at(time_us))
     return days
 
 
 def _find_end_of_activity(facts: RunFacts) -> Micros | None:
     """Find when the last step was decided and the last fault was over. Return None if any is still open."""
-    end_times = [result.decided_us for result in facts.results.values()]
+    end_times = [result.decided_us for result in facts.step_results.values()]
     end_times += [span.ended_us for span in facts.faults]
     known_end_times = [end_us for end_us in end_times if end_us is not None]
     if len(known_end_times) != len(facts.steps) + len(facts.scenario.faults):

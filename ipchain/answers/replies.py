@@ -6,12 +6,12 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.answers import on_rights, on_run, rewrites
-from ipchain.answers.model import Asked, Cause, Reply
+from ipchain.answers.model import Asked, Cause, QuestionReply
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
 from ipchain.sentences.clauses import as_sentence
 
-_READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], Reply]]] = {
+_READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], QuestionReply]]] = {
     "owner": on_rights.answer_owner,
     "status": on_rights.answer_status,
     "ranks_from": on_rights.answer_ranks_from,
@@ -28,13 +28,13 @@ _READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], Reply]]] = 
 }
 
 
-def reply_to(run: RunFacts, question: Question) -> Reply:
+def reply_to(run: RunFacts, question: Question) -> QuestionReply:
     """Answer the question, without repeating any ground. The run must have the steps that the question names."""
     reply = _READERS[question.kind](run.as_of(question.as_of), question)
-    return replace(reply, because=tuple(dict.fromkeys(reply.because)))
+    return replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
 
 
-def localize_reply(question: Question, reply: Reply, but_for: tuple[Cause, ...] = ()) -> Asked:
+def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Cause, ...] = ()) -> Asked:
     """Turn a reply into its stored form, with finished sentences in every language."""
     return Asked(
         kind=question.kind,
@@ -42,7 +42,7 @@ def localize_reply(question: Question, reply: Reply, but_for: tuple[Cause, ...] 
         question=as_sentence(reply.question, "question"),
         value=reply.value,
         answer=as_sentence(reply.answer),
-        because=tuple(map(as_sentence, reply.because)),
-        steps=reply.steps,
+        because=tuple(map(as_sentence, reply.grounds)),
+        steps=reply.step_ids,
         but_for=but_for,
     )

@@ -11,7 +11,7 @@ from ipchain.answers.grounds import (
     find_refusal_grounds,
     is_time_limit,
 )
-from ipchain.answers.model import Statement
+from ipchain.answers.model import TopicStatement
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.ledger.transaction import decode_transaction
@@ -87,13 +87,15 @@ def _read_refusal_code(answer: EntryExecuted) -> str:
 
 def find_refusing_offices(run: RunFacts, step: Step) -> dict[OfficeId, str]:
     """Map each office that refused a step, or its own designation in an extension, to the code of its reason."""
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     codes_from_other_ledgers = {
-        journey.sent.to_office: journey.reason for journey in run.journeys if journey.reason and journey.step == step.id
+        journey.sent.to_office: journey.reason
+        for journey in run.packet_journeys
+        if journey.reason and journey.step_id == step.id
     }
 
     if step.verb == "extend" and result.by_office:
-        codes = {effect.office: dict(effect.facts).get("refusal") for effect in run.effects.get(step.id, ())}
+        codes = {effect.office: dict(effect.facts).get("refusal") for effect in run.legal_effects.get(step.id, ())}
         codes |= codes_from_other_ledgers
         # The effects show only an office's latest designation, so the code for an earlier one comes from its answer.
         answer_codes = {entry.register: _read_refusal_code(entry) for entry in _find_designation_answers(run, step)}
@@ -114,13 +116,15 @@ def describe_refusal(run: RunFacts, step: Step) -> Sentence:
     code_by_office = find_refusing_offices(run, step)
     if not code_by_office:
         return answer_clause(
-            "step-refused", act=act, reason=describe_reason_code(run.results[step.id].reason, step.verb)
+            "step-refused", act=act, reason=describe_reason_code(run.step_results[step.id].reason, step.verb)
         )
 
     office_names = []
     reason_by_code = {}
     for office, code in code_by_office.items():
-        office_names.append(run.names.marked(office, unverified=refusal_is_unverified(run, step, office, code)))
+        office_names.append(
+            run.names.office_with_caveat(office, unverified=refusal_is_unverified(run, step, office, code))
+        )
         reason_by_code[code] = explain_refusal(code, step.verb, find_refusal_grounds(run, step, office, code))
 
     reasons = join_clauses(reason_by_code.values())
@@ -129,7 +133,7 @@ def describe_refusal(run: RunFacts, step: Step) -> Sentence:
 
 def describe_refusal_grounds(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Cite the rule under which each office refused a step, in whole or in part."""
-    if run.outcome(step.id) not in {"refused", "partly"}:
+    if run.get_step_outcome(step.id) not in {"refused", "partly"}:
         return
     for office, code in find_refusing_offices(run, step).items():
         if grounds := find_refusal_grounds(run, step, office, code):
@@ -143,7 +147,7 @@ def describe_priority_dates(run: RunFacts, claim: PriorityClaim) -> Sentence:
     """Give the last day for a priority claim, the day it was submitted, and the day that the ledger gives it."""
     days = {
         "last": format_date(claim.last_day),
-        "asked": format_date(claim.asked_on),
+        "asked": format_date(claim.submitted_on),
         "judged": format_date(claim.judged_on),
     }
     return legal_clause("law-priority", right=run.names.right(claim.right), **days)
@@ -151,24 +155,24 @@ def describe_priority_dates(run: RunFacts, claim: PriorityClaim) -> Sentence:
 
 def explain_lost_priority(run: RunFacts, right: Right) -> Sentence | None:
     """Explain why a filing's priority claim failed. Return None if it did not, or if its dates already explain it."""
-    failure_code = right.basis.lost if right.basis else ""
-    is_late = any(claim.right == right.id and not claim.taken for claim in run.claims)
+    failure_code = right.basis.failure_reason if right.basis else ""
+    is_late = any(claim.right == right.id and not claim.is_accepted for claim in run.priority_claims)
     if not failure_code or is_late:
         return None
     return legal_clause("priority-failed", right=run.names.right(right.id), reason=describe_reason_code(failure_code))
 
 
-def list_territorial_lives(run: RunFacts, right: str) -> list[LifeShown]:
+def list_life_cycles_by_register(run: RunFacts, right: str) -> list[LifeShown]:
     """List the right's life cycle in each register. Include the International Bureau's only if there is no other."""
-    all_lives = run.law.lives(right)
+    all_lives = run.legal_state.list_life_cycles(right)
     return [life for life in all_lives if life.office != INTERNATIONAL_BUREAU] or all_lives
 
 
 def describe_opposition_modes(run: RunFacts, right: str) -> Sentence:
     """Describe which offices allow opposition before registration, which after it, and which not at all."""
     names_by_mode: dict[str, list[Sentence]] = {}
-    for life in list_territorial_lives(run, right):
-        office_name = run.names.marked(life.office, unverified=life.confidence == "unverified")
+    for life in list_life_cycles_by_register(run, right):
+        office_name = run.names.office_with_caveat(life.office, unverified=life.confidence == "unverified")
         names_by_mode.setdefault(life.mode, []).append(office_name)
 
     clauses = tuple(
@@ -182,14 +186,14 @@ def describe_opposition_modes(run: RunFacts, right: str) -> Sentence:
 # ---- confidential texts and identical marks --------------------------------------------------------
 
 
-def describe_confidentiality(run: RunFacts, step: Step) -> Statement | None:
+def describe_confidentiality(run: RunFacts, step: Step) -> TopicStatement | None:
     """Describe who holds an entry with a confidential text, who can read the text, and to whom it was disclosed.
 
     Return None if no office tried to read it.
     """
     if step.is_deposit:
         return describe_deposit(run, step)
-    attempts = run.tried.get(step.id)
+    attempts = run.read_attempts.get(step.id)
     if not attempts:
         return None
 
@@ -206,13 +210,19 @@ def describe_confidentiality(run: RunFacts, step: Step) -> Statement | None:
 
     disclosures = list(_describe_disclosures(run, step))
     detail = join_clauses(disclosures[:2]) if disclosures else None
-    return Statement("secret", summary, detail, f"ContentsTried {step.id}", step.id, run.results[step.id].decided_us)
+    return TopicStatement(
+        "secret", summary, detail, f"ContentsTried {step.id}", step.id, run.step_results[step.id].decided_us
+    )
 
 
 def _describe_disclosures(run: RunFacts, confidential_step: Step) -> Iterator[Sentence]:
     for step in run.scenario.steps:
         act = step.act
-        if isinstance(act, Disclose) and act.contents_of == confidential_step.id and run.outcome(step.id) == "valid":
+        if (
+            isinstance(act, Disclose)
+            and act.contents_of == confidential_step.id
+            and run.get_step_outcome(step.id) == "valid"
+        ):
             office_name = run.names.office(act.at_office)
             yield answer_clause("secret-shown", office=office_name, offices=run.names.offices(act.to))
 

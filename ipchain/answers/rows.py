@@ -50,7 +50,10 @@ _SwitchState = Literal["on", "off", "with"]
 
 
 class Row(Struct, frozen=True, kw_only=True, rename="camel"):
-    """One setting, step, fault or load. `said` is its caption, and `name` a noun phrase for it."""
+    """One setting, step, fault or load. `said` is its caption, and `name` a noun phrase for it.
+
+    `switch` identifies the control that turns it off.
+    """
 
     switch: str
     kind: RowKind
@@ -88,14 +91,14 @@ def list_rows_of_run(run: RunFacts, scenario: Scenario | None = None, *, with_pa
     scenario = scenario or run.scenario
     paths = locate_switchable_items(scenario) if with_paths else {}
     start_times = _find_start_times(run, scenario)
-    days = {name: run.calendar.on(time_us) for name, time_us in start_times.items()} | find_submission_days(run)
-    registry_outcomes = dict(describe_registry_steps(run)) if run.parts else {}
+    days = {name: run.calendar.date_at(time_us) for name, time_us in start_times.items()} | find_submission_days(run)
+    registry_outcomes = dict(describe_registry_steps(run)) if run.ledgers else {}
     first_question = list_questions(run.scenario)[0]
     subject_step_ids = {step.id for step in find_related_steps(run, first_question)}
 
-    is_single_day = run.day == scenario.calendar
+    is_single_day = run.end_date == scenario.calendar
     # A date shows its year only where that changes. In a run that spans years, the first date shows it too.
-    previous_year = scenario.calendar.year if run.day.year == scenario.calendar.year else 0
+    previous_year = scenario.calendar.year if run.end_date.year == scenario.calendar.year else 0
 
     rows = []
     for written_row in _sort_by_time(scenario, _build_event_rows(scenario, paths), start_times):
@@ -114,7 +117,7 @@ def list_rows_of_run(run: RunFacts, scenario: Scenario | None = None, *, with_pa
                 time_label = make_literal_clause(format_run_time(start_times[name]))
             else:
                 time_label = _format_short_day(day, previous_year)
-            row = replace(row, day=time_label.stored(), date=day.isoformat())
+            row = replace(row, day=time_label.localize(), date=day.isoformat())
             previous_year = day.year
 
         if step is not None:
@@ -128,8 +131,8 @@ def list_rows_of_run(run: RunFacts, scenario: Scenario | None = None, *, with_pa
 
 def _find_start_times(run: RunFacts, scenario: Scenario) -> dict[str, Micros]:
     """Find when each step, fault and load began. Steps and faults that never did are missing."""
-    start_times = {step_id: result.due_us for step_id, result in run.results.items() if result.due_us is not None}
-    for ledger in (run, *run.parts.values()):
+    start_times = {step_id: result.due_us for step_id, result in run.step_results.items() if result.due_us is not None}
+    for ledger in (run, *run.ledgers.values()):
         start_times |= {span.fault.id: span.from_us for span in ledger.faults}
     start_times |= {load.id: load.from_us for load in scenario.load}
     return start_times
@@ -154,7 +157,7 @@ def _format_outcome(
     run: RunFacts, step: Step, description: Sentence, submitted_on: date | None, *, is_done: bool
 ) -> LocalizedText | None:
     """Format a step's outcome, with the day of the decision if that came later. Return None for plain success."""
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     clauses = list(_flatten_without_rules(description))
 
     if result.decided_on and submitted_on and result.decided_on > submitted_on and step.verb != "jump":
@@ -168,13 +171,13 @@ def _format_outcome(
         if says_nothing_else:
             return None
 
-    text = expand_reason_codes(join_clauses(clauses).stored())
+    text = expand_reason_codes(join_clauses(clauses).localize())
     return format_heading(make_literal_clause(text))
 
 
 def _flatten_without_rules(sentence: Sentence) -> Iterator[Sentence]:
     """Yield the single clauses of a sentence, except those that cite a rule."""
-    clauses = sentence.facts["clauses"] if sentence.key == "clauses" else None
+    clauses = sentence.arguments["clauses"] if sentence.key == "clauses" else None
     if isinstance(clauses, tuple):
         for clause in clauses:
             yield from _flatten_without_rules(clause)
@@ -188,7 +191,7 @@ def _build_setting_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Ite
 
     for setting, caption, noun in describe_changed_settings(scenario):
         is_off = setting.name in scenario.switched_off
-        off_with = setting.needs if setting.needs in scenario.switched_off else ""
+        off_with = setting.required_setting if setting.required_setting in scenario.switched_off else ""
         state: _SwitchState
         if is_off:
             state = "off"
@@ -198,13 +201,15 @@ def _build_setting_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Ite
             state = "on"
 
         governs_motion = bool(question.proposal) and "governance" in setting.path
-        is_relevant = governs_motion or setting.key.key in _ALWAYS_RELEVANT_SETTINGS or setting.name in but_for_names
+        is_relevant = (
+            governs_motion or setting.declaration.name in _ALWAYS_RELEVANT_SETTINGS or setting.name in but_for_names
+        )
         yield Row(
             switch=setting.name,
             kind="setting",
             path=paths.get(setting.name, ()),
             said=as_sentence(caption),
-            name=noun.stored(),
+            name=noun.localize(),
             state=state,
             off_with=off_with,
             touches=is_relevant or is_off,
@@ -239,7 +244,7 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Itera
             path=paths.get(name, ()),
             number=number,
             said=caption or format_heading(noun),
-            name=noun.stored(),
+            name=noun.localize(),
             state=state,
             off_with=off_with,
             touches=kind == "fault" or name not in active_ids,
@@ -250,12 +255,14 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Itera
 
     if "steps" not in varied_keys:
         for number, step in enumerate(full_scenario.steps, 1):
-            generated_caption = names.written(partial(format_step_caption, step.verb, step.act, readers=step.readers))
+            generated_caption = names.build_localized_text(
+                partial(format_step_caption, step.verb, step.act, readers=step.readers)
+            )
             yield build_row(step.id, "step", _choose_caption(step.say, generated_caption), number)
 
     if "faults" not in varied_keys:
         for fault in list_written_faults(full_scenario):
-            generated_caption = names.written(partial(format_fault_caption, fault))
+            generated_caption = names.build_localized_text(partial(format_fault_caption, fault))
             yield build_row(fault.id, "fault", _choose_caption(fault.say, generated_caption))
         for random_faults in full_scenario.chaos:
             yield build_row(random_faults.id, "fault", None)

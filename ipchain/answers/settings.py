@@ -12,11 +12,11 @@ from msgspec.structs import replace
 
 from ipchain.answers.failures import find_violated_guarantees
 from ipchain.answers.faults import describe_progress_since, name_step_with_fault
-from ipchain.answers.model import Statement
+from ipchain.answers.model import TopicStatement
 from ipchain.checkers.governance.settings import SettingsByBlock
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.ledger.transaction import decode_transaction, get_endorsements
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.endorsements import NOT_ENDORSED, REFOUND
 from ipchain.office.state import find_endorsable_act
@@ -38,28 +38,30 @@ _STANDSTILL_US: Final = 5 * SECOND
 """A request that waits this long without any new block shows that the ledger has stalled."""
 
 
-def list_setting_statements(run: RunFacts) -> Iterator[Statement]:
+def list_setting_statements(run: RunFacts) -> Iterator[TopicStatement]:
     """Yield the run's statements on settings, the most significant first."""
-    refoundings = [step for step in run.scenario.steps if isinstance(step.act, Refound) and run.outcome(step.id)]
-    refoundings.sort(key=lambda step: run.outcome(step.id) != "final")
+    refoundings = [
+        step for step in run.scenario.steps if isinstance(step.act, Refound) and run.get_step_outcome(step.id)
+    ]
+    refoundings.sort(key=lambda step: run.get_step_outcome(step.id) != "final")
     yield from filter(None, (describe_setting_step(run, step) for step in refoundings))
     yield from filter(None, map(describe_late_upgrades, _list_ledgers(run)))
     yield from filter(None, (_describe_missing_endorsements(run, step) for step in run.scenario.steps))
 
 
-def describe_setting_step(run: RunFacts, step: Step) -> Statement | None:
+def describe_setting_step(run: RunFacts, step: Step) -> TopicStatement | None:
     """Describe a `refound`, an `upgrade`, or an act that lacked endorsements. Return None for other steps."""
     if isinstance(step.act, UpgradeOffice):
         return describe_late_upgrades(run.find_ledger(step))
     if not isinstance(step.act, Refound):
         return _describe_missing_endorsements(run, step)
 
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     if result.outcome == "refused":
         reason = as_clause(REQUEST_REASONS(result.reason))
         summary = answer_clause("refound-refused", offices=run.names.offices(step.act.members), reason=reason)
-        return Statement("motion", summary, None, f"StepDecided {step.id}", step.id, result.decided_us)
-    return _describe_refounding(run, step.id) if step.id in run.held.refoundings else None
+        return TopicStatement("motion", summary, None, f"StepDecided {step.id}", step.id, result.decided_us)
+    return _describe_refounding(run, step.id) if step.id in run.refounding_history.refoundings else None
 
 
 def list_setting_remarks(run: RunFacts) -> Iterator[Sentence]:
@@ -68,9 +70,9 @@ def list_setting_remarks(run: RunFacts) -> Iterator[Sentence]:
     They cover each refounding and its losses, offices that upgraded late, and acts overtaken by new settings.
     """
     for ledger in _list_ledgers(run):
-        refoundings = (_describe_refounding(ledger, step_id) for step_id in ledger.held.refoundings)
+        refoundings = (_describe_refounding(ledger, step_id) for step_id in ledger.refounding_history.refoundings)
         for statement in filter(None, (*refoundings, describe_late_upgrades(ledger))):
-            yield from filter(None, (statement.first, statement.more))
+            yield from filter(None, (statement.main_clause, statement.extra_clause))
 
         # After a standstill, the statement above does not say what each office missed.
         stops = _list_schema_stops(ledger)
@@ -79,43 +81,45 @@ def list_setting_remarks(run: RunFacts) -> Iterator[Sentence]:
 
     for step in run.scenario.steps:
         refusal = _describe_missing_endorsements(run, step)
-        if refusal and refusal.first.key == "endorsed-too-early":
-            yield refusal.first
+        if refusal and refusal.main_clause.key == "endorsed-too-early":
+            yield refusal.main_clause
 
 
-def add_cause_to_failure(run: RunFacts, failure: Statement) -> Statement:
+def add_cause_to_failure(run: RunFacts, failure: TopicStatement) -> TopicStatement:
     """Add to a failure of the register the refounding, late upgrade or missing endorsement that explains it."""
     failure_us = failure.at_us or 0
-    earlier_refoundings = [refounding for time_us, refounding in run.held.refoundings.values() if time_us <= failure_us]
+    earlier_refoundings = [
+        refounding for time_us, refounding in run.refounding_history.refoundings.values() if time_us <= failure_us
+    ]
     if failure.topic == "split" and earlier_refoundings:
         cause = answer_clause("split-refounded", offices=run.names.offices(earlier_refoundings[-1].members))
-        return replace(failure, first=join_clauses((failure.first, cause)))
+        return replace(failure, main_clause=join_clauses((failure.main_clause, cause)))
 
-    if failure.topic == "break" and run.lost:
+    if failure.topic == "break" and run.dropped_by_refounding:
         broken_guarantees = {guarantee for guarantee, _ in find_violated_guarantees(run)}
         if broken_guarantees == {"nothing-lost"}:
-            refounding_step_id = next(iter(run.lost.values()))
+            refounding_step_id = next(iter(run.dropped_by_refounding.values()))
             return replace(_describe_refounding(run, refounding_step_id), topic="break")
 
     if failure.topic == "stall":
         for statement in list_setting_statements(run):
             if statement.topic != "right":
-                return replace(failure, more=join_clauses((failure.more, statement.first)))
+                return replace(failure, extra_clause=join_clauses((failure.extra_clause, statement.main_clause)))
         if requirement := next(_describe_pending_endorsements(run), None):
-            return replace(failure, more=join_clauses((requirement, failure.more)))
+            return replace(failure, extra_clause=join_clauses((requirement, failure.extra_clause)))
     return failure
 
 
 def _list_ledgers(run: RunFacts) -> Iterable[RunFacts]:
-    return run.parts.values() or (run,)
+    return run.ledgers.values() or (run,)
 
 
 # ---- refoundings ----------------------------------------------------------------------------------
 
 
-def _describe_refounding(run: RunFacts, step_id: str) -> Statement:
+def _describe_refounding(run: RunFacts, step_id: str) -> TopicStatement:
     """Describe who refounded the ledger, which final entries that lost, and how the ledger went on."""
-    refounded_us, refounding = run.held.refoundings[step_id]
+    refounded_us, refounding = run.refounding_history.refoundings[step_id]
     source = f"Refounded {step_id}"
     summary = answer_clause(
         "refounded",
@@ -125,57 +129,59 @@ def _describe_refounding(run: RunFacts, step_id: str) -> Statement:
         at=round_duration(refounded_us),
     )
 
-    references = [entry.reference for entry in run.held.lost(step_id)]
+    references = [entry.reference for entry in run.refounding_history.list_lost_entries(step_id)]
     references.sort(key=lambda reference: reference not in run.steps)  # the scenario's steps first
     if references:
         lost_entries = join_with_and(map(make_literal_clause, references))
         losses = answer_clause("refounded-lost", count=len(references), entries=lost_entries)
     else:
         losses = answer_clause("refounded-no-loss")
-    if run.split is not None:
-        return Statement("motion", summary, losses if references else None, source, step_id, refounded_us)
+    if run.fork is not None:
+        return TopicStatement("motion", summary, losses if references else None, source, step_id, refounded_us)
 
     later_entry_count = sum(
-        time_us >= refounded_us and entry.outcome in TAKES_EFFECT and entry.verb != REFOUND
+        time_us >= refounded_us and entry.outcome in EFFECTIVE_OUTCOMES and entry.verb != REFOUND
         for time_us, entry in run.entries.values()
     )
     progress = (
         answer_clause("went-on", count=later_entry_count) if later_entry_count else answer_clause("nothing-after")
     )
     details = [losses]
-    if run.left_out:
-        details.append(answer_clause("refounded-without", offices=run.names.offices(sorted(run.left_out))))
-    return Statement("motion", join_clauses((summary, progress)), join_clauses(details), source, step_id, refounded_us)
+    if run.stranded_offices:
+        details.append(answer_clause("refounded-without", offices=run.names.offices(sorted(run.stranded_offices))))
+    return TopicStatement(
+        "motion", join_clauses((summary, progress)), join_clauses(details), source, step_id, refounded_us
+    )
 
 
 # ---- schemas --------------------------------------------------------------------------------------
 
 
 class _SchemaStop(NamedTuple):
-    """A time in which an office was stopped because it could not read a new schema.
+    """A period in which an office was stopped because it could not read a new schema.
 
-    `until_us` is the time of the upgrade that let it go on, or None if there was none. `stop` is the trace event.
+    `until_us` is the time of the upgrade that let it resume, or None if there was none.
     """
 
     since_us: Micros
     until_us: Micros | None
-    stop: SchemaUnread
+    event: SchemaUnread
 
 
 def _list_schema_stops(run: RunFacts) -> list[_SchemaStop]:
     """List the first stop of each office at each block height."""
     stops: dict[tuple[OfficeId, int], _SchemaStop] = {}
-    for stopped_us, event in run.events(SchemaUnread):
+    for stopped_us, event in run.list_events(SchemaUnread):
         upgrade_times = (
             upgraded_us
-            for upgraded_us, upgrade in run.events(OfficeUpgraded)
+            for upgraded_us, upgrade in run.list_events(OfficeUpgraded)
             if upgrade.office == event.office and upgrade.version >= event.version
         )
         stops.setdefault((event.office, event.height), _SchemaStop(stopped_us, next(upgrade_times, None), event))
     return list(stops.values())
 
 
-def describe_late_upgrades(run: RunFacts) -> Statement | None:
+def describe_late_upgrades(run: RunFacts) -> TopicStatement | None:
     """Describe the offices that stopped at a schema they could not read, or the standstill that this caused.
 
     Return None if no office stopped.
@@ -186,14 +192,14 @@ def describe_late_upgrades(run: RunFacts) -> Statement | None:
 
     summary = _describe_standstill(run, stops) or join_clauses(_describe_missed_entries(run, stop) for stop in stops)
     source = "SchemaUnread, OfficeUpgraded, BlockCommitted"
-    return Statement("fault", summary, _describe_catch_up(run, stops), source, at_us=stops[0].since_us)
+    return TopicStatement("fault", summary, _describe_catch_up(run, stops), source, at_us=stops[0].since_us)
 
 
 def _describe_missed_entries(run: RunFacts, stop: _SchemaStop) -> Sentence:
     until_us = run.end_us if stop.until_us is None else stop.until_us
-    event = stop.stop
+    event = stop.event
     missed_count = sum(
-        time_us <= until_us and entry.height >= event.height and entry.outcome in TAKES_EFFECT
+        time_us <= until_us and entry.height >= event.height and entry.outcome in EFFECTIVE_OUTCOMES
         for time_us, entry in run.entries.values()
     )
     facts = {
@@ -206,7 +212,7 @@ def _describe_missed_entries(run: RunFacts, stop: _SchemaStop) -> Sentence:
 
 def _describe_standstill(run: RunFacts, stops: list[_SchemaStop]) -> Sentence | None:
     """Describe the longest gap between blocks in which offices were stopped and a request waited. None if none."""
-    first_commit_by_height = {event.height: time_us for time_us, event in reversed(run.events(BlockCommitted))}
+    first_commit_by_height = {event.height: time_us for time_us, event in reversed(run.list_events(BlockCommitted))}
     commit_times = sorted(first_commit_by_height.values())
     first_stop_us = stops[0].since_us
     gaps = [(max(start_us, first_stop_us), end_us) for start_us, end_us in pairwise((*commit_times, run.end_us))]
@@ -216,7 +222,7 @@ def _describe_standstill(run: RunFacts, stops: list[_SchemaStop]) -> Sentence | 
         stalled_from_us = end_us - _STANDSTILL_US
         if stalled_from_us < start_us:
             break
-        events = [stop.stop for stop in stops if stop.since_us <= stalled_from_us < (stop.until_us or run.end_us)]
+        events = [stop.event for stop in stops if stop.since_us <= stalled_from_us < (stop.until_us or run.end_us)]
         stopped_offices = {event.office for event in events}
         if events and _has_waiting_request(run, stopped_offices, stalled_from_us, end_us):
             return answer_clause(
@@ -243,7 +249,7 @@ def _has_waiting_request(run: RunFacts, stopped_offices: set[OfficeId], start_us
 
 def _describe_catch_up(run: RunFacts, stops: list[_SchemaStop]) -> Sentence:
     """Describe how long after its upgrade the slowest office had every block that was final at the upgrade."""
-    commits = run.events(BlockCommitted)
+    commits = run.list_events(BlockCommitted)
     catch_up_durations = []
     for _, upgraded_us, event in stops:
         if upgraded_us is None:
@@ -267,9 +273,9 @@ def _describe_catch_up(run: RunFacts, stops: list[_SchemaStop]) -> Sentence:
 # ---- endorsements ---------------------------------------------------------------------------------
 
 
-def _describe_missing_endorsements(run: RunFacts, step: Step) -> Statement | None:
+def _describe_missing_endorsements(run: RunFacts, step: Step) -> TopicStatement | None:
     """Describe why a step was refused for lack of endorsements. Return None if it was not."""
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     if result.reason != NOT_ENDORSED:
         return None
     refused_entries = (entry for _, entry in run.entries.values() if entry.reason == NOT_ENDORSED)
@@ -281,8 +287,8 @@ def _describe_missing_endorsements(run: RunFacts, step: Step) -> Statement | Non
     transaction = decode_transaction(entry.body)
     act = find_endorsable_act(transaction.kind, transaction.payload)
     signature_count = 1 + len(get_endorsements(transaction))
-    required_count, rule_height = settings.signatures(act, entry.height)
-    previously_required_count, _ = settings.signatures(act, rule_height - 1)
+    required_count, rule_height = settings.get_required_signatures(act, entry.height)
+    previously_required_count, _ = settings.get_required_signatures(act, rule_height - 1)
     met_only_previous_rule = previously_required_count <= signature_count < required_count
 
     facts = {"act": name_step_with_fault(run, step.id), "signed": signature_count, "needed": required_count}
@@ -290,14 +296,14 @@ def _describe_missing_endorsements(run: RunFacts, step: Step) -> Statement | Non
     if rule_height and met_only_previous_rule and not step.by_thief:
         summary = answer_clause("endorsed-too-early", **facts)
         detail = answer_clause("endorsed-blocks", since=rule_height, height=entry.height)
-    elif len(settings.may_sign) < required_count:
-        summary = answer_clause("endorsed-impossible", count=len(settings.may_sign), **facts)
+    elif len(settings.eligible_endorsers) < required_count:
+        summary = answer_clause("endorsed-impossible", count=len(settings.eligible_endorsers), **facts)
     elif signature_count < required_count:
         summary = answer_clause("endorsed-too-few", **facts)
     else:
         summary = answer_clause("endorsed-void", **facts)
     source = f"EntryExecuted of {step.id}; DecisionEnacted"
-    return Statement("right", summary, detail, source, step.id, result.decided_us)
+    return TopicStatement("right", summary, detail, source, step.id, result.decided_us)
 
 
 def _describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
@@ -311,9 +317,9 @@ def _describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
             continue
 
         ledger = run.find_ledger(step)
-        next_height = 1 + max((block.height for _, block in ledger.events(BlockCommitted)), default=0)
+        next_height = 1 + max((block.height for _, block in ledger.list_events(BlockCommitted)), default=0)
         settings = _rebuild_settings(ledger, request.office, next_height)
-        required_count, _ = settings.signatures(step.verb, next_height)
+        required_count, _ = settings.get_required_signatures(step.verb, next_height)
         if required_count > 1 and request.entry is None:
             yield answer_clause("endorsed-needs", act=run.names.act(step), needed=required_count)
 
@@ -321,16 +327,16 @@ def _describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
 def _rebuild_settings(ledger: RunFacts, office: OfficeId, height: Height) -> SettingsByBlock:
     """Rebuild from the trace the settings that this office applied to the block at this height."""
     settings = SettingsByBlock(ledger.scenario)
-    for _, motion in ledger.events(MotionOpened):
+    for _, motion in ledger.list_events(MotionOpened):
         settings.observe(motion)
 
     changes: list[tuple[Micros, DecisionEnacted | Refounded]] = [
-        *ledger.events(DecisionEnacted),
-        *ledger.events(Refounded),
+        *ledger.list_events(DecisionEnacted),
+        *ledger.list_events(Refounded),
     ]
     for _, event in sorted(changes, key=lambda change: change[0]):
         if isinstance(event, Refounded) and event.office == office and event.last_block < height:
-            settings.refound(event.members)
+            settings.apply_refounding(event.members)
         elif isinstance(event, DecisionEnacted) and event.height <= height:
             settings.observe(event)
     return settings

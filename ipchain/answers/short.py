@@ -16,14 +16,14 @@ _PARTIAL_ANSWER_KEYS: Final = frozenset({"for-classes", "at-offices"})
 
 
 class ShortAnswer(NamedTuple):
-    """`answer` is the headline, without a full stop. `reason` is a sentence, or None if there is no more to say."""
+    """An answer in two parts. `headline` has no full stop. `reason` is a sentence, or None if there is no more."""
 
-    answer: LocalizedText
+    headline: LocalizedText
     reason: LocalizedText | None
 
 
 def shorten_answer(answer: Sentence) -> ShortAnswer:
-    """Split the `answer` of a `Reply` into its headline and the rest."""
+    """Split the `answer` of a `QuestionReply` into its headline and the rest."""
     headline, *rest = _split(answer)
     return ShortAnswer(format_heading(headline), as_sentence(join_clauses(rest)) if rest else None)
 
@@ -36,7 +36,7 @@ def format_heading(clause: Sentence) -> LocalizedText:
 
 def _split(answer: Sentence) -> tuple[Sentence, ...]:
     """Return the headline, followed by the remaining clauses. An answer that cannot be split is its own headline."""
-    facts = answer.facts
+    facts = answer.arguments
 
     clauses = facts["clauses"] if answer.key == "clauses" else None
     if isinstance(clauses, tuple) and clauses:

@@ -6,9 +6,9 @@
 from collections.abc import Iterator
 
 from ipchain.answers.grounds import describe_rule, find_grounds_by_office
-from ipchain.answers.states import describe_missing_consent, has_fallen
+from ipchain.answers.states import describe_missing_consent, has_ended_with_basis
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.run_law import Change
+from ipchain.experiment.facts.run_law import RightChange
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.scenario.sections.steps import Extend, Step
 from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
@@ -20,20 +20,20 @@ def describe_side_effects(run: RunFacts, step: Step) -> Iterator[Sentence]:
     if missing_consent := describe_missing_consent(run, step):
         yield missing_consent
 
-    offices = list(run.files)
+    offices = list(run.all_profiles)
     for change in sorted(_find_changes(run, step), key=lambda change: offices.index(change.entry.register)):
         yield from _describe_lost_priority(run, step, change)
         yield from _describe_lost_classes(run, change)
         yield from _describe_fallen_designations(run, change)
 
 
-def _find_changes(run: RunFacts, step: Step) -> Iterator[Change]:
+def _find_changes(run: RunFacts, step: Step) -> Iterator[RightChange]:
     """Find the change that the step's own entry made and, for an extension, those by the offices' answers."""
-    if not run.law.is_known:
+    if not run.legal_state.is_known:
         return
 
     awaited_offices: set[str] = set()
-    for change in run.law.changes.get(step.right, ()):
+    for change in run.legal_state.changes.get(step.right, ()):
         entry = change.entry
         if entry.reference == step.id:
             awaited_offices = set(step.act.to) if isinstance(step.act, Extend) else set()
@@ -43,37 +43,39 @@ def _find_changes(run: RunFacts, step: Step) -> Iterator[Change]:
             yield change
 
 
-def _describe_lost_priority(run: RunFacts, step: Step, change: Change) -> Iterator[Sentence]:
+def _describe_lost_priority(run: RunFacts, step: Step, change: RightChange) -> Iterator[Sentence]:
     """Say that a filing lost its priority claim, whether the claim was restored later, and under which rule."""
     right = change.after
-    if change.entry.verb != "register" or right.basis is None or not right.basis.lost:
+    if change.entry.verb != "register" or right.basis is None or not right.basis.failure_reason:
         return
-    reason = right.basis.lost
+    reason = right.basis.failure_reason
 
-    final_basis = run.law.rights.get(right.id, right).basis
-    if final_basis is not None and not final_basis.lost:
+    final_basis = run.legal_state.rights.get(right.id, right).basis
+    if final_basis is not None and not final_basis.failure_reason:
         yield answer_clause("line-priority-restored", code=reason)
     else:
-        ranks_from = right.ranks_from(right.parts[0])
+        ranks_from = right.find_rank_date(right.parts[0])
         yield legal_clause("line-priority-lost", code=reason, day=format_date(ranks_from))
 
     for grounds in find_grounds_by_office(run, step).values():
         yield describe_rule(grounds, reason)
 
 
-def _describe_lost_classes(run: RunFacts, change: Change) -> Iterator[Sentence]:
+def _describe_lost_classes(run: RunFacts, change: RightChange) -> Iterator[Sentence]:
     """Name the classes that the right still covers, but that this entry removed from or refused in its register."""
     before, after = change.before, change.after
     office = change.entry.register
-    part = after.part(office, change.day)
+    part = after.find_part(office, change.day)
     if part is None or not part.is_live:
         return
 
-    earlier_part = before.part(office, change.day) if before else None
+    earlier_part = before.find_part(office, change.day) if before else None
     earlier_classes = (
-        before.classes_in(earlier_part) if before and earlier_part and earlier_part.is_live else after.scope
+        before.list_remaining_classes(earlier_part)
+        if before and earlier_part and earlier_part.is_live
+        else after.nice_classes
     )
-    missing_classes = set(after.scope).difference(after.classes_in(part))
+    missing_classes = set(after.nice_classes).difference(after.list_remaining_classes(part))
     lost_classes = tuple(nice_class for nice_class in earlier_classes if nice_class in missing_classes)
     if lost_classes:
         yield legal_clause(
@@ -81,13 +83,13 @@ def _describe_lost_classes(run: RunFacts, change: Change) -> Iterator[Sentence]:
         )
 
 
-def _describe_fallen_designations(run: RunFacts, change: Change) -> Iterator[Sentence]:
+def _describe_fallen_designations(run: RunFacts, change: RightChange) -> Iterator[Sentence]:
     """Name the designations that were live before this entry, and that fell with their basis."""
     before, after = change.before, change.after
-    live_before = {part.office for part in before.live_parts(change.day)} if before else set()
-    fallen_after = {part.office for part in after.parts_on(change.day) if has_fallen(after, part)}
+    live_before = {part.office for part in before.list_live_parts(change.day)} if before else set()
+    fallen_after = {part.office for part in after.list_parts_on(change.day) if has_ended_with_basis(after, part)}
     newly_fallen = (live_before & fallen_after) - {INTERNATIONAL_BUREAU}
 
-    offices = [office for office in run.files if office in newly_fallen]
+    offices = [office for office in run.all_profiles if office in newly_fallen]
     if offices:
         yield legal_clause("line-fall", offices=run.names.offices(offices), count=len(offices))

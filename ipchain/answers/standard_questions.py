@@ -10,7 +10,7 @@ from msgspec.structs import asdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.checking.questions import list_checked_guarantees
-from ipchain.scenario.completing.guarantees import FAULTS_STRIKE
+from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.questions import Question, QuestionKind
@@ -29,12 +29,14 @@ def list_standard_questions(run: RunFacts) -> Iterator[Question]:
     steps = [step for step in run.scenario.steps if step.verb != "jump"]
     rights = list_named_rights(run)
     yield from (
-        Question("always", guarantee=name) for name in list_checked_guarantees(run.scenario) if name != FAULTS_STRIKE
+        Question("always", guarantee=name)
+        for name in list_checked_guarantees(run.scenario)
+        if name != FAULTS_TAKE_EFFECT
     )
     yield from (Question(kind, right=right) for kind in QUESTION_KINDS_ON_RIGHTS for right in rights)
 
-    for right in run.law.rights:
-        debtors = dict.fromkeys(party for account in run.law.accounts(right) for party in account.debtors)
+    for right in run.legal_state.rights:
+        debtors = dict.fromkeys(party for account in run.legal_state.list_accounts(right) for party in account.debtors)
         yield from (Question("owed", by=party, right=right) for party in debtors)
 
     yield from (Question("legal_effect", of=step.id) for step in steps if get_act_kind(step.verb).has_legal_effect)
@@ -54,17 +56,19 @@ def list_further_questions(run: RunFacts) -> Iterator[Question]:
 
     for step in steps:
         makes_entry = step.verb not in {"jump", *VERBS_WITHOUT_ENTRY}
-        if makes_entry and (run.scenario.witness or run.find_ledger(step).taken_back):
+        if makes_entry and (run.scenario.witness or run.find_ledger(step).rolled_back_entries):
             yield Question("noticed", of=step.id)
 
-    measurements = (measurement for ledger in (run, *run.parts.values()) for measurement in ledger.result.measurements)
+    measurements = (
+        measurement for ledger in (run, *run.ledgers.values()) for measurement in ledger.result.measurements
+    )
     metric_names = dict.fromkeys(measurement.name for measurement in measurements if measurement.samples)
     yield from (Question("metric", name=name) for name in metric_names if name in ALL_METRICS)
 
 
 def list_named_rights(run: RunFacts) -> tuple[str, ...]:
     """List the rights that the scenario files, and the existing rights that it names. Divisions are not listed."""
-    return tuple(dict.fromkeys((*run.names.filings, *run.names.held)))
+    return tuple(dict.fromkeys((*run.names.filings, *run.names.imported_rights)))
 
 
 def match_steps(old_steps: Sequence[Step], new_steps: Sequence[Step]) -> dict[str, str]:

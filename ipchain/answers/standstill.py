@@ -49,7 +49,7 @@ Item = tuple[str, str | int]
 def describe_link_stalls(run: RunFacts) -> Iterator[Sentence]:
     """Describe each direction of each link: its closures, its longest wait, and packets that clock skew made late."""
     for link in run.scenario.links:
-        forward, backward = (_Direction(run, link, receiver) for receiver in link.between)
+        forward, backward = (_LinkDirection(run, link, receiver) for receiver in link.between)
         yield from forward.describe(backward.closures)
         yield from backward.describe(forward.closures)
     yield from _describe_refused_releases(run)
@@ -57,11 +57,11 @@ def describe_link_stalls(run: RunFacts) -> Iterator[Sentence]:
 
 def _describe_refused_releases(run: RunFacts) -> Iterator[Sentence]:
     """Describe each refusal to release a title whose packet had not expired, and could still arrive."""
-    for ledger, ledger_facts in run.parts.items():
+    for ledger, ledger_facts in run.ledgers.items():
         for at, entry in ledger_facts.entries.values():
             if entry.reason != "not-expired":
                 continue
-            titles = (trip for trip in run.journeys if trip.sender == ledger and trip.sent.kind == "title")
+            titles = (trip for trip in run.packet_journeys if trip.sender == ledger and trip.sent.kind == "title")
             *_, packet = (trip.sent for trip in titles if trip.sent.right == entry.right and trip.sent_at <= at)
             yield answer_clause(
                 "still-not-released",
@@ -72,27 +72,27 @@ def _describe_refused_releases(run: RunFacts) -> Iterator[Sentence]:
             )
 
 
-class _Closure(Struct):
-    """A period in which one end of a link slept or was stopped, until a motion reopened it.
+class _LinkClosure(Struct):
+    """A period in which one end of a link was dormant or stopped, until a motion reopened it.
 
-    `key` is the key of its sentence. `clock` is the clause on clock skew, if that was the cause.
+    `skew_clause` describes the clock skew, if that was the cause.
     """
 
-    key: str
-    since: Micros
-    clock: Sentence | None = None
-    until: Micros | None = None
+    sentence_key: str
+    since_us: Micros
+    skew_clause: Sentence | None = None
+    until_us: Micros | None = None
 
     def covers(self, at: Micros) -> bool:
-        return self.since < at and (self.until is None or at < self.until)
+        return self.since_us < at and (self.until_us is None or at < self.until_us)
 
 
-class _Wait(NamedTuple):
+class _DeliveryWait(NamedTuple):
     """How long an item waited to cross. The order of the fields ranks the items that never arrived highest."""
 
-    is_open: bool
+    is_undelivered: bool
     duration_us: Micros
-    since: Micros
+    since_us: Micros
     height: Height
 
 
@@ -118,7 +118,7 @@ def _find_incoming_item(event: BorderEvent | None) -> Item | None:
     return None
 
 
-class _Direction:
+class _LinkDirection:
     """One direction of a link: the items that the sender listed as outgoing, and the receiver's events."""
 
     def __init__(self, run: RunFacts, link: LedgerLink, receiver: str) -> None:
@@ -129,7 +129,7 @@ class _Direction:
         self._sent_items: dict[Item, tuple[Micros, BorderEvent]] = {}
         self._receiver_events: list[tuple[Micros, BorderEvent]] = []
 
-        for at, on_ledger in run.events(OnLedger):
+        for at, on_ledger in run.list_events(OnLedger):
             event = on_ledger.seen
             if not isinstance(event, BorderEvent) or event.link != link.id:
                 continue
@@ -140,31 +140,31 @@ class _Direction:
 
     # ---- symptoms --------------------------------------------------------------------------------
 
-    def describe(self, sender_closures: Sequence[_Closure]) -> Iterator[Sentence]:
+    def describe(self, sender_closures: Sequence[_LinkClosure]) -> Iterator[Sentence]:
         """Describe the receiver's closures, the longest wait, and the packets that clock skew made late."""
         for closure in self.closures:
             yield self._describe_closure(closure, sender_closures)
         yield from filter(None, (self._describe_longest_wait(), self._describe_packets_late_by_skew()))
 
-    def _describe_closure(self, closure: _Closure, sender_closures: Sequence[_Closure]) -> Sentence:
+    def _describe_closure(self, closure: _LinkClosure, sender_closures: Sequence[_LinkClosure]) -> Sentence:
         placeholders = {"ledger": self._receiver, "link": self._link.id, "within": self._link.heard_within_us}
-        clause = answer_clause(closure.key, at=round_duration(closure.since), **placeholders)
+        clause = answer_clause(closure.sentence_key, at=round_duration(closure.since_us), **placeholders)
 
-        if closure.key != _STOPPED:
-            cause = closure.clock or self._find_cause(closure.since)
-            if not cause and any(sender_closure.covers(closure.since) for sender_closure in sender_closures):
+        if closure.sentence_key != _STOPPED:
+            cause = closure.skew_clause or self._find_cause(closure.since_us)
+            if not cause and any(sender_closure.covers(closure.since_us) for sender_closure in sender_closures):
                 cause = answer_clause("still-other-end", sender=self._sender, **placeholders)
             clause = _add_cause(clause, cause)
 
-        if closure.until is None:
+        if closure.until_us is None:
             return answer_clause("closed-still", clause=clause)
-        return answer_clause("closed-reopened", clause=clause, at=round_duration(closure.until))
+        return answer_clause("closed-reopened", clause=clause, at=round_duration(closure.until_us))
 
     @cached_property
-    def closures(self) -> Sequence[_Closure]:
-        """The periods in which the receiver slept or had stopped the link."""
-        closures: list[_Closure] = []
-        current: _Closure | None = None
+    def closures(self) -> Sequence[_LinkClosure]:
+        """The periods in which the receiver's end of the link was dormant or stopped."""
+        closures: list[_LinkClosure] = []
+        current: _LinkClosure | None = None
         timeout_us = self._link.heard_within_us
         # When the newest item that arrived was sent, on both clocks.
         last_heard_ledger_time = last_heard_at = 0
@@ -177,20 +177,20 @@ class _Direction:
                 last_heard_at = max(last_heard_at, sent_at)
                 current = None
             elif type(event) is ProofRefused and event.reason == "two-stories":
-                current = current or _Closure(_STOPPED, at)
+                current = current or _LinkClosure(_STOPPED, at)
             elif current is None and 0 < timeout_us < ledger_time - last_heard_ledger_time:
                 apparent_silence_us = ledger_time - last_heard_ledger_time
                 real_silence_us = at - last_heard_at
                 skew = None
                 if real_silence_us <= timeout_us:
                     skew = self._describe_skew(at, apparent_silence_us - real_silence_us)
-                has_slept_before = closures and closures[-1].key != _STOPPED
+                has_slept_before = closures and closures[-1].sentence_key != _STOPPED
                 key = "closed-asleep-again" if has_slept_before else "closed-link-asleep"
-                current = _Closure(key, min(at, last_heard_at + timeout_us), skew)
+                current = _LinkClosure(key, min(at, last_heard_at + timeout_us), skew)
 
             if type(event) is MembersBelieved and not event.signers:  # a motion reopened the link
                 if current:
-                    closures.append(replace(current, until=at))
+                    closures.append(replace(current, until_us=at))
                 current = None
                 last_heard_ledger_time, last_heard_at = ledger_time, at
 
@@ -207,7 +207,7 @@ class _Direction:
             (at, event.ledger_time, event) for at, event in self._receiver_events
         ]
         if self._link.heard_within_us:
-            commits = self._run.parts[self._receiver].events(BlockCommitted)
+            commits = self._run.ledgers[self._receiver].list_events(BlockCommitted)
             # Reversed, so that the first commit of each height wins.
             times_by_height = {commit.height: (at, commit.ledger_time) for at, commit in commits[::-1]}
             timeline += ((at, ledger_time, None) for at, ledger_time in times_by_height.values())
@@ -223,7 +223,7 @@ class _Direction:
         for item, (sent_at, event) in self._sent_items.items():
             if self._is_awaited(event):
                 duration_us = arrival_times.get(item, self._run.end_us) - sent_at
-                waits.append(_Wait(item not in arrival_times, duration_us, sent_at, event.height))
+                waits.append(_DeliveryWait(item not in arrival_times, duration_us, sent_at, event.height))
         if not waits:
             return None
 
@@ -232,14 +232,14 @@ class _Direction:
             if wait.duration_us < NOTABLE_WAIT_US:
                 continue
             # Look for the cause at the end of the run if the item never arrived, else halfway through its wait.
-            offset_us = wait.duration_us - 1 if wait.is_open else wait.duration_us // 2
-            if cause := self._find_cause(wait.since + offset_us, wait.height):
+            offset_us = wait.duration_us - 1 if wait.is_undelivered else wait.duration_us // 2
+            if cause := self._find_cause(wait.since_us + offset_us, wait.height):
                 clause = answer_clause(
-                    "still-waits" if wait.is_open else "still-waited",
+                    "still-waits" if wait.is_undelivered else "still-waited",
                     waited=round_duration(wait.duration_us),
                     link=self._link.id,
                     sender=self._sender,
-                    since=round_duration(wait.since),
+                    since=round_duration(wait.since_us),
                 )
                 return _add_cause(clause, cause)
         return None
@@ -334,7 +334,7 @@ class _Direction:
             if not isinstance(fault, RelayFault) or fault.link != self._link.id:
                 continue
             hits_all_relayers = not fault.relayers or fault.relayers == self._link.relayers
-            if hits_all_relayers and fault.how != "repeating" and span.is_on(at):
+            if hits_all_relayers and fault.how != "repeating" and span.is_active_at(at):
                 return True
         return False
 
@@ -342,7 +342,7 @@ class _Direction:
         return next(ledger for ledger in self._run.scenario.ledgers if ledger.name == name)
 
     def _find_enacted_decisions(self, ledger: str, until: Micros) -> Iterator[DecisionEnacted]:
-        for at, on_ledger in self._run.events(OnLedger):
+        for at, on_ledger in self._run.list_events(OnLedger):
             if on_ledger.ledger != ledger or at > until:
                 continue
             if type(on_ledger.seen) is DecisionEnacted and not on_ledger.seen.obstacle:
@@ -365,7 +365,7 @@ class _Direction:
         }
         expelled = {OfficeId(office) for office, kind in last_decisions.items() if kind == "expel-office"}
 
-        key_changes = self._run.parts[self._sender].events(KeyChanged)
+        key_changes = self._run.ledgers[self._sender].list_events(KeyChanged)
         event_keys = {
             change.owner: change.new
             for changed_at, change in key_changes
@@ -376,7 +376,7 @@ class _Direction:
 
     def _find_working_offices(self, ledger: str, at: Micros, height: Height) -> set[OfficeId]:
         """Find the ledger's offices that are running at this time and, unless `height` is 0, have that block."""
-        ledger_facts = self._run.parts[ledger]
+        ledger_facts = self._run.ledgers[ledger]
         if height:
             offices = {
                 commit.office
@@ -386,11 +386,11 @@ class _Direction:
         else:
             offices = set(ledger_facts.profiles)
 
-        for office, outages in ledger_facts.down.items():
+        for office, outages in ledger_facts.downtimes.items():
             if any(since <= at < until for since, until in outages):
                 offices.discard(office)
         for span in ledger_facts.faults:
-            if span.fault.kind == "pause" and span.is_on(at):
+            if span.fault.kind == "pause" and span.is_active_at(at):
                 offices.difference_update(span.targets)
         return offices
 

@@ -20,30 +20,34 @@ from ipchain.sentences.sentence import Sentence
 
 def list_territorial_parts(run: RunFacts, right_id: str, offices: Collection[str] = ()) -> list[RegisterPart]:
     """List the right's parts at these offices or, if they hold none, at all offices but the International Bureau."""
-    if right_id not in run.law.rights:
+    if right_id not in run.legal_state.rights:
         return []
-    parts = run.law.rights[right_id].parts_on(run.day)
+    parts = run.legal_state.rights[right_id].list_parts_on(run.end_date)
     territorial_parts = [part for part in parts if part.office != INTERNATIONAL_BUREAU]
     requested_parts = [part for part in territorial_parts if part.office in offices]
     return requested_parts or territorial_parts
 
 
-def list_fallen_parts(run: RunFacts, right_id: str) -> list[RegisterPart]:
+def list_parts_ended_with_basis(run: RunFacts, right_id: str) -> list[RegisterPart]:
     """List the right's designations that ended with its basis."""
-    return [part for part in list_territorial_parts(run, right_id) if has_fallen(run.law.rights[right_id], part)]
+    return [
+        part
+        for part in list_territorial_parts(run, right_id)
+        if has_ended_with_basis(run.legal_state.rights[right_id], part)
+    ]
 
 
-def has_fallen(right: Right, part: RegisterPart) -> bool:
+def has_ended_with_basis(right: Right, part: RegisterPart) -> bool:
     """Return whether a designation ended with its basis, or by renunciation of the international registration."""
     if part.is_live or not part.route:
         return False
-    cause = right.end(part).cause
+    cause = right.find_ending(part).cause
     if cause is SURRENDER:
-        return part.stays[-1] == right.find_renunciation()
+        return part.status_history[-1] == right.find_renunciation()
     return cause is DEPENDENCY
 
 
-class _Status(NamedTuple):
+class _PartStatus(NamedTuple):
     """The status of a part. Offices with an equal status share one clause."""
 
     sentence_key: str
@@ -57,11 +61,11 @@ def describe_right_state(run: RunFacts, right_id: str, parts: Collection[Registe
 
     For a part that has ended, the clause gives the date, and says if the part fell with its basis.
     """
-    offices_by_status: dict[_Status, list[Sentence]] = {}
+    offices_by_status: dict[_PartStatus, list[Sentence]] = {}
     for part in parts:
-        right = run.law.rights[right_id]
-        status = _find_status(right, part, run.day)
-        office_name = run.names.marked(part.office, unverified=state_is_unverified(run, right, part))
+        right = run.legal_state.rights[right_id]
+        status = _find_status(right, part, run.end_date)
+        office_name = run.names.office_with_caveat(part.office, unverified=state_is_unverified(run, right, part))
         offices_by_status.setdefault(status, []).append(office_name)
 
     clauses = []
@@ -77,15 +81,15 @@ def describe_right_state(run: RunFacts, right_id: str, parts: Collection[Registe
     return join_clauses(clauses) if clauses else None
 
 
-def _find_status(right: Right, part: RegisterPart, today: date) -> _Status:
+def _find_status(right: Right, part: RegisterPart, today: date) -> _PartStatus:
     state = part.state.value
     if part.is_live:
-        return _Status("state-is", state, today, is_date_known=True)
+        return _PartStatus("state-is", state, today, is_date_known=True)
 
-    is_date_known = right.end(part).day is not None
-    if has_fallen(right, part):
-        return _Status("state-fell", state, part.stays[-1].since, is_date_known)
-    return _Status("state-since", state, right.for_part(part).ended_on(part), is_date_known)
+    is_date_known = right.find_ending(part).day is not None
+    if has_ended_with_basis(right, part):
+        return _PartStatus("state-fell", state, part.status_history[-1].since, is_date_known)
+    return _PartStatus("state-since", state, right.narrow_to_part(part).find_end_date(part), is_date_known)
 
 
 def qualify_uncertain_end(clause: Sentence, *, is_known: bool) -> Sentence:
@@ -98,7 +102,7 @@ def qualify_uncertain_end(clause: Sentence, *, is_known: bool) -> Sentence:
 
 def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
     """Say who holds a licence that is in force."""
-    licensees = [run.names.party(party) for party in run.law.licensees(right_id)]
+    licensees = [run.names.party(party) for party in run.legal_state.list_licensees(right_id)]
     right_name = run.names.right(right_id)
     if not licensees:
         return legal_clause("licensees-none", right=right_name)
@@ -107,11 +111,11 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
 
 def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:
     """Say who had to consent to a refused step and did not. Return None if no consent is known to be missing."""
-    if not run.law.is_known:
+    if not run.legal_state.is_known:
         return None
 
     parties: list[str] = []
-    for entry, receipt in run.law.receipts.get(step.right, ()):
+    for entry, receipt in run.legal_state.receipts.get(step.right, ()):
         if entry.reference == step.id and entry.reason == "consent-missing":
             parties.extend(receipt.lacking_consent)
     if not parties:

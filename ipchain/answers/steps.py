@@ -13,7 +13,7 @@ from ipchain.answers.side_effects import describe_side_effects
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.answers.window import describe_single_ledger_outcome
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.sections.load_shape import parse_load_id
 from ipchain.scenario.sections.steps import Step
@@ -33,19 +33,19 @@ from ipchain.trace import Requested
 
 def describe_step(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Describe a step's outcome and its legal consequences. After a fork, say which ledgers have its entry instead."""
-    fork = run.find_ledger(step).split
-    if step.id in run.lost and fork is None:
+    fork = run.find_ledger(step).fork
+    if step.id in run.dropped_by_refounding and fork is None:
         outcome, _ = _describe_outcome(run, step)
-        return join_clauses((outcome, answer_clause("line-lost", step=run.lost[step.id]))), "doubt"
+        return join_clauses((outcome, answer_clause("line-lost", step=run.dropped_by_refounding[step.id]))), "doubt"
 
     rolled_back_us = rewrites.find_rollback_time(run, step)
-    if rolled_back_us is not None and step.id not in run.lost:
+    if rolled_back_us is not None and step.id not in run.dropped_by_refounding:
         outcome, _ = _describe_outcome(run, step)
         return join_clauses((outcome, answer_clause("line-taken-back", at=round_duration(rolled_back_us)))), "doubt"
 
     if rewrites.find_missing_certified_block(run, step):
         return answer_clause("line-evidence", office=run.names.office(step.office)), "doubt"
-    if fork is not None and len(fork.sides) >= 2:
+    if fork is not None and len(fork.branches) >= 2:
         return _describe_after_fork(run, step)
 
     query_line = queries.describe_query_response(run, step)
@@ -65,7 +65,7 @@ def _describe_after_fork(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
         return outcome, tone
     entry_digest = request.entry.entry
     ledger = run.find_ledger(step)
-    fork = ledger.split
+    fork = ledger.fork
     assert fork is not None
 
     disagreement = _describe_conflicting_rulings(ledger, entry_digest)
@@ -74,7 +74,7 @@ def _describe_after_fork(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
         tone = _cast_doubt(tone)
 
     offices_without_entry = [
-        office for side in fork.sides if entry_digest not in side.entries for office in side.offices
+        office for side in fork.branches if entry_digest not in side.entries for office in side.offices
     ]
     if offices_without_entry:
         missing_from = answer_clause("line-some-ledgers", offices=run.names.offices(offices_without_entry))
@@ -92,7 +92,7 @@ def _cast_doubt(tone: Tone) -> Tone:
 def _describe_conflicting_rulings(run: RunFacts, entry_digest: str) -> Sentence | None:
     """Say who accepted an entry and who refused it. Return None unless honest offices did both."""
     executions = {execution.office: execution for execution in run.executions_by_entry.get(entry_digest, ())}
-    accepting_offices = [office for office, execution in executions.items() if execution.outcome in TAKES_EFFECT]
+    accepting_offices = [office for office, execution in executions.items() if execution.outcome in EFFECTIVE_OUTCOMES]
     refusals = {office: execution.reason for office, execution in executions.items() if execution.outcome == "refused"}
     if not accepting_offices or not refusals:
         return None
@@ -111,11 +111,11 @@ def _describe_with_legal_effects(run: RunFacts, step: Step) -> tuple[Sentence, T
     outcome, tone = _describe_outcome(run, step)
 
     caveats = []
-    if step.id in run.crossed:
-        caveats.append(describe_single_ledger_outcome(run, run.crossed[step.id]))
+    if step.id in run.crossed_steps:
+        caveats.append(describe_single_ledger_outcome(run, run.crossed_steps[step.id]))
     caveats.extend(effects.describe_unexpected_effects(run, step))
     if _is_contested(run, step):
-        caveats.append(legal_clause("line-contested", why=legal_clause(run.flaws[step.id])))
+        caveats.append(legal_clause("line-contested", why=legal_clause(run.step_flaws[step.id])))
     caveats.extend(describe_side_effects(run, step))
 
     if caveats:
@@ -125,25 +125,25 @@ def _describe_with_legal_effects(run: RunFacts, step: Step) -> tuple[Sentence, T
 
 def _is_contested(run: RunFacts, step: Step) -> bool:
     """Return whether the step took effect despite a flaw that no other clause of its line reports."""
-    if step.id in run.effects or step.id in run.crossed:
+    if step.id in run.legal_effects or step.id in run.crossed_steps:
         return False
-    return step.id in run.flaws and run.outcome(step.id) in TAKES_EFFECT
+    return step.id in run.step_flaws and run.get_step_outcome(step.id) in EFFECTIVE_OUTCOMES
 
 
 def format_decision_time(run: RunFacts, step_id: str) -> LocalizedText:
     """Format when a step was decided: its legal date if the calendar jumps, else the run time. Empty if undecided."""
-    result = run.results[step_id]
+    result = run.step_results[step_id]
     if result.decided_us is None:
         text = ""
-    elif len(run.calendar.marks) > 1:
+    elif len(run.calendar.anchors) > 1:
         text = str(result.decided_on)
     else:
         text = format_run_time(result.decided_us)
-    return make_literal_clause(text).stored()
+    return make_literal_clause(text).localize()
 
 
 def _describe_outcome(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     if not result.outcome:
         return answer_clause("line-never-due" if result.due_us is None else "line-open"), "open"
     if step.verb == "extend" and result.by_office:
@@ -167,14 +167,14 @@ def _describe_outcome(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
 
 def _describe_refusal(run: RunFacts, step: Step) -> Sentence:
     """Give the reason for a refusal and the rules behind it, and say if the deal is kept as a rival claim."""
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     refusal = answer_clause("line-refused", outcome=result.outcome, code=result.reason or result.outcome)
     refusals = rights.find_refusing_offices(run, step)
     if any(refusal_is_unverified(run, step, office, code) for office, code in refusals.items()):
         refusal = answer_clause("unverified", what=refusal)
 
     details = []
-    right_items = run.items.get(step.right)
+    right_items = run.registered_items.get(step.right)
     if right_items is not None and any(deal[1] == step.id for deal in right_items.rival_deals):
         details.append(legal_clause("line-claim"))
     details.extend(list_refusal_rules(run, step))
@@ -185,10 +185,10 @@ def _describe_extension(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     """Say how many designated offices accepted an extension, and why the others refused."""
     refusals = []
     for office, code in rights.find_refusing_offices(run, step).items():
-        office_name = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, code))
+        office_name = run.names.office_with_caveat(office, unverified=refusal_is_unverified(run, step, office, code))
         refusals.append(answer_clause("line-refused-by", office=office_name, code=code))
 
-    responses = run.results[step.id].by_office
+    responses = run.step_results[step.id].by_office
     accepted_count = sum(response == "accepted" for _, response in responses)
     acceptances = answer_clause("line-accepted", count=accepted_count, total=len(responses))
     return join_clauses((acceptances, *refusals, *list_refusal_rules(run, step))), "refused" if refusals else "done"
@@ -196,7 +196,7 @@ def _describe_extension(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
 
 def list_refusal_rules(run: RunFacts, step: Step) -> list[Sentence]:
     """List the rule under which each office refused the step. Rules with the same wording appear once."""
-    if run.results[step.id].outcome not in {"refused", "partly"}:
+    if run.step_results[step.id].outcome not in {"refused", "partly"}:
         return []
 
     rules_by_text = {}
@@ -204,7 +204,7 @@ def list_refusal_rules(run: RunFacts, step: Step) -> list[Sentence]:
         grounds = find_refusal_grounds(run, step, office, code)
         if grounds is not None:
             rule = describe_rule(grounds, code)
-            rules_by_text[rule.stored()] = rule
+            rules_by_text[rule.localize()] = rule
     return list(rules_by_text.values())
 
 
@@ -212,7 +212,7 @@ def describe_refused_load(run: RunFacts) -> Iterator[Sentence]:
     """Describe the refused requests of the background load: one clause per reason, the most frequent first."""
     load_ids = {load.id for load in run.scenario.load}
     verbs_by_request = {
-        event.request: event.verb for _, event in run.events(Requested) if parse_load_id(event.request) in load_ids
+        event.request: event.verb for _, event in run.list_events(Requested) if parse_load_id(event.request) in load_ids
     }
     has_only_filings = set(verbs_by_request.values()) == {"register"}
     key = "load-refused" if has_only_filings else "load-acts-refused"

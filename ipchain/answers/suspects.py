@@ -32,7 +32,7 @@ def list_candidate_changes(facts: RunFacts, question: Question, scenario: Scenar
     related_ids = {step.id for step in find_related_steps(facts, question)}
     cutoff_us = _find_cutoff_us(facts, question)
     for step in scenario.steps:
-        due_us = facts.results[step.id].due_us
+        due_us = facts.step_results[step.id].due_us
         if due_us is None or due_us > cutoff_us:
             continue
         if step.id not in related_ids and step.verb not in _LEDGER_WIDE_VERBS:
@@ -86,9 +86,9 @@ def _find_cutoff_us(facts: RunFacts, question: Question) -> Micros:
     """Find the time after which nothing can change the answer."""
     cutoff_us = None
     if question.step:
-        cutoff_us = facts.results[question.step].decided_us
+        cutoff_us = facts.step_results[question.step].decided_us
     elif question.proposal and question.kind == "power":
-        cutoff_us = facts.results[question.proposal].due_us
+        cutoff_us = facts.step_results[question.proposal].due_us
     elif question.proposal:
         ledger = facts.find_ledger(facts.steps[question.proposal])
         if motion := ledger.motions.get(question.proposal):

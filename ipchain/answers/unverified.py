@@ -27,7 +27,7 @@ def refusal_is_unverified(run: RunFacts, step: Step, office: OfficeId, code: str
 
 def state_is_unverified(run: RunFacts, right: Right, part: RegisterPart) -> bool:
     """Return whether a fact behind the part's state is unverified: on its end, its term or its opposition period."""
-    law = build_office_law(run.files[part.office].legal)
+    law = build_office_law(run.all_profiles[part.office].legal)
     if right.kind not in law.kinds:
         return False
 
@@ -37,19 +37,19 @@ def state_is_unverified(run: RunFacts, right: Right, part: RegisterPart) -> bool
         grounds = periods.cite_paid_term(right.kind, part, law)
     else:
         grounds = periods.find_opposition_period(right.kind, part, law)
-    return any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated)
+    return any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated_facts)
 
 
 def fact_is_unverified(run: RunFacts, office: OfficeId, right: str, path: str) -> bool:
     """Return whether the office's profile has the fact at `path` for the right's kind, and marks it as unverified."""
-    fact = run.files[office].legal.fact(f"registers.KIND.{path}", run.law.rights[right].kind)
+    fact = run.all_profiles[office].legal.fact(f"registers.KIND.{path}", run.legal_state.rights[right].kind)
     return fact is not None and fact.confidence is Confidence.UNVERIFIED
 
 
 def owner_is_unverified(run: RunFacts, office: OfficeId, right: str) -> bool:
     """Return whether a fact by which this office's law ranks competing assignments is unverified."""
-    _, fact = find_effect_class("assign", run.law.rights[right].kind, run.files[office].legal)
-    for effects in run.effects.values():
+    _, fact = find_effect_class("assign", run.legal_state.rights[right].kind, run.all_profiles[office].legal)
+    for effects in run.legal_effects.values():
         for effect in effects:
             is_assignment_here = effect.verb == "assign" and effect.office == office and effect.right == right
             if is_assignment_here and effect_is_unverified(effect):

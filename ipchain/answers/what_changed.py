@@ -6,7 +6,7 @@ from typing import Annotated, Final
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.answers.model import Asked, Reply, Rerun
+from ipchain.answers.model import Asked, QuestionReply, Rerun
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.answers.standard_questions import (
     QUESTION_KINDS_ON_RIGHTS,
@@ -111,7 +111,7 @@ def what_changed(before: RunFacts, after: RunFacts) -> WhatChanged:
     )
 
 
-def _is_same_answer(question: Question, old_reply: Reply, new_reply: Reply) -> bool:
+def _is_same_answer(question: Question, old_reply: QuestionReply, new_reply: QuestionReply) -> bool:
     if old_reply.value == new_reply.value:
         return True
     # A right that reaches another office has another value of `owner`, but may have the same owner.
@@ -150,7 +150,7 @@ def _find_rights_to_skip(before: RunFacts, after: RunFacts) -> set[str]:
     return (new_rights - old_rights) | (holdings - new_rights)
 
 
-def _is_worth_comparing(question: Question, old_reply: Reply, new_reply: Reply) -> bool:
+def _is_worth_comparing(question: Question, old_reply: QuestionReply, new_reply: QuestionReply) -> bool:
     """Return whether a difference between these replies would mean anything.
 
     It would not for a guarantee that neither run violated and one did not test. If one run lacks a right, the

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ipchain.answers.owners import describe_owners
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.crossed import CrossedEntry, Outcome
+from ipchain.metrics.crossed import CrossedEntry, JudgedOutcome
 from ipchain.metrics.flaws import find_grantor_and_grantee
 from ipchain.rights.record_items import get_share_group
 from ipchain.rights.view import Owners
@@ -31,7 +31,7 @@ _MAX_CROSSINGS_DESCRIBED = 3
 
 def describe_crossings(run: RunFacts) -> Iterator[Sentence]:
     """Describe the first few crossed entries, and count the rest."""
-    all_crossings = list(run.crossed.values())
+    all_crossings = list(run.crossed_steps.values())
     for crossing in all_crossings[:_MAX_CROSSINGS_DESCRIBED]:
         yield describe_crossing(run, crossing)
     if omitted_count := len(all_crossings[_MAX_CROSSINGS_DESCRIBED:]):
@@ -40,14 +40,14 @@ def describe_crossings(run: RunFacts) -> Iterator[Sentence]:
 
 def describe_single_ledger_outcome(run: RunFacts, crossing: CrossedEntry) -> Sentence:
     """Say briefly, for the line of a crossed step, which news came late and how a single ledger would have ruled."""
-    expected = crossing.on_one_ledger
+    expected = crossing.reference_outcome
     outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=make_literal_clause(expected.reason))
-    if crossing.news in run.steps:
-        news = answer_clause("act-step", step=crossing.news)
+    if crossing.update_reference in run.steps:
+        news = answer_clause("act-step", step=crossing.update_reference)
     else:
-        news = _describe_news(run, crossing.news)
+        news = _describe_news(run, crossing.update_reference)
 
-    key = "line-crossed" if crossing.outcome.word == "refused" else "line-crossed-contested"
+    key = "line-crossed" if crossing.outcome.status == "refused" else "line-crossed-contested"
     return answer_clause(key, outcome=outcome, news=news)
 
 
@@ -56,21 +56,23 @@ def describe_crossing(run: RunFacts, crossing: CrossedEntry) -> Sentence:
     placeholders = {
         "office": run.names.office(crossing.office),
         "act": _describe_act(run, crossing),
-        "news": _describe_news(run, crossing.news),
+        "news": _describe_news(run, crossing.update_reference),
     }
-    ruling_key = "crossed-refused" if crossing.outcome.word == "refused" else "crossed-entered"
+    ruling_key = "crossed-refused" if crossing.outcome.status == "refused" else "crossed-entered"
     ruling = answer_clause(ruling_key, **placeholders)
 
     if crossing.arrived_at is not None:
         key = "crossed-before" if crossing.arrived_at > crossing.at else "crossed-same-block"
         clause = answer_clause(key, did=ruling, took=round_duration(crossing.arrived_at - crossing.at), **placeholders)
     else:
-        change = run.window.spread.changes.get((crossing.news_ledger, crossing.right, crossing.news))
+        change = run.propagation_window.propagation.changes.get(
+            (crossing.update_ledger, crossing.right, crossing.update_reference)
+        )
         categories = sorted({get_share_group(item_key[0]) for item_key in change.relevant_versions}) if change else []
-        cause = _explain_missing_news(run, crossing.right, (crossing.news_ledger, crossing.ledger), categories)
+        cause = _explain_missing_news(run, crossing.right, (crossing.update_ledger, crossing.ledger), categories)
         clause = answer_clause("crossed-unheard", did=ruling, why=cause, **placeholders)
 
-    expected = crossing.on_one_ledger
+    expected = crossing.reference_outcome
     outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=describe_reason_code(expected.reason))
     return join_clauses((clause, answer_clause("crossed-due", outcome=outcome)))
 
@@ -80,12 +82,12 @@ def _describe_act(run: RunFacts, crossing: CrossedEntry) -> Sentence:
     step = run.steps[crossing.reference]
     act = run.names.act(step)
     grantor = find_grantor_and_grantee(step)[0]
-    news_step = run.steps.get(crossing.news)
+    news_step = run.steps.get(crossing.update_reference)
     if not grantor or news_step is None or news_step.verb != "assign":
         return act
 
     assignor, assignee = find_grantor_and_grantee(news_step)
-    if grantor == assignor and crossing.on_one_ledger.reason == "not-owner" and step.verb != "assign":
+    if grantor == assignor and crossing.reference_outcome.reason == "not-owner" and step.verb != "assign":
         return answer_clause("crossed-from-seller", act=act, party=run.names.party(grantor))
     if grantor == assignee and crossing.outcome.reason == "not-owner":
         return answer_clause("crossed-from-buyer", act=act, party=run.names.party(grantor))
@@ -97,7 +99,7 @@ def _describe_news(run: RunFacts, reference: str) -> Sentence:
     step = run.steps.get(reference)
     if step is None:
         office = reference.rpartition("/")[2]
-        if office in run.files:
+        if office in run.all_profiles:
             return answer_clause("news-answer", office=run.names.office(office))
         return make_literal_clause(reference)
 
@@ -107,22 +109,22 @@ def _describe_news(run: RunFacts, reference: str) -> Sentence:
     return run.names.act(step)
 
 
-def _classify_outcome(outcome: Outcome) -> str:
+def _classify_outcome(outcome: JudgedOutcome) -> str:
     """Choose the suffix of the sentence key `crossed-due-...`."""
     if outcome.owners:
         return "other-owners"
-    if outcome.word == "refused":
+    if outcome.status == "refused":
         return "refused"
     if outcome.reason:
         return "without-claim"
-    return outcome.word
+    return outcome.status
 
 
 def _explain_missing_news(run: RunFacts, right: str, ledgers: tuple[str, str], categories: list[str]) -> Sentence:
     """Say why one ledger lacks the other's data on a right. `categories` name that data, as a link's `shares` do."""
-    spread = run.window.spread
+    spread = run.propagation_window.propagation
     links = run.scenario.links
-    links_with_right = [link for link in links if (right, link.id) in spread.crossed_links]
+    links_with_right = [link for link in links if (right, link.id) in spread.published_links]
     if not shares_records(run.scenario) and not links_with_right:
         return answer_clause("unheard-edition", edition=run.scenario.law.partition(" ")[0])
 
@@ -131,7 +133,7 @@ def _explain_missing_news(run: RunFacts, right: str, ledgers: tuple[str, str], c
     for link in relevant_links:
         if unshared := [category for category in categories if category not in link.shares]:
             return answer_clause("unheard-unshared", link=link.id, what=_join_categories(unshared))
-    return answer_clause("unheard-on-its-way" if spread.is_on_its_way(right) else "unheard-unpublished")
+    return answer_clause("unheard-on-its-way" if spread.is_in_transit(right) else "unheard-unpublished")
 
 
 def _join_categories(categories: list[str]) -> Sentence:
@@ -141,18 +143,18 @@ def _join_categories(categories: list[str]) -> Sentence:
 def find_owners_by_ledger(run: RunFacts, right: str) -> dict[str, Owners]:
     """Find the owners of record on each ledger that holds the right's title, or a live part of the right."""
     owners = {}
-    for ledger, ledger_facts in run.parts.items():
-        if right not in ledger_facts.copy.rights:
+    for ledger, ledger_facts in run.ledgers.items():
+        if right not in ledger_facts.ledger_legal_state.rights:
             continue
-        record = ledger_facts.copy.rights[right]
-        if record.title_place == "here" or record.live_parts(run.day):
-            owners[ledger] = record.title.owners()
+        record = ledger_facts.ledger_legal_state.rights[right]
+        if record.title_place == "here" or record.list_live_parts(run.end_date):
+            owners[ledger] = record.title.list_owners()
     return owners
 
 
 def describe_ledger_disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
     """Yield each right on which ledgers differ at the end, with a clause on how and why: owners, then other items."""
-    for right in run.law.rights:
+    for right in run.legal_state.rights:
         if clause := _describe_owner_disagreement(run, right):
             yield right, clause
     yield from _describe_item_disagreements(run)
@@ -172,17 +174,19 @@ def _describe_owner_disagreement(run: RunFacts, right: str) -> Sentence | None:
     clause = legal_clause("ledgers-disagree", right=run.names.right(right), owners=join_with_and(owner_clauses))
 
     first, second, *_ = distinct_ledgers.values()
-    title_count = sum(run.parts[ledger].copy.rights[right].title_place == "here" for ledger in ledger_owners)
+    title_count = sum(
+        run.ledgers[ledger].ledger_legal_state.rights[right].title_place == "here" for ledger in ledger_owners
+    )
     cause = None if title_count > 1 else _explain_missing_news(run, right, (first, second), ["title"])
     return join_clauses((clause, cause))
 
 
 def _describe_item_disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
     """Yield each right whose records at the two ends of a link differ in more than the title, with a clause."""
-    records = {(event.ledger, event.right): set(event.rows) for _, event in run.events(RecordShown)}
-    for right, link_id in run.window.spread.crossed_links:
+    records = {(event.ledger, event.right): set(event.rows) for _, event in run.list_events(RecordShown)}
+    for right, link_id in run.propagation_window.propagation.published_links:
         first, second = next(link.between for link in run.scenario.links if link.id == link_id)
-        if right not in run.law.rights or (first, right) not in records or (second, right) not in records:
+        if right not in run.legal_state.rights or (first, right) not in records or (second, right) not in records:
             continue
         differing_rows = records[first, right] ^ records[second, right]
         categories = sorted({category for category, _ in differing_rows} - {"title"})

@@ -100,7 +100,7 @@ def advise(
             progress=on_progress,
         )
     command = f"ipchain.advise({needs_file.path!r}, seed={advised.needs.seed})"
-    return Advice(advised, stopwatch.invocation(command))
+    return Advice(advised, stopwatch.build_invocation(command))
 
 
 class Advice:
@@ -153,13 +153,13 @@ class Advice:
     @cached_property
     def comparison(self) -> Comparison:
         """The runs, as a comparison with a cell for each trial."""
-        comparison = self._advised.comparison()
+        comparison = self._advised.build_comparison()
         return Comparison(comparison, Scenario(comparison.scenario, allow_large=True))
 
     def save(self, runs: str | Path = "runs", *, language: str = "") -> Path:
         """Write the advice page and the excluded candidates to a folder in `runs`; return it. Raises ComputerError."""
         prepare_runs_folder(Path(runs))
-        comparison = self._advised.comparison()
+        comparison = self._advised.build_comparison()
         command = self._invocation.command[0]
         page_language = parse_language(language) if language else None
         return save_comparison(comparison, Path(runs), self._invocation, command, language=page_language).folder

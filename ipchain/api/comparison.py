@@ -18,8 +18,8 @@ from typing import TYPE_CHECKING, Final, Literal, get_args
 from markupsafe import Markup
 
 from ipchain.api.arguments import require_int, require_matplotlib, require_one_of
-from ipchain.api.comparison_tables import Baseline, build_difference_table, build_summary_table
-from ipchain.api.handover import Handed, PluginSources, is_placeholder_source
+from ipchain.api.comparison_tables import BaselineSelector, build_difference_table, build_summary_table
+from ipchain.api.handover import PluginArguments, PluginSources, is_placeholder_source
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.play import ScenarioInput, asked_of
 from ipchain.api.scenario import Scenario
@@ -87,7 +87,7 @@ def compare(
     loaded = asked_of(
         scenario,
         allow_code=allow_code,
-        handed=Handed(models, checks, metrics, governance, loads, delays, liars, voters),
+        handed=PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters),
     )
     workers = worker_pool(jobs, scheduler)
     if not can_fork() and any(
@@ -171,11 +171,11 @@ class Comparison:
     @property
     def made(self) -> int:
         """The number of runs that this call made; the others came from the cache."""
-        return self._made.made
+        return self._made.new_run_count
 
     def verdict_of(self, cell: str | Mapping[str, str]) -> VerdictWord:
         """Return the verdict on one cell, given by its name or its variants. Raises NoSuchName."""
-        return self._made.verdict_of(Baseline(self._made, cell).find_single_cell())
+        return self._made.verdict_of(BaselineSelector(self._made, cell).find_single_cell())
 
     @cached_property
     def runs(self) -> Table:
@@ -203,7 +203,7 @@ class Comparison:
         """
         if not paired:
             raise UsageError("the cells share their seeds, so only paired differences are offered: paired=True")
-        return Table(build_difference_table(self._made, figure, Baseline(self._made, baseline)))
+        return Table(build_difference_table(self._made, figure, BaselineSelector(self._made, baseline)))
 
     def plot(
         self,
@@ -223,7 +223,7 @@ class Comparison:
         require_matplotlib()
         from ipchain.api.plots.of_comparison import plot_comparison  # noqa: PLC0415 - an optional dependency
 
-        summary = self.summary(figure or self._made.comparing.figures[0].name)
+        summary = self.summary(figure or self._made.plan.figures[0].name)
         settings = find_varied_settings(self._made.scenario, self._made.cells)
         kind = require_one_of(kind, "kind", ("lines", "distribution"))
         metric_names = {name.partition(".")[0] for name in self.figures}
@@ -233,7 +233,7 @@ class Comparison:
 
         swept_values = {}
         for sweep in reversed([*find_numeric_settings(self._made.scenario, self._made.cells)]):
-            if sweep.is_everywhere:
+            if sweep.is_in_all_cells:
                 swept_values[sweep.axis] = swept_values[sweep.path] = sweep.values
         return plot_comparison(summary, self.runs, settings, swept_values, kind, self.summary(x), line, log=log)
 
@@ -250,8 +250,8 @@ class Comparison:
         cells = []
         for name in self.cells:
             cell_verdict = format_verdict_label(results.verdict_of(name), registers[name])
-            runs = results.runs_of(name)
-            passed_count = sum(results.word_of(run) == "holds" for run in runs)
+            runs = results.list_runs(name)
+            passed_count = sum(results.get_run_verdict(run) == "holds" for run in runs)
             cells.append((name, cell_verdict, passed_count, len(runs)))
         verdict = format_verdict_label(self.verdict, self.answer.register)
         return render_notebook_html("comparison.html.j2", comparison=self, verdict=verdict, cells=cells)

@@ -12,9 +12,9 @@ from ipchain.api.errors import NoSuchName
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.estimates import (
-    Bootstrap,
-    Difference,
+    BootstrapSettings,
     Estimates,
+    PairedDifference,
     compute_differences,
     describe_how_to_measure,
     estimate_metrics,
@@ -57,7 +57,7 @@ _DIFFERENCE_COLUMNS: Final = (
 )
 
 
-class Baseline:
+class BaselineSelector:
     """Selects the cell that each cell is compared with."""
 
     def __init__(self, comparison: Comparison, selector: str | Mapping[str, str]) -> None:
@@ -100,15 +100,15 @@ class Baseline:
 
 
 def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
-    """Build a table with one row per figure and cell. An empty name means all compared figures.
+    """Build a table with one row per metric and cell. An empty name means all compared metrics.
 
     Raises UsageError for a figure that no run has.
     """
-    figures = (_find_figure(comparison, figure_name),) if figure_name else comparison.comparing.figures
+    figures = (_find_figure(comparison, figure_name),) if figure_name else comparison.plan.figures
     rows: list[tuple[Value, ...]] = []
     for cell in comparison.cells:
         # One cell at a time: differences between cells are not needed here, and would take most of the time.
-        estimates = estimate_metrics({cell: comparison.runs_of(cell)}, figures, cell, _build_bootstrap(comparison))
+        estimates = estimate_metrics({cell: comparison.list_runs(cell)}, figures, cell, _build_bootstrap(comparison))
         for summary in summarize_metrics(estimates):
             values = _list_summary_values(summary.cells[0], summary.unit, comparison)
             rows.append((summary.name, *_list_cell_keys(comparison, cell), *values))
@@ -119,7 +119,7 @@ def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
     return add_swept_columns(Table("summary", "figure x cell", columns, tuple(rows)), comparison)
 
 
-def build_difference_table(comparison: Comparison, figure_name: str, baseline: Baseline) -> Table:
+def build_difference_table(comparison: Comparison, figure_name: str, baseline: BaselineSelector) -> Table:
     """Build a table with one row per cell and its baseline. Raises UsageError if there is nothing to compare."""
     figure = _find_figure(comparison, figure_name)
     pairs = tuple(baseline.list_pairs())
@@ -139,11 +139,11 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
 
 def _estimate_differences(
     comparison: Comparison, figure: Compared, pairs: Sequence[tuple[str, str]]
-) -> tuple[Difference, ...]:
+) -> tuple[PairedDifference, ...]:
     samples = {}
     for cell in comparison.cells:
         values_by_seed = {}
-        for run in comparison.runs_of(cell):
+        for run in comparison.list_runs(cell):
             value = run.figure(figure.name)
             if value is not None:
                 values_by_seed[run.seed] = value
@@ -153,7 +153,7 @@ def _estimate_differences(
     )
 
 
-def _adjust_p_values(estimates: Sequence[Difference]) -> tuple[Difference, ...]:
+def _adjust_p_values(estimates: Sequence[PairedDifference]) -> tuple[PairedDifference, ...]:
     """Correct the p-values for multiple comparisons, by Holm's method."""
     p_values = {estimate.cell: estimate.paired.test.p for estimate in estimates if estimate.paired.test is not None}
     adjusted_p_values = adjust_by_holm(p_values)
@@ -171,16 +171,16 @@ def _find_figure(comparison: Comparison, name: str) -> Compared:
     return figure
 
 
-def _build_bootstrap(comparison: Comparison) -> Bootstrap:
-    settings = comparison.comparing
-    return Bootstrap(comparison.scenario.seed, settings.confidence, settings.resamples)
+def _build_bootstrap(comparison: Comparison) -> BootstrapSettings:
+    settings = comparison.plan
+    return BootstrapSettings(comparison.scenario.seed, settings.confidence, settings.resamples)
 
 
 def _list_key_columns(comparison: Comparison) -> tuple[Column, ...]:
     return (
         Column("figure", "text", "metric.statistic"),
         Column("cell", "text", "name of the cell"),
-        *(Column(axis.key, "text", "variant of this axis") for axis in comparison.comparing.axes),
+        *(Column(axis.key, "text", "variant of this axis") for axis in comparison.plan.axes),
     )
 
 
@@ -191,7 +191,7 @@ def _list_cell_keys(comparison: Comparison, cell: str) -> tuple[str, ...]:
 
 def _list_summary_values(summary: FigureInCell, unit: str, comparison: Comparison) -> tuple[Value, ...]:
     mean = summary.mean
-    confidence = float(comparison.comparing.confidence)
+    confidence = float(comparison.plan.confidence)
     interval = _ints_to_floats(mean.value, mean.low, mean.high, confidence, mean.no_interval, unit)
     spread = _ints_to_floats(summary.median, summary.least, summary.greatest, summary.half_width)
     return (summary.runs, *interval, *spread, summary.more_runs)
@@ -199,7 +199,7 @@ def _list_summary_values(summary: FigureInCell, unit: str, comparison: Compariso
 
 def _list_difference_values(difference: DifferenceTold, unit: str, comparison: Comparison) -> tuple[Value, ...]:
     mean = difference.mean
-    confidence = float(comparison.comparing.confidence)
+    confidence = float(comparison.plan.confidence)
     interval = _ints_to_floats(mean.value, mean.low, mean.high, confidence, mean.no_interval, unit)
     return (difference.baseline, difference.pairs, *interval, difference.p, difference.adjusted_p)
 

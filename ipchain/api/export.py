@@ -22,20 +22,20 @@ from ipchain.report.run_tables import build_packets_table
 TableName = Literal["rights", "licences", "interests", "duties", "packets"]
 
 
-class Exported(NamedTuple):
+class ExportResult(NamedTuple):
     """The paths of the exported files, and notes on what the files leave out."""
 
     paths: tuple[Path, ...]
     notes: tuple[str, ...]
 
 
-def export(result: Result, out: str | Path, *, to: ExportFormat = "csv", force: bool = False) -> Exported:
+def export(result: Result, out: str | Path, *, to: ExportFormat = "csv", force: bool = False) -> ExportResult:
     """Write a run's files into a folder. Raises UsageError and ComputerError.
 
     `to` is `csv`, `jsonl`, `parquet`, or `st96` for the registers as WIPO ST.96. `force` replaces other files.
     """
     files = build_run_export(*reading_of(result), require_one_of(to, "format", get_args(ExportFormat)))
-    return Exported(tuple(files.write(Path(out), force=force)), tuple(files.notes))
+    return ExportResult(tuple(files.write(Path(out), force=force)), tuple(files.notes))
 
 
 def table(result: Result, name: TableName) -> Table:
@@ -49,4 +49,4 @@ def table(result: Result, name: TableName) -> Table:
         "interests": build_interests_table,
         "duties": build_duties_table,
     }[name]
-    return Table(build_table(facts.registers.extracts, facts.registers.names))
+    return Table(build_table(facts.registers.extracts, facts.registers.party_names))

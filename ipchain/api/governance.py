@@ -82,7 +82,7 @@ class Governance:
         return ["fewest_to_block", "fewest_to_decide", "model", "power", "veto_players"]
 
     def __repr__(self) -> str:
-        veto_players = ", ".join(self.veto_players) or ("nobody" if self._shown.knows_blockers else "not known who")
+        veto_players = ", ".join(self.veto_players) or ("nobody" if self._shown.are_blockers_known else "not known who")
         return f"Governance({self.model}: {veto_players} can block alone)"
 
     def _repr_html_(self) -> Markup:

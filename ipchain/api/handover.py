@@ -1,4 +1,4 @@
-"""Turns the plugins that a Python caller passes ("hands over") into source files and overrides of a scenario.
+"""Turns the plugins that a Python caller passes into source files and overrides of a scenario.
 
 Each class or function becomes the file `handed/NAME.py` and an entry under `plugins`. Passing it permits only that file
 to run. A protocol, governance rule, load or delay model that the scenario does not name replaces the scenario's own,
@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import count
 from typing import Any, Final, NamedTuple
 
-from ipchain.api.source_text import NotWritable, build_standalone_source
+from ipchain.api.source_text import SourceUnavailableError, build_standalone_source
 from ipchain.api.sweep import build_sweep_overrides
 from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Kind, provide_definition
@@ -21,14 +21,14 @@ from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.reading.scalars import parse_identifier
 from ipchain.scenario.sections.faults import Byzantine
-from ipchain.scenario.sections.voters import DRAWN
+from ipchain.scenario.sections.voters import RANDOM_VOTER_MODEL
 
 Code = Callable[..., Any]
 PluginSources = Mapping[str, Code] | Iterable[Code] | Code
 """Classes or functions by the names that a scenario may use. Without a mapping, each goes by its `__name__`."""
 
 
-class Handed(NamedTuple):
+class PluginArguments(NamedTuple):
     """The keyword arguments of `load`, `run` and `compare` that take plugins. `liars` are Byzantine behaviours."""
 
     models: PluginSources = ()
@@ -41,7 +41,7 @@ class Handed(NamedTuple):
     voters: PluginSources = ()
 
 
-NO_PLUGINS: Final = Handed()
+NO_PLUGINS: Final = PluginArguments()
 
 _KIND_BY_ARGUMENT: Final[Mapping[str, Kind]] = {
     "models": "protocol", "checks": "check", "metrics": "metric", "governance": "governance", "loads": "load",
@@ -57,10 +57,10 @@ def is_placeholder_source(source: bytes) -> bool:
     return f"raise RuntimeError('{_PLACEHOLDER_MESSAGE}".encode() in source.replace(b'"', b"'")
 
 
-class Handover:
+class SuppliedPlugins:
     """The plugins of one call. Raises UsageError for a value that is no class or function, or has no usable name."""
 
-    def __init__(self, plugins: Handed) -> None:
+    def __init__(self, plugins: PluginArguments) -> None:
         self._kinds: dict[str, Kind] = {}
         self._files: dict[str, bytes] = {}
         self.overrides: tuple[str, ...] = ()
@@ -78,7 +78,7 @@ class Handover:
 
         try:
             text = build_standalone_source(attribute, code)
-        except NotWritable as error:
+        except SourceUnavailableError as error:
             # The number makes each placeholder unique, so that a cache of runs does not confuse two of them.
             message = f"{_PLACEHOLDER_MESSAGE}, because {error}"
             text = f"# Number {next(_PLACEHOLDER_NUMBERS)}, at {id(code):x}.\nraise RuntimeError({message!r})\n"
@@ -143,7 +143,7 @@ def _compare_plugins(scenario: model.Scenario, kind: Kind, names: list[str]) -> 
         "governance": scenario.governance.model,
         "delay": scenario.network.shape,
     }
-    values = [current_models.get(kind, DRAWN), *names]
+    values = [current_models.get(kind, RANDOM_VOTER_MODEL), *names]
     return list(build_sweep_overrides(scenario, {f"{key}.{field}": values}, allow_large=True))
 
 

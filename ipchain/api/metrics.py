@@ -79,7 +79,7 @@ class Metric:
     @property
     def value(self) -> Number | None:
         """The metric's default statistic, which is the first that it supports."""
-        return self._find_statistic(ALL_METRICS[self.name].stat)
+        return self._find_statistic(ALL_METRICS[self.name].default_stat)
 
     @property
     def median(self) -> Number | None:

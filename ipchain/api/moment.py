@@ -26,7 +26,7 @@ from ipchain.metrics.legal_calendar import build_legal_calendar
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.messages import BlockRecord
-from ipchain.office.state import SharedExecutions, State
+from ipchain.office.state import ReplicatedState, SharedExecutions
 from ipchain.problems import InvalidValue
 from ipchain.report import tables
 from ipchain.report.tables import Column, Value
@@ -70,7 +70,7 @@ class Registers:
 
     __slots__ = ("_on", "_root", "_state")
 
-    def __init__(self, state: State, on: date) -> None:
+    def __init__(self, state: ReplicatedState, on: date) -> None:
         self._state = state
         self._on = on
 
@@ -89,7 +89,7 @@ class Registers:
         """One row for each right in each register, in the order of entry."""
         rows = tuple(
             _build_right_row(view, register, status)
-            for view in map(self._build_view, self._state.registers.rights())
+            for view in map(self._build_view, self._state.registers.list_right_ids())
             for register, status in view.statuses
         )
         return Table(tables.Table("rights", "right x register", _RIGHT_COLUMNS, rows))
@@ -115,17 +115,17 @@ class Registers:
     @property
     def suspended(self) -> tuple[str, ...]:
         """The offices that may not write."""
-        return self._state.council.suspended
+        return self._state.council.suspended_offices
 
     def right(self, name: str) -> RightView:
         """Return everything that this replica records about a right. Raises NoSuchName for an unknown right."""
-        right_ids = self._state.registers.rights()
+        right_ids = self._state.registers.list_right_ids()
         if name not in right_ids:
             raise NoSuchName("right on this copy", name, right_ids)
         return self._build_view(RightId(name))
 
     def _build_view(self, name: RightId) -> RightView:
-        view = self._state.registers.view(name, self._on)
+        view = self._state.registers.build_view(name, self._on)
         assert view is not None
         return view
 
@@ -133,7 +133,7 @@ class Registers:
         return ["legal_date", "motions", "right", "rights", "root", "suspended"]
 
     def __repr__(self) -> str:
-        right_count = len(self._state.registers.rights())
+        right_count = len(self._state.registers.list_right_ids())
         return f"Registers({format_count(right_count, 'right')} on {self.legal_date}, root {self.root[:12]})"
 
     def _repr_html_(self) -> Markup:
@@ -142,7 +142,7 @@ class Registers:
 
 @dataclass(frozen=True, slots=True)
 class OfficeThen:
-    """One office at one time.
+    """A snapshot of one office at one time.
 
     `running` is its process state; a stopped office shows what it had committed. `height` and `head` describe its
     ledger, and `state` its registers. `leads` is True for the leader.
@@ -208,7 +208,7 @@ class Moment:
         records = [(now, event) for now, event in result.trace.compact if now <= self.at_us]
         running, height = _find_process_state(office, records)
         blocks = result.ledgers[office][:height]
-        legal_date = build_legal_calendar(result.scenario.calendar, records).on(self.at_us)
+        legal_date = build_legal_calendar(result.scenario.calendar, records).date_at(self.at_us)
         return OfficeThen(
             office=office,
             at_us=self.at_us,
@@ -219,7 +219,7 @@ class Moment:
             state=Registers(self._replay_blocks(result, office, blocks), legal_date),
         )
 
-    def _replay_blocks(self, result: Result, office: OfficeId, blocks: Sequence[BlockRecord]) -> State:
+    def _replay_blocks(self, result: Result, office: OfficeId, blocks: Sequence[BlockRecord]) -> ReplicatedState:
         ledger = result.scenario.ledger
         execution_cache = self._memory.setdefault(ledger, SharedExecutions())
         state = build_genesis_state(result.scenario.whole, result.signatures, ledger, office, execution_cache)
@@ -289,9 +289,9 @@ def _is_leader(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> boo
     for now, event in records:
         if isinstance(event, leadership.watches):
             leadership.observe(now, event)
-    if not leadership.reigns:
+    if not leadership.tenures:
         return False
-    last_reign = leadership.reigns[-1]
+    last_reign = leadership.tenures[-1]
     return last_reign.until is None and last_reign.office == office
 
 

@@ -13,7 +13,7 @@ from threading import Event
 from typing import Literal, get_args
 
 from ipchain.api.arguments import parse_speed, require_int, require_one_of
-from ipchain.api.handover import NO_PLUGINS, Handed, PluginSources
+from ipchain.api.handover import NO_PLUGINS, PluginArguments, PluginSources
 from ipchain.api.result import Result
 from ipchain.api.scenario import Scenario, load, with_handed
 from ipchain.experiment import runner
@@ -71,7 +71,7 @@ def run(
     loaded = asked_of(
         scenario,
         allow_code=allow_code,
-        handed=Handed(models, checks, metrics, governance, loads, delays, liars, voters),
+        handed=PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters),
     )
     stopwatch = Stopwatch()
     with _open_progress_display(progress) as on_progress:
@@ -87,7 +87,7 @@ def run(
             speed="max" if speed == "max" else parse_speed(speed),
         )
     command = f"ipchain.run({loaded.name!r}, seed={result.seed})"
-    return Result(result, stopwatch.invocation(command), allow_large=loaded.allow_large)
+    return Result(result, stopwatch.build_invocation(command), allow_large=loaded.allow_large)
 
 
 async def arun(
@@ -145,7 +145,7 @@ async def arun(
         raise
 
 
-def asked_of(scenario: ScenarioInput, *, allow_code: bool = False, handed: Handed = NO_PLUGINS) -> Scenario:
+def asked_of(scenario: ScenarioInput, *, allow_code: bool = False, handed: PluginArguments = NO_PLUGINS) -> Scenario:
     """Load the scenario if necessary, and add the plugins. Raises ScenarioError, UsageError and ComputerError."""
     match scenario:
         case Scenario():

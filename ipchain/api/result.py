@@ -51,9 +51,9 @@ from ipchain.office.state import SharedExecutions
 from ipchain.report import office_tables, run_tables, tables
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
-from ipchain.report.data.stored import StoredFacts
+from ipchain.report.data.stored import StoredRunLoader
 from ipchain.report.data.story import Story, gather_story
-from ipchain.report.folder import point_latest, prepare_runs_folder
+from ipchain.report.folder import prepare_runs_folder, update_latest_link
 from ipchain.report.markdown import (
     EARLY_END_MESSAGES,
     VERDICT_LABELS,
@@ -64,14 +64,21 @@ from ipchain.report.markdown import (
 )
 from ipchain.report.page.ledgers import render_ledgers_page
 from ipchain.report.page.render import render_run_page
-from ipchain.report.page.scorecard import STREAMS, format_indicator_value, name_indicator
+from ipchain.report.page.scorecard import WORKSTREAMS, format_indicator_value, get_indicator_label
 from ipchain.report.page.sections import Reader
 from ipchain.report.page.story import MAX_STORY_ROWS, classify_outcome
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.provenance import Invocation, Provenance, encode_provenance, format_command_for_summary
 from ipchain.report.run_files import write_run_folder
-from ipchain.report.summary import WORD_BY_FINDING, CheckWord, Judged, Summary, collect_run_inputs, summarise
+from ipchain.report.summary import (
+    CHECK_VERDICT_BY_FINDING,
+    CheckVerdictName,
+    Judged,
+    Summary,
+    collect_run_inputs,
+    summarise,
+)
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
@@ -144,11 +151,11 @@ def _build_scorecard(data: RunData) -> tables.Table:
 
 def _build_scorecard_rows(data: RunData) -> Iterator[tuple[Value, ...]]:
     say = SectionLocalizer("en", "scorecard")
-    for indicator in sorted(data.scorecard, key=lambda indicator: STREAMS.index(indicator.stream)):
+    for indicator in sorted(data.scorecard, key=lambda indicator: WORKSTREAMS.index(indicator.stream)):
         # Non-breaking spaces would hinder searches in a table.
         value = format_indicator_value(indicator, say).replace("\N{NO-BREAK SPACE}", " ")
         short_name = f"{indicator.id}:{indicator.of}" if indicator.of else indicator.id
-        title = name_indicator(indicator, say)
+        title = get_indicator_label(indicator, say)
         target = say(f"{indicator.id}-target")
         yield indicator.stream, short_name, title, value, target, indicator.word, indicator.evidence
 
@@ -289,9 +296,9 @@ class Result:
     # ---- verdicts --------------------------------------------------------------------------------
 
     @property
-    def verdict(self) -> CheckWord:
+    def verdict(self) -> CheckVerdictName:
         """The verdict over all required checks: `holds`, `does-not-hold` or `not-tested`."""
-        return WORD_BY_FINDING[self._played.finding]
+        return CHECK_VERDICT_BY_FINDING[self._played.finding]
 
     @property
     def finding(self) -> Finding:
@@ -454,12 +461,12 @@ class Result:
     @cached_property
     def scorecard(self) -> Table:
         """One row for each indicator of the four streams; no total and no ranking."""
-        if not self._facts.parts:
+        if not self._facts.ledgers:
             return scorecard_table(self._run_data)
 
         origin = self._summary.made_from
         scorecards = {}
-        for name, ledger in self._facts.parts.items():
+        for name, ledger in self._facts.ledgers.items():
             data = collect_run_data(ledger.result, summarise(ledger.result, origin, None, ledger), run=ledger)
             scorecards[name] = _build_scorecard(data)
         return Table(tables.merge_ledger_tables(scorecards))
@@ -536,7 +543,7 @@ class Result:
         saved = write_run_folder(
             self._played, root, self._making, keep_trace=True, language=language, causes=self._causes
         )
-        point_latest(root, saved.folder.name)
+        update_latest_link(root, saved.folder.name)
         self._path = saved.folder
         return saved.folder
 
@@ -614,14 +621,14 @@ def what_changed(before: Result | str | Path, after: Result | str | Path) -> Wha
 def _read_facts(run: Result | str | Path) -> tuple[RunFacts, Rerun | None]:
     if not isinstance(run, str | Path):
         return facts_of(run), None
-    stored = StoredFacts(Path(run))
-    return stored.facts(), stored.rerun
+    stored = StoredRunLoader(Path(run))
+    return stored.load_facts(), stored.rerun
 
 
 def facts_of(run: object) -> RunFacts:
     """Return the facts derived from the trace of a result or a stored run. Raises UsageError."""
     if isinstance(run, str | Path):
-        return StoredFacts(Path(run)).facts()
+        return StoredRunLoader(Path(run)).load_facts()
     if not isinstance(run, Result):
         raise UsageError(f"name the result of ipchain.run, or the folder of a run; a {type(run).__name__} is neither")
     facts = run._facts  # noqa: SLF001 - beside its class

@@ -17,7 +17,7 @@ from textwrap import dedent
 from markupsafe import Markup
 
 from ipchain.api.arguments import require_int, to_python_value
-from ipchain.api.handover import Handed, Handover, PluginSources
+from ipchain.api.handover import PluginArguments, PluginSources, SuppliedPlugins
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.scenario_data import format_scenario_yaml, to_yaml_data
 from ipchain.api.sweep import build_sweep_overrides
@@ -260,7 +260,7 @@ def load(
     if isinstance(overrides, str):
         overrides = [overrides]
     overrides = [str(override) for override in overrides]
-    handover = Handover(Handed(models, checks, metrics, governance, loads, delays, liars, voters))
+    handover = SuppliedPlugins(PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters))
     code_access = handover.extend_access(CodeAccess(allows_all=allow_code is True))
 
     value = load_value(
@@ -296,7 +296,7 @@ def load_text(
         seed=None if seed is None else require_int(seed, "a seed"),
         overrides=[overrides] if isinstance(overrides, str) else overrides,
         allow_large=allow_large,
-        code=source.code,
+        code=source.code_access,
         on_advice=_log_ignored,
     )
     return Scenario(value, allow_large=allow_large)
@@ -335,9 +335,9 @@ def _format_seeds(seeds: tuple[int, ...]) -> str:
     return f"{seeds[0]}-{seeds[-1]}" if is_range else str(list(seeds))
 
 
-def with_handed(scenario: Scenario, handed: Handed, *, allow_code: bool) -> Scenario:
+def with_handed(scenario: Scenario, handed: PluginArguments, *, allow_code: bool) -> Scenario:
     """Add the caller's plugins to a loaded scenario."""
-    handover = Handover(handed)
+    handover = SuppliedPlugins(handed)
     code_access = scenario.value.code
     if allow_code is True:
         code_access = replace(code_access, allows_all=True, is_stored=False)

@@ -27,38 +27,38 @@ _LIBRARY_PATHS: Final = (str(PACKAGE), *(sysconfig.get_path(name) for name in ("
 Definition = ast.FunctionDef | ast.ClassDef | ast.Lambda
 
 
-class NotWritable(Exception):
+class SourceUnavailableError(Exception):
     """Part of a definition has no source code, or is a value that cannot be written as code. The message says which."""
 
 
 def build_standalone_source(name: str, definition: object) -> str:
-    """Build the text of a file that binds `name` to this definition. Raises NotWritable."""
-    writer = _Writer()
+    """Build the text of a file that binds `name` to this definition. Raises SourceUnavailableError."""
+    writer = _SourceWriter()
     try:
         writer.bind(name, definition)
-        while writer.deferred:
-            writer.bind(*writer.deferred.pop(0))
+        while writer.deferred_bindings:
+            writer.bind(*writer.deferred_bindings.pop(0))
     except RecursionError:
-        raise NotWritable("a variable contains itself") from None
+        raise SourceUnavailableError("a variable contains itself") from None
     return "\n".join(sorted(writer.imports)) + "\n\n\n" + "\n\n\n".join(writer.statements) + "\n"
 
 
-class _Writer:
-    """Collects statements in dependency order. Names that only function bodies use are `deferred` until the end."""
+class _SourceWriter:
+    """Collects statements in dependency order. Names that only function bodies use are deferred until the end."""
 
     def __init__(self) -> None:
         self.imports: set[str] = set()
         self.statements: list[str] = []
-        self.deferred: list[tuple[str, object]] = []
-        self._bound: dict[str, object] = {}
+        self.deferred_bindings: list[tuple[str, object]] = []
+        self._bound_values: dict[str, object] = {}
 
     def bind(self, name: str, value: Any) -> None:
         """Add the import, definition or assignment that gives `name` this value."""
-        if name in self._bound:
-            if self._bound[name] is not value:
-                raise NotWritable(f"'{name}' means two things; in a notebook, run the cells again in order")
+        if name in self._bound_values:
+            if self._bound_values[name] is not value:
+                raise SourceUnavailableError(f"'{name}' means two things; in a notebook, run the cells again in order")
             return
-        self._bound[name] = value
+        self._bound_values[name] = value
 
         if isinstance(value, ModuleType):
             self.imports.add(f"import {_format_alias(value.__name__, name)}")
@@ -84,9 +84,9 @@ class _Writer:
                 continue
             if free_name not in namespace:
                 if not is_deferred and not hasattr(builtins, free_name):
-                    raise NotWritable(f"'{free_name}', which {name} uses, is a local variable")
+                    raise SourceUnavailableError(f"'{free_name}', which {name} uses, is a local variable")
             elif is_deferred:
-                self.deferred.append((free_name, namespace[free_name]))
+                self.deferred_bindings.append((free_name, namespace[free_name]))
             else:
                 self.bind(free_name, namespace[free_name])
         self.statements.append(text)
@@ -120,10 +120,12 @@ class _Writer:
             keywords = [f"{key}={to_code(argument)}" for key, argument in value.keywords.items()]
             return f"{callee}({', '.join(positional + keywords)})"
         if isinstance(value, FunctionType | type) or _find_library_module(value):
-            bound_name: str = value.__name__ if value.__name__.isidentifier() else f"_function_{len(self._bound)}"
+            bound_name: str = (
+                value.__name__ if value.__name__.isidentifier() else f"_function_{len(self._bound_values)}"
+            )
             self.bind(bound_name, value)
             return bound_name
-        raise NotWritable(f"'{name}' holds a {kind.__name__}, which is no plain value")
+        raise SourceUnavailableError(f"'{name}' holds a {kind.__name__}, which is no plain value")
 
 
 def _format_alias(original_name: str, name: str) -> str:
@@ -207,7 +209,9 @@ def _find_source(definition: FunctionType | type) -> tuple[Definition, list[str]
             are_all_top_level = not any(node.col_offset for node in nodes)
             if len(nodes) == 1 or (nodes and code is None and are_all_top_level):
                 return nodes[-1], lines
-    raise NotWritable(f"Python has not kept the source of {definition.__name__}, or it cannot be told from another")
+    raise SourceUnavailableError(
+        f"Python has not kept the source of {definition.__name__}, or it cannot be told from another"
+    )
 
 
 def _find_definitions(lines: list[str], name: str, code: CodeType | None) -> list[Definition]:

@@ -62,7 +62,7 @@ def add_auditors(
             return core
         auditor = auditor_class(context, GroundTruth(byzantine_offices, clocks_are_right), settings)
         for record in context.recovered:
-            auditor.restore(record)
+            auditor.apply_record(record)
         return AuditedCore(core, auditor)
 
     return make_audited_core
@@ -99,7 +99,7 @@ class AuditedCore:
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Audit the handling of a timer."""
-        self._auditor.timer_us = self._auditor.timers.pop(timer, 0)
+        self._auditor.expired_timer_us = self._auditor.running_timers.pop(timer, 0)
         return self._audit(now, self._core.timeout(now, timer), None, timer)
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
@@ -141,32 +141,32 @@ class AuditedCore:
             auditor.clock_went_back = True
         auditor.now = now
         auditor.message = message
-        auditor.timer = timer
-        auditor.reference = read
+        auditor.expired_timer = timer
+        auditor.read_reference = read
         auditor.effects = effects
         auditor.outbox = []
         try:
-            auditor.begin()
+            auditor.begin_input()
             for effect in effects:
                 if type(effect) is Send:
                     auditor.outbox.append((effect.to, effect.message))
-                    auditor.sent(effect.to, effect.message)
+                    auditor.check_message(effect.to, effect.message)
                 elif type(effect) is SetTimer:
-                    auditor.timers[effect.timer] = effect.after_us
+                    auditor.running_timers[effect.timer] = effect.after_us
                 elif type(effect) is Observe:
-                    auditor.observed(effect.event)
+                    auditor.check_event(effect.event)
                 elif type(effect) is Persist:
-                    auditor.stored(effect.record)
-                    auditor.restore(effect.record)
+                    auditor.check_record(effect.record)
+                    auditor.apply_record(effect.record)
                 elif type(effect) is Commit:
                     auditor.height = effect.height
-                    auditor.committed(effect)
+                    auditor.check_commit(effect)
                 elif type(effect) is Broadcast:
                     auditor.outbox.append((None, effect.message))
-                    auditor.sent(None, effect.message)
+                    auditor.check_message(None, effect.message)
                 elif type(effect) is CancelTimer:
-                    auditor.timers.pop(effect.timer, None)
-            auditor.finish(self._core.status)
+                    auditor.running_timers.pop(effect.timer, None)
+            auditor.check_obligations(self._core.status)
         except BrokenRule as violation:
             self._is_over = True
             event = RuleBroken(auditor.me, str(violation), self._describe_input(message, timer))

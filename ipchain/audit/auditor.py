@@ -34,10 +34,10 @@ def require(condition: object, rule: str) -> None:
 
 @dataclass(frozen=True, slots=True)
 class GroundTruth:
-    """What only the auditor knows: which offices are ever Byzantine (`liars`), and whether all clocks are right."""
+    """What only the auditor knows: which offices are ever Byzantine, and whether all clocks are accurate."""
 
-    liars: frozenset[OfficeId]
-    clocks_are_right: bool
+    byzantine_offices: frozenset[OfficeId]
+    has_accurate_clocks: bool
 
 
 def weak_quorum_size(members: Membership) -> int:
@@ -54,31 +54,47 @@ def byzantine_quorum_size(members: Membership) -> int:
 class Auditor:
     """Audits one core from its start to its next crash.
 
-    For each input, `AuditedCore` sets the attributes that describe it and calls `begin`. Then it passes the effects in
-    order to `stored`, `sent`, `committed` and `observed`, and calls `finish`. `restore` gets the recovered records.
+    For each input, `AuditedCore` sets the attributes that describe it and calls `begin_input`. Then it passes the
+    effects in order to `check_record`, `check_message`, `check_commit` and `check_event`, and calls
+    `check_obligations`. `apply_record` gets the recovered records.
     """
 
-    purpose = ""
+    signature_domain = ""
     """The domain separator of the protocol's signatures."""
 
     __slots__ = (
-        "_statements", "clock_went_back", "context", "effects", "has_rules", "height", "is_start", "liars", "me",
-        "message", "now", "outbox", "reference", "sender", "timer", "timer_us", "timers",
+        "_field_types_by_kind",
+        "byzantine_offices",
+        "clock_went_back",
+        "context",
+        "effects",
+        "expired_timer",
+        "expired_timer_us",
+        "has_rules",
+        "height",
+        "is_start",
+        "me",
+        "message",
+        "now",
+        "outbox",
+        "read_reference",
+        "running_timers",
+        "sender",
     )  # fmt: skip
 
     def __init__(self, context: CoreContext, circumstances: GroundTruth) -> None:
         self.context = context
         self.me = context.me
-        self.liars = circumstances.liars
+        self.byzantine_offices = circumstances.byzantine_offices
         self.height: Height = context.history.height
         self.now: Micros = 0
         self.clock_went_back = False
         self.sender = context.me
         self.message: Message | None = None
-        self.timer = ""
-        self.timer_us: Micros = 0
+        self.expired_timer = ""
+        self.expired_timer_us: Micros = 0
         """The duration for which the expired timer was set."""
-        self.reference = ""
+        self.read_reference = ""
         """The reference of the read that this input starts, if any."""
         self.has_rules = True
         """False until a plugin protocol has declared any durable state. Its audit has not begun until then."""
@@ -86,44 +102,44 @@ class Auditor:
         self.effects: Sequence[Effect] = ()
         self.outbox: list[tuple[OfficeId | None, Message]] = []
         """The messages that this input has caused so far, each with its recipient; None for a broadcast."""
-        self.timers: dict[str, Micros] = {}
-        self._statements: dict[str, list[type]] = {}
+        self.running_timers: dict[str, Micros] = {}
+        self._field_types_by_kind: dict[str, list[type]] = {}
         """The field types of each kind of signed statement seen so far."""
 
-    def restore(self, record: Record) -> None:
+    def apply_record(self, record: Record) -> None:
         """Apply a durable record."""
         raise NotImplementedError
 
-    def begin(self) -> None:
+    def begin_input(self) -> None:
         """Update the auditor's state from the current input, before any effect is checked."""
         raise NotImplementedError
 
-    def stored(self, record: Record) -> None:
-        """Check a record, before `restore` applies it."""
+    def check_record(self, record: Record) -> None:
+        """Check a record, before `apply_record` applies it."""
         raise NotImplementedError
 
-    def sent(self, to: OfficeId | None, message: Message) -> None:
+    def check_message(self, to: OfficeId | None, message: Message) -> None:
         """Check an outgoing message. `to` is None for a broadcast."""
         raise NotImplementedError
 
-    def committed(self, commit: Commit) -> None:
+    def check_commit(self, commit: Commit) -> None:
         """Check a decision. `height` is already its height."""
         raise NotImplementedError
 
-    def observed(self, event: Event) -> None:
+    def check_event(self, event: Event) -> None:
         """Check an event."""
 
-    def finish(self, status: CoreStatus) -> None:
+    def check_obligations(self, status: CoreStatus) -> None:
         """Check that the core did everything that the input required."""
         raise NotImplementedError
 
     @property
-    def has_refused(self) -> bool:
+    def has_rejected_input(self) -> bool:
         """True if the core rejected a message during this input."""
         return any(type(effect) is Observe and type(effect.event) is Rejected for effect in self.effects)
 
     @property
-    def has_work(self) -> bool:
+    def has_pending_entries(self) -> bool:
         """True while an entry waits in the mempool."""
         return self.context.pending.oldest_since() is not None
 
@@ -138,32 +154,34 @@ class Auditor:
                 return True
         return False
 
-    def bytes_of(self, kind: str, *fields: Any) -> bytes:
+    def encode_statement(self, kind: str, *fields: Any) -> bytes:
         """Encode a statement of this kind as the protocol signs it."""
         raise NotImplementedError
 
     def _signed_bytes(self, kind: str, *fields: Any) -> bytes:
         """Encode a statement. For the first of each kind, check that similar statements have other encodings."""
-        encoded = self.bytes_of(kind, *fields)
-        if kind in self._statements:
+        encoded = self.encode_statement(kind, *fields)
+        if kind in self._field_types_by_kind:
             return encoded
 
         # Similar: another kind with the same fields, or the same kind with one field changed.
         types = [type(field) for field in fields]
         similar = [
-            (known_kind, *fields) for known_kind, known_types in self._statements.items() if known_types == types
+            (known_kind, *fields)
+            for known_kind, known_types in self._field_types_by_kind.items()
+            if known_types == types
         ]
         for index, field in enumerate(fields):
             if isinstance(field, int | bytes):
                 changed_field = field + 1 if isinstance(field, int) else digest_of(field)
                 similar.append((kind, *fields[:index], changed_field, *fields[index + 1 :]))
-        self._statements[kind] = types
-        require(all(self.bytes_of(*statement) != encoded for statement in similar), "signature-has-one-meaning")
+        self._field_types_by_kind[kind] = types
+        require(all(self.encode_statement(*statement) != encoded for statement in similar), "signature-has-one-meaning")
         return encoded
 
     def is_signed(self, office: OfficeId, statement: tuple[Any, ...], signature: bytes) -> bool:
         """Return whether the office signed this statement, which is a kind followed by its fields."""
-        return self.context.verifier.verify(office, self.purpose, self._signed_bytes(*statement), signature)
+        return self.context.verifier.verify(office, self.signature_domain, self._signed_bytes(*statement), signature)
 
     def are_signed(
         self,
@@ -176,13 +194,15 @@ class Auditor:
         distinct_member_count = len(members.seat_of.keys() & signers)
         if not distinct_member_count == len(signers) == len(signatures):
             return False
-        return not self.context.verifier.forged(self.purpose, self._signed_bytes(*statement), signers, signatures)
+        return not self.context.verifier.forged(
+            self.signature_domain, self._signed_bytes(*statement), signers, signatures
+        )
 
-    def is_sound(self, batch: Batch, digest: bytes, block_size: int) -> bool:
+    def is_valid_batch(self, batch: Batch, digest: bytes, block_size: int) -> bool:
         """Return whether the batch has this digest, fits into a block, and contains no forged entry."""
         if batch.digest != digest or len(batch.entries) > block_size:
             return False
-        if not self.liars:
+        if not self.byzantine_offices:
             return True
         try:
             return all(is_signed_by_its_office(entry, self.context.verifier) for entry in batch.entries)

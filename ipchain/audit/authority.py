@@ -41,7 +41,7 @@ class AuthorityAuditor(Auditor):
         """The blocks of the chains that the office must have."""
         self._received_give_ups: list[tuple[OfficeId, GiveUp]] = []
 
-    def restore(self, record: Record) -> None:
+    def apply_record(self, record: Record) -> None:
         """Apply the record of a block that the office signed, or of its GiveUp."""
         if type(record) is not Kept:
             return
@@ -62,7 +62,7 @@ class AuthorityAuditor(Auditor):
             self._head_turn = max(self._head_turn, head_turn)
             self._chained_blocks.update((head_name, *(block.header.name for block in record.blocks)))
 
-    def begin(self) -> None:
+    def begin_input(self) -> None:
         """Record a received block or GiveUp."""
         if self.context.roster.at(self.height) is not self._members:
             self._begin_epoch()
@@ -72,13 +72,13 @@ class AuthorityAuditor(Auditor):
         message = self.message
         if type(message) is Signed:
             header = self._headers[message.header.name] = message.header
-            if header.parent in self._chained_blocks and header.epoch == self._epoch and not self.has_refused:
+            if header.parent in self._chained_blocks and header.epoch == self._epoch and not self.has_rejected_input:
                 self._chained_blocks.add(header.name)
                 self._head_turn = max(self._head_turn, header.turn)
         elif type(message) is GiveUp and message.epoch == self._epoch and self.sender in self._members:
             self._received_give_ups.append((self.sender, message))
 
-    def stored(self, record: Record) -> None:
+    def check_record(self, record: Record) -> None:
         """Check a block that the office signs, or its GiveUp."""
         if not isinstance(record, Kept):
             return
@@ -109,13 +109,13 @@ class AuthorityAuditor(Auditor):
             require(ancestor.signer != self.me, "authority.signer-keeps-its-distance")
             ancestor = self._headers.get(ancestor.parent)
 
-    def sent(self, to: OfficeId | None, message: Message) -> None:
+    def check_message(self, to: OfficeId | None, message: Message) -> None:
         """Check that the office's own blocks and GiveUps are stored before they are sent."""
         if type(message) is GiveUp or (type(message) is Signed and message.header.signer == self.me):
             statement = message if isinstance(message, GiveUp) else message.header.name
             require(statement in self._stored_statements, "authority.statement-is-durable")
 
-    def committed(self, commit: Commit) -> None:
+    def check_commit(self, commit: Commit) -> None:
         """Check that a majority built on the block within one lap."""
         proof = commit.proof
         assert isinstance(proof, Built), proof
@@ -150,9 +150,14 @@ class AuthorityAuditor(Auditor):
                 self._chained_blocks.add(header.name)
                 self._head_turn = max(self._head_turn, header.turn)
 
-    def finish(self, status: CoreStatus) -> None:
+    def check_obligations(self, status: CoreStatus) -> None:
         """Check the fork choice, and that a timer runs while entries are pending."""
         if status.round <= self._head_turn:
             raise BrokenRule("authority.follows-the-latest")
-        if TURN not in self.timers and RESEND not in self.timers and self.has_work and self.me in self._members:
+        if (
+            TURN not in self.running_timers
+            and RESEND not in self.running_timers
+            and self.has_pending_entries
+            and self.me in self._members
+        ):
             raise BrokenRule("authority.turn-timer-runs")

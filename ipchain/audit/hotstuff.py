@@ -34,7 +34,7 @@ from ipchain.trace import Event, RoundEntered
 class HotStuffAuditor(Auditor):
     """Rebuilds the office's view, lock and highest QC, and checks its votes, timeouts and commits against them."""
 
-    purpose = statements.PURPOSE
+    signature_domain = statements.PURPOSE
 
     def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: HotStuffSettings) -> None:
         super().__init__(context, circumstances)
@@ -44,8 +44,8 @@ class HotStuffAuditor(Auditor):
         self._timed_out_view = 0
         self._view = 0
         self._progress_at = 0
-        self._failed_views = 0
-        self._durable: set[Digest | Timeout] = set()
+        self._failed_view_count = 0
+        self._durable_votes_and_timeouts: set[Digest | Timeout] = set()
         """The nodes that the office voted for and the timeouts that it signed, once they are stored."""
         self._begin_epoch()
         if self.height > context.roster.since(self.height):
@@ -57,9 +57,11 @@ class HotStuffAuditor(Auditor):
         roster = self.context.roster
         self._members = roster.at(self.height)
         self._epoch = roster.epoch_at(self.height)
-        self._quorum = byzantine_quorum_size(self._members)
-        self._seats = self._members.seat_of
-        self._committee = digest_of(("ipchain", "hotstuff", "committee", self._chain_length, self._members.offices))
+        self._quorum_size = byzantine_quorum_size(self._members)
+        self._member_indexes = self._members.seat_of
+        self._committee_digest = digest_of(
+            ("ipchain", "hotstuff", "committee", self._chain_length, self._members.offices)
+        )
 
         start_height = roster.since(self.height)
         root = self._get_commit_proof(start_height).nodes[0] if start_height else None
@@ -89,16 +91,16 @@ class HotStuffAuditor(Auditor):
         assert isinstance(proof, CommitProof), proof
         return proof
 
-    def bytes_of(self, kind: str, *fields: Any) -> bytes:
+    def encode_statement(self, kind: str, *fields: Any) -> bytes:
         """Encode a vote or a timeout as the protocol signs it."""
         return statements.vote_statement(*fields) if kind == "vote" else statements.timeout_statement(*fields)
 
-    def restore(self, record: Record) -> None:
+    def apply_record(self, record: Record) -> None:
         """Apply a vote or a timeout."""
         if type(record) is Accepted:
             node, justify = record.proposal.node, record.proposal.justify
             self._voted_view = node.view
-            self._durable.add(node.name)
+            self._durable_votes_and_timeouts.add(node.name)
             if node.epoch == self._epoch:
                 self._nodes[node.name] = (node.height, justify.view)
                 self._ended_view = max(self._ended_view, node.view - 1)
@@ -110,7 +112,7 @@ class HotStuffAuditor(Auditor):
         elif type(record) is GaveUp:
             timeout = record.timeout
             self._timed_out_view = timeout.view
-            self._durable.add(timeout)
+            self._durable_votes_and_timeouts.add(timeout)
             if timeout.epoch == self._epoch:
                 self._ended_view = max(
                     self._ended_view, timeout.high.view, *(certificate.view for certificate in record.timeouts)
@@ -121,10 +123,10 @@ class HotStuffAuditor(Auditor):
     def _count_signer(self, signers: set[OfficeId], office: OfficeId, view: int) -> None:
         """Add the office to the signers. A quorum of them ends the view."""
         signers.add(office)
-        if len(signers) >= self._quorum:
+        if len(signers) >= self._quorum_size:
             self._ended_view = max(self._ended_view, view)
 
-    def begin(self) -> None:
+    def begin_input(self) -> None:
         """Record the valid votes, timeouts and certificates in the message."""
         if self.context.roster.at(self.height) is not self._members:
             self._begin_epoch()
@@ -137,21 +139,27 @@ class HotStuffAuditor(Auditor):
                 self._nodes[message.node.name] = (message.node.height, message.justify.view)
             for certificate in message.timeouts:
                 self._record_certificate(certificate)
-        elif type(message) is Vote and sender in self._seats and (message.epoch == self._epoch or sender in self.liars):
+        elif (
+            type(message) is Vote
+            and sender in self._member_indexes
+            and (message.epoch == self._epoch or sender in self.byzantine_offices)
+        ):
             # The signed node names its epoch, so a Byzantine office's valid vote counts whatever epoch it states.
-            if self._is_signed_by_sender(("vote", self._committee, message.view, message.node), message.signature):
+            if self._is_signed_by_sender(
+                ("vote", self._committee_digest, message.view, message.node), message.signature
+            ):
                 self._count_signer(self._votes[message.view, message.node], sender, message.view)
-        elif type(message) is Timeout and message.epoch == self._epoch and sender in self._seats:
+        elif type(message) is Timeout and message.epoch == self._epoch and sender in self._member_indexes:
             self._record_certificate(message.high)
             if self._is_signed_by_sender(
-                ("timeout", self._committee, message.view, message.high.view), message.signature
+                ("timeout", self._committee_digest, message.view, message.high.view), message.signature
             ):
                 self._timeout_views[sender] = max(message.view, self._timeout_views.get(sender, 0))
                 self._count_signer(self._timeouts[message.view], sender, message.view)
 
     def _is_signed_by_sender(self, statement: tuple[object, ...], signature: bytes) -> bool:
         """Return whether the sender signed the statement. Only a Byzantine sender's signature needs verifying."""
-        return self.sender not in self.liars or self.is_signed(self.sender, statement, signature)
+        return self.sender not in self.byzantine_offices or self.is_signed(self.sender, statement, signature)
 
     def _record_certificate(self, certificate: QuorumCertificate | TimeoutCertificate) -> bool:
         """Return whether the certificate is valid and, if it is, record that its view is over."""
@@ -164,7 +172,7 @@ class HotStuffAuditor(Auditor):
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def stored(self, record: Record) -> None:
+    def check_record(self, record: Record) -> None:
         """Check a vote or a timeout."""
         if type(record) is Accepted:
             self._check_vote(record)
@@ -173,8 +181,10 @@ class HotStuffAuditor(Auditor):
 
     def _check_timeout(self, timeout: Timeout) -> None:
         settings = self._settings
-        wait_us = min(settings.pacemaker_timeout_us // 2 * (2 + self._failed_views), settings.pacemaker_timeout_cap_us)
-        is_due = self.timer == VIEW and self.has_waited(self._progress_at, wait_us)
+        wait_us = min(
+            settings.pacemaker_timeout_us // 2 * (2 + self._failed_view_count), settings.pacemaker_timeout_cap_us
+        )
+        is_due = self.expired_timer == VIEW and self.has_waited(self._progress_at, wait_us)
         timed_out_count = sum(view >= timeout.view for office, view in self._timeout_views.items() if office != self.me)
         require(is_due or timed_out_count >= weak_quorum_size(self._members), "hotstuff.timeout-needs-a-reason")
 
@@ -187,9 +197,9 @@ class HotStuffAuditor(Auditor):
         leader = self._find_leader(node.view)
         require(node.view > max(self._voted_view, self._timed_out_view), "hotstuff.views-only-grow")
 
-        is_signed = self.is_signed(leader, ("vote", self._committee, node.view, node.name), proposal.signature)
+        is_signed = self.is_signed(leader, ("vote", self._committee_digest, node.view, node.name), proposal.signature)
         require(is_signed and batch.proposer == leader, "hotstuff.proposal-is-the-leaders")
-        is_sound = self.is_sound(batch, node.batch, self._settings.block_size)
+        is_sound = self.is_valid_batch(batch, node.batch, self._settings.block_size)
         require(is_sound and batch.proposed_at <= self.now + AHEAD_US, "hotstuff.proposal-is-sound")
 
         parent_height, parent_justify_view = self._nodes.get(node.parent, (node.height - 1, 0))
@@ -206,18 +216,21 @@ class HotStuffAuditor(Auditor):
         require(leader != self.me or justify.view >= self._high, "hotstuff.leader-extends-the-highest")
         self._voted_nodes.add(node.name)
 
-    def sent(self, to: OfficeId | None, message: Message) -> None:
+    def check_message(self, to: OfficeId | None, message: Message) -> None:
         """Check that a vote, proposal or timeout is stored before it is sent, and that a certificate is valid."""
         if type(message) is Vote:
-            require(message.node in self._durable and to == self._find_leader(message.view), "hotstuff.vote-is-durable")
+            require(
+                message.node in self._durable_votes_and_timeouts and to == self._find_leader(message.view),
+                "hotstuff.vote-is-durable",
+            )
         elif type(message) is Proposal and message.batch.proposer == self.me:
-            require(message.node.name in self._durable, "hotstuff.proposal-is-durable")
+            require(message.node.name in self._durable_votes_and_timeouts, "hotstuff.proposal-is-durable")
         elif type(message) is Timeout:
-            require(message in self._durable, "hotstuff.timeout-is-durable")
+            require(message in self._durable_votes_and_timeouts, "hotstuff.timeout-is-durable")
         elif type(message) is QuorumCertificate or type(message) is TimeoutCertificate:
             require(self._is_valid(message), "hotstuff.passes-on-what-holds")
 
-    def committed(self, commit: Commit) -> None:
+    def check_commit(self, commit: Commit) -> None:
         """Check the proof of a decision: a chain of nodes that ends in two or three consecutive views, with a QC."""
         proof = commit.proof
         assert isinstance(proof, CommitProof), proof
@@ -226,7 +239,7 @@ class HotStuffAuditor(Auditor):
         consecutive_views = [*range(certificate.view + 1)[-self._chain_length :]]
         require(
             nodes[0].height == commit.height
-            and self.is_sound(commit.batch, nodes[0].batch, self._settings.block_size)
+            and self.is_valid_batch(commit.batch, nodes[0].batch, self._settings.block_size)
             and all(child.parent == parent.name for parent, child in pairwise(nodes))
             and last_views == consecutive_views
             and certificate.node == nodes[-1].name
@@ -237,16 +250,16 @@ class HotStuffAuditor(Auditor):
         self._nodes.setdefault(nodes[0].name, (commit.height, 0))
         self._progress_at = self.now
         if commit.batch.entries:
-            self._failed_views = 0
+            self._failed_view_count = 0
 
-    def observed(self, event: Event) -> None:
+    def check_event(self, event: Event) -> None:
         """Count the views that ended in a timeout; each one lengthens the next wait."""
         if type(event) is RoundEntered and event.why == "given up":
-            self._failed_views += 1
+            self._failed_view_count += 1
 
     # ---- obligations -----------------------------------------------------------------------------
 
-    def finish(self, status: CoreStatus) -> None:
+    def check_obligations(self, status: CoreStatus) -> None:
         """Check the view and the timer, and that the core acted on each certificate and quorum from honest offices."""
         view = status.round
         previous_view = self._view
@@ -258,12 +271,22 @@ class HotStuffAuditor(Auditor):
             self._view = view
             self._progress_at = self.now
 
-        is_member = self.me in self._seats
-        if VIEW not in self.timers and RESEND not in self.timers and is_member and self.has_work:
+        is_member = self.me in self._member_indexes
+        if (
+            VIEW not in self.running_timers
+            and RESEND not in self.running_timers
+            and is_member
+            and self.has_pending_entries
+        ):
             raise BrokenRule("hotstuff.view-timer-runs")
 
         message = self.message
-        if message is None or self.sender in self.liars or self.sender not in self._seats or self.has_refused:
+        if (
+            message is None
+            or self.sender in self.byzantine_offices
+            or self.sender not in self._member_indexes
+            or self.has_rejected_input
+        ):
             return
         if (type(message) is QuorumCertificate or type(message) is TimeoutCertificate) and message.epoch == self._epoch:
             self._check_certificate_applied(message)
@@ -275,22 +298,28 @@ class HotStuffAuditor(Auditor):
             if is_member and is_safe and self._deserves_vote(message.node):
                 require(self._voted_view == view, "hotstuff.safe-proposal-gets-a-vote")
         elif type(message) is Vote and message.node in self._voted_nodes:
-            honest_voters = self._votes[message.view, message.node] - self.liars
-            require(len(honest_voters) < self._quorum or view > message.view, "hotstuff.quorum-makes-a-certificate")
+            honest_voters = self._votes[message.view, message.node] - self.byzantine_offices
+            require(
+                len(honest_voters) < self._quorum_size or view > message.view, "hotstuff.quorum-makes-a-certificate"
+            )
         elif type(message) is Timeout and message.epoch == self._epoch and message.view >= previous_view:
             self._check_certificate_applied(message.high)
             honest_views = [
-                timeout_view for office, timeout_view in self._timeout_views.items() if office not in self.liars
+                timeout_view
+                for office, timeout_view in self._timeout_views.items()
+                if office not in self.byzantine_offices
             ]
             ahead_count = sum(timeout_view > max(view - 1, self._timed_out_view) for timeout_view in honest_views)
             require(ahead_count < weak_quorum_size(self._members) or not is_member, "hotstuff.joins-a-timeout")
-            has_quorum = honest_views.count(message.view) >= self._quorum
+            has_quorum = honest_views.count(message.view) >= self._quorum_size
             require(not has_quorum or view > message.view, "hotstuff.quorum-ends-a-view")
 
     def _deserves_vote(self, node: Node) -> bool:
         """Return whether this is an honest leader's proposal for the current view, on a parent that the office has."""
         is_open = node.view == self._view > self._timed_out_view
-        return is_open and node.parent in self._voted_nodes and self._find_leader(node.view) not in self.liars
+        return (
+            is_open and node.parent in self._voted_nodes and self._find_leader(node.view) not in self.byzantine_offices
+        )
 
     def _check_certificate_applied(self, certificate: QuorumCertificate | TimeoutCertificate) -> None:
         """Check that the core has left the certificate's view. A QC must be remembered from now on."""
@@ -317,17 +346,17 @@ class HotStuffAuditor(Auditor):
 
     def _is_signed_by_quorum(self, certificate: QuorumCertificate | TimeoutCertificate) -> bool:
         view, signers, signatures = certificate.view, certificate.signers, certificate.signatures
-        if certificate.epoch != self._epoch or len(self._members.seat_of.keys() & signers) < self._quorum:
+        if certificate.epoch != self._epoch or len(self._members.seat_of.keys() & signers) < self._quorum_size:
             return False
         if isinstance(certificate, QuorumCertificate):
             return self.are_signed(
-                self._members, ("vote", self._committee, view, certificate.node), signers, signatures
+                self._members, ("vote", self._committee_digest, view, certificate.node), signers, signatures
             )
         return (
             len(signers) == len(signatures) == len(certificate.certified)
             and certificate.high.view == max(certificate.certified)
             and all(
-                self.is_signed(office, ("timeout", self._committee, view, high_qc_view), signature)
+                self.is_signed(office, ("timeout", self._committee_digest, view, high_qc_view), signature)
                 for office, high_qc_view, signature in zip(signers, certificate.certified, signatures, strict=True)
             )
         )

@@ -38,7 +38,7 @@ _COUNTED_TYPES: Final = frozenset((Prepare, CommitVote, PrePrepare, Checkpoint))
 class PbftAuditor(Auditor):
     """Rebuilds the office's view, log and checkpoints, and checks its votes, view changes and reads against them."""
 
-    purpose = statements.PURPOSE
+    signature_domain = statements.PURPOSE
 
     def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: PbftSettings) -> None:
         super().__init__(context, circumstances)
@@ -46,7 +46,7 @@ class PbftAuditor(Auditor):
         self._checkpoint_interval = interval_for(settings, len(context.roster.at(0).everyone))
         self._reads: dict[str, int] = {}
         """The request number of each of the office's own reads, by its reference."""
-        self._replies: defaultdict[int, dict[OfficeId, Height]] = defaultdict(dict)
+        self._read_replies: defaultdict[int, dict[OfficeId, Height]] = defaultdict(dict)
         """For each read request, the lowest sequence number that each office replied with."""
         self._is_rotation_due = False
         self._due_checkpoint = 0
@@ -56,8 +56,8 @@ class PbftAuditor(Auditor):
         roster = self.context.roster
         self._members = roster.at(self.height)
         self._epoch = roster.epoch_at(self.height)
-        self._quorum = byzantine_quorum_size(self._members)
-        self._seats = self._members.seat_of
+        self._quorum_size = byzantine_quorum_size(self._members)
+        self._member_indexes = self._members.seat_of
         self._epoch_start = self._low_watermark = roster.since(self.height)
 
         self._verified_certificates: set[PreparedCertificate] = set()
@@ -83,7 +83,7 @@ class PbftAuditor(Auditor):
         """The honest votes that the office had to keep, by message type, sequence number and digest."""
         self._decided: set[Height] = set()
 
-    def bytes_of(self, kind: str, *fields: Any) -> bytes:
+    def encode_statement(self, kind: str, *fields: Any) -> bytes:
         """Encode a statement of this kind as the protocol signs it."""
         if kind == "checkpoint":
             return statements.checkpoint_statement(*fields)
@@ -93,7 +93,7 @@ class PbftAuditor(Auditor):
             return statements.new_view_statement(*fields)
         return statements.vote_statement(_PHASES[kind], *fields)
 
-    def restore(self, record: Record) -> None:
+    def apply_record(self, record: Record) -> None:
         """Apply a record, unless it is of an earlier epoch."""
         match record:
             case Accepted(proposal) if proposal.view == self._view:
@@ -115,7 +115,7 @@ class PbftAuditor(Auditor):
             case _:
                 pass
 
-    def begin(self) -> None:
+    def begin_input(self) -> None:
         """Record the received vote, view change or read reply."""
         if self.context.roster.at(self.height) is not self._members:
             self._begin_epoch()
@@ -125,17 +125,17 @@ class PbftAuditor(Auditor):
             self._progress_at = self.now
 
         if type(message) is ReadReply:
-            replies = self._replies[message.number]
+            replies = self._read_replies[message.number]
             replies[sender] = min(message.sequence, replies.get(sender, message.sequence))
-        elif sender not in self._seats:
+        elif sender not in self._member_indexes:
             return
         elif type(message) is ViewChange:
             if self._is_of_epoch(message.view) and (
-                sender not in self.liars or self._is_valid_view_change(message, sender)
+                sender not in self.byzantine_offices or self._is_valid_view_change(message, sender)
             ):
                 self._view_change_senders[message.view].add(sender)
                 self._requested_views[sender] = max(message.view, self._requested_views.get(sender, 0))
-        elif type(message) in _COUNTED_TYPES and sender not in self.liars:
+        elif type(message) in _COUNTED_TYPES and sender not in self.byzantine_offices:
             self._count_vote(sender, message)
 
     def _count_vote(self, office: OfficeId, message: Any) -> None:
@@ -148,13 +148,13 @@ class PbftAuditor(Auditor):
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def stored(self, record: Record) -> None:
+    def check_record(self, record: Record) -> None:
         """Check that the record is justified by a proof, and is consistent with the earlier records."""
         match record:
             case Accepted(proposal):
                 self._check_proposal(proposal)
             case BodyKept(sequence, batch):
-                is_sound = self.is_sound(batch, self._accepted.get(sequence, b""), self._settings.block_size)
+                is_sound = self.is_valid_batch(batch, self._accepted.get(sequence, b""), self._settings.block_size)
                 require(is_sound, "pbft.body-fits-its-digest")
             case Prepared(proof):
                 is_accepted = (proof.view, proof.digest) == (self._view, self._accepted.get(proof.sequence))
@@ -181,7 +181,7 @@ class PbftAuditor(Auditor):
 
         is_signed = self.is_signed(self._primary, ("pre-prepare", view, sequence, proposal.digest), proposal.signature)
         require(is_signed and batch.proposer == self._primary, "pbft.proposal-is-the-primarys")
-        is_sound = self.is_sound(batch, proposal.digest, self._settings.block_size)
+        is_sound = self.is_valid_batch(batch, proposal.digest, self._settings.block_size)
         require(is_sound and batch.proposed_at <= self.now + AHEAD_US, "pbft.proposal-is-sound")
 
     def _check_new_view(self, new_view: NewView) -> None:
@@ -190,7 +190,7 @@ class PbftAuditor(Auditor):
         primary = self._find_primary(view)
         senders = {change.office for change in changes}
         require(
-            len(senders) >= self._quorum
+            len(senders) >= self._quorum_size
             and all(change.view == view and self._is_valid_view_change(change, change.office) for change in changes)
             and self.is_signed(primary, ("new-view", view, changes, new_view.carried), new_view.signature),
             "pbft.new-view-needs-a-quorum",
@@ -220,13 +220,16 @@ class PbftAuditor(Auditor):
             return True
         if view != self._view + 1:
             return False
-        if self._is_active and (self._is_rotation_due or self._primary in self.liars):
+        if self._is_active and (self._is_rotation_due or self._primary in self.byzantine_offices):
             return True
 
-        if self.timer != VIEW_CHANGE:
+        if self.expired_timer != VIEW_CHANGE:
             return False
         if not self._is_active:
-            return len(self._view_change_senders[self._view]) >= self._quorum and self.timer_us >= self._timeout_us
+            return (
+                len(self._view_change_senders[self._view]) >= self._quorum_size
+                and self.expired_timer_us >= self._timeout_us
+            )
         pending_since = self.context.pending.oldest_since()
         if pending_since is not None and self.now - pending_since >= self._settings.request_age_limit_us:
             return True
@@ -235,7 +238,7 @@ class PbftAuditor(Auditor):
         )
         return is_waiting and self.has_waited(self._progress_at, self._timeout_us)
 
-    def sent(self, to: OfficeId | None, message: Message) -> None:
+    def check_message(self, to: OfficeId | None, message: Message) -> None:
         """Check that a message follows from the stored records."""
         if type(message) is Prepare or type(message) is PrePrepare:
             is_accepted = (message.view, message.digest) == (self._view, self._accepted.get(message.sequence))
@@ -260,8 +263,8 @@ class PbftAuditor(Auditor):
                 message.sequence >= max(self.context.history.height, *prepared_sequences, 0),
                 "pbft.reply-covers-its-commits",
             )
-        elif type(message) is ReadRequest and self.reference and message.number not in self._reads.values():
-            self._reads[self.reference] = message.number
+        elif type(message) is ReadRequest and self.read_reference and message.number not in self._reads.values():
+            self._reads[self.read_reference] = message.number
         elif type(message) is ViewChange or type(message) is NewView:
             require(message.view <= self._view, "pbft.view-is-durable")
 
@@ -269,7 +272,7 @@ class PbftAuditor(Auditor):
         """Return whether this input ended the view. A core may store all records before it sends an earlier vote."""
         return view < self._view and self._progress_at == self.now
 
-    def committed(self, commit: Commit) -> None:
+    def check_commit(self, commit: Commit) -> None:
         """Check the proof of a decision."""
         proof = commit.proof
         members = self.context.roster.at(commit.height - 1)
@@ -277,7 +280,7 @@ class PbftAuditor(Auditor):
             isinstance(proof, CommitCertificate)
             and len(proof.signers) >= byzantine_quorum_size(members)
             and (proof.sequence, proof.digest) == (commit.height, commit.batch.digest)
-            and self.is_sound(commit.batch, proof.digest, self._settings.block_size)
+            and self.is_valid_batch(commit.batch, proof.digest, self._settings.block_size)
             and self.are_signed(
                 members, ("commit", proof.view, proof.sequence, proof.digest), proof.signers, proof.signatures
             ),
@@ -294,22 +297,22 @@ class PbftAuditor(Auditor):
         if commit.height % self._checkpoint_interval == 0:
             self._due_checkpoint = commit.height
 
-    def observed(self, event: Event) -> None:
+    def check_event(self, event: Event) -> None:
         """Record a decision, and check that a completed read had a quorum of replies within the office's height."""
         if type(event) is QuorumReached:
             self._decided.add(event.height)
         elif type(event) is CopyConfirmed:
-            replies = self._replies[self._reads.get(event.reference, -1)] | {self.me: 0}
+            replies = self._read_replies[self._reads.get(event.reference, -1)] | {self.me: 0}
             covered_count = sum(
                 sequence <= self.height and office in self._members for office, sequence in replies.items()
             )
-            require(covered_count >= self._quorum, "pbft.read-needs-a-quorum")
+            require(covered_count >= self._quorum_size, "pbft.read-needs-a-quorum")
 
     # ---- obligations -----------------------------------------------------------------------------
 
-    def finish(self, status: CoreStatus) -> None:
+    def check_obligations(self, status: CoreStatus) -> None:
         """Check that the core acted on every quorum, and that its view and timer match the stored records."""
-        if self.me not in self._seats:
+        if self.me not in self._member_indexes:
             return
 
         message = self.message
@@ -318,9 +321,9 @@ class PbftAuditor(Auditor):
             if not self.outbox:
                 return
         elif type(message) is Checkpoint:
-            is_stable = len(self._checkpoints.get((message.sequence, message.digest), ())) >= self._quorum
+            is_stable = len(self._checkpoints.get((message.sequence, message.digest), ())) >= self._quorum_size
             require(not is_stable or self._low_watermark >= message.sequence, "pbft.quorum-makes-stable")
-        elif (type(message) is ViewChange or type(message) is NewView) and self.sender not in self.liars:
+        elif (type(message) is ViewChange or type(message) is NewView) and self.sender not in self.byzantine_offices:
             self._check_view_progress(message)
 
         if self._due_checkpoint:
@@ -333,13 +336,15 @@ class PbftAuditor(Auditor):
             is_active = status.role != "view-change"
             if status.round != self._view or is_active != self._is_active:
                 raise BrokenRule("pbft.state-is-the-durable-one")
-            if VIEW_CHANGE not in self.timers:
+            if VIEW_CHANGE not in self.running_timers:
                 needs_timer = (
-                    self.has_work if is_active else len(self._find_honest_view_changers(self._view)) >= self._quorum
+                    self.has_pending_entries
+                    if is_active
+                    else len(self._find_honest_view_changers(self._view)) >= self._quorum_size
                 )
                 require(not needs_timer, "pbft.view-timer-runs")
-            elif is_active and self.timers[VIEW_CHANGE] > self._timeout_us:
-                require(self.clock_went_back or not self.has_work, "pbft.progress-resets-backoff")
+            elif is_active and self.running_timers[VIEW_CHANGE] > self._timeout_us:
+                require(self.clock_went_back or not self.has_pending_entries, "pbft.progress-resets-backoff")
 
     def _check_slot(self, sequence: Height, digest: Digest) -> None:
         """Check that the core accepted, prepared or decided this slot, if it had the votes to do so."""
@@ -349,15 +354,15 @@ class PbftAuditor(Auditor):
         prepares = votes[Prepare, sequence, digest]
         commits = votes[CommitVote, sequence, digest]
         if self.me in commits:
-            require(len(commits) < self._quorum or sequence in self._decided, "pbft.quorum-decides")
+            require(len(commits) < self._quorum_size or sequence in self._decided, "pbft.quorum-decides")
         elif self.me in prepares or self.me in votes[PrePrepare, sequence, digest]:
             is_prepared = sequence in self._prepared and self._prepared[sequence].view == self._view
-            require(len(prepares) < self._quorum - 1 or is_prepared, "pbft.quorum-makes-prepared")
+            require(len(prepares) < self._quorum_size - 1 or is_prepared, "pbft.quorum-makes-prepared")
         elif votes[PrePrepare, sequence, digest] and type(self.message) is PrePrepare and self.message.batch.entries:
             require(sequence in self._accepted, "pbft.proposal-is-accepted")
 
     def _check_view_progress(self, message: ViewChange | NewView) -> None:
-        if self.has_refused:
+        if self.has_rejected_input:
             return
         if type(message) is NewView:
             is_entered = (message.view, True) <= (self._view, self._is_active)
@@ -365,17 +370,17 @@ class PbftAuditor(Auditor):
             return
 
         ahead_count = sum(
-            view > self._view for office, view in self._requested_views.items() if office not in self.liars
+            view > self._view for office, view in self._requested_views.items() if office not in self.byzantine_offices
         )
         require(ahead_count < weak_quorum_size(self._members), "pbft.joins-a-later-view")
-        can_begin = self._primary == self.me and len(self._find_honest_view_changers(self._view)) >= self._quorum
+        can_begin = self._primary == self.me and len(self._find_honest_view_changers(self._view)) >= self._quorum_size
         require(self._is_active or not can_begin, "pbft.primary-begins-its-view")
 
     # ---- derived state and proofs ----------------------------------------------------------------
 
     def _find_honest_view_changers(self, view: int) -> set[OfficeId]:
         """Find the honest members whose VIEW-CHANGE for this view the office must still hold."""
-        honest_senders = self._view_change_senders[view] - self.liars
+        honest_senders = self._view_change_senders[view] - self.byzantine_offices
         return {office for office in honest_senders if self._requested_views.get(office, 0) < view + MOST_PER_MEMBER}
 
     @property
@@ -411,7 +416,7 @@ class PbftAuditor(Auditor):
         primary = self._find_primary(proof.view)
         slot = (proof.view, proof.sequence, proof.digest)
         is_valid = (
-            len({primary, *proof.signers}) >= self._quorum
+            len({primary, *proof.signers}) >= self._quorum_size
             and self.is_signed(primary, ("pre-prepare", *slot), proof.pre_prepare)
             and self.are_signed(self._members, ("prepare", *slot), proof.signers, proof.signatures)
         )
@@ -422,7 +427,7 @@ class PbftAuditor(Auditor):
     def _is_stable(self, proof: CheckpointCertificate) -> bool:
         if proof.sequence == self._epoch_start:  # the start of an epoch needs no signatures
             return True
-        if len(proof.signers) < self._quorum:
+        if len(proof.signers) < self._quorum_size:
             return False
         statement = ("checkpoint", self._epoch, proof.sequence, proof.digest)
         return self.are_signed(self._members, statement, proof.signers, proof.signatures)

@@ -28,7 +28,7 @@ class PluginAuditor(Auditor):
         self.has_rules |= state is not None
         return state
 
-    def restore(self, record: Record) -> None:
+    def apply_record(self, record: Record) -> None:
         """Apply the durable state that a record declares."""
         if not isinstance(record, PluginRecord):
             return
@@ -39,7 +39,7 @@ class PluginAuditor(Auditor):
             if state.log_index is not None:
                 self._log_index = state.log_index
 
-    def sent(self, to: OfficeId | None, message: Message) -> None:
+    def check_message(self, to: OfficeId | None, message: Message) -> None:
         """Check that a message relies on nothing that a crash would lose."""
         if state := self._read_declared_state(getattr(message, "body", None)):
             vote = (state.height, state.term, state.phase, state.vote)
@@ -47,15 +47,15 @@ class PluginAuditor(Auditor):
             require(state.term <= self._terms.get(state.height, 0), "plugin.term-is-durable")
             require((state.log_index or 0) <= self._log_index, "plugin.log-is-durable")
 
-    def finish(self, status: CoreStatus) -> None:
+    def check_obligations(self, status: CoreStatus) -> None:
         """Check that the term is not below the stored one. A protocol with separate terms per height is exempt."""
         require(status.round >= self._terms.get(0, status.round), "plugin.term-never-falls")
 
-    def begin(self) -> None:
+    def begin_input(self) -> None:
         """Do nothing: no rule depends on the input."""
 
-    def stored(self, record: Record) -> None:
+    def check_record(self, record: Record) -> None:
         """Do nothing: any record may be stored."""
 
-    def committed(self, commit: Commit) -> None:
+    def check_commit(self, commit: Commit) -> None:
         """Do nothing: the checkers of the guarantees judge decisions."""

@@ -1,8 +1,8 @@
 """Audits one office against the rules of Raft.
 
-For each input, `begin` works out what the rules permit and require. The effects are then checked against the
-permissions, and `finish` checks the requirements. A log index is also a ledger height, so `height` is the commit index.
-
+For each input, `begin_input` works out what the rules permit and require. The effects are then checked against the
+permissions, and `check_obligations` checks the requirements. A log index is also a ledger height, so `height` is the
+commit index.
 Source: Raft paper, figure 2 and section 6; dissertation 3.10 (transfer), 4.2.3 and 9.6 (pre-votes), 6.2 and 6.4.
 """
 
@@ -45,26 +45,28 @@ VoterGroups = tuple[tuple[OfficeId, ...], ...]
 
 
 @dataclass(slots=True)
-class Term:
+class TermState:
     """What an office has learnt in its current term."""
 
     # As a candidate:
-    votes: set[OfficeId] = field(default_factory=set)
+    voters: set[OfficeId] = field(default_factory=set)
 
     # As a follower:
-    entries: dict[int, LogEntry] = field(default_factory=dict)  # the leader's entries, by index
-    terms: dict[int, int] = field(default_factory=dict)  # the terms in the leader's log, by index
-    verified: int = 0  # the highest index that is known to match the leader's log
-    told: int = 0  # the highest commit index that the leader has announced
+    leader_entries: dict[int, LogEntry] = field(default_factory=dict)  # the leader's entries, by index
+    leader_log_terms: dict[int, int] = field(default_factory=dict)  # the terms in the leader's log, by index
+    verified_index: int = 0  # the highest index that is known to match the leader's log
+    leader_commit_index: int = 0  # the highest commit index that the leader has announced
 
     # As the leader:
-    first: int = 0  # the index of its first entry of this term
-    beat: int = 0  # the number of its latest heartbeat
-    matches: dict[OfficeId, int] = field(default_factory=dict)  # each follower's match index
-    answered: dict[OfficeId, int] = field(default_factory=dict)  # the latest heartbeat that each follower answered
-    heard: set[OfficeId] = field(default_factory=set)  # who has replied since the last quorum check
+    first_index: int = 0  # the index of its first entry of this term
+    heartbeat_number: int = 0  # the number of its latest heartbeat
+    match_indexes: dict[OfficeId, int] = field(default_factory=dict)  # each follower's match index
+    acknowledged_heartbeats: dict[OfficeId, int] = field(
+        default_factory=dict
+    )  # the latest heartbeat that each follower answered
+    responsive_followers: set[OfficeId] = field(default_factory=set)  # who has replied since the last quorum check
     # For each follower's read, by sender and number: the heartbeat and the lowest valid read index when it arrived.
-    reads: dict[tuple[OfficeId, int], tuple[int, int]] = field(default_factory=dict)
+    follower_reads: dict[tuple[OfficeId, int], tuple[int, int]] = field(default_factory=dict)
     idle_us: Micros = 0  # how long it has had pending entries without proposing them
 
 
@@ -92,7 +94,7 @@ class RaftAuditor(Auditor):
         self._is_quorum_alone = self._is_quorum({self.me})
 
         self._term = 0
-        self._term_state = Term()
+        self._term_state = TermState()
         self._voted_for: OfficeId | None = None
         self._log: list[LogEntry] = []
         self._leader: OfficeId | None = None
@@ -107,16 +109,16 @@ class RaftAuditor(Auditor):
         """The term and the heartbeat at the start of each of the office's own reads."""
         self._read_indexes: dict[str, int] = {}
 
-        # What the current input permits and requires; `begin` resets these.
+        # What the current input permits and requires; `begin_input` resets these.
         self._term_before = 0
         self._grants_vote = self._must_answer = self._must_step_down = self._must_campaign = False
         self._required_term = self._required_commit = 0
 
-    def restore(self, record: Record) -> None:
+    def apply_record(self, record: Record) -> None:
         """Apply a stored term and vote, or stored log entries."""
         if type(record) is HardState:
             if record.term > self._term:
-                self._term_state = Term()
+                self._term_state = TermState()
                 self._pre_votes = None
                 self._is_candidate = False
                 self._leader = None
@@ -138,7 +140,7 @@ class RaftAuditor(Auditor):
 
     # ---- what the input permits and requires -----------------------------------------------------
 
-    def begin(self) -> None:
+    def begin_input(self) -> None:
         """Work out the response that figure 2 of the paper prescribes for this input."""
         self._term_before = self._term
         self._grants_vote = self._must_answer = self._must_step_down = self._must_campaign = False
@@ -147,11 +149,11 @@ class RaftAuditor(Auditor):
         if self.message is not None:
             if handler := self._HANDLERS.get(type(self.message)):
                 handler(self, self.message)
-        elif self.reference:
-            self._reads.setdefault(self.reference, (self._term, self._term_state.beat))
-        elif self.timer == QUORUM and self._is_leader:
-            self._must_step_down = not self._is_quorum({self.me, *self._term_state.heard})
-            self._term_state.heard.clear()
+        elif self.read_reference:
+            self._reads.setdefault(self.read_reference, (self._term, self._term_state.heartbeat_number))
+        elif self.expired_timer == QUORUM and self._is_leader:
+            self._must_step_down = not self._is_quorum({self.me, *self._term_state.responsive_followers})
+            self._term_state.responsive_followers.clear()
         elif self.is_start:
             self._election_reset_at = self.now
 
@@ -176,15 +178,15 @@ class RaftAuditor(Auditor):
     def _record_leader_message(self, message: AppendEntries | Heartbeat) -> None:
         self._leader = self.sender
         state = self._term_state
-        state.told = max(state.told, message.commit)
+        state.leader_commit_index = max(state.leader_commit_index, message.commit)
         if not isinstance(message, AppendEntries):
-            state.verified = max(state.verified, message.commit)
+            state.verified_index = max(state.verified_index, message.commit)
             return
 
-        state.terms[message.previous_index] = message.previous_term
+        state.leader_log_terms[message.previous_index] = message.previous_term
         for index, entry in enumerate(message.entries, message.previous_index + 1):
-            state.entries[index] = entry
-            state.terms[index] = entry.term
+            state.leader_entries[index] = entry
+            state.leader_log_terms[index] = entry.term
 
     def _on_acknowledgement(self, message: AppendAccepted | HeartbeatReply) -> None:
         self._required_term = message.term
@@ -193,15 +195,15 @@ class RaftAuditor(Auditor):
 
         state = self._term_state
         sender = self.sender
-        state.heard.add(sender)
+        state.responsive_followers.add(sender)
         match_index = message.match if isinstance(message, AppendAccepted) else message.verified
-        if match_index > state.matches.get(sender, 0):
-            state.matches[sender] = match_index
+        if match_index > state.match_indexes.get(sender, 0):
+            state.match_indexes[sender] = match_index
             if match_index > self.height:
                 self._required_commit = self._find_quorum_index()
         if type(message) is HeartbeatReply:
-            if message.beat > state.answered.get(sender, 0):
-                state.answered[sender] = message.beat
+            if message.beat > state.acknowledged_heartbeats.get(sender, 0):
+                state.acknowledged_heartbeats[sender] = message.beat
             self._confirm_own_reads()
 
     def _on_refusal(self, message: AppendRefused | LedgerWanted) -> None:
@@ -209,15 +211,15 @@ class RaftAuditor(Auditor):
         if not self._is_leader or message.term != self._term:
             return
         if type(message) is LedgerWanted:
-            self._term_state.matches[self.sender] = 0
+            self._term_state.match_indexes[self.sender] = 0
         else:
-            self._term_state.heard.add(self.sender)
+            self._term_state.responsive_followers.add(self.sender)
 
     def _confirm_own_reads(self) -> None:
         """Give a read index to each of the leader's own reads whose leadership a quorum has confirmed since."""
         for reference, (term, beat) in self._reads.items():
             if self._has_quorum_after(beat if term == self._term else 0):
-                first_index = self._term_state.first
+                first_index = self._term_state.first_index
                 self._read_indexes[reference] = min(first_index, self._read_indexes.get(reference, first_index))
 
     def _on_vote_request(self, message: PreVote | RequestVote | ClaimLead) -> None:
@@ -249,7 +251,7 @@ class RaftAuditor(Auditor):
             self._required_term = message.term
         elif type(message) is RequestVoteReply:
             if message.term == self._term:
-                self._term_state.votes.add(self.sender)
+                self._term_state.voters.add(self.sender)
         elif self._pre_votes is not None and message.term == self._term + 1:
             self._pre_votes.add(self.sender)
             self._must_campaign = self._is_quorum(self._pre_votes)
@@ -260,7 +262,9 @@ class RaftAuditor(Auditor):
     def _on_read_request(self, message: ReadIndex) -> None:
         if self._is_leader and message.term == self._term:
             state = self._term_state
-            state.reads.setdefault((self.sender, message.number), (state.beat, max(self.height, state.first)))
+            state.follower_reads.setdefault(
+                (self.sender, message.number), (state.heartbeat_number, max(self.height, state.first_index))
+            )
 
     def _on_read_reply(self, message: ReadIndexReply) -> None:
         for reference in self._reads:
@@ -279,7 +283,7 @@ class RaftAuditor(Auditor):
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def stored(self, record: Record) -> None:
+    def check_record(self, record: Record) -> None:
         """Check a new term, a vote, or entries."""
         if type(record) is LogRecord:
             still_leads = self._is_leader and self._term == self._term_before  # a newer term may precede `SteppedDown`
@@ -315,7 +319,7 @@ class RaftAuditor(Auditor):
     def _check_leader_entries(self, record: LogRecord) -> None:
         are_of_own_term = all(entry.term == self._term for entry in record.entries)
         require(record.previous_index == len(self._log) and are_of_own_term, "raft.leader-only-appends")
-        require(HANDOVER not in self.timers, "raft.transfer-holds-proposals-back")
+        require(HANDOVER not in self.running_timers, "raft.transfer-holds-proposals-back")
         self._term_state.idle_us = 0
 
         configuration_index, groups = self._configurations[-1]
@@ -332,7 +336,7 @@ class RaftAuditor(Auditor):
     def _check_follower_entries(self, record: LogRecord) -> None:
         previous_index = record.previous_index
         indexes = range(previous_index + 1, previous_index + 1 + len(record.entries))
-        leader_entries = map(self._term_state.entries.get, indexes)
+        leader_entries = map(self._term_state.leader_entries.get, indexes)
         if list(leader_entries) != list(record.entries) or not self._matches_leader_log(previous_index):
             raise BrokenRule("raft.log-follows-the-leader")
         if previous_index != len(self._log):
@@ -341,7 +345,7 @@ class RaftAuditor(Auditor):
                 "raft.truncation-needs-a-conflict",
             )
 
-    def sent(self, to: OfficeId | None, message: Message) -> None:
+    def check_message(self, to: OfficeId | None, message: Message) -> None:
         """Check a message against the durable state. A leader may send entries before they are durable."""
         if type(message) is Heartbeat or type(message) is AppendEntries:
             if not self._term_before <= message.term <= self._term:
@@ -352,7 +356,7 @@ class RaftAuditor(Auditor):
             match_index = message.match if isinstance(message, AppendAccepted) else message.verified
             if not self._matches_leader_log(match_index):
                 raise BrokenRule("raft.acknowledges-what-matches")
-            self._term_state.verified = max(self._term_state.verified, match_index)
+            self._term_state.verified_index = max(self._term_state.verified_index, match_index)
         elif type(message) in MESSAGE_KINDS:  # not a plugin's own
             self._check_other_message(to, message)
 
@@ -379,30 +383,32 @@ class RaftAuditor(Auditor):
             self._leader = None
             self._pre_votes = None
         elif type(message) is ReadIndexReply and to is not None:
-            beat, min_index = self._term_state.reads.get((to, message.number), (self._term_state.beat, 0))
+            beat, min_index = self._term_state.follower_reads.get(
+                (to, message.number), (self._term_state.heartbeat_number, 0)
+            )
             require(message.index >= min_index and self._has_quorum_after(beat), "raft.read-needs-a-quorum")
 
-    def committed(self, commit: Commit) -> None:
+    def check_commit(self, commit: Commit) -> None:
         """Check a commit against the followers' acknowledgements or, on a follower, the leader's commit index."""
         if self._leader == self.me or self._is_quorum_alone:
             require(commit.height <= self._find_quorum_index(), "raft.commit-needs-a-quorum")
-        elif commit.height > min(self._term_state.told, self._term_state.verified):
+        elif commit.height > min(self._term_state.leader_commit_index, self._term_state.verified_index):
             raise BrokenRule("raft.follower-commits-what-is-verified")
 
-    def observed(self, event: Event) -> None:
+    def check_event(self, event: Event) -> None:
         """Check the start of a leadership and the end of a read, and record a step-down or a change of voters."""
         if type(event) is LeaderChosen:
             require(self._is_elected, "raft.leader-needs-a-quorum")
             self._is_leader = True
             self._is_candidate = False
             self._leader = self.me
-            self._term_state.first = 1 + sum(entry.term < self._term for entry in self._log)
+            self._term_state.first_index = 1 + sum(entry.term < self._term for entry in self._log)
         elif type(event) is SteppedDown:
             self._is_leader = False
             self._election_reset_at = self.now
             if self._leader == self.me:
                 self._leader = None
-            self._term_state.votes.clear()
+            self._term_state.voters.clear()
         elif type(event) is VotersChanged:
             self._reported_voters = tuple(group for group in (event.voters, event.outgoing) if group)
         elif type(event) is CopyConfirmed and not any(map(self._is_sole_voter, range(len(self._configurations)))):
@@ -413,7 +419,7 @@ class RaftAuditor(Auditor):
 
     # ---- obligations -----------------------------------------------------------------------------
 
-    def finish(self, status: CoreStatus) -> None:
+    def check_obligations(self, status: CoreStatus) -> None:
         """Check the responses that were required, the timers, and the messages of a leader."""
         if self._term < self._required_term:
             raise BrokenRule("raft.newer-term-is-entered")
@@ -430,12 +436,12 @@ class RaftAuditor(Auditor):
 
         if self._is_leader:
             self._check_leader()
-        elif ELECTION not in self.timers:
+        elif ELECTION not in self.running_timers:
             raise BrokenRule("raft.election-timer-runs")
         elif self._is_candidate and self._is_elected:
             raise BrokenRule("raft.quorum-makes-a-leader")
         elif (
-            self.timer == ELECTION
+            self.expired_timer == ELECTION
             and self.now - self._election_reset_at >= self._max_election_us
             and self._is_voter(-1)
         ):
@@ -447,7 +453,7 @@ class RaftAuditor(Auditor):
             elif type(message) is AppendEntries:
                 self._check_append(to, message)
             elif type(message) is StandNow and self._is_leader and to is not None:
-                require(self._term_state.matches.get(to, 0) >= len(self._log), "raft.transferee-is-up-to-date")
+                require(self._term_state.match_indexes.get(to, 0) >= len(self._log), "raft.transferee-is-up-to-date")
 
     def _check_answer(self, message: Any) -> None:
         if message.term < self._term_before:
@@ -471,42 +477,42 @@ class RaftAuditor(Auditor):
         if not self._log or self._log[-1].term != self._term:
             raise BrokenRule("raft.leader-begins-with-an-entry")
 
-        timers = self.timers
+        timers = self.running_timers
         has_heartbeat_timer = HEARTBEAT in timers and timers[HEARTBEAT] <= settings.heartbeat_us
         lacks_quorum_timer = settings.check_quorum and QUORUM not in timers
         if self._peers and (lacks_quorum_timer or not has_heartbeat_timer):
             raise BrokenRule("raft.leader-timers-run")
-        if self.timer != HEARTBEAT:
+        if self.expired_timer != HEARTBEAT:
             return
 
         recipients = {to for to, message in self.outbox if type(message) is Heartbeat}
         require(None in recipients or recipients == self._peers, "raft.heartbeat-reaches-all")
         require(self._is_voter(-1) or self._configurations[-1][0] > self.height, "raft.removed-leader-steps-down")
 
-        could_propose = self.height == len(self._log) and self.has_work and HANDOVER not in timers
+        could_propose = self.height == len(self._log) and self.has_pending_entries and HANDOVER not in timers
         if could_propose and self.now - self._log[-1].batch.proposed_at >= settings.block_interval_us:
-            state.idle_us += self.timer_us
+            state.idle_us += self.expired_timer_us
             require(state.idle_us <= settings.block_interval_us + 2 * settings.heartbeat_us, "raft.leader-proposes")
         else:
             state.idle_us = 0
 
     def _check_heartbeat(self, to: OfficeId | None, message: Heartbeat) -> None:
         state = self._term_state
-        if not state.first or message.commit > self.height:
+        if not state.first_index or message.commit > self.height:
             raise BrokenRule("raft.leader-tells-what-is-committed")
-        state.beat = max(state.beat, message.beat)
+        state.heartbeat_number = max(state.heartbeat_number, message.beat)
         for peer in self._peers if to is None else (to,):
-            if message.commit > state.matches.get(peer, 0):
+            if message.commit > state.match_indexes.get(peer, 0):
                 raise BrokenRule("raft.heartbeat-commits-what-matches")
 
     def _check_append(self, to: OfficeId | None, message: AppendEntries) -> None:
         state = self._term_state
         previous_index = message.previous_index
-        require(state.first and message.commit <= self.height, "raft.leader-tells-what-is-committed")
+        require(state.first_index and message.commit <= self.height, "raft.leader-tells-what-is-committed")
         is_from_own_log = self._log[previous_index : previous_index + len(message.entries)] == list(message.entries)
         require(is_from_own_log and self._has_entry(previous_index, message.previous_term), "raft.leader-sends-its-log")
         for peer in self._peers if to is None else (to,):
-            if previous_index < state.matches.get(peer, 0) and type(self.message) is not LedgerWanted:
+            if previous_index < state.match_indexes.get(peer, 0) and type(self.message) is not LedgerWanted:
                 raise BrokenRule("raft.match-index-only-grows")
 
     # ---- derived state ---------------------------------------------------------------------------
@@ -522,7 +528,7 @@ class RaftAuditor(Auditor):
     def _matches_leader_log(self, index: int) -> bool:
         """Return whether the durable log is known to equal the leader's up to this index."""
         return index <= self.height or (
-            index <= len(self._log) and self._log[index - 1].term == self._term_state.terms.get(index)
+            index <= len(self._log) and self._log[index - 1].term == self._term_state.leader_log_terms.get(index)
         )
 
     def _is_quorum(self, offices: set[OfficeId]) -> bool:
@@ -531,7 +537,7 @@ class RaftAuditor(Auditor):
     @property
     def _is_elected(self) -> bool:
         is_unopposed = self._voted_for == self.me and self._leader in (None, self.me)
-        return is_unopposed and self._is_quorum({self.me, *self._term_state.votes})
+        return is_unopposed and self._is_quorum({self.me, *self._term_state.voters})
 
     def _is_voter(self, position: int) -> bool:
         """Return whether the office votes in the configuration at this position; -1 is the one in force."""
@@ -548,14 +554,14 @@ class RaftAuditor(Auditor):
     @property
     def _is_overdue(self) -> bool:
         return (
-            self.timer == ELECTION
+            self.expired_timer == ELECTION
             and self.has_waited(self._election_reset_at, self._min_election_us)
             and self._may_campaign
         )
 
     def _find_quorum_index(self) -> Height:
         """Find the highest index that a majority of every group holds. Return 0 unless its entry is of this term."""
-        matches = self._term_state.matches | {self.me: len(self._log)}
+        matches = self._term_state.match_indexes | {self.me: len(self._log)}
         quorum_index = LARGEST_NUMBER
         for group in self._configurations[-1][1]:
             match_indexes = sorted([matches.get(office, 0) for office in group])
@@ -564,5 +570,7 @@ class RaftAuditor(Auditor):
 
     def _has_quorum_after(self, beat: int) -> bool:
         """Return whether a quorum has answered a heartbeat later than this one."""
-        followers = [office for office, answered_beat in self._term_state.answered.items() if answered_beat > beat]
+        followers = [
+            office for office, answered_beat in self._term_state.acknowledged_heartbeats.items() if answered_beat > beat
+        ]
         return self._is_quorum({self.me, *followers})

@@ -37,14 +37,14 @@ _COUNTED_MESSAGES: Final = frozenset((Prevote, Precommit, Proposal, Polka))
 
 
 class HeightMessages:
-    """The proposals and votes for one height, valid or not. `latest` has the highest round of each sender."""
+    """The proposals and votes for one height, valid or not."""
 
-    __slots__ = ("latest", "proposals", "votes")
+    __slots__ = ("highest_round_by_sender", "proposals", "votes")
 
     def __init__(self) -> None:
         self.votes: VotersByValue = defaultdict(set)
         self.proposals: defaultdict[tuple[int, OfficeId], list[Proposal]] = defaultdict(list)
-        self.latest: dict[OfficeId, int] = {}
+        self.highest_round_by_sender: dict[OfficeId, int] = {}
 
 
 class TendermintAuditor(Auditor):
@@ -55,12 +55,12 @@ class TendermintAuditor(Auditor):
     in the current round: 0 before its prevote, 1 after it, and 2 after its precommit.
     """
 
-    purpose = statements.PURPOSE
+    signature_domain = statements.PURPOSE
 
     def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: TendermintSettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
-        self._clocks_are_right = circumstances.clocks_are_right
+        self._clocks_are_right = circumstances.has_accurate_clocks
         self._rotation = ProposerRotation(context.roster, settings.first_leader)
         self._received: defaultdict[Height, HeightMessages] = defaultdict(HeightMessages)
         self._durable_signatures: set[bytes] = set()
@@ -79,17 +79,17 @@ class TendermintAuditor(Auditor):
         self._requested_bodies: set[Digest] = set()
         self._lock: Polka | None = None
         self._valid_round = -1
-        self._has_rejected_message = self.has_refused
+        self._has_rejected_message = self.has_rejected_input
         self._round = self._step = 0
         self._began_at = self.now
 
-    def bytes_of(self, kind: str, *fields: Any) -> bytes:
+    def encode_statement(self, kind: str, *fields: Any) -> bytes:
         """Return the bytes that the protocol signs for a statement of this kind."""
         if kind == "proposal":
             return statements.proposal_statement(*fields)
         return statements.vote_statement(statements.PREVOTE if kind == "prevote" else statements.PRECOMMIT, *fields)
 
-    def restore(self, record: Record) -> None:
+    def apply_record(self, record: Record) -> None:
         """Apply a persisted proposal or vote of this office."""
         if not isinstance(record, Proposed | Prevoted | Abstained | Locked):
             return
@@ -117,16 +117,16 @@ class TendermintAuditor(Auditor):
         else:
             messages.votes[type(message), round_, message.digest].add(office)
             messages.votes[type(message), round_, None].add(office)
-        if round_ > messages.latest.get(office, 0):
-            messages.latest[office] = round_
+        if round_ > messages.highest_round_by_sender.get(office, 0):
+            messages.highest_round_by_sender[office] = round_
 
-    def begin(self) -> None:
+    def begin_input(self) -> None:
         """Record the incoming message, and retain it if the core is obliged to."""
-        if self.effects and self.has_refused:
+        if self.effects and self.has_rejected_input:
             self._has_rejected_message = True
         message: Any = self.message
         if type(message) is Status and message.height == self.height + 1:
-            latest = self._received[message.height].latest
+            latest = self._received[message.height].highest_round_by_sender
             latest[self.sender] = max(message.round, latest.get(self.sender, 0))
         if type(message) not in _COUNTED_MESSAGES or message.height <= self.height:
             return
@@ -135,7 +135,7 @@ class TendermintAuditor(Auditor):
         must_retain = (
             is_in_window
             and self.sender in self._power
-            and (self.sender not in self.liars or self._is_first_signed_prevote(message))
+            and (self.sender not in self.byzantine_offices or self._is_first_signed_prevote(message))
         )
         if type(message) is not Polka:
             self._record_message(self._received[message.height], self.sender, message)
@@ -163,7 +163,7 @@ class TendermintAuditor(Auditor):
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def stored(self, record: Record) -> None:
+    def check_record(self, record: Record) -> None:
         """Check that a rule of the algorithm allowed the proposal or vote that the core persists."""
         if not isinstance(record, Proposed | Prevoted | Abstained | Locked):
             return
@@ -183,7 +183,7 @@ class TendermintAuditor(Auditor):
                 self._check_prevote(vote)
             case Locked(vote, polka, batch):
                 has_polka = (polka.round, polka.digest) == (vote.round, vote.digest) and self._is_valid_proof(polka)
-                is_sound = self.is_sound(batch, vote.digest, self._settings.block_size)
+                is_sound = self.is_valid_batch(batch, vote.digest, self._settings.block_size)
                 require(has_polka and is_sound, "tendermint.lock-needs-a-polka")  # line 36
             case Abstained():
                 has_timed_out = self._has_vote_timer_expired(PREVOTE, Prevote)  # lines 34, 61
@@ -213,9 +213,9 @@ class TendermintAuditor(Auditor):
             require(is_valid, "tendermint.prevote-needs-a-valid-proposal")  # lines 22, 28
             return
 
-        may_reject = not permitted_proposals or proposer in self.liars or self._has_rejected_message
+        may_reject = not permitted_proposals or proposer in self.byzantine_offices or self._has_rejected_message
         has_rejected_proposal = bool(proposals) and may_reject
-        has_timed_out = self.timer == PROPOSE and self._has_waited(self._settings.propose_timeout_us)  # line 57
+        has_timed_out = self.expired_timer == PROPOSE and self._has_waited(self._settings.propose_timeout_us)  # line 57
         require(
             has_rejected_proposal or has_timed_out or self._is_leaving_round, "tendermint.nil-prevote-needs-a-reason"
         )
@@ -233,7 +233,7 @@ class TendermintAuditor(Auditor):
         self._step = 0
         self._began_at = self.now
 
-    def sent(self, to: OfficeId | None, message: Message) -> None:
+    def check_message(self, to: OfficeId | None, message: Message) -> None:
         """Check that a proposal or vote was persisted before it is sent, and that a forwarded polka is valid."""
         if type(message) is Prevote or type(message) is Precommit or type(message) is Proposal:
             require(message.signature in self._durable_signatures, "tendermint.vote-is-durable")
@@ -242,26 +242,26 @@ class TendermintAuditor(Auditor):
         elif type(message) is BodyWanted:
             self._requested_bodies.add(message.digest)
 
-    def committed(self, commit: Commit) -> None:
+    def check_commit(self, commit: Commit) -> None:
         """Check the commit certificate of a decision (line 49), and begin the next height."""
         proof = commit.proof
         require(
             isinstance(proof, CommitCertificate)
             and self._is_valid_proof(proof, commit.height)
-            and self.is_sound(commit.batch, proof.digest, self._settings.block_size),
+            and self.is_valid_batch(commit.batch, proof.digest, self._settings.block_size),
             "tendermint.decision-is-proven",
         )
         self._previous_time = commit.batch.proposed_at
         self._begin_height()
 
-    def observed(self, event: Event) -> None:
+    def check_event(self, event: Event) -> None:
         """Check the start of a round."""
         if type(event) is RoundEntered:
             self._enter_round(event.round - self._rotation.turn(0))
 
     # ---- duties ----------------------------------------------------------------------------------
 
-    def finish(self, status: CoreStatus) -> None:
+    def check_obligations(self, status: CoreStatus) -> None:
         """Check that no rule of the algorithm is left that could fire."""
         message = self.message
         retained = self._retained
@@ -271,27 +271,30 @@ class TendermintAuditor(Auditor):
         if type(message) is Precommit and message.height == self.height + 1 and message.digest != NIL:
             is_decided = self._is_quorum(retained.votes[Precommit, message.round, message.digest])
             require(
-                not is_decided or message.digest in self._requested_bodies or NEXT in self.timers,
+                not is_decided or message.digest in self._requested_bodies or NEXT in self.running_timers,
                 "tendermint.quorum-decides",
             )
-        if retained.latest and self._has_third_reached(retained, round_ + 1):
+        if retained.highest_round_by_sender and self._has_third_reached(retained, round_ + 1):
             raise BrokenRule("tendermint.joins-a-later-round")  # line 55
 
         if self.me not in self._power:  # the remaining duties are those of a validator
             return
-        if PRECOMMIT not in self.timers and self._is_quorum(retained.votes[Precommit, round_, None]):
+        if PRECOMMIT not in self.running_timers and self._is_quorum(retained.votes[Precommit, round_, None]):
             raise BrokenRule("tendermint.precommit-timer-runs")  # line 47
 
         polka_digest = self._polkas.get(round_)
         if self._step == 0:
             proposer = self._rotation.proposer(round_)
             require(not retained.proposals[round_, proposer], "tendermint.proposal-gets-a-prevote")
-            require(PROPOSE in self.timers or message is not None or not self.has_work, "tendermint.propose-timer-runs")
+            require(
+                PROPOSE in self.running_timers or message is not None or not self.has_pending_entries,
+                "tendermint.propose-timer-runs",
+            )
         elif polka_digest is not None and polka_digest not in self._requested_bodies:
             require(self._step == 2, "tendermint.polka-gets-a-precommit")  # lines 36, 44
             if polka_digest != NIL:
                 self._valid_round = round_  # line 43
-        elif self._step == 1 and PREVOTE not in self.timers:
+        elif self._step == 1 and PREVOTE not in self.running_timers:
             has_prevote_quorum = self._is_quorum(retained.votes[Prevote, round_, None])
             require(not has_prevote_quorum, "tendermint.prevote-timer-runs")  # line 34
 
@@ -306,7 +309,7 @@ class TendermintAuditor(Auditor):
     def _has_third_reached(self, messages: HeightMessages, round_: int) -> bool:
         """Return whether more than a third of the voting power has sent a message in this round or a later one."""
         power = 0
-        for office, latest_round in messages.latest.items():
+        for office, latest_round in messages.highest_round_by_sender.items():
             if latest_round >= round_:
                 power += self._power.get(office, 0)
         return 3 * power > self._total_power
@@ -314,12 +317,14 @@ class TendermintAuditor(Auditor):
     @property
     def _is_leaving_round(self) -> bool:
         """Whether the office has reason to leave the round. It then votes nil in the steps that it has not taken."""
-        return self.timer == PRECOMMIT or self._has_third_reached(self._received[self.height + 1], self._round + 1)
+        return self.expired_timer == PRECOMMIT or self._has_third_reached(
+            self._received[self.height + 1], self._round + 1
+        )
 
     def _has_vote_timer_expired(self, timer: str, vote_type: type) -> bool:
         """Return whether this timer has just fired, in due time and after a quorum of such votes for any values."""
         has_quorum = self._is_quorum(self._received[self.height + 1].votes[vote_type, self._round, None])
-        return self.timer == timer and has_quorum and self._has_waited(self._settings.vote_timeout_us)
+        return self.expired_timer == timer and has_quorum and self._has_waited(self._settings.vote_timeout_us)
 
     def _has_waited(self, base_timeout_us: Micros) -> bool:
         """Return whether the current round's timeout has elapsed. With faulty clocks, assume that it has."""
@@ -348,7 +353,7 @@ class TendermintAuditor(Auditor):
         proposal_lists = self._received[proposal.height].proposals.values()
         bodies = (received.batch for proposals in proposal_lists for received in proposals)
         return (
-            any(self.is_sound(body, proposal.digest, self._settings.block_size) for body in (batch, *bodies))
+            any(self.is_valid_batch(body, proposal.digest, self._settings.block_size) for body in (batch, *bodies))
             and (batch.digest, batch.proposer) == (proposal.digest, proposer)
             and self._previous_time < batch.proposed_at <= self.now + AHEAD_US
         )

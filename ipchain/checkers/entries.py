@@ -3,7 +3,7 @@
 from typing import Final
 
 from ipchain.errors import EncodingError
-from ipchain.identity.confidential import Fingerprint
+from ipchain.identity.confidential import DepositFingerprint
 from ipchain.ledger.transaction import Transaction, decode_transaction
 from ipchain.rights.actions import IMPORT, Action, Deposit, Holding, Import, Use, decode_action
 from ipchain.rights.confidential_action import decode_confidential_action
@@ -40,9 +40,9 @@ def read_action(transaction: Transaction) -> Action:
     return action
 
 
-def find_fingerprint(body: bytes) -> Fingerprint | None:
+def find_fingerprint(body: bytes) -> DepositFingerprint | None:
     """Find the fingerprint of the confidential deposit in a well-formed entry. Return None if it has none."""
     action = decode_confidential_action(decode_transaction(body).payload)
-    if action and isinstance(action.contents, Fingerprint):
+    if action and isinstance(action.contents, DepositFingerprint):
         return action.contents
     return None

@@ -42,7 +42,7 @@ def build_deduplicating_reader(checkers: Sequence[GuaranteeChecker]) -> Reader:
             new_records.append(record)
 
         for checker in checkers:
-            checker.tally.checks += copies
+            checker.tally.evaluation_count += copies
             for now, event in new_records:
                 if handler := checker.handlers.get(type(event)):
                     handler(now, event)

@@ -7,7 +7,7 @@ Faults that always hit, such as the crash of a named office, are not counted.
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, FaultBegan, FaultHit, FaultRecounted, OfficeStarted, OfficeStopped
 
@@ -15,28 +15,28 @@ _MESSAGE_FAULT_KINDS: Final = frozenset({"busy", "clog", "garble"})
 """Faults that affect messages, and so miss an office that is down. A disk fault can hit such an office."""
 
 
-class FaultsStrike:
+class FaultImpactGuarantee:
     """Checks that every injected fault that could miss has taken effect at least once."""
 
-    __slots__ = ("_byzantine_by_fault", "_down", "_missed_faults", "_targets_down", "tally")
+    __slots__ = ("_byzantine_by_fault", "_missed_faults", "_stopped_offices", "_targets_down", "tally")
     name: Final = "faults-strike"
     watches: Final[tuple[type[Event], ...]] = (FaultBegan, FaultHit, FaultRecounted, OfficeStarted, OfficeStopped)
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._missed_faults: dict[str, None] = {}
         self._byzantine_by_fault: dict[str, OfficeId] = {}
-        self._down: set[OfficeId] = set()
+        self._stopped_offices: set[OfficeId] = set()
         self._targets_down: dict[str, frozenset[OfficeId]] = {}
         """Faults whose targets have all been down since the fault began."""
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Handle the start of a fault, its count of hits, or an office that stops or restarts."""
         if isinstance(event, OfficeStopped):
-            self._down.add(event.office)
+            self._stopped_offices.add(event.office)
             return
         if isinstance(event, OfficeStarted):
-            self._down.discard(event.office)
+            self._stopped_offices.discard(event.office)
             self._targets_down = {
                 fault: targets for fault, targets in self._targets_down.items() if event.office not in targets
             }
@@ -45,13 +45,13 @@ class FaultsStrike:
             if event.kind == "byzantine":
                 self._byzantine_by_fault[event.fault] = event.targets[0]
             if not event.targets:
-                self.tally.checks += 1
+                self.tally.evaluation_count += 1
                 self._missed_faults[event.fault] = None
-            elif event.kind in _MESSAGE_FAULT_KINDS and self._down.issuperset(event.targets):
+            elif event.kind in _MESSAGE_FAULT_KINDS and self._stopped_offices.issuperset(event.targets):
                 self._targets_down[event.fault] = frozenset(event.targets)
             return
         assert isinstance(event, FaultHit | FaultRecounted)
-        self.tally.checks += isinstance(event, FaultHit)
+        self.tally.evaluation_count += isinstance(event, FaultHit)
         if not event.times or event.fault in self._targets_down:
             self._missed_faults[event.fault] = None
         elif isinstance(event, FaultRecounted):
@@ -64,6 +64,6 @@ class FaultsStrike:
         faults = tuple(self._missed_faults)
         if all(fault in self._byzantine_by_fault for fault in faults):
             offices = tuple(dict.fromkeys(self._byzantine_by_fault[fault] for fault in faults))
-            self.tally.missed = observation_sentence("strikes.never-lied", faults=faults, offices=offices)
+            self.tally.coverage_gap = observation_sentence("strikes.never-lied", faults=faults, offices=offices)
         else:
-            self.tally.missed = observation_sentence("strikes.missed", faults=faults)
+            self.tally.coverage_gap = observation_sentence("strikes.missed", faults=faults)

@@ -7,35 +7,40 @@ the run, most guarantees are checked on each ledger separately.
 from collections.abc import Callable, Mapping
 from typing import Final
 
-from ipchain.checkers.consensus.accusations import HonestProofsHold, OnlyByzantineAccused
-from ipchain.checkers.consensus.audits import MessagesKeepRules
+from ipchain.checkers.consensus.accusations import HonestProofsGuarantee, SoundAccusationsGuarantee
+from ipchain.checkers.consensus.audits import ProtocolAuditGuarantee
 from ipchain.checkers.consensus.counted_votes import build_vote_record
-from ipchain.checkers.consensus.hotstuff_rules import HotStuffOrder, HotStuffRules
+from ipchain.checkers.consensus.hotstuff_rules import HotStuffRules, HotStuffVoteOrderRules
 from ipchain.checkers.consensus.pbft_rules import PbftRules
 from ipchain.checkers.consensus.raft_rules import RaftRules
-from ipchain.checkers.consensus.safety import NoFinalWithoutQuorum, OneLeader, OneLeaderOfPlugin, VotesOnce
-from ipchain.checkers.consensus.steady_leader import SteadyLeader
+from ipchain.checkers.consensus.safety import (
+    PluginSingleLeaderGuarantee,
+    QuorumCommitGuarantee,
+    SingleLeaderGuarantee,
+    SingleVoteGuarantee,
+)
+from ipchain.checkers.consensus.steady_leader import SteadyLeaderGuarantee
 from ipchain.checkers.consensus.tendermint_rules import TendermintRules
 from ipchain.checkers.consensus.voters import build_voters
-from ipchain.checkers.faults_strike import FaultsStrike
-from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots
-from ipchain.checkers.governance.each_ledger import OnEachLedger, Subject
-from ipchain.checkers.governance.held_blocks import SameLedgerAfterRefounding
-from ipchain.checkers.governance.refounding import RefoundedByClause
-from ipchain.checkers.governance.settings import EndorsedAsRequired, SchemaUnderstood
-from ipchain.checkers.ledger.ended_keys import KeysEndInTime
-from ipchain.checkers.ledger.ledgers import NothingLost, SameLedger
-from ipchain.checkers.ledger.liveness import RegistersAgreeAfterFaults
-from ipchain.checkers.ledger.one_order import OneOrder
-from ipchain.checkers.ledger.signatures import CertificatesVerify, SignedByItsOffice
-from ipchain.checkers.ledger.true_dates import TrueDates
-from ipchain.checkers.ledger.witness import WitnessAgrees
+from ipchain.checkers.faults_strike import FaultImpactGuarantee
+from ipchain.checkers.governance.ballot_recount import BallotRecountGuarantee
+from ipchain.checkers.governance.each_ledger import PerLedgerGuarantee, Subject
+from ipchain.checkers.governance.held_blocks import RefoundedAgreementGuarantee
+from ipchain.checkers.governance.refounding import LawfulRefoundingGuarantee
+from ipchain.checkers.governance.settings import EndorsementGuarantee, SchemaSupportGuarantee
+from ipchain.checkers.ledger.ended_keys import KeyValidityGuarantee
+from ipchain.checkers.ledger.ledgers import AgreementGuarantee, DurabilityGuarantee
+from ipchain.checkers.ledger.liveness import LivenessGuarantee
+from ipchain.checkers.ledger.one_order import LinearizabilityGuarantee
+from ipchain.checkers.ledger.signatures import CertificateValidityGuarantee, EntrySignatureGuarantee
+from ipchain.checkers.ledger.true_dates import TrueDatesGuarantee
+from ipchain.checkers.ledger.witness import WitnessAgreementGuarantee
 from ipchain.checkers.plugin_check import PluginCheck
-from ipchain.checkers.second_reading.due_dates import DueDates
-from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
+from ipchain.checkers.second_reading.due_dates import DueDatesGuarantee
+from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.checkers.verdict import CheckCount, Guarantee, observation_sentence
+from ipchain.checkers.verdict import CheckTally, Guarantee, observation_sentence
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.pbft.epochs import interval_for
@@ -49,9 +54,9 @@ from ipchain.scenario.checking.limits import compute_backlog_entry_us
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.completing.guarantees import (
     ENDORSED_AS_REQUIRED,
-    FAULTS_STRIKE,
+    FAULTS_TAKE_EFFECT,
     NO_FINAL_WITHOUT_QUORUM,
-    ONLY_LIARS_ACCUSED,
+    ONLY_BYZANTINE_ACCUSED,
     PROTOCOL_RULES,
     REFOUNDED_BY_CLAUSE,
     REGISTER_RULES,
@@ -70,7 +75,7 @@ from ipchain.scenario.sections.witness import WITNESS_AGREES
 from ipchain.trace import Event, QuorumReached, Refounded
 
 
-class HonestOnly:
+class HonestEventFilter:
     """Wraps a guarantee and hides the events of offices that are Byzantine at any time in the run.
 
     Their `QuorumReached` events stay visible: a Byzantine office's core counts correctly, and other offices may learn
@@ -86,7 +91,7 @@ class HonestOnly:
         self.watches = guarantee.watches
 
     @property
-    def tally(self) -> CheckCount:
+    def tally(self) -> CheckTally:
         """The wrapped guarantee's number of checks and first violation."""
         return self._guarantee.tally
 
@@ -100,7 +105,7 @@ class HonestOnly:
         self._guarantee.close(end)
 
 
-class NotJudged:
+class UncheckedProtocolRules:
     """Placeholder for a protocol whose rules cannot be checked from the trace. Its verdict is "not tested"."""
 
     __slots__ = ("tally",)
@@ -108,8 +113,8 @@ class NotJudged:
     watches: Final[tuple[type[Event], ...]] = ()
 
     def __init__(self, model: str) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("protocol-rules.not-judged", model=model)
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("protocol-rules.not-judged", model=model)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Ignore the event."""
@@ -131,7 +136,7 @@ def _build_protocol_rules(scenario: Scenario) -> Guarantee:
 
     if isinstance(settings, HotStuffSettings):
         if byzantine:
-            return HotStuffOrder(byzantine, tolerated=is_within_fault_bound(scenario))
+            return HotStuffVoteOrderRules(byzantine, tolerated=is_within_fault_bound(scenario))
         return HotStuffRules(RULES[settings.variant].chain, build_voters(scenario))
     if isinstance(settings, TendermintSettings):
         return TendermintRules(build_voters(scenario), byzantine)
@@ -140,13 +145,13 @@ def _build_protocol_rules(scenario: Scenario) -> Guarantee:
         return PbftRules(checkpoint_interval, build_voters(scenario), byzantine)
     if isinstance(settings, RaftSettings) and not byzantine:
         return RaftRules(consensus.members)
-    return NotJudged(consensus.model)
+    return UncheckedProtocolRules(consensus.model)
 
 
 def _build_one_leader(scenario: Scenario) -> Guarantee:
     if isinstance(scenario.consensus.settings, PluginSettings):
-        return OneLeaderOfPlugin()
-    return OneLeader(terms=scenario.consensus.model == "raft")
+        return PluginSingleLeaderGuarantee()
+    return SingleLeaderGuarantee(terms=scenario.consensus.model == "raft")
 
 
 def _build_certificates_verify(scenario: Scenario) -> Guarantee:
@@ -159,20 +164,20 @@ def _build_certificates_verify(scenario: Scenario) -> Guarantee:
         if isinstance(step.act, Certify) and step.act.at_office in find_byzantine_offices(scenario)
     ]
     observers = scenario.governance.constitution.observers
-    return CertificatesVerify(certify_step_by_verify_step, byzantine_certify_steps, observers)
+    return CertificateValidityGuarantee(certify_step_by_verify_step, byzantine_certify_steps, observers)
 
 
 GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "one-owner": lambda _scenario, _verifier: OneOwner(),
     "same-ledger": lambda scenario, _verifier: (
-        SameLedgerAfterRefounding() if has_refounding(scenario) else SameLedger()
+        RefoundedAgreementGuarantee() if has_refounding(scenario) else AgreementGuarantee()
     ),
-    "nothing-lost": lambda _scenario, _verifier: NothingLost(),
-    "signed-by-its-office": lambda scenario, verifier: SignedByItsOffice(
+    "nothing-lost": lambda _scenario, _verifier: DurabilityGuarantee(),
+    "signed-by-its-office": lambda scenario, verifier: EntrySignatureGuarantee(
         verifier, scenario.courts, orders_any=bool(find_shared_records_law(scenario))
     ),
-    "votes-once": lambda _scenario, _verifier: VotesOnce(),
-    "no-final-without-quorum": lambda scenario, _verifier: NoFinalWithoutQuorum(
+    "votes-once": lambda _scenario, _verifier: SingleVoteGuarantee(),
+    "no-final-without-quorum": lambda scenario, _verifier: QuorumCommitGuarantee(
         scenario.consensus.model,
         build_voters(scenario),
         build_vote_record(scenario.consensus),
@@ -180,37 +185,39 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     ),
     "one-leader": lambda scenario, _verifier: _build_one_leader(scenario),
     "protocol-rules": lambda scenario, _verifier: _build_protocol_rules(scenario),
-    "life-cycle": lambda scenario, _verifier: LifeCycleRespected(
+    "life-cycle": lambda scenario, _verifier: LifeCycleGuarantee(
         {office.code: office.legal for office in scenario.offices}
     ),
     "certificates-verify": lambda scenario, _verifier: _build_certificates_verify(scenario),
-    "decisions-follow-from-ballots": lambda scenario, _verifier: DecisionsFollowFromBallots(
+    "decisions-follow-from-ballots": lambda scenario, _verifier: BallotRecountGuarantee(
         scenario.governance.constitution
     ),
-    ONLY_LIARS_ACCUSED: lambda scenario, verifier: OnlyByzantineAccused(find_byzantine_offices(scenario), verifier),
-    "one-order": lambda scenario, _verifier: OneOrder(
+    ONLY_BYZANTINE_ACCUSED: lambda scenario, verifier: SoundAccusationsGuarantee(
+        find_byzantine_offices(scenario), verifier
+    ),
+    "one-order": lambda scenario, _verifier: LinearizabilityGuarantee(
         step.act.right for step in scenario.steps if isinstance(step.act, Query) and step.act.latest
     ),
-    FAULTS_STRIKE: lambda _scenario, _verifier: FaultsStrike(),
-    "keys-end-in-time": lambda _scenario, _verifier: KeysEndInTime(),
-    "registers-agree-after-faults": lambda scenario, _verifier: RegistersAgreeAfterFaults(
+    FAULTS_TAKE_EFFECT: lambda _scenario, _verifier: FaultImpactGuarantee(),
+    "keys-end-in-time": lambda _scenario, _verifier: KeyValidityGuarantee(),
+    "registers-agree-after-faults": lambda scenario, _verifier: LivenessGuarantee(
         entry_us=compute_backlog_entry_us(scenario), forged=find_forged_steps(scenario)
     ),
-    "honest-proofs-hold": lambda scenario, _verifier: HonestProofsHold(find_byzantine_offices(scenario)),
-    "messages-keep-rules": lambda _scenario, _verifier: MessagesKeepRules(),
-    "steady-leader": lambda scenario, _verifier: SteadyLeader(scenario),
-    "due-dates": lambda scenario, _verifier: DueDates(
+    "honest-proofs-hold": lambda scenario, _verifier: HonestProofsGuarantee(find_byzantine_offices(scenario)),
+    "messages-keep-rules": lambda _scenario, _verifier: ProtocolAuditGuarantee(),
+    "steady-leader": lambda scenario, _verifier: SteadyLeaderGuarantee(scenario),
+    "due-dates": lambda scenario, _verifier: DueDatesGuarantee(
         {office.code: office.legal for office in scenario.offices},
         find_latest_start_date(scenario),
         build_neighbours(scenario).linked_profiles,
         scenario.courts,
     ),
     REGISTER_RULES: lambda scenario, _verifier: RegisterRules(scenario),
-    SCHEMA_UNDERSTOOD: lambda scenario, _verifier: SchemaUnderstood(scenario),
-    ENDORSED_AS_REQUIRED: EndorsedAsRequired,
-    REFOUNDED_BY_CLAUSE: RefoundedByClause,
-    WITNESS_AGREES: lambda scenario, _verifier: WitnessAgrees(scenario.witness),
-    TRUE_DATES: lambda scenario, _verifier: TrueDates(scenario),
+    SCHEMA_UNDERSTOOD: lambda scenario, _verifier: SchemaSupportGuarantee(scenario),
+    ENDORSED_AS_REQUIRED: EndorsementGuarantee,
+    REFOUNDED_BY_CLAUSE: LawfulRefoundingGuarantee,
+    WITNESS_AGREES: lambda scenario, _verifier: WitnessAgreementGuarantee(scenario.witness),
+    TRUE_DATES: lambda scenario, _verifier: TrueDatesGuarantee(scenario),
 }
 """The factory of each guarantee by name, in the order of reports."""
 
@@ -219,8 +226,8 @@ _SPAN_REFOUNDINGS: Final = frozenset(
         "same-ledger",
         "signed-by-its-office",
         "certificates-verify",
-        ONLY_LIARS_ACCUSED,
-        FAULTS_STRIKE,
+        ONLY_BYZANTINE_ACCUSED,
+        FAULTS_TAKE_EFFECT,
         REFOUNDED_BY_CLAUSE,
     }
     | {WITNESS_AGREES, TRUE_DATES}
@@ -232,10 +239,13 @@ _SUBJECTS: Final[Mapping[str, Subject]] = {
     AGREE_AFTER_FAULTS: "progress",
     "nothing-lost": "losses",
 }
-"""The subject of each guarantee, from which `OnEachLedger` decides what events it gets. The default is "entries"."""
+"""The subject of each guarantee, from which `PerLedgerGuarantee` decides what events it gets.
 
-_SEE_BYZANTINE_EVENTS: Final = frozenset({PROTOCOL_RULES, ONLY_LIARS_ACCUSED, WITNESS_AGREES})
-"""The guarantees that are never wrapped in `HonestOnly`."""
+The default is "entries".
+"""
+
+_SEE_BYZANTINE_EVENTS: Final = frozenset({PROTOCOL_RULES, ONLY_BYZANTINE_ACCUSED, WITNESS_AGREES})
+"""The guarantees that are never wrapped in `HonestEventFilter`."""
 
 
 def build_guarantee(name: str, scenario: Scenario, verifier: Verifier, prebuilt: Guarantee | None) -> Guarantee:
@@ -244,7 +254,7 @@ def build_guarantee(name: str, scenario: Scenario, verifier: Verifier, prebuilt:
     If `prebuilt` is given, it is used instead of a new instance.
     """
     if name == NO_FINAL_WITHOUT_QUORUM and not reports_quorums(scenario):
-        return NotJudged(scenario.consensus.model)
+        return UncheckedProtocolRules(scenario.consensus.model)
 
     plugin = None if name in GUARANTEES else scenario.plugin(name)
 
@@ -256,7 +266,7 @@ def build_guarantee(name: str, scenario: Scenario, verifier: Verifier, prebuilt:
     guarantee = prebuilt or build_for_each_ledger(name, scenario, build)
     byzantine = find_byzantine_offices(scenario)
     if byzantine and name not in _SEE_BYZANTINE_EVENTS:
-        return HonestOnly(guarantee, byzantine)
+        return HonestEventFilter(guarantee, byzantine)
     return guarantee
 
 
@@ -264,4 +274,4 @@ def build_for_each_ledger(name: str, scenario: Scenario, build: Callable[[Scenar
     """Build a guarantee with one instance per refounded ledger, or a single instance if that is enough."""
     if name in _SPAN_REFOUNDINGS or not has_refounding(scenario):
         return build(scenario)
-    return OnEachLedger(scenario, build, _SUBJECTS.get(name, "entries"))
+    return PerLedgerGuarantee(scenario, build, _SUBJECTS.get(name, "entries"))

@@ -7,10 +7,10 @@ events inside the window count.
 from functools import lru_cache, partial
 from typing import Final, Literal
 
-from ipchain.checkers.timeline import Timeline, When
+from ipchain.checkers.timeline import CheckTiming, Timeline
 from ipchain.checkers.verdict import (
-    CheckCount,
     CheckResult,
+    CheckTally,
     Finding,
     Guarantee,
     Handlers,
@@ -27,7 +27,7 @@ from ipchain.trace import BlockCommitted, Event, RunEnded
 from ipchain.trace.copies import Copies
 from ipchain.trace.journal import Watcher
 
-_WHOLE_RUN: Final = When()
+_WHOLE_RUN: Final = CheckTiming()
 
 _TRUE_OF_EMPTY_BLOCKS: Final = frozenset({"same-ledger", "nothing-lost"})
 """Empty blocks alone satisfy these guarantees. To answer a question of the scenario, they need a real entry."""
@@ -79,7 +79,7 @@ class GuaranteeChecker:
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
     @property
-    def tally(self) -> CheckCount:
+    def tally(self) -> CheckTally:
         """The guarantee's number of checks and first violation so far."""
         return self._guarantee.tally
 
@@ -105,47 +105,47 @@ class GuaranteeChecker:
         if type(event) not in guarantee.watches:
             return
         tally = guarantee.tally
-        checks, breach = tally.checks, tally.breach
+        checks, breach = tally.evaluation_count, tally.first_violation
         guarantee.observe(now, event)
-        if not self._timeline.is_open(self._window, now):
-            tally.checks, tally.breach = checks, breach
+        if not self._timeline.is_check_active(self._window, now):
+            tally.evaluation_count, tally.first_violation = checks, breach
 
-    def run_out_of_time(self, end: Micros) -> None:
+    def mark_out_of_time(self, end: Micros) -> None:
         """Skip the final checks, as the time budget is spent. Unless already violated, the guarantee is untested."""
         self._is_within_budget = False
         self._timeline.observe(end, RunEnded("budget"))
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Report whether the guarantee was violated, held or was not tested."""
-        if self._is_within_budget and (self._window.is_always or self._timeline.is_open(self._window, end)):
+        if self._is_within_budget and (self._window.is_always or self._timeline.is_check_active(self._window, end)):
             self._guarantee.close(end)
 
         tally = self._guarantee.tally
-        breach = tally.breach
+        breach = tally.first_violation
         expects_breach = self._expectation is not None and self._expectation.kind == "violates"
         if breach is not None:
             finding = Finding.HOLDS if expects_breach else Finding.DOES_NOT_HOLD
             observed = breach.observed
-        elif not self._timeline.completed:
+        elif not self._timeline.is_run_completed:
             finding = Finding.NOT_TESTED
-            observed = observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
-        elif tally.checks == 0 and not tally.is_excused:
+            observed = observation_sentence("run.cut-short", why=self._timeline.end_reason or "interrupted", end=end)
+        elif tally.evaluation_count == 0 and not tally.is_gap_excused:
             finding = Finding.NOT_TESTED
-            if missing_event := self._timeline.missing(self._window):
+            if missing_event := self._timeline.find_missing_reference(self._window):
                 observed = observation_sentence("never-happened", name=missing_event)
             else:
-                observed = tally.untested or observation_sentence("never-checked")
-        elif tally.missed or self._lacks_entry:
+                observed = tally.untested_reason or observation_sentence("never-checked")
+        elif tally.coverage_gap or self._lacks_entry:
             finding = Finding.NOT_TESTED
-            observed = tally.missed or observation_sentence("saw-no-entry")
+            observed = tally.coverage_gap or observation_sentence("saw-no-entry")
         else:
             finding = Finding.DOES_NOT_HOLD if expects_breach else Finding.HOLDS
-            observed = tally.held or _describe_success(tally.checks)
+            observed = tally.success_description or _describe_success(tally.evaluation_count)
         return self._build_verdict(finding, observed)
 
     def _build_verdict(self, finding: Finding, observed: str) -> Verdict:
         tally = self._guarantee.tally
-        breach = tally.breach
+        breach = tally.first_violation
         expectation = self._expectation
         if expectation is None:
             return Verdict(
@@ -155,7 +155,7 @@ class GuaranteeChecker:
                 finding=finding,
                 required=_describe_requirement(self._guarantee.name),
                 observed=observed,
-                checks=0 if observed == tally.missed and tally.is_excused else tally.checks,
+                checks=0 if observed == tally.coverage_gap and tally.is_gap_excused else tally.evaluation_count,
                 first_bad_at=breach.at if breach else None,
                 offices=breach.offices if breach else (),
                 built_in=True,
@@ -166,7 +166,7 @@ class GuaranteeChecker:
             CheckResult(
                 finding,
                 observed,
-                tally.checks,
+                tally.evaluation_count,
                 first_bad_at=breach.at if breach else None,
                 offices=breach.offices if breach else (),
                 evidence=breach.evidence if breach else (),
@@ -184,9 +184,9 @@ def _describe_requirement(guarantee_name: str) -> str:
     return str(describe_guarantee(guarantee_name))
 
 
-def build_window(expectation: Expectation) -> When:
+def build_window(expectation: Expectation) -> CheckTiming:
     """Build the time window in which the expectation applies."""
-    return When(
+    return CheckTiming(
         expectation.during,
         expectation.after,
         expectation.after_edge,

@@ -10,18 +10,18 @@ from typing import Final, Literal, assert_never
 
 from msgspec.structs import replace as with_fields
 
-from ipchain.checkers.cross_ledger.following import FitsChecker
+from ipchain.checkers.cross_ledger.following import GovernanceFitChecker
 from ipchain.checkers.entry_copies import build_deduplicating_reader
 from ipchain.checkers.expectations.at_end import AtEndChecker
 from ipchain.checkers.expectations.decision import DecisionChecker
 from ipchain.checkers.expectations.eventually import EventuallyChecker
 from ipchain.checkers.expectations.law_expectations import (
-    ConfidentialChecker,
+    AmountOwedChecker,
+    ConfidentialityChecker,
     DealChecker,
     LegalEffectChecker,
-    OwedChecker,
     RankChecker,
-    SettlesChecker,
+    StatusSettlementChecker,
     UnknownLawChecker,
     find_offices_with_unknown_law,
 )
@@ -35,7 +35,7 @@ from ipchain.checkers.guarantee_catalogue import (
     find_forged_steps,
 )
 from ipchain.checkers.guarantees import GuaranteeChecker, build_window
-from ipchain.checkers.ledger.liveness import RegistersAgreeAfterFaults
+from ipchain.checkers.ledger.liveness import LivenessGuarantee
 from ipchain.checkers.second_reading.tracker import TrackedGuarantee, share_tracker
 from ipchain.checkers.verdict import (
     Checker,
@@ -56,7 +56,7 @@ from ipchain.rights import clauses
 from ipchain.scenario.checking.limits import compute_backlog_entry_us
 from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.completing.guarantees import (
-    FAULTS_STRIKE,
+    FAULTS_TAKE_EFFECT,
     REGISTER_RULES,
     has_refounding,
     is_within_fault_bound,
@@ -131,7 +131,7 @@ def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None =
             continue
         guarantee = build_guarantee(name, scenario, verifier, prebuilt.pop(name, None))
         # Whether an injected fault took effect does not depend on what the protocol tolerates.
-        checkers.append(GuaranteeChecker(guarantee, severity="must" if name == FAULTS_STRIKE else severity))
+        checkers.append(GuaranteeChecker(guarantee, severity="must" if name == FAULTS_TAKE_EFFECT else severity))
     return tuple(checkers)
 
 
@@ -158,7 +158,7 @@ def _build_checker(
     match expectation.check:
         case Always(name) if name == AGREE_AFTER_FAULTS and expectation.within_us is not None:
             arguments = (expectation.within_us, compute_backlog_entry_us(scenario), find_forged_steps(scenario))
-            agreement = build_for_each_ledger(name, scenario, lambda _: RegistersAgreeAfterFaults(*arguments))
+            agreement = build_for_each_ledger(name, scenario, lambda _: LivenessGuarantee(*arguments))
             return GuaranteeChecker(agreement, expectation)
         case Always(name):
             prebuilt_guarantee = prebuilt.pop(name, None) if build_window(expectation).is_always else None
@@ -178,7 +178,7 @@ def _build_checker(
             return DecisionChecker(expectation, _find_voting_period(scenario, expectation.check.proposal))
         case LegalEffect():
             # Without the steps, a file keeps the verdict that it had under an older edition of the law.
-            steps = scenario.steps if clauses.RANK.is_in(scenario.law) else ()
+            steps = scenario.steps if clauses.RANK.is_in_version(scenario.law) else ()
             return LegalEffectChecker(expectation, steps, scenario.law)
         case DealEnds():
             return DealChecker(expectation)
@@ -187,13 +187,13 @@ def _build_checker(
         case RanksFrom():
             return RankChecker(expectation)
         case Owed():
-            return OwedChecker(expectation, scenario.steps)
+            return AmountOwedChecker(expectation, scenario.steps)
         case Settles():
-            return SettlesChecker(expectation)
+            return StatusSettlementChecker(expectation)
         case ReadBy():
-            return ConfidentialChecker(expectation)
+            return ConfidentialityChecker(expectation)
         case Fits():
-            return FitsChecker(expectation, scenario.whole)
+            return GovernanceFitChecker(expectation, scenario.whole)
         case _:
             assert_never(expectation.check)
 
@@ -287,7 +287,7 @@ def combine_verdicts(verdicts: Iterable[Verdict], *, strict: bool = False) -> Fi
         return Finding.DOES_NOT_HOLD
 
     active_verdicts = [verdict for verdict in required_verdicts if not verdict.built_in or verdict.checks]
-    is_nothing_checked = all(verdict.built_in and verdict.id == FAULTS_STRIKE for verdict in active_verdicts)
+    is_nothing_checked = all(verdict.built_in and verdict.id == FAULTS_TAKE_EFFECT for verdict in active_verdicts)
     if is_nothing_checked:
         return Finding.NOT_TESTED
     if any(verdict.finding is Finding.NOT_TESTED for verdict in active_verdicts):
@@ -300,7 +300,7 @@ def discount_late_verdicts(scenario: Scenario, verdicts: Iterable[Verdict], late
 
     The events then happened at other times than the scenario says. A simulated run is never late.
     """
-    if not lateness.is_too_much:
+    if not lateness.exceeds_allowance:
         return tuple(verdicts)
 
     timing_independent_ids = _find_timing_independent_checks(scenario)

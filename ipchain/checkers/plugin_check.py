@@ -10,7 +10,7 @@ import linecache
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from ipchain.checkers.verdict import CheckCount, TimedEvent, observation_sentence
+from ipchain.checkers.verdict import CheckTally, TimedEvent, observation_sentence
 from ipchain.metrics.plugin_metric import PluginEventLog
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import call_plugin, find_user_line, format_source_location, make_plugin_error
@@ -23,7 +23,7 @@ class PluginCheck:
 
     def __init__(self, plugin: Plugin) -> None:
         self.name = plugin.name
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._recorded = PluginEventLog(plugin)
         self.watches: tuple[type[Event], ...] = self._recorded.watches
         self._runs_at_end = plugin.description.is_whole_run
@@ -47,11 +47,11 @@ class PluginCheck:
             return
         self._is_closed = True
 
-        events = self._recorded.events()
+        events = self._recorded.list_events()
         if self._needs_messages and not any(type(event) is Sent for _, event in events):
-            self.tally.untested = observation_sentence("plugin.no-messages")
+            self.tally.untested_reason = observation_sentence("plugin.no-messages")
         elif self._observer is None:
-            self.tally.checks += bool(events)
+            self.tally.evaluation_count += bool(events)
             self._run_check(end, (), self._code, events)
         else:
             for now, event in events:
@@ -61,14 +61,14 @@ class PluginCheck:
 
     def _pass_to_observer(self, now: Micros, event: Event) -> None:
         assert self._observer is not None
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         self._run_check(now, ((now, event),), self._observer.observe, now, event)
 
     def _run_check(
         self, now: Micros, evidence: Sequence[TimedEvent], function: Callable[..., Any], *arguments: object
     ) -> None:
         """Call a function of the plugin and record the violation that it reports, unless there already is one."""
-        if self.tally.breach is not None:
+        if self.tally.first_violation is not None:
             return
         message = call_plugin(self.name, self._find_violation, function, arguments)
         if message is None:

@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from ipchain.checkers.verdict import CheckResult, build_untested_result, observation_sentence
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.recovery.diagnosis import RECOVERY, Action
+from ipchain.recovery.diagnosis import RECOVERY, RecoveryAction
 from ipchain.trace import (
     BlockCommitted,
     CalendarJumped,
@@ -26,11 +26,11 @@ from ipchain.trace import (
     StoreOpened,
 )
 
-RECOVERY_ACTIONS: Final = {rule.case.value: rule.action for rule in RECOVERY}
+RECOVERY_ACTIONS: Final = {rule.state.value: rule.action for rule in RECOVERY}
 """The recovery action of an office for each state of its disk that `StoreOpened` can report."""
 
 
-class Heights:
+class HeightTracker:
     """Tracks each office's ledger height over time. Pass it the event types in `watches`.
 
     A restart resets an office's height to the height on its disk.
@@ -78,7 +78,7 @@ class Heights:
         return next((times[position] for position in range(index, len(times)) if heights[position] >= height), None)
 
 
-class Quarantine:
+class QuarantineTracker:
     """The offices that reported lost data when they started (see `ipchain.recovery.diagnosis`).
 
     Such an office may restart with fewer blocks and accepts no requests. An office that reports no loss must still have
@@ -97,7 +97,7 @@ class Quarantine:
         office = event.office
         if type(event) is StoreOpened and not event.may_vote:
             self._quarantined.add(office)
-            if RECOVERY_ACTIONS.get(event.row) not in {Action.HALT, Action.REFUSE}:
+            if RECOVERY_ACTIONS.get(event.row) not in {RecoveryAction.HALT, RecoveryAction.REFUSE}:
                 self._starting_with_loss.add(office)  # the next `OfficeStarted` belongs to this start
         elif type(event) is StoreOpened:
             self._starting_with_loss.discard(office)
@@ -120,7 +120,7 @@ Window = tuple[Micros, Micros]
 """A period as (start, end). It includes the start and excludes the end."""
 
 
-class When(Struct, frozen=True):
+class CheckTiming(Struct, frozen=True):
     """The modifiers of an expectation that say when it is checked. `during` and `after` name a fault or a step."""
 
     during: str | None = None
@@ -138,7 +138,7 @@ class When(Struct, frozen=True):
 class Timeline:
     """Tracks when each fault and step began and ended. Pass it the event types in `watches`."""
 
-    __slots__ = ("_end_times", "_fault_start_times", "_start_times", "completed", "ended_why")
+    __slots__ = ("_end_times", "_fault_start_times", "_start_times", "end_reason", "is_run_completed")
     watches: ClassVar[tuple[type[Event], ...]] = (
         CalendarJumped,
         FaultBegan,
@@ -152,9 +152,9 @@ class Timeline:
         self._start_times: dict[str, Micros] = {}
         self._end_times: dict[str, Micros] = {}
         self._fault_start_times: dict[str, Micros] = {}
-        self.completed = False
+        self.is_run_completed = False
         """True once the run has reached its planned end."""
-        self.ended_why = ""
+        self.end_reason = ""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the start or end of a step or fault, or the end of the run."""
@@ -170,14 +170,14 @@ class Timeline:
         elif type(event) is FaultEnded:
             self._end_times.setdefault(event.fault, now)
         elif type(event) is RunEnded:
-            self.completed = event.why == "completed"
-            self.ended_why = event.why
+            self.is_run_completed = event.why == "completed"
+            self.end_reason = event.why
 
-    def began(self, name: str) -> Micros | None:
+    def get_start_time(self, name: str) -> Micros | None:
         """Return when the fault began or the step was due, or None if that has not happened."""
         return self._start_times.get(name)
 
-    def ended(self, name: str) -> Micros | None:
+    def get_end_time(self, name: str) -> Micros | None:
         """Return when the fault ended or the step was decided, or None if that has not happened."""
         return self._end_times.get(name)
 
@@ -185,31 +185,33 @@ class Timeline:
         """Return the latest time at which a fault ended, or None if none has ended."""
         return max((self._end_times[name] for name in self._fault_start_times if name in self._end_times), default=None)
 
-    def anchor(self, when: When) -> Micros | None:
+    def find_anchor_time(self, when: CheckTiming) -> Micros | None:
         """Return the time that `when.after` refers to, or None if it is not set or has not happened."""
         if when.after is None:
             return None
-        return self.began(when.after) if when.after_edge == "starts" else self.ended(when.after)
+        return self.get_start_time(when.after) if when.after_edge == "starts" else self.get_end_time(when.after)
 
-    def missing(self, when: When) -> str:
+    def find_missing_reference(self, when: CheckTiming) -> str:
         """Return the name of a fault or step that `when` refers to but that never happened. Empty if there is none."""
-        if when.during is not None and self.began(when.during) is None:
+        if when.during is not None and self.get_start_time(when.during) is None:
             return when.during
-        if when.after is not None and self.anchor(when) is None:
+        if when.after is not None and self.find_anchor_time(when) is None:
             return when.after
         return ""
 
-    def is_open(self, when: When, now: Micros) -> bool:
-        """Return whether the current time is inside the check's window."""
-        if when.during is not None and (self.began(when.during) is None or self.ended(when.during) is not None):
+    def is_check_active(self, when: CheckTiming, now: Micros) -> bool:
+        """Return whether the check applies at the current time."""
+        if when.during is not None and (
+            self.get_start_time(when.during) is None or self.get_end_time(when.during) is not None
+        ):
             return False
         if when.after is not None:
-            anchor_time = self.anchor(when)
+            anchor_time = self.find_anchor_time(when)
             if anchor_time is None or (when.within_us is not None and now >= anchor_time + when.within_us):
                 return False
         return not (when.outside_faults and len(self._fault_start_times) > self._count_ended_faults())
 
-    def faults(self, end: Micros) -> tuple[Window, ...]:
+    def list_fault_periods(self, end: Micros) -> tuple[Window, ...]:
         """Return the periods with at least one active fault, sorted and disjoint."""
         spans = sorted((start, self._end_times.get(name, end + 1)) for name, start in self._fault_start_times.items())
         merged: list[Window] = []
@@ -221,9 +223,9 @@ class Timeline:
                 merged.append((span_start, span_end))
         return tuple(merged)
 
-    def windows(self, when: When, end: Micros) -> tuple[Window, ...]:
-        """Return the check's windows in a run that ended at `end`. Empty if a fault or step is `missing`."""
-        if self.missing(when):
+    def list_check_periods(self, when: CheckTiming, end: Micros) -> tuple[Window, ...]:
+        """List the periods in which the check applies, up to `end`. Empty if its fault or step never happened."""
+        if self.find_missing_reference(when):
             return ()
 
         window_start: Micros = 0
@@ -231,7 +233,7 @@ class Timeline:
         if when.during is not None:
             window_start = max(window_start, self._start_times[when.during])
             window_end = min(window_end, self._end_times.get(when.during, window_end))
-        anchor_time = self.anchor(when)
+        anchor_time = self.find_anchor_time(when)
         if anchor_time is not None:
             window_start = max(window_start, anchor_time)
             if when.within_us is not None:
@@ -241,7 +243,7 @@ class Timeline:
             return ()
         if not when.outside_faults:
             return ((window_start, window_end),)
-        return _subtract_windows(window_start, window_end, self.faults(end))
+        return _subtract_windows(window_start, window_end, self.list_fault_periods(end))
 
     def _count_ended_faults(self) -> int:
         return sum(1 for name in self._fault_start_times if name in self._end_times)
@@ -262,12 +264,12 @@ def _subtract_windows(start: Micros, end: Micros, holes: tuple[Window, ...]) -> 
 class RunEnding:
     """How a run ended, and which offices were stopped then. For checks that query every office at the end."""
 
-    __slots__ = ("_timeline", "stopped")
+    __slots__ = ("_timeline", "stopped_offices")
     watches: Final[tuple[type[Event], ...]] = (LedgerShown, RunEnded)
 
     def __init__(self) -> None:
         self._timeline = Timeline()
-        self.stopped: dict[OfficeId, None] = {}
+        self.stopped_offices: dict[OfficeId, None] = {}
         """Offices that cannot answer at the end."""
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -275,12 +277,12 @@ class RunEnding:
         if type(event) is not LedgerShown:
             self._timeline.observe(now, event)
         elif not event.up:
-            self.stopped[event.office] = None
+            self.stopped_offices[event.office] = None
 
     def check_completed(self, end: Micros) -> CheckResult | None:
         """Return a not-tested result if the run was cut short, or None if it reached its planned end."""
-        if self._timeline.completed:
+        if self._timeline.is_run_completed:
             return None
         return build_untested_result(
-            observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+            observation_sentence("run.cut-short", why=self._timeline.end_reason or "interrupted", end=end)
         )

@@ -26,7 +26,7 @@ observation_sentence: Final = Section(OBSERVED)
 
 
 class Finding(Enum):
-    """The three results of a check. An untested check does not hold."""
+    """The three results of a check: pass, fail or not tested. An untested check does not hold."""
 
     HOLDS = "HOLDS"
     DOES_NOT_HOLD = "DOES NOT HOLD"
@@ -80,17 +80,20 @@ class Checker(Protocol):
         """Handle one event."""
         ...
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Judge all events observed in a run that ended at `end`. May be called more than once."""
         ...
 
 
 class CheckResult(Struct, frozen=True):
-    """The part of a `Verdict` that comes from the run. See `Verdict` for the fields."""
+    """The part of a `Verdict` that comes from the run.
+
+    See `Verdict` for the fields; `evaluation_count` becomes its `checks`.
+    """
 
     finding: Finding
     observed: str
-    checks: int = 1
+    evaluation_count: int = 1
     first_bad_at: Micros | None = None
     offices: tuple[OfficeId, ...] = ()
     evidence: tuple[TimedEvent, ...] = ()
@@ -105,7 +108,7 @@ def build_verdict(expectation: Expectation, result: CheckResult) -> Verdict:
         finding=result.finding,
         required=expectation.required,
         observed=result.observed,
-        checks=result.checks,
+        checks=result.evaluation_count,
         first_bad_at=result.first_bad_at,
         offices=result.offices,
         line=expectation.line,
@@ -117,7 +120,7 @@ def build_verdict(expectation: Expectation, result: CheckResult) -> Verdict:
 
 def build_untested_result(observed: str) -> CheckResult:
     """Build the result of a check that was not tested; `observed` gives the reason."""
-    return CheckResult(Finding.NOT_TESTED, observed, checks=0)
+    return CheckResult(Finding.NOT_TESTED, observed, evaluation_count=0)
 
 
 @replaceable
@@ -130,29 +133,36 @@ class FirstViolation(Struct, frozen=True):
     evidence: tuple[TimedEvent, ...]
 
 
-class CheckCount:
-    """Counts the evaluations of a check and keeps its first violation (`breach`). Later ones only follow from it."""
+class CheckTally:
+    """Counts the evaluations of a check and keeps its first violation. Later ones only follow from it."""
 
-    __slots__ = ("breach", "checks", "held", "is_excused", "missed", "untested")
+    __slots__ = (
+        "coverage_gap",
+        "evaluation_count",
+        "first_violation",
+        "is_gap_excused",
+        "success_description",
+        "untested_reason",
+    )
 
     def __init__(self) -> None:
-        self.checks = 0
-        self.breach: FirstViolation | None = None
-        self.untested = ""
+        self.evaluation_count = 0
+        self.first_violation: FirstViolation | None = None
+        self.untested_reason = ""
         """A specific reason why the guarantee was not tested."""
-        self.missed = ""
+        self.coverage_gap = ""
         """A part of the test that never happened. It makes the whole guarantee not tested."""
-        self.is_excused = False
-        """True if the guarantee itself excludes the `missed` part. A built-in guarantee then counts as idle."""
-        self.held = ""
+        self.is_gap_excused = False
+        """True if the guarantee itself excludes the `coverage_gap` part. A built-in guarantee then counts as idle."""
+        self.success_description = ""
         """A description of how the guarantee held, if it can hold in more than one way."""
 
     def record_violation(
         self, now: Micros, key: str, offices: Sequence[OfficeId], evidence: Sequence[TimedEvent], **facts: object
     ) -> None:
         """Record a violation at `now`. `key` and `facts` are passed to `observation_sentence`."""
-        if self.breach is None:
-            self.breach = FirstViolation(
+        if self.first_violation is None:
+            self.first_violation = FirstViolation(
                 now, tuple(sorted(set(offices))), observation_sentence(key, **facts), tuple(evidence)
             )
 
@@ -181,7 +191,7 @@ class Guarantee(Protocol):
         ...
 
     @property
-    def tally(self) -> CheckCount:
+    def tally(self) -> CheckTally:
         """Its evaluations and first violation so far."""
         ...
 

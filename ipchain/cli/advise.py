@@ -16,15 +16,15 @@ from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, RunsFolder, check_jobs, check_seed, flag
-from ipchain.cli.printer import Printer
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, check_jobs, check_seed, flag
+from ipchain.cli.printer import RunPrinter
 from ipchain.cli.report import Lang, Open, try_open_in_browser
 from ipchain.experiment.advice import search
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.problems import ScenarioError
 from ipchain.report.comparison.folder import save_comparison
-from ipchain.report.folder import PAGE, point_latest, prepare_runs_folder
+from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.provenance import Stopwatch
 from ipchain.scenario.needs.reading import examine_needs
 from ipchain.sentences.catalogue import parse_language
@@ -42,7 +42,7 @@ def advise(
     runs: RunsFolder = Path("runs"),
     lang: Lang = "",
     open_it: Open = False,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Recommend a configuration for the needs of a consortium."""
     language = parse_language(lang) if lang else None
@@ -54,7 +54,7 @@ def advise(
     print_problems(problems, form="text")
     prepare_runs_folder(runs)
 
-    printer = Printer(output, alone=False)
+    printer = RunPrinter(output, alone=False)
     stopwatch = Stopwatch()
     with treat_termination_as_interrupt(), open_progress_display(printer, "advising") as on_progress:
         result = search.advise(
@@ -65,11 +65,11 @@ def advise(
             progress=on_progress,
         )
 
-    invocation = stopwatch.invocation("ipchain", *sys.argv[1:])
+    invocation = stopwatch.build_invocation("ipchain", *sys.argv[1:])
     seed_option = () if seed is None else ("--seed", str(seed))
     rerun_command = shlex.join(["ipchain", "advise", file, *seed_option])
-    folder = save_comparison(result.comparison(), runs, invocation, rerun_command, language=language).folder
-    point_latest(runs, folder.name)
+    folder = save_comparison(result.build_comparison(), runs, invocation, rerun_command, language=language).folder
+    update_latest_link(runs, folder.name)
 
     exit_code = print_advice(result.advice, folder, language, printer)
     if output.json:

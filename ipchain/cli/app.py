@@ -1,4 +1,4 @@
-"""The entry point of the command line: the table of verbs, dispatch and error handling.
+"""The entry point of the command line: the table of commands, dispatch and error handling.
 
 A user's mistake gets a message; only a bug in ipchain gets a traceback. A verb's module is imported when the verb is
 called.
@@ -25,23 +25,23 @@ from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
 
 
-class Verb(Struct, frozen=True):
+class CliCommand(Struct, frozen=True):
     """A top-level command, such as `run`.
 
-    `function` is its import path, and `group` its heading in the help. `exits` describes its exit codes, and is empty
-    if it has subcommands.
+    `import_path` locates its function, and `group` is its heading in the help. `exit_codes_help` describes its exit
+    codes, and is empty if it has subcommands.
     """
 
     name: str
-    function: str
+    import_path: str
     group: str
     help: str
-    exits: str = "Exit codes: 0 done, 2 wrong usage or scenario."
+    exit_codes_help: str = "Exit codes: 0 done, 2 wrong usage or scenario."
 
 
 VERBS: Final = (
-    Verb("init", "ipchain.cli.init:init", "Start here", "Create a folder with a short example scenario."),
-    Verb(
+    CliCommand("init", "ipchain.cli.init:init", "Start here", "Create a folder with a short example scenario."),
+    CliCommand(
         "run",
         "ipchain.cli.run:run",
         "Start here",
@@ -49,23 +49,31 @@ VERBS: Final = (
         "Exit codes: 0 holds, 1 does not hold, 2 wrong usage or scenario, 3 not tested, 4 disk or memory problem, 5 "
         "nothing to run, 70 a bug in ipchain, 130 interrupted.",
     ),
-    Verb("check", "ipchain.cli.check:check", "Start here", "Find errors in scenarios without running them."),
-    Verb(
+    CliCommand("check", "ipchain.cli.check:check", "Start here", "Find errors in scenarios without running them."),
+    CliCommand(
         "list",
         "ipchain.cli.listing:show",
         "Start here",
         "List examples, offices, models, faults, checks, metrics and more.",
     ),
-    Verb("explain", "ipchain.cli.explain:explain", "Scenarios", "Explain a scenario, a keyword or an error code."),
-    Verb("scenarios", "ipchain.cli.scenarios:scenarios", "Scenarios", "Copy a shipped scenario to edit it.", exits=""),
-    Verb(
+    CliCommand(
+        "explain", "ipchain.cli.explain:explain", "Scenarios", "Explain a scenario, a keyword or an error code."
+    ),
+    CliCommand(
+        "scenarios",
+        "ipchain.cli.scenarios:scenarios",
+        "Scenarios",
+        "Copy a shipped scenario to edit it.",
+        exit_codes_help="",
+    ),
+    CliCommand(
         "import",
         "ipchain.cli.import_preview:preview",
         "Scenarios",
         "Preview which rights a scenario would import from register files.",
         "Exit codes: 0 all can be taken, 1 some records cannot, 2 wrong usage or unreadable files.",
     ),
-    Verb(
+    CliCommand(
         "advise",
         "ipchain.cli.advise:advise",
         "Scenarios",
@@ -73,14 +81,14 @@ VERBS: Final = (
         "Exit codes: 0 one fits, 1 nothing fits, 2 wrong usage or needs file, 4 disk or memory problem, 130 "
         "interrupted.",
     ),
-    Verb(
+    CliCommand(
         "report",
         "ipchain.cli.report:report",
         "Results",
         "Regenerate a run's HTML report for another language or audience.",
         "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk or memory problem.",
     ),
-    Verb(
+    CliCommand(
         "ask",
         "ipchain.cli.ask:ask",
         "Results",
@@ -88,35 +96,35 @@ VERBS: Final = (
         "Exit codes: 0 answered, whatever the answer is, 2 wrong question or damaged run folder, 4 disk or memory "
         "problem, 130 interrupted.",
     ),
-    Verb(
+    CliCommand(
         "compare",
         "ipchain.cli.compare:compare",
         "Results",
         "Show what changed between stored runs, or reanalyse a comparison.",
         "Exit codes: 0 done or holds, 1 does not hold, 2 wrong usage, 3 not tested.",
     ),
-    Verb(
+    CliCommand(
         "export",
         "ipchain.cli.export:export",
         "Results",
         "Export tables as CSV, JSON Lines or Parquet, or registers as WIPO ST.96.",
         "Exit codes: 0 done, 2 wrong usage, 4 disk problem or missing extra.",
     ),
-    Verb(
+    CliCommand(
         "archive",
         "ipchain.cli.archive:archive",
         "Results",
         "Pack runs into one file that others can cite and reproduce.",
         "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk problem, 5 no run.",
     ),
-    Verb(
+    CliCommand(
         "findings",
         "ipchain.cli.findings:findings",
         "Results",
         "Print or verify the findings of the shipped scenarios, or write the briefing.",
         "Exit codes: 0 done, 1 a run contradicts a finding, 2 wrong usage, 4 disk problem, 130 interrupted.",
     ),
-    Verb(
+    CliCommand(
         "fuzz",
         "ipchain.cli.fuzz:fuzz",
         "Protocol testing",
@@ -124,35 +132,35 @@ VERBS: Final = (
         "Exit codes: 0 all hold, 1 a violation was found, 2 wrong usage or scenario, 3 not everything was run or "
         "reached, 5 nothing to run, 70 a bug in ipchain.",
     ),
-    Verb(
+    CliCommand(
         "shrink",
         "ipchain.cli.shrink:shrink_scenario",
         "Protocol testing",
         "Reduce a failing scenario to the smallest one that fails the same check.",
         "Exit codes: 0 written, 2 wrong usage or scenario, 3 no check fails, 70 a bug in ipchain.",
     ),
-    Verb(
+    CliCommand(
         "explore",
         "ipchain.cli.explore:explore",
         "Protocol testing",
         "Model-check a protocol: try every order of events among a few offices.",
         "Exit codes: 0 no violation, 1 a violation, 2 wrong usage, 3 a saved schedule no longer applies.",
     ),
-    Verb(
+    CliCommand(
         "validate",
         "ipchain.cli.validate:validate",
         "Protocol testing",
         "Compare the protocols with their published measurements.",
         "Exit codes: 0 all hold, 1 one does not hold, 2 wrong usage, 3 one is not tested.",
     ),
-    Verb(
+    CliCommand(
         "certify",
         "ipchain.cli.certify:certify",
         "Certificates",
         "Issue certificates from a run or a running office.",
         "Exit codes: 0 written, 2 wrong usage or scenario, 3 written but not proven, 4 disk problem or no office.",
     ),
-    Verb(
+    CliCommand(
         "verify",
         "ipchain.cli.verify:verify",
         "Certificates",
@@ -160,59 +168,65 @@ VERBS: Final = (
         "Exit codes: 0 genuine by these keys (a run's keys prove nothing), 1 not genuine, 2 wrong usage or unreadable"
         " file, 3 not proven.",
     ),
-    Verb(
+    CliCommand(
         "network",
         "ipchain.cli.network:network",
         "Real offices",
         "Start and stop a network: its broker and its offices.",
-        exits="",
+        exit_codes_help="",
     ),
-    Verb(
-        "node", "ipchain.cli.node:node", "Real offices", "Run one office as a real node, and manage its keys.", exits=""
+    CliCommand(
+        "node",
+        "ipchain.cli.node:node",
+        "Real offices",
+        "Run one office as a real node, and manage its keys.",
+        exit_codes_help="",
     ),
-    Verb(
+    CliCommand(
         "consortium",
         "ipchain.cli.consortium:consortium",
         "Real offices",
         "Create and compare the consortium file that all offices share.",
-        exits="",
+        exit_codes_help="",
     ),
-    Verb(
+    CliCommand(
         "gateway",
         "ipchain.cli.gateway:gateway",
         "Real offices",
         "Serve an office's HTTP and JSON API, with a network status page.",
         "Exit codes: 2 wrong usage, 4 port or disk problem, or missing extra, 130 interrupted.",
     ),
-    Verb(
+    CliCommand(
         "contents",
         "ipchain.cli.contents:contents",
         "Real offices",
         "Deposit, read, verify and erase confidential documents.",
-        exits="",
+        exit_codes_help="",
     ),
-    Verb(
+    CliCommand(
         "replay",
         "ipchain.cli.replay:replay_lives",
         "Real offices",
         "Replay an office's recording and compare every output.",
         "Exit codes: 0 all as recorded, 1 something differs, 2 wrong usage or no recording, 5 nothing to replay.",
     ),
-    Verb(
+    CliCommand(
         "calibrate",
         "ipchain.cli.calibrate:calibrate",
         "Real offices",
         "Measure processing costs on this computer, for use in simulations.",
         "Exit codes: 0 done, 2 wrong usage or scenario, 4 system problem, such as a missing broker.",
     ),
-    Verb(
+    CliCommand(
         "doctor",
         "ipchain.cli.doctor:doctor",
         "Tools",
         "Check this computer's setup and say how to fix problems.",
         "Exit codes: 0 fit, 4 something stops ipchain from running.",
     ),
-    Verb("schema", "ipchain.cli.schema:schema", "Tools", "Print the JSON Schema of scenarios, summaries or events."),
+    CliCommand(
+        "schema", "ipchain.cli.schema:schema", "Tools", "Print the JSON Schema of scenarios, summaries or events."
+    ),
 )
 """All verbs, in the order of `ipchain --help`."""
 
@@ -292,7 +306,7 @@ def _apply_allow_code(arguments: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
 
 def _print_text(text: str) -> Exit:
     print(text)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _dispatch(arguments: tuple[str, ...]) -> Exit:
@@ -307,7 +321,7 @@ def _dispatch(arguments: tuple[str, ...]) -> Exit:
         arguments = tuple(map(resolve_latest, arguments))
 
     command = _parse_command(arguments)
-    return Exit(command() or Exit.HELD)
+    return Exit(command() or Exit.SUCCESS)
 
 
 @gc_paused()  # this imports the verb, and imports leave no garbage worth collecting
@@ -322,14 +336,14 @@ def _parse_command(arguments: tuple[str, ...]) -> Callable[[], Exit | None]:
 
     for index, verb in enumerate(VERBS):
         help_options: dict[str, Any] = {}
-        if verb.exits:
+        if verb.exit_codes_help:
             plugin_help = _ALLOW_CODE_HELP if verb.name in _VERBS_THAT_LOAD_PLUGINS else ""
-            help_options["help_epilogue"] = plugin_help + verb.exits
+            help_options["help_epilogue"] = plugin_help + verb.exit_codes_help
         if verb.name == "run":  # it has too many options to name the variable of each
             help_options["help_epilogue"] = _ENVIRONMENT_HELP + help_options["help_epilogue"]
             help_options["default_parameter"] = Parameter(show_env_var=False)
         app.command(
-            verb.function, name=verb.name, group=groups[verb.group], sort_key=index, help=verb.help, **help_options
+            verb.import_path, name=verb.name, group=groups[verb.group], sort_key=index, help=verb.help, **help_options
         )
 
     try:
@@ -380,25 +394,25 @@ def _report_error(error: Exception, arguments: tuple[str, ...]) -> Exit:
         case ScenarioError():
             return _report_scenario_error(error, arguments)
         case UsageError():
-            return _report_expected_error(error, Exit.USAGE)
+            return _report_expected_error(error, Exit.USAGE_ERROR)
         case NothingToRun():
-            return _report_expected_error(error, Exit.NOTHING)
+            return _report_expected_error(error, Exit.NOTHING_TO_RUN)
         case BrokenPipeError():
             # The pipe was closed (`ipchain list offices | head`). Suppress output, including the final flush.
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-            return Exit.COMPUTER
+            return Exit.COMPUTER_ERROR
         case OSError(errno=errno.ENAMETOOLONG):
             # No file can have this name, so it is a usage error.
             name = str(error.filename)
             usage_error = UsageError(
                 f"there is nothing called '{truncate(name)}': a name of {len(name):,} characters is too long"
             )
-            return _report_expected_error(usage_error, Exit.USAGE)
+            return _report_expected_error(usage_error, Exit.USAGE_ERROR)
         case ComputerError() | OSError():
-            return _report_expected_error(error, Exit.COMPUTER)
+            return _report_expected_error(error, Exit.COMPUTER_ERROR)
         case MemoryError():
             _print_error("this computer does not have enough memory for this run")
-            return Exit.COMPUTER
+            return Exit.COMPUTER_ERROR
         case _:
             return _report_bug()
 
@@ -421,12 +435,12 @@ def _report_scenario_error(error: ScenarioError, arguments: tuple[str, ...]) -> 
         print_problems(error.problems, "json")
     elif os.environ.get("GITHUB_ACTIONS") == "true":
         print_problems(error.problems, "github")
-    return Exit.USAGE
+    return Exit.USAGE_ERROR
 
 
 def _report_bug() -> Exit:
-    _print_error(f"{traceback.format_exc()}\n{_BUG_MESSAGE} (exit {Exit.OUR_FAULT.value})")
-    return Exit.OUR_FAULT
+    _print_error(f"{traceback.format_exc()}\n{_BUG_MESSAGE} (exit {Exit.INTERNAL_ERROR.value})")
+    return Exit.INTERNAL_ERROR
 
 
 def _print_error(text: str) -> None:

@@ -33,7 +33,7 @@ def archive(
     citation = build_citation(folders, title, [author.strip() for author in authors if author.strip()])
     write_archive(path, folders, citation)
     if quiet:
-        return Exit.HELD
+        return Exit.SUCCESS
 
     lines = [f"{path}  {path.stat().st_size / 1000:,.0f} kB"]
     for name, run in citation.runs.items():
@@ -43,7 +43,7 @@ def archive(
         lines.append("The scenarios name no author; add --author NAME.")
     lines.append("Give this file to 'ipchain run' to repeat its runs.")
     print("\n".join(map(escape_controls, lines)))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _choose_path(out: Path | None, default_name: str) -> Path:

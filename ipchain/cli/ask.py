@@ -22,10 +22,10 @@ from ipchain.answers.compose import list_warnings
 from ipchain.answers.model import Asked, Rerun
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, RunsFolder, flag
-from ipchain.cli.printer import Printer
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
+from ipchain.cli.printer import RunPrinter
 from ipchain.errors import UsageError
-from ipchain.report.data.stored import StoredFacts
+from ipchain.report.data.stored import StoredRunLoader
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.folder import resolve_latest
@@ -66,7 +66,7 @@ def ask(
     why: Annotated[bool, flag("--why", help="Search for the steps, faults and settings that decide.")] = False,
     lang: Annotated[str, flag("--lang", help="The language of the answer: en or zh.")] = "",
     runs: RunsFolder = _RUNS,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Put a question to a stored run, or list the questions that it can answer."""
     requested_language = parse_language(lang) if lang else None
@@ -90,14 +90,16 @@ def ask(
     if (is_list or not question_kind) and (slots or but_for or why):
         raise UsageError(f"these options need a question, such as 'owner RIGHT' or 'outcome STEP'{hint}")
 
-    terminal = Printer(output, alone=True).terminal
+    terminal = RunPrinter(output, alone=True).terminal
     with gc_paused():
-        stored = StoredFacts(folder, lambda note: output.quiet or print(note, file=sys.stderr))
+        stored = StoredRunLoader(folder, lambda note: output.quiet or print(note, file=sys.stderr))
         language = requested_language or language_or_english(stored.scenario.language)
 
     response: Asked | Offers
     if question_kind is None or is_list:
-        response = list_answerable_questions(stored.facts(), partial(_format_ask_command, command), question_kind or "")
+        response = list_answerable_questions(
+            stored.load_facts(), partial(_format_ask_command, command), question_kind or ""
+        )
         response = replace(response, rerun=stored.rerun)
         list_all = bool(question_kind or output.verbose)
         lines: Iterable[Block] = _describe_offers(response, language, command, list_all=list_all)
@@ -107,7 +109,7 @@ def ask(
         except UsageError as error:
             raise UsageError(f"{error}{hint}") from None
         needs_rerun = bool(but_for or why)
-        facts = stored.played() if needs_rerun else stored.facts()
+        facts = stored.run_again() if needs_rerun else stored.load_facts()
         response = replace(answer_question(facts, question, searches=why), rerun=stored.rerun)
 
         # The folder lacks the sizes of the stores, and has a checker's observations only in English. A rerun has both.
@@ -115,22 +117,22 @@ def ask(
             is_incomplete = response.value == "unknown"
         else:
             is_incomplete = question_kind == "always" and language != ENGLISH
-        if is_incomplete and response.value != "yes" and not needs_rerun and stored.repeats():
+        if is_incomplete and response.value != "yes" and not needs_rerun and stored.try_run_again():
             # A translation is no reason to answer for a run that ended differently.
             has_other_outcomes = stored.rerun is not None and bool(stored.rerun.differences)
             if question.name in OFFICE_COST_METRICS or not has_other_outcomes:
-                facts = stored.played()
+                facts = stored.run_again()
                 response = replace(answer_question(facts, question), rerun=stored.rerun)
 
-        terminal.draw(Paragraph(warning.in_language(language), "bad") for warning in list_warnings(facts))
+        terminal.print_blocks(Paragraph(warning.in_language(language), "bad") for warning in list_warnings(facts))
         lines = format_explained_question(response, language, verbose=1)
 
     if output.json:
         print_json(encode_json_file(response))
     elif not output.quiet:
-        terminal.draw(_describe_rerun(response.rerun, language))
-        terminal.draw(lines)
-    return Exit.HELD
+        terminal.print_blocks(_describe_rerun(response.rerun, language))
+        terminal.print_blocks(lines)
+    return Exit.SUCCESS
 
 
 def _describe_rerun(rerun: Rerun | None, language: Language) -> Iterator[Paragraph]:

@@ -25,7 +25,7 @@ from ipchain.node.first_store import format_new_key_command
 from ipchain.node.keys import read_consortium
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import copy_store, restore_store
-from ipchain.node.storage.vault import count_changed
+from ipchain.node.storage.vault import count_damaged_deposits
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.sentences.visible_text import escape_controls
 
@@ -67,7 +67,7 @@ def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Da
         problem = asyncio.run(back_up_running_office())
     except OfficeGone:
         copy_store(data_folder, to)
-        damaged_count = count_changed(FolderOnDisk(data_folder))
+        damaged_count = count_damaged_deposits(FolderOnDisk(data_folder))
         problem = ""
         if damaged_count:
             problem = (
@@ -80,9 +80,9 @@ def backup(office: Office, to: BackupFile, /, *, folder: Folder = None, data: Da
     if problem:
         print(escape_controls(f"{summary}, with the ledger of {office}, but NOT complete: {problem}"))
         print("Keep older backups until that is repaired, and then make a new one.")
-        return Exit.NOT_HELD
+        return Exit.FAILURE
     print(escape_controls(f"{summary}, with all that {office} had recorded"))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _copy_durably(source: Path, destination: Path) -> None:
@@ -120,7 +120,9 @@ def restore(
         raise UsageError(f"there is no file {copy}; name one that 'ipchain node backup' made")
 
     member = OfficeId(office)
-    restore_store(copy, data_folder, StoreIdentity(consortium_file.network, member, consortium_file.store_key(member)))
+    restore_store(
+        copy, data_folder, StoreIdentity(consortium_file.network, member, consortium_file.find_store_key(member))
+    )
 
     summary = f"{office} has its records of the copy again, in {data_folder}; run 'ipchain node' without --new"
     print(escape_controls(summary))
@@ -128,7 +130,7 @@ def restore(
     new_key_advice = format_new_key_command(office, office_folder / "keys", str(consortium))
     print(escape_controls(f"It votes again under a new key: {new_key_advice}"))
     print("Stop every office before that; docs/operating.md, 'Lost disk', has the steps.")
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _find_office_folder(office: str, folder: Path | None) -> Path:

@@ -15,12 +15,12 @@ import msgspec
 from ipchain.cli.diagnostics import print_ignored_settings
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.cli.scenarios import write_files
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.calibration import Fidelity, LatencyPair, compare_ledgers
+from ipchain.experiment.calibration import LatencyComparison, LatencyPair, compare_ledgers
 from ipchain.experiment.transports import Speed
-from ipchain.node.measured_costs import ROUNDS, Costs, measure_costs
+from ipchain.node.measured_costs import ROUNDS, MeasuredCosts, measure_costs
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.costs import format_prices
 from ipchain.scenario.yaml.writing import quote_if_needed
@@ -55,7 +55,7 @@ def calibrate(
         Path | None, flag("--costs", help="Also write the processor's costs as a file for 'costs' in a scenario.")
     ] = None,
     force: Force = False,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Measure what signing, the disk and the broker cost here, for simulations."""
     if not disk.is_dir():
@@ -70,7 +70,7 @@ def calibrate(
         print("\n".join(_describe_costs(costs, costs_file)))
 
     speed: Speed = Fraction(1) if transport == "mqtt" else "max"
-    comparisons: list[Fidelity] = []
+    comparisons: list[LatencyComparison] = []
     for scenario in scenarios:
         comparisons += compare_ledgers(scenario, costs, transport, speed)
     if output.json:
@@ -79,7 +79,7 @@ def calibrate(
         print("\n".join(("", *_format_latency_table(comparisons, transport))))
     if out is not None:
         write_files({out: "\n".join(_format_markdown_report(costs, comparisons, transport)).encode()}, force=force)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _create_scratch_folder(disk: Path) -> "tempfile.TemporaryDirectory[str]":
@@ -89,7 +89,7 @@ def _create_scratch_folder(disk: Path) -> "tempfile.TemporaryDirectory[str]":
         raise ComputerError(f"cannot write in {disk}: {error.strerror}; name another folder with --disk") from error
 
 
-def _describe_costs(costs: Costs, costs_file: Path | None) -> Iterator[str]:
+def _describe_costs(costs: MeasuredCosts, costs_file: Path | None) -> Iterator[str]:
     yield f"On this computer, median of {ROUNDS}; messages through {costs.broker}:"
     for name, label in _COST_LABELS.items():
         yield f"  {label:<30} {_format_duration(getattr(costs, name)):>10}"
@@ -98,7 +98,7 @@ def _describe_costs(costs: Costs, costs_file: Path | None) -> Iterator[str]:
     yield "  network:"
     yield f"    disk: {costs.disk_us} us"
     if costs_file is None:
-        yield f"    handling: {costs.handling_us('mqtt')} us"
+        yield f"    handling: {costs.compute_handling_us('mqtt')} us"
         yield "With '--costs FILE', it also writes what occupies a processor, so that throughput can saturate."
         return
     # The costs file already covers the time to seal and open a frame, so only the broker's hop remains.
@@ -108,7 +108,7 @@ def _describe_costs(costs: Costs, costs_file: Path | None) -> Iterator[str]:
     yield "The file belongs into the scenario's folder."
 
 
-def _format_costs_file(costs: Costs) -> Iterator[str]:
+def _format_costs_file(costs: MeasuredCosts) -> Iterator[str]:
     yield f"# What the work of an office costs on one computer: medians of {ROUNDS}, from 'ipchain calibrate'."
     yield from (f"{key}: {text}" for key, text in format_prices(costs.prices).items())
     yield "multicast: yes  # the broker makes the copies"
@@ -119,7 +119,7 @@ def _format_duration(ns: int) -> str:
     return f"{ns / 1000:.1f} us" if ns < 1_000_000 else f"{ns / 1_000_000:.2f} ms"
 
 
-def _format_latency_table(comparisons: list[Fidelity], transport: str) -> Iterator[str]:
+def _format_latency_table(comparisons: list[LatencyComparison], transport: str) -> Iterator[str]:
     yield "Time until a request is final:"
     yield f"  {'scenario':<26} {'':<7} {'simulated':>12} {'live':>12} {'off by':>8}"
     for comparison in comparisons:
@@ -135,15 +135,17 @@ def _format_latency_table(comparisons: list[Fidelity], transport: str) -> Iterat
 def _format_latency_cells(pair: LatencyPair) -> str:
     simulated = _format_duration(pair.simulated_us * 1000)
     live = _format_duration(pair.live_us * 1000)
-    deviation = f"{float(pair.off):+.1%}"
+    deviation = f"{float(pair.relative_error):+.1%}"
     return f"{simulated:>12} {live:>12} {deviation:>8}"
 
 
 def _format_deviation_flag(pair: LatencyPair) -> str:
-    return "  too far" if pair.is_near is False else ""
+    return "  too far" if pair.is_within_tolerance is False else ""
 
 
-def _format_markdown_report(costs: Costs, comparisons: list[Fidelity], transport: str) -> Iterator[str]:
+def _format_markdown_report(
+    costs: MeasuredCosts, comparisons: list[LatencyComparison], transport: str
+) -> Iterator[str]:
     yield "# What offices cost here, and how near the simulation comes"
     yield ""
     yield "Simulated, no legal effect."
@@ -164,6 +166,6 @@ def _format_markdown_report(costs: Costs, comparisons: list[Fidelity], transport
         for pair in comparison.pairs:
             simulated = _format_duration(pair.simulated_us * 1000)
             live = _format_duration(pair.live_us * 1000)
-            deviation = f"{float(pair.off):+.1%}{_format_deviation_flag(pair)}{late_note}"
+            deviation = f"{float(pair.relative_error):+.1%}{_format_deviation_flag(pair)}{late_note}"
             yield f"| {comparison.scenario} | {pair.stat} | {simulated} | {live} | {deviation} | {requests} |"
     yield ""

@@ -10,14 +10,14 @@ from cyclopts import Parameter
 
 from ipchain.cli.diagnostics import ProblemFormat, print_problems
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import DEFAULT_OUTPUT, AllowLarge, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, AllowLarge, OutputOptions, flag
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import find_scenario_files
 from ipchain.problems import IGNORED_OPTION_CODE, SPELLING_CODE, Problem, has_errors, in_order
 from ipchain.report.folder import check_writable, write_atomically
-from ipchain.report.github import is_github
+from ipchain.report.github import is_github_actions
 from ipchain.scenario.checking.estimate import estimate_run_cost, sum_sequential_costs
-from ipchain.scenario.checking.left_out import describe_omissions
+from ipchain.scenario.checking.left_out import describe_law_simplifications
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.describing.law_changes import describe_law_changes
 from ipchain.scenario.files import NEEDS_SUFFIX, SUFFIX, find_scenario, is_needs_file
@@ -42,7 +42,7 @@ def check(
     fix: Annotated[bool, flag("--fix", help="Rewrite the files as they were understood; comments stay.")] = False,
     allow_large: AllowLarge = False,
     form: Annotated[ProblemFormat | None, flag("--format", help="The format of the messages.")] = None,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Report errors and advice for scenarios without running them."""
     names = tuple(find_scenario_files(files, (SUFFIX, NEEDS_SUFFIX)))
@@ -70,20 +70,20 @@ def check(
                 _print_scenario_summary(name, content)
 
     if has_errors(problems):
-        return Exit.USAGE
+        return Exit.USAGE_ERROR
     if strict and any(problem.code not in {IGNORED_OPTION_CODE, SPELLING_CODE} for problem in problems):
-        return Exit.USAGE
-    return Exit.HELD
+        return Exit.USAGE_ERROR
+    return Exit.SUCCESS
 
 
-def _choose_format(output: Output) -> ProblemFormat:
+def _choose_format(output: OutputOptions) -> ProblemFormat:
     if output.json:
         return "json"
-    return "github" if is_github(os.environ) else "text"
+    return "github" if is_github_actions(os.environ) else "text"
 
 
 def _print_needs_summary(name: str, needs: Needs) -> None:
-    requirements = "; ".join(NEEDS[need].said(value) for need, value in needs.wanted.items()) or "no need"
+    requirements = "; ".join(NEEDS[need].describe(value) for need, value in needs.requirements.items()) or "no need"
     print(escape_controls(f"{name}: no errors; {format_count(len(needs.members), 'office')}; {requirements}."))
 
 
@@ -93,7 +93,7 @@ def _print_scenario_summary(name: str, scenario: Scenario) -> None:
         for sentence in describe_comparison(scenario.compare):
             print(escape_controls(f"  {sentence}"))
 
-    omissions = (as_sentence(omission).en for omission in describe_omissions(scenario))
+    omissions = (as_sentence(omission).en for omission in describe_law_simplifications(scenario))
     for sentence in (
         *describe_votes(scenario),
         *omissions,

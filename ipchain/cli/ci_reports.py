@@ -18,7 +18,7 @@ from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.document.blocks import Paragraph, Strong
 from ipchain.report.document.markdown import render_markdown
 from ipchain.report.folder import check_writable, write_atomically
-from ipchain.report.github import append_job_summary, is_github
+from ipchain.report.github import append_job_summary, is_github_actions
 from ipchain.report.junit import JUnitSuite, format_command_junit, format_junit, merge_junit
 from ipchain.report.markdown import format_runs_markdown
 
@@ -49,7 +49,7 @@ class CiReports:
         markdown = self._format_markdown(errors)
         if self._markdown_file is not None:
             write_atomically(self._markdown_file, markdown, _SUGGESTED_ALTERNATIVE)
-        if is_github(os.environ) and not self._has_job_summary:
+        if is_github_actions(os.environ) and not self._has_job_summary:
             self._has_job_summary = True
             append_job_summary(os.environ, markdown)
 
@@ -63,7 +63,9 @@ class CiReports:
             self.write([f"The command did not finish: {' '.join(reason.split())}"])
 
     def _format_junit(self, errors: Sequence[Alert]) -> bytes:
-        suites = [JUnitSuite(run.shown.summary, run.planned.scenario, run.shown.took_us) for run in self.runs]
+        suites = [
+            JUnitSuite(run.printable.summary, run.planned_run.scenario, run.printable.took_us) for run in self.runs
+        ]
         documents = [format_junit(suites), *(comparison.junit for comparison in self.comparisons)]
         if errors:
             documents.append(format_command_junit(errors))
@@ -74,21 +76,21 @@ class CiReports:
         sections = [render_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
 
         if self.runs:
-            scenario_paths = {run.planned.scenario for run in self.runs}
+            scenario_paths = {run.planned_run.scenario for run in self.runs}
             name_counts = Counter(Path(path).name for path in scenario_paths)
             pages = []
             for run in self.runs:
-                path = Path(run.planned.scenario)
+                path = Path(run.planned_run.scenario)
                 label = path.name if name_counts[path.name] == 1 else str(path)
-                pages.append((run.shown.summary, label))
-            sections.append(format_runs_markdown(pages, self.runs[0].shown.language))
+                pages.append((run.printable.summary, label))
+            sections.append(format_runs_markdown(pages, self.runs[0].printable.language))
 
         return "\n".join([*sections, *(comparison.markdown for comparison in self.comparisons)])
 
     def _describe_alerts(self) -> Iterator[str]:
         for run in self.runs:
-            origin = run.shown.summary.made_from
-            for alert in find_run_alerts(run.shown.summary):
+            origin = run.printable.summary.made_from
+            for alert in find_run_alerts(run.printable.summary):
                 yield f"{origin.scenario}, seed {origin.seed}: {alert.message}"
         for comparison in self.comparisons:
             yield from comparison.alerts

@@ -13,7 +13,7 @@ from ipchain.answers.what_changed import WhatChanged, what_changed
 from ipchain.cli.comparisons import find_comparison_exit_code
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
 from ipchain.problems import InvalidValue
@@ -28,7 +28,7 @@ from ipchain.report.comparison.terminal import (
 )
 from ipchain.report.data.stored import restore_facts
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import BLANK, Terminal
+from ipchain.report.document.terminal import BLANK, TerminalRenderer
 from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.scenario.sections.comparison import Compared
@@ -51,7 +51,7 @@ def compare(
     ] = "",
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
     lang: Annotated[str, flag("--lang", help="The language of what changed between two runs: en or zh.")] = "",
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Compare stored runs with confidence intervals, or analyse a stored comparison again.
 
@@ -69,23 +69,23 @@ def compare(
 
     summaries = [read_summary(run) for run in runs]
     table = compare_stored_runs(summaries, baseline, lambda available: _parse_metrics(metrics, available))
-    terminal = Terminal(sys.stderr if output.json else sys.stdout, colour=False)
+    terminal = TerminalRenderer(sys.stderr if output.json else sys.stdout, colour=False)
     if len(runs) == 2 and (output.json or not output.quiet):
         is_baseline_first = table.baseline == table.cells[0].name
         changes, lines = _find_changes(runs if is_baseline_first else runs[::-1], language, output)
         table = replace(table, what_changed=changes)
-        terminal.draw(() if output.quiet else (*map(Paragraph, lines), BLANK))
+        terminal.print_blocks(() if output.quiet else (*map(Paragraph, lines), BLANK))
 
     if not output.quiet:
-        terminal.draw(format_cell_verdict_lines(table))
-        terminal.draw(format_metric_tables(table.figures, table.baseline, table.confidence))
+        terminal.print_blocks(format_cell_verdict_lines(table))
+        terminal.print_blocks(format_metric_tables(table.figures, table.baseline, table.confidence))
     if output.json:
         print_json(encode_json_file(table))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _find_changes(
-    folders: Sequence[Path], language: Language | None, output: Output
+    folders: Sequence[Path], language: Language | None, output: OutputOptions
 ) -> tuple[WhatChanged | None, list[str]]:
     """Return what changed from the first run to the second, and the lines that describe it.
 
@@ -110,7 +110,7 @@ def _find_changes(
     return changes, [heading, *(f"  {line}" for line in changes.lines(language, max_changes))]
 
 
-def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path | None, output: Output) -> Exit:
+def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path | None, output: OutputOptions) -> Exit:
     comparison = read_comparison(folder)
     if baseline and baseline not in comparison.cells:
         hint = did_you_mean(baseline, comparison.cells) or f"cells: {', '.join(comparison.cells)}"
@@ -118,10 +118,12 @@ def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path |
     selected_metrics = _parse_metrics(metrics, list_metric_names(comparison.runs)) or None
     summary = summarize_comparison(comparison, figures=selected_metrics, baseline=baseline or None)
 
-    terminal = Terminal(sys.stderr if output.json else sys.stdout, colour=False)
+    terminal = TerminalRenderer(sys.stderr if output.json else sys.stdout, colour=False)
     if not output.quiet:
-        terminal.draw(format_comparison_answer(summary))
-        terminal.draw(format_comparison_results(summary, made=0, took_us=0, verbose=output.verbose, tables=True))
+        terminal.print_blocks(format_comparison_answer(summary))
+        terminal.print_blocks(
+            format_comparison_results(summary, made=0, took_us=0, verbose=output.verbose, tables=True)
+        )
     if out is not None:
         command = ["ipchain", "compare", str(folder)]
         if baseline:
@@ -129,8 +131,8 @@ def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path |
         if metrics:
             command += ["--metrics", metrics]
         write_analysis(comparison, summary, out, shlex.join(command))
-        terminal.draw([Paragraph(f"  written to {out}")])
-    terminal.draw(format_register_warning(summary))
+        terminal.print_blocks([Paragraph(f"  written to {out}")])
+    terminal.print_blocks(format_register_warning(summary))
     if output.json:
         print_json(encode_json_file(summary))
     return find_comparison_exit_code(summary)

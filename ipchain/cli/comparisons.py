@@ -18,7 +18,7 @@ from typing import Final
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings
-from ipchain.cli.printer import Printer, describe_transport
+from ipchain.cli.printer import RunPrinter, describe_transport
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
 from ipchain.experiment.comparisons.finished_runs import RunCache
@@ -45,7 +45,7 @@ from ipchain.report.comparison.terminal import (
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
-from ipchain.report.github import is_github
+from ipchain.report.github import is_github_actions
 from ipchain.report.provenance import Stopwatch
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.sentences.catalogue import Language, language_or_english
@@ -67,24 +67,24 @@ class ExecutionOptions:
     scheduler: str
     budget_us: Micros | None
     fail_fast: bool
-    fresh: bool
+    ignores_cache: bool
 
 
 def run_comparison(
-    planned: PlannedComparison, settings: RunSettings, options: ExecutionOptions, printer: Printer
+    planned: PlannedComparison, settings: RunSettings, options: ExecutionOptions, printer: RunPrinter
 ) -> FinishedComparison:
     """Run, save and print one comparison."""
     quiet = printer.output.quiet
-    draw = printer.terminal.draw
+    draw = printer.terminal.print_blocks
     heading = format_comparison_header(planned, VERSION, describe_transport(settings))
-    printer.announce(settings, planned.scenario.duration_us * planned.runs)
+    printer.announce_duration(settings, planned.scenario.duration_us * planned.run_count)
     rerun_command = planned.command or format_comparison_command(planned, settings)
     with open_progress_display(printer, "comparing") as on_progress:
         comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress)
 
     summary = saved.summary
     exit_code = find_comparison_exit_code(summary)
-    junit = build_comparison_junit(summary, saved.advice, planned.named, rerun_command)
+    junit = build_comparison_junit(summary, saved.advice, planned.name_or_path, rerun_command)
     markdown = format_comparison_markdown(summary, rerun_command)
     if saved.advice is not None:
         exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
@@ -92,19 +92,21 @@ def run_comparison(
 
     if not quiet:
         draw((*format_comparison_answer(summary), heading))
-    printer.print_lines(f"  damaged: {damaged}" for damaged in comparison.damaged)
+    printer.print_lines(f"  damaged: {damaged}" for damaged in comparison.damaged_records)
     if not quiet:
         draw(
-            format_comparison_results(summary, made=comparison.made, took_us=elapsed_us, verbose=printer.output.verbose)
+            format_comparison_results(
+                summary, made=comparison.new_run_count, took_us=elapsed_us, verbose=printer.output.verbose
+            )
         )
         if saved.outcome == "identical":
             printer.print_lines([f"  Identical to the comparison that was in {saved.folder}."])
         elif summary.beside:
             printer.print_lines([f"  Beside {summary.beside}, which has other inputs."])
-    if not quiet or exit_code is not Exit.HELD:
+    if not quiet or exit_code is not Exit.SUCCESS:
         draw(format_comparison_conclusion(summary, saved.folder, rerun_command, exit_code.value))
-    if is_github(os.environ):
-        printer.print_lines(format_annotations(summary, planned.named))
+    if is_github_actions(os.environ):
+        printer.print_lines(format_annotations(summary, planned.name_or_path))
 
     alerts = tuple(_describe_alerts(summary))
     if quiet:
@@ -120,7 +122,7 @@ def _describe_alerts(summary: ComparisonSummary) -> Iterator[str]:
             yield f"{summary.made_from.scenario}, {cell}: {alert.message}"
 
 
-def open_progress_display(printer: Printer, name: str) -> AbstractContextManager[progress.OnProgress]:
+def open_progress_display(printer: RunPrinter, name: str) -> AbstractContextManager[progress.OnProgress]:
     """Open a progress bar on a terminal, or else plain lines on standard error. Show nothing under `--quiet`."""
     if printer.output.quiet:
         return nullcontext(progress.ignore_progress)
@@ -129,17 +131,17 @@ def open_progress_display(printer: Printer, name: str) -> AbstractContextManager
     return progress.show_progress_lines(sys.stderr, name)
 
 
-def print_advice(advice: Advice, folder: Path, language: Language | None, printer: Printer) -> Exit:
+def print_advice(advice: Advice, folder: Path, language: Language | None, printer: RunPrinter) -> Exit:
     """Print saved advice, and return its exit code: success if a configuration fits, even if other trials failed."""
     language = language or language_or_english(advice.language)
     if not printer.output.quiet or not advice.fits:
-        printer.terminal.draw(
+        printer.terminal.print_blocks(
             [Paragraph(describe_recommendation(advice).text(language), "strong" if advice.fits else "bad")]
         )
     if not printer.output.quiet:
-        printer.terminal.draw(render_advice_lines(advice, language))
+        printer.terminal.print_blocks(render_advice_lines(advice, language))
         printer.print_lines([f"  {folder / PAGE}"])
-    return Exit.HELD if advice.fits else Exit.NOT_HELD
+    return Exit.SUCCESS if advice.fits else Exit.FAILURE
 
 
 def _run_and_save(
@@ -154,7 +156,9 @@ def _run_and_save(
     Return the comparison, what was saved, and the elapsed time. Raises ComputerError and InvariantViolation.
     """
     stopwatch = Stopwatch()
-    cache = RunCache(build_cache_path(planned.scenario.name, select_source_to_store(planned.scenario), settings.runs))
+    cache = RunCache(
+        build_cache_path(planned.scenario.name, select_source_to_store(planned.scenario), settings.runs_folder)
+    )
     comparison = compare(
         planned.scenario,
         cells=[cell.choice for cell in planned.cells],
@@ -165,7 +169,7 @@ def _run_and_save(
         speed=settings.speed,
         strict=settings.strict,
         cache=cache,
-        fresh=options.fresh,
+        fresh=options.ignores_cache,
         budget_us=options.budget_us,
         fail_fast=options.fail_fast,
         allow_large=planned.selection.allow_large,
@@ -173,17 +177,23 @@ def _run_and_save(
         reader=build_short_reply,
     )
 
-    staging_folder = settings.runs / f".{slugify(planned.scenario.name, MAX_NAME_LENGTH)}.kept"
+    staging_folder = settings.runs_folder / f".{slugify(planned.scenario.name, MAX_NAME_LENGTH)}.kept"
     try:
         _save_full_runs(comparison, settings, options, staging_folder)
-        invocation = stopwatch.invocation(*settings.command)
+        invocation = stopwatch.build_invocation(*settings.command)
         full_runs_folder = staging_folder if staging_folder.is_dir() else None
         saved = save_comparison(
-            comparison, settings.runs, invocation, rerun_command, full_runs_folder, settings.language, planned.advice
+            comparison,
+            settings.runs_folder,
+            invocation,
+            rerun_command,
+            full_runs_folder,
+            settings.language,
+            planned.advice,
         )
     finally:
         remove_staging_folder(staging_folder)
-    return comparison, saved, invocation.took_us
+    return comparison, saved, invocation.wall_time_us
 
 
 def find_comparison_exit_code(summary: ComparisonSummary) -> Exit:
@@ -191,17 +201,17 @@ def find_comparison_exit_code(summary: ComparisonSummary) -> Exit:
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED
     if summary.verdict == "does-not-hold":
-        return Exit.NOT_HELD
+        return Exit.FAILURE
     if summary.verdict == "not-tested" or summary.left_over:
         return Exit.NOT_TESTED
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def format_comparison_command(planned: PlannedComparison, settings: RunSettings) -> str:
     """Format the command that reproduces this comparison."""
     selection = planned.selection
-    arguments = ["ipchain", "run", planned.named]
-    for choice in selection.where:
+    arguments = ["ipchain", "run", planned.name_or_path]
+    for choice in selection.cell_filters:
         arguments += ["--where", choice]
     if selection.seeds:
         arguments += ["--seeds", ",".join(_format_seed_ranges(selection.seeds))]
@@ -233,7 +243,7 @@ def _save_full_runs(
 ) -> None:
     """Save the selected runs in full by running them again. Live runs cannot be repeated, and are skipped."""
     remove_staging_folder(staging_folder)
-    keep_trace = settings.keep_trace or ("none" if comparison.comparing.needs else "failures")
+    keep_trace = settings.keep_trace or ("none" if comparison.plan.needs else "failures")
     selected_runs = tuple(_select_runs_to_save(comparison, keep_trace))
     if not selected_runs or comparison.ended == "interrupted" or comparison.transport != "simulated":
         return
@@ -249,11 +259,11 @@ def _save_full_runs(
 def _select_runs_to_save(comparison: Comparison, keep_trace: KeepTrace) -> Iterator[tuple[str, int]]:
     """Yield the cell and seed of each run that gets a full folder."""
     for cell in comparison.cells:
-        complete_runs = [run for run in comparison.runs_of(cell) if run.is_whole]
+        complete_runs = [run for run in comparison.list_runs(cell) if run.is_whole]
         if keep_trace == "all":
             yield from ((cell, run.seed) for run in complete_runs)
         elif keep_trace == "failures":
-            failed_runs = [run for run in complete_runs if comparison.word_of(run) == "does-not-hold"]
+            failed_runs = [run for run in complete_runs if comparison.get_run_verdict(run) == "does-not-hold"]
             yield from ((cell, run.seed) for run in failed_runs[:MAX_SAVED_FAILURES])
 
 

@@ -18,7 +18,7 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import format_did, parse_did
 from ipchain.identity.did import resolve as resolve_did
 from ipchain.identity.key_changes import RotateKey
-from ipchain.identity.key_history import Renewal
+from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys import (
     ConsortiumFile,
@@ -63,7 +63,7 @@ def make(
     _write_file(out, consortium_file)
     print(escape_controls(f"made {out} with {len(members)} offices"))
     _print_summary(consortium_file)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @consortium.command
@@ -89,7 +89,7 @@ def renew(
     _write_file(out or file, new_file)
     print(escape_controls(f"renewed {out or file}"))
     _print_summary(new_file)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @consortium.command
@@ -104,20 +104,22 @@ def show(
     office_card = read_card(card) if card is not None else None
     _print_summary(consortium_file)
     if office_card is None:
-        return Exit.HELD
+        return Exit.SUCCESS
 
     office = office_card.office
-    tenures = consortium_file.history.tenures
+    tenures = consortium_file.key_history.tenures
     recorded_keys = {tenure.key for role in KeyRole for tenure in tenures.get((office, role), ())}
-    card_keys = {role: office_card.keys.of(role) for role in KeyRole}
+    card_keys = {role: office_card.keys.get_key(role) for role in KeyRole}
     if office_card.network != consortium_file.network or not recorded_keys.issuperset(card_keys.values()):
         print(escape_controls(f"The keys of {format_did(office_card.network, office)} on {card} are not in it."))
-        return Exit.NOT_HELD
+        return Exit.FAILURE
 
-    outdated_roles = [role.value for role, key in card_keys.items() if consortium_file.key_of(office, role) != key]
+    outdated_roles = [
+        role.value for role, key in card_keys.items() if consortium_file.get_public_key(office, role) != key
+    ]
     remark = f", but replaced or revoked since: {', '.join(outdated_roles)}" if outdated_roles else ""
     print(escape_controls(f"The keys of {office} are in it{remark}."))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @consortium.command
@@ -131,18 +133,18 @@ def resolve(
     """Print the DID document of an office as JSON, with the keys it had at a block."""
     consortium_file = read_consortium(file)
     did_parts = parse_did(did)
-    key_height = consortium_file.epochs[-1] if height is None else height
+    key_height = consortium_file.epoch_start_heights[-1] if height is None else height
 
     document = None
     if did_parts is not None:
         network, office = did_parts
         if network == consortium_file.network:
-            document = resolve_did(consortium_file.history, office, key_height)
+            document = resolve_did(consortium_file.key_history, office, key_height)
     if document is None:
         members = ", ".join(consortium_file.members)
         raise UsageError(f"'{did}' is no member of '{consortium_file.network}'; there are {members}")
     print_json(msgspec.json.format(msgspec.json.encode(document), indent=2))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 consortium.command(keys)
@@ -164,11 +166,11 @@ def _print_summary(file: ConsortiumFile) -> None:
     print(escape_controls(f"fingerprint  {file.fingerprint}   (the same at every office, or do not start)"))
 
 
-def _describe_key_change(renewal: Renewal) -> str:
-    change = renewal.signed.change
+def _describe_key_change(renewal: KeyRenewal) -> str:
+    change = renewal.signed_change.change
     subject = f"{change.role.value} key of {change.office}"
     if isinstance(change, RotateKey):
-        return f"{subject}: another one after block {renewal.after}"
+        return f"{subject}: another one after block {renewal.after_height}"
     contested_after = change.contested_after
     remark = "" if contested_after is None else f"; its entries after block {contested_after} can be contested"
-    return f"{subject}: none after block {renewal.after}{remark}"
+    return f"{subject}: none after block {renewal.after_height}{remark}"

@@ -28,7 +28,7 @@ from ipchain.cli.running_office import (
     to_usage_error,
 )
 from ipchain.errors import ComputerError, UsageError
-from ipchain.identity.confidential import MAX_TEXT_BYTES, Fingerprint
+from ipchain.identity.confidential import MAX_TEXT_BYTES, DepositFingerprint
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeOutdated
 from ipchain.node.deposit_checks import format_repair_advice
@@ -82,10 +82,10 @@ _UNREADABLE_REASONS: Final = {
 }
 
 _VERIFICATION_RESULTS: Final[dict[Judgement, tuple[Exit, str]]] = {
-    "as-entered": (Exit.HELD, "This is the text that {office} entered."),
-    "another-text": (Exit.NOT_HELD, "This is NOT the text that {office} entered."),
-    "not-signed": (Exit.NOT_HELD, "{office} did not sign this entry with any key that the consortium file has."),
-    "no-contents": (Exit.NOT_HELD, "This entry has no confidential text, or is not on the ledger."),
+    "as-entered": (Exit.SUCCESS, "This is the text that {office} entered."),
+    "another-text": (Exit.FAILURE, "This is NOT the text that {office} entered."),
+    "not-signed": (Exit.FAILURE, "{office} did not sign this entry with any key that the consortium file has."),
+    "no-contents": (Exit.FAILURE, "This entry has no confidential text, or is not on the ledger."),
     "former-key": (
         Exit.NOT_TESTED,
         "The text fits, but {office} has replaced the key that signed it. Let an office look: --office CODE",
@@ -108,13 +108,13 @@ def read(
     query = ContentsQuery(OfficeId(entered_by or office), reference)
     reply = _request_text(office, resolve_data_folder(office, folder, data), query)
     if reply.disclosed is None:
-        return Exit.NOT_HELD
+        return Exit.FAILURE
     if out is not None:
         _write_private_file(out, encode_disclosure_file(reply.disclosed))
     print(escape_controls(f"{_describe_origin(reply.disclosed)}:"))
     for line in reply.disclosed.opening.text.splitlines():
         print(escape_controls(line))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @contents.command
@@ -155,7 +155,7 @@ def verify(
         reason = _query_office(office, data_folder, ContentsCheck(disclosure, keep, code)).reason
         if reason == "wrong-code":
             print("The text is kept, but its access code is lost or damaged; repeat this with --code CODE.")
-            return Exit.NOT_HELD
+            return Exit.FAILURE
         if keep and not reason:
             stored_copy = _query_office(office, data_folder, ContentsQuery(content.office, content.reference))
             if stored_copy.deposit and stored_copy.reason == "not-as-committed":
@@ -163,12 +163,12 @@ def verify(
         if reason in {"erased", "not-named"}:
             explanation = _UNREADABLE_REASONS[reason].format(office=office)
             print(escape_controls(f"The text fits, but is not kept: {explanation}."))
-            return Exit.NOT_HELD
+            return Exit.FAILURE
         judgement = _judge_by_reason(reason)
 
     exit_code, message = _VERIFICATION_RESULTS[judgement]
     print(escape_controls(message.format(office=content.office)))
-    if exit_code is Exit.HELD:
+    if exit_code is Exit.SUCCESS:
         print(escape_controls(f"{_describe_origin(disclosure)}."))
     return exit_code
 
@@ -204,7 +204,7 @@ def restore(
     except DatabaseFault as error:
         raise UsageError(f"{backup} is no file that 'ipchain node backup' made, or it is damaged ({error})") from None
     print(escape_controls(f"That backup was not enough: {problem}" if problem else f"{office} misses no deposit."))
-    return Exit.NOT_HELD if problem else Exit.HELD
+    return Exit.FAILURE if problem else Exit.SUCCESS
 
 
 @contents.command
@@ -240,22 +240,22 @@ def deposit(
     )
     _check_is_new(out)
     law = _call_office(office, data_folder, ControlClient.law).law
-    if not clauses.DEPOSITS.is_in(law):
+    if not clauses.DEPOSITS.is_in_version(law):
         law_command = f"ipchain node law {office}{format_data_option(office, data_folder)}"
         raise UsageError(f"the law {get_edition(law)} has no deposits; see '{law_command}'")
 
     exit_code = submit_request(office, data_folder, request, reference, has_option=False)
-    if exit_code is not Exit.HELD:
+    if exit_code is not Exit.SUCCESS:
         return exit_code
 
     disclosure = _request_text(office, data_folder, ContentsQuery(OfficeId(office), reference)).disclosed
     if disclosure is None:
-        return Exit.NOT_HELD
+        return Exit.FAILURE
     if disclosure.opening.text != text:
         raise UsageError(f"'{reference}' names another text; choose another name")
     if out is not None:
         _write_private_file(out, encode_disclosure_file(disclosure))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @contents.command
@@ -277,11 +277,11 @@ def hand_out(
     _check_is_new(out)
     reply = _request_text(office, data_folder, ContentsQuery(OfficeId(entered_by or office), reference, code))
     if reply.disclosed is None:
-        return Exit.NOT_HELD
+        return Exit.FAILURE
 
     record = _require_deposit(reply, office, reference)
     exit_code = submit_request(office, data_folder, HandOut(record.right, *record.key, readers), has_option=False)
-    if exit_code is Exit.HELD:
+    if exit_code is Exit.SUCCESS:
         _write_private_file(out, encode_disclosure_file(reply.disclosed))
     return exit_code
 
@@ -314,14 +314,14 @@ def erase(
     record = _require_deposit(reply, office, reference)
     if reply.reason != "erased":
         exit_code = submit_request(office, data_folder, Erase(record.right, *record.key), has_option=False)
-        if exit_code is not Exit.HELD:
+        if exit_code is not Exit.SUCCESS:
             return exit_code
 
     record = _query_office(office, data_folder, query).deposit or record
     readers = "everybody" if record.published_on else ", ".join(record.holders)
     print(f"Erased at {office}, and at every other office as soon as it has this block. Access before: {readers}.")
     print("Older backups and files written with --out still have the text.")
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _require_deposit(reply: Answer, office: str, reference: str) -> Deposited:
@@ -412,7 +412,7 @@ def _describe_origin(disclosure: Disclosure) -> str:
     assert confidential is not None, content.reference
 
     day = date.fromordinal(content.legal_date).isoformat() if is_ordinal(content.legal_date) else "an impossible day"
-    depositary = (content.office,) if isinstance(confidential.contents, Fingerprint) else ()
+    depositary = (content.office,) if isinstance(confidential.contents, DepositFingerprint) else ()
     readers = ", ".join(dict.fromkeys((*depositary, *confidential.contents.readers)))
     return f"Entered by {content.office} on {day} under '{content.reference}', for {readers}"
 

@@ -28,16 +28,16 @@ class Deadline(Struct, frozen=True):
     at_ns: int | None
 
     @staticmethod
-    def after(budget_us: Micros | None) -> "Deadline":
+    def from_budget(budget_us: Micros | None) -> "Deadline":
         """Create a deadline this much wall-clock time from now."""
         return Deadline(None if budget_us is None else monotonic_ns() + budget_us * 1000)
 
-    def left_us(self) -> Micros | None:
+    def compute_remaining_us(self) -> Micros | None:
         """Return the microseconds left, at least 0, or None if there is no limit."""
         return None if self.at_ns is None else max(0, self.at_ns - monotonic_ns()) // 1000
 
     @property
-    def is_over(self) -> bool:
+    def has_passed(self) -> bool:
         """Whether the deadline has passed."""
         return self.at_ns is not None and monotonic_ns() >= self.at_ns
 

@@ -16,7 +16,7 @@ import msgspec
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, RunsFolder, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
 from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
@@ -40,7 +40,7 @@ _REPORTED_VARIABLES: Final = (
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class DoctorFinding:
     """The result of one check. `found` is what was observed, and `mend` the suggested fix, if one is needed.
 
     The state "stops" means that ipchain cannot run. The field names are the keys of the JSON output.
@@ -56,7 +56,7 @@ def doctor(
     *,
     bug_report: Annotated[bool, flag("--bug-report", help="Print a block of Markdown to put into a report.")] = False,
     runs: RunsFolder = Path("runs"),
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Check this computer and say how to fix it. Exit code 0, or 4 when something stops ipchain from running."""
     findings = tuple(_run_checks(runs))
@@ -67,84 +67,84 @@ def doctor(
     else:
         for line in _format_lines(findings, quiet=output.quiet):
             print(line)
-    return Exit.COMPUTER if any(finding.state == "stops" for finding in findings) else Exit.HELD
+    return Exit.COMPUTER_ERROR if any(finding.state == "stops" for finding in findings) else Exit.SUCCESS
 
 
-def _run_checks(runs: Path) -> Iterable[Finding]:
+def _run_checks(runs: Path) -> Iterable[DoctorFinding]:
     yield _check_python()
-    yield Finding("ipchain", "fine", format_version_line())
+    yield DoctorFinding("ipchain", "fine", format_version_line())
     yield from _check_packages()
     yield _check_terminal()
     yield _check_runs_folder(runs)
-    yield Finding("processors", "fine", f"{os.cpu_count() or 1}; 'ipchain run --jobs N' uses several")
+    yield DoctorFinding("processors", "fine", f"{os.cpu_count() or 1}; 'ipchain run --jobs N' uses several")
     yield _check_broker()
     yield _check_environment()
 
 
-def _check_python() -> Finding:
+def _check_python() -> DoctorFinding:
     if sys.version_info >= _OLDEST_PYTHON:
-        return Finding("python", "fine", describe_python())
-    return Finding("python", "stops", describe_python(), "install Python 3.11 or newer")
+        return DoctorFinding("python", "fine", describe_python())
+    return DoctorFinding("python", "stops", describe_python(), "install Python 3.11 or newer")
 
 
-def _check_packages() -> Iterable[Finding]:
+def _check_packages() -> Iterable[DoctorFinding]:
     for name, version in find_dependency_versions().items():
         if version == "missing":
-            yield Finding(f"package {name}", "stops", "missing", f"python -m pip install {name}")
+            yield DoctorFinding(f"package {name}", "stops", "missing", f"python -m pip install {name}")
         else:
-            yield Finding(f"package {name}", "fine", version)
+            yield DoctorFinding(f"package {name}", "fine", version)
 
 
-def _check_terminal() -> Finding:
+def _check_terminal() -> DoctorFinding:
     columns = shutil.get_terminal_size().columns
     encoding = sys.stdout.encoding or "unknown"
     description = f"{columns} columns" if sys.stdout.isatty() else "not a terminal: plain lines, no colours"
     if encoding.lower().replace("-", "") != "utf8":
         remedy = "set PYTHONUTF8=1; until then some letters are shown as escapes"
-        return Finding("terminal", "advice", f"{description}, {encoding}", remedy)
-    return Finding("terminal", "fine", f"{description}, {encoding}")
+        return DoctorFinding("terminal", "advice", f"{description}, {encoding}", remedy)
+    return DoctorFinding("terminal", "fine", f"{description}, {encoding}")
 
 
-def _check_runs_folder(runs: Path) -> Finding:
+def _check_runs_folder(runs: Path) -> DoctorFinding:
     existing_folder = next(folder for folder in (runs.absolute(), *runs.absolute().parents) if folder.exists())
     remedy = "choose another folder with --runs DIR or IPCHAIN_RUNS"
     try:
         with tempfile.TemporaryFile(dir=existing_folder) as probe:
             probe.write(b"ipchain")
     except OSError as error:
-        return Finding("runs folder", "stops", f"{runs}: {error.strerror}", remedy)
+        return DoctorFinding("runs folder", "stops", f"{runs}: {error.strerror}", remedy)
     free_bytes = shutil.disk_usage(existing_folder).free
     if free_bytes < _MIN_FREE_BYTES:
-        return Finding(
+        return DoctorFinding(
             "runs folder", "advice", f"{runs}: only {free_bytes // 1_000_000} MB free", f"make room, or {remedy}"
         )
-    return Finding("runs folder", "fine", f"{runs}: writable, {free_bytes // 1_000_000} MB free")
+    return DoctorFinding("runs folder", "fine", f"{runs}: writable, {free_bytes // 1_000_000} MB free")
 
 
-def _check_broker() -> Finding:
+def _check_broker() -> DoctorFinding:
     try:
         require_linux("a broker")
     except ComputerError as error:
-        return Finding("broker", "advice", str(error))
+        return DoctorFinding("broker", "advice", str(error))
     try:
         program = find_program()
     except BrokerMissing as error:
-        return Finding(
+        return DoctorFinding(
             "broker", "advice", "not found", f"{error.remedy}; only offices that are processes need a broker"
         )
     except UsageError as error:
-        return Finding("broker", "advice", str(error))
-    return Finding("broker", "fine", str(program.path))
+        return DoctorFinding("broker", "advice", str(error))
+    return DoctorFinding("broker", "fine", str(program.path))
 
 
-def _check_environment() -> Finding:
+def _check_environment() -> DoctorFinding:
     names = [*_REPORTED_VARIABLES, *sorted(name for name in os.environ if name.startswith("IPCHAIN_"))]
     assignments = [f"{name}={os.environ[name]}" for name in names if name in os.environ]
     variables = ", ".join(assignments) or "no variable set"
-    return Finding("settings", "fine", f"{variables}; a flag wins over its IPCHAIN_ variable")
+    return DoctorFinding("settings", "fine", f"{variables}; a flag wins over its IPCHAIN_ variable")
 
 
-def _format_lines(findings: Iterable[Finding], *, quiet: bool) -> Iterable[str]:
+def _format_lines(findings: Iterable[DoctorFinding], *, quiet: bool) -> Iterable[str]:
     labels = {"fine": "FINE", "advice": "ADVICE", "stops": "BLOCKING"}
     for finding in findings:
         if quiet and finding.state != "stops":
@@ -153,6 +153,6 @@ def _format_lines(findings: Iterable[Finding], *, quiet: bool) -> Iterable[str]:
         yield escape_controls(f"{labels[finding.state]:<9} {finding.subject:<20} {finding.found}{remedy}")
 
 
-def _format_bug_report(findings: Iterable[Finding]) -> str:
+def _format_bug_report(findings: Iterable[DoctorFinding]) -> str:
     rows = (f"{finding.state:<7} {finding.subject}: {finding.found}" for finding in findings)
     return "\n".join(("```text", *(escape_controls(row).replace("```", "'''") for row in rows), "```"))

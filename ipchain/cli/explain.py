@@ -74,4 +74,4 @@ def _describe_office(topic: str) -> str:
 def _print_text(text: str) -> Exit:
     for line in text.splitlines():
         print(escape_controls(line))
-    return Exit.HELD
+    return Exit.SUCCESS

@@ -20,12 +20,12 @@ from ipchain.problems import truncate
 from ipchain.report.folder import check_writable
 from ipchain.search.exploration.diagram import build_story_diagram
 from ipchain.search.exploration.explore import Exploration, build_exploration
-from ipchain.search.exploration.global_state import Allowed, Step
-from ipchain.search.exploration.search import NoLongerApplies, Progress, SearchResult
+from ipchain.search.exploration.global_state import ExplorationLimits, ExplorationStep
+from ipchain.search.exploration.search import Progress, SearchResult, StepNotEnabled
 from ipchain.search.exploration.story_file import replay_story, save_story
 from ipchain.sentences.amounts import format_count
 
-DEFAULT_LIMITS: Final = Allowed()
+DEFAULT_LIMITS: Final = ExplorationLimits()
 
 
 def explore(
@@ -64,21 +64,21 @@ def explore(
     if to is not None:
         check_writable(to, "another file with --save FILE")
 
-    limits = Allowed(rings=rings, reads=reads)
+    limits = ExplorationLimits(rings=rings, reads=reads)
     explorer = build_exploration(what, offices, limits, plugin)
     result = explorer.run(surprises, worlds, _make_progress_callback())
     _clear_progress_line()
     for line in _summarise(explorer, limits, result, surprises):
         print(line)
-    if not result.broken:
-        return Exit.HELD if explorer.has_decided else Exit.NOT_TESTED
+    if not result.violation:
+        return Exit.SUCCESS if explorer.has_decided else Exit.NOT_TESTED
 
-    _print_story(explorer, result.story, result.broken)
+    _print_story(explorer, result.counterexample, result.violation)
     if to is not None:
-        save_story(to, explorer, limits, result.broken, result.story)
+        save_story(to, explorer, limits, result.violation, result.counterexample)
         code_option = " --allow-code" if plugin and plugin.files else ""
         print(f"\nAgain: ipchain explore {shlex.quote(str(to))}{code_option}")
-    return Exit.NOT_HELD
+    return Exit.FAILURE
 
 
 def _find_plugin(model: str) -> Plugin | None:
@@ -89,20 +89,23 @@ def _find_plugin(model: str) -> Plugin | None:
     return load_protocol_scenario(model).consensus.plugin if names_plugin(model) else None
 
 
-def _summarise(explorer: Exploration, limits: Allowed, result: SearchResult, max_surprises: int) -> tuple[str, ...]:
+def _summarise(
+    explorer: Exploration, limits: ExplorationLimits, result: SearchResult, max_surprises: int
+) -> tuple[str, ...]:
     progress = result.progress
     setup = f"{explorer.model}, {len(explorer.offices)} offices, {limits.entries} entries"
     coverage = f"{progress.worlds:,} worlds, the longest story has {progress.longest} steps"
-    if result.broken:
+    if result.violation:
+        step_count = len(result.counterexample)
         return (
-            f"BROKEN   {result.broken}",
+            f"BROKEN   {result.violation}",
             f"  {setup}: found after {coverage}",
-            f"  it takes {_format_surprises(progress.surprises)}; the shortest story has {len(result.story)} steps:",
+            f"  it takes {_format_surprises(progress.surprises)}; the shortest story has {step_count} steps:",
             "",
         )
     if not explorer.has_decided:
         return (f"NOT TESTED  nothing was ever decided: {coverage}", _describe_limits(limits))
-    if result.whole:
+    if result.is_exhaustive:
         return (
             f"HOLDS    in every order of events with up to {_format_surprises(max_surprises)}",
             f"  {setup}: {coverage}",
@@ -115,7 +118,7 @@ def _summarise(explorer: Exploration, limits: Allowed, result: SearchResult, max
     )
 
 
-def _describe_limits(limits: Allowed) -> str:
+def _describe_limits(limits: ExplorationLimits) -> str:
     line = (
         f"  in one story at most: {limits.rings} rings of timers, {limits.crashes} crash, "
         f"{limits.losses} lost message, {limits.splits} cut"
@@ -133,15 +136,15 @@ def _format_surprises(count: int) -> str:
 def _replay_story(path: Path) -> Exit:
     try:
         explorer, story, violation = replay_story(path, _find_plugin)
-    except NoLongerApplies as error:
+    except StepNotEnabled as error:
         print(f"NOT TESTED  {path}: {error}; the offices now send other messages")
         return Exit.NOT_TESTED
     print(f"BROKEN   {violation}\n" if violation else "HOLDS    the story breaks nothing any more\n")
     _print_story(explorer, story, violation)
-    return Exit.NOT_HELD if violation else Exit.HELD
+    return Exit.FAILURE if violation else Exit.SUCCESS
 
 
-def _print_story(explorer: Exploration, story: tuple[Step, ...], violation: str) -> None:
+def _print_story(explorer: Exploration, story: tuple[ExplorationStep, ...], violation: str) -> None:
     for line, _ in build_story_diagram(explorer.next_steps, explorer.offices, story, violation).lines():
         print(f"  {line}")
 

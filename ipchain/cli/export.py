@@ -6,7 +6,7 @@ from typing import Annotated
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.errors import UsageError
 from ipchain.report.comparison.folder import is_comparison, read_comparison
 from ipchain.report.comparison.tables import build_comparison_tables
@@ -28,7 +28,7 @@ def export(
     to: ExportFormatOption = "csv",
     out: Annotated[Path | None, flag("--out", help="The folder to write into; else the run's own data folder.")] = None,
     force: Force = False,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Write the tables of a run or of a comparison as CSV, JSON lines or Parquet, or a run's registers as ST.96."""
     if not is_comparison(run):
@@ -40,15 +40,15 @@ def export(
     else:
         files = build_table_export(build_comparison_tables(read_comparison(run)), to)
     write_export(files, run / "data" if out is None else out, output, force=force)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
-def write_export(export_files: Export, folder: Path, output: Output, *, force: bool) -> None:
+def write_export(export_files: Export, folder: Path, output: OutputOptions, *, force: bool) -> None:
     """Write the files, then print what each contains and any notes on what is missing."""
     paths = export_files.write(folder, force=force)
     if output.quiet:
         return
 
-    lines = [f"{path}  {file.holds}" for path, file in zip(paths, export_files.files, strict=True)]
+    lines = [f"{path}  {file.description}" for path, file in zip(paths, export_files.files, strict=True)]
     for line in (*lines, *export_files.notes):
         print(escape_controls(line))

@@ -79,7 +79,7 @@ def parse_action(act: str, details: tuple[str, ...]) -> Action:
             raise UsageError(f"'{key}' is given twice; write it once")
         fields[key] = _parse_field(key, field_types[key], text)
 
-    for key in ("right", *ACTS[act].required):
+    for key in ("right", *ACTS[act].required_fields):
         if fields.get(key) in {None, "", ()}:
             raise UsageError(f"'{act}' needs '{key}'; write {key}=...")
     if fields.get("accept") is False:
@@ -323,7 +323,7 @@ class _EntryWatcher:
         self.reference: Final = reference
         self.execution: EntryExecuted | None = None
         self.admission_refusal = ""
-        self.is_executed = asyncio.Event()
+        self.executed_event = asyncio.Event()
 
     def __call__(self, notification: Happened | Spoke | Heard) -> None:
         """Handle one notification."""
@@ -332,12 +332,12 @@ class _EntryWatcher:
             if event.reason in {NUMBER_USED, REFERENCE_USED, *KEY_FAULTS} or event.outcome == "repeated":
                 return  # not the entry's outcome: the office signs it again, or it was executed before
             self.execution = event
-            self.is_executed.set()
+            self.executed_event.set()
         elif isinstance(event, AdmissionRefused):
             self.admission_refusal = event.reason
 
 
-class _Result(NamedTuple):
+class _RequestOutcome(NamedTuple):
     """The outcome of a request. The field names are the keys of the JSON output.
 
     `state` is "final", "refused" or "pending". `is_new` is False for a repeated reference. `on` is the legal date that
@@ -352,7 +352,7 @@ class _Result(NamedTuple):
     on: date | None = None
 
 
-_EXIT_CODES: Final = {"final": Exit.HELD, "refused": Exit.NOT_HELD, "pending": Exit.NOT_TESTED}
+_EXIT_CODES: Final = {"final": Exit.SUCCESS, "refused": Exit.FAILURE, "pending": Exit.NOT_TESTED}
 
 
 async def _submit_and_wait(
@@ -362,7 +362,7 @@ async def _submit_and_wait(
     action: Action | DepositRequest,
     on: date,
     watcher: _EntryWatcher,
-) -> _Result:
+) -> _RequestOutcome:
     """Submit the request, and wait until it is executed, the office stops, or the timeout expires."""
     reference = watcher.reference
     try:
@@ -374,37 +374,39 @@ async def _submit_and_wait(
         raise ComputerError(f"{problem} {watcher.retry_advice}") from None
 
     conflict_message = f"{office} has another request under the reference '{reference}', so this one is not entered."
-    conflict = _Result("refused", (conflict_message, "Use another reference."), REFERENCE_USED, is_new=False)
+    conflict = _RequestOutcome("refused", (conflict_message, "Use another reference."), REFERENCE_USED, is_new=False)
     is_new = not receipt.was_in
     if receipt.is_other:
         return conflict
     if not is_new and receipt.refusal:
         explanation = _describe_reason(receipt.refusal)
         message = f"'{reference}' was refused before: {explanation} Use another reference to try again."
-        return _Result("refused", (message,), receipt.refusal, receipt.height, is_new=False)
+        return _RequestOutcome("refused", (message,), receipt.refusal, receipt.height, is_new=False)
     if not receipt.is_in:
         reason = receipt.refusal or watcher.admission_refusal
-        return _Result("refused", (f"{office} refused it: {_ADMISSION_REFUSALS.get(reason, reason)}",), reason)
+        return _RequestOutcome("refused", (f"{office} refused it: {_ADMISSION_REFUSALS.get(reason, reason)}",), reason)
 
     lines = () if is_new else (f"{office} already has the reference '{reference}': nothing new is entered.",)
     if not is_new and not receipt.is_pending:
-        return _Result("final", (*lines, "The first entry is final."), "", receipt.height, is_new=False)
+        return _RequestOutcome("final", (*lines, "The first entry is final."), "", receipt.height, is_new=False)
 
-    await wait_until_set_or_gone(client, watcher.is_executed, TIMEOUT_S)
+    await wait_until_set_or_gone(client, watcher.executed_event, TIMEOUT_S)
     execution = watcher.execution
     if execution is None and client.gone.is_set():
         message = f"{office} stored it, then stopped. Start it, and it continues with '{reference}'."
-        return _Result("pending", (*lines, message), is_new=is_new)
+        return _RequestOutcome("pending", (*lines, message), is_new=is_new)
     if execution is None:
         message = f"{office} has stored it and keeps sending it to the others; it is not final yet."
-        return _Result(
+        return _RequestOutcome(
             "pending", (*lines, message, f"See who is up with {format_status_advice(data_folder)}."), is_new=is_new
         )
     if not is_entry_for_request(action, execution.body):  # a copy of this office used the reference first
         return conflict
 
     state = "refused" if execution.outcome == "refused" else "final"
-    return _Result(state, (*lines, _describe_execution(office, execution)), execution.reason, execution.height, is_new)
+    return _RequestOutcome(
+        state, (*lines, _describe_execution(office, execution)), execution.reason, execution.height, is_new
+    )
 
 
 async def _read_counted_day(client: ControlClient, reference: str) -> date | None:

@@ -10,8 +10,8 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
-from ipchain.cli.printer import Printer
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
+from ipchain.cli.printer import RunPrinter
 from ipchain.cli.report import open_in_browser
 from ipchain.errors import UsageError
 from ipchain.problems import truncate
@@ -41,7 +41,7 @@ def findings(
     ] = None,
     lang: Annotated[str, flag("--lang", help="The language: en or zh.")] = ENGLISH,
     open_it: Annotated[bool, flag("--open", help="Open the briefing when it is written.")] = False,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Print what the shipped scenarios show, check it by playing, or write the briefing."""
     language = parse_language(lang)
@@ -54,20 +54,20 @@ def findings(
     if open_it and briefing_file is None:
         raise UsageError("--open needs a file to open; add --briefing briefing.html")
 
-    terminal = Printer(output, alone=True).terminal
+    terminal = RunPrinter(output, alone=True).terminal
     localized = localize_findings(language)
     if checks:
         results = check_findings(list(selected.values()), lambda run_count: _announce_runs(run_count, output))
         if output.json:
             print_json(msgspec.json.encode(results))
-        terminal.draw(_describe_checks(results, selected, quiet=output.quiet))
+        terminal.print_blocks(_describe_checks(results, selected, quiet=output.quiet))
         if not all(result.holds for result in results):
-            return Exit.NOT_HELD
+            return Exit.FAILURE
 
     if briefing_file is not None:
         with translate_os_errors(briefing_file, "another file with --briefing"):
             briefing_file.write_bytes(render_briefing(language))
-        terminal.draw([] if output.quiet else [Paragraph(escape_controls(str(briefing_file)))])
+        terminal.print_blocks([] if output.quiet else [Paragraph(escape_controls(str(briefing_file)))])
         if open_it:
             open_in_browser(briefing_file)
     elif output.json and not checks:
@@ -75,10 +75,10 @@ def findings(
         print_json(msgspec.json.encode([_build_json_object(text, selected[text.number]) for text in texts]))
     elif not (checks or output.quiet):
         with_values = bool(which or output.verbose)
-        terminal.draw(
+        terminal.print_blocks(
             _describe_findings(localized, selected, language, is_full_list=not which, with_values=with_values)
         )
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _select_findings(names: Sequence[str]) -> dict[int, Finding]:
@@ -97,7 +97,7 @@ def _select_findings(names: Sequence[str]) -> dict[int, Finding]:
     return {number: all_findings[number] for number in numbers}
 
 
-def _announce_runs(run_count: int, output: Output) -> None:
+def _announce_runs(run_count: int, output: OutputOptions) -> None:
     if not output.quiet:
         print(_say("findings-playing", count=run_count), file=sys.stderr, flush=True)
 
@@ -171,4 +171,9 @@ def _describe_values(finding: Finding) -> Iterator[Paragraph]:
 
 def _build_json_object(text: LocalizedFinding, finding: Finding) -> dict[str, object]:
     commands = [format_run_command(runs) for runs in finding.runs]
-    return {**msgspec.structs.asdict(text), "stream": finding.stream, "values": finding.stated, "commands": commands}
+    return {
+        **msgspec.structs.asdict(text),
+        "stream": finding.stream,
+        "values": finding.stated_values,
+        "commands": commands,
+    }

@@ -23,12 +23,12 @@ from cyclopts import Parameter
 
 from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_as_interrupt
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, check_jobs, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, check_jobs, flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.plan import select_cells
-from ipchain.experiment.processes import Processes
+from ipchain.experiment.processes import ProcessPool
 from ipchain.experiment.runner import Signatures
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondeterminism_error
@@ -73,22 +73,22 @@ _MAX_REPEATED: Final = 50
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FuzzOptions:
-    """Which schedules, and for how long."""
+    """The options of `ipchain fuzz`: which fault schedules to run, for how long, and what to write."""
 
     seeds: Annotated[
         str | None,
         flag("--seeds", help="Which schedules: 0-9999, or one. By default 0-999, or as many as the time allows."),
     ] = None
-    where: Annotated[
+    cell_filters: Annotated[
         tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
     ] = ()
-    liars: Annotated[
+    always_byzantine: Annotated[
         bool, flag("--liars", help="Add liars to every schedule, not to a third. Byzantine models only.")
     ] = False
     guided: Annotated[
         bool, flag("--guided", help="Replace half of the schedules by variants of those that reached something rare.")
     ] = False
-    draw: Annotated[
+    generator_version: Annotated[
         Draw,
         flag("--draw", help="The version of the generator. Only a numbered one keeps its schedules in later releases."),
     ] = LATEST_DRAW
@@ -101,13 +101,15 @@ class FuzzOptions:
     fail_fast: Annotated[bool, flag("--fail-fast", help="Stop at the first schedule in which something breaks.")] = (
         False
     )
-    found: Annotated[Path, flag("--found", help="The folder for scenarios that broke something.")] = Path("found")
+    failures_folder: Annotated[Path, flag("--found", help="The folder for scenarios that broke something.")] = Path(
+        "found"
+    )
     shrink: Annotated[
         bool, flag("--shrink", help="Also keep the smallest case of each finding in 'regressions'; a minute for each.")
     ] = False
-    record: Annotated[Path | None, flag("--record", help="Also write the results to this JSON file.")] = None
-    digests: Annotated[Path | None, flag("--digests", help="Also write the hash of every trace here.")] = None
-    coverage: Annotated[
+    results_file: Annotated[Path | None, flag("--record", help="Also write the results to this JSON file.")] = None
+    digests_file: Annotated[Path | None, flag("--digests", help="Also write the hash of every trace here.")] = None
+    coverage_file: Annotated[
         Path | None, flag("--coverage", help="Also write every pair of state and event that was reached here.")
     ] = None
 
@@ -119,7 +121,7 @@ def fuzz(
     target: Annotated[str, Parameter(help="A model (raft, my.py:Class), 'ledgers', 'law', or a scenario.")],
     *,
     search: FuzzOptions = _DEFAULT_OPTIONS,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Run random fault schedules and look for violations."""
     is_open_ended = bool(search.time_budget) and search.seeds is None
@@ -128,27 +130,29 @@ def fuzz(
     check_jobs(search.jobs)
     if not seeds:
         print(f"no seed of {search.seeds or 'these'} is in the shard {search.shard}", file=sys.stderr)
-        return Exit.NOTHING
-    if target == LAW_TARGET and (search.guided or not is_at_least(search.draw, 3)):
-        option = "--guided varies faults" if search.guided else f"--draw {search.draw} has no legal stories"
+        return Exit.NOTHING_TO_RUN
+    if target == LAW_TARGET and (search.guided or not is_at_least(search.generator_version, 3)):
+        option = (
+            "--guided varies faults" if search.guided else f"--draw {search.generator_version} has no legal stories"
+        )
         raise UsageError(f"{option}, and '{LAW_TARGET}' plays stories without faults; take it away")
 
-    cells = _select_cells(target, search.where)
+    cells = _select_cells(target, search.cell_filters)
     # Report an invalid scenario before the first run.
-    first_schedule = schedule_of(target, seeds[0], cells, draw=search.draw)
-    if search.liars:
+    first_schedule = schedule_of(target, seeds[0], cells, draw=search.generator_version)
+    if search.always_byzantine:
         _check_byzantine_target(target, first_schedule)
     budget_us = parse_time_budget(search.time_budget) if search.time_budget else None
     if budget_us == 0:
         raise UsageError(f"--time-budget {search.time_budget} leaves no time to search; write --time-budget 8min")
     _check_output_paths(search)
 
-    campaign = Campaign(target, search.draw)
-    deadline = Deadline.after(budget_us)
+    campaign = Campaign(target, search.generator_version)
+    deadline = Deadline.from_budget(budget_us)
     started_ns = monotonic_ns()
     last_progress_ns = started_ns
     commit_id = (
-        find_commit() if search.record or output.json else None
+        find_commit() if search.results_file or output.json else None
     )  # the checkout may change during a long campaign
     planned_count = None if is_open_ended else len(seeds)
     is_long_campaign = target in {*MODELS, LEDGERS_TARGET} and len(seeds) >= _REPEATED_ONE_IN
@@ -196,7 +200,12 @@ def fuzz(
     except Exception as error:  # noqa: BLE001 - raised again, once the results so far are written
         failure = error
 
-    settings = {"commit": commit_id, "liars": search.liars, "guided": search.guided, "draw": search.draw}
+    settings = {
+        "commit": commit_id,
+        "liars": search.always_byzantine,
+        "guided": search.guided,
+        "draw": search.generator_version,
+    }
     record = {**settings, **campaign.record((monotonic_ns() - started_ns) // 1000)}
     _write_results(search, campaign, record, digest_lines)
     if failure is not None:
@@ -214,13 +223,13 @@ def fuzz(
         print(f"interrupted after {len(campaign.seeds):,} of {len(seeds):,} schedules", file=sys.stderr)
         return Exit.INTERRUPTED
     if campaign.broken[CRASH]:
-        return Exit.OUR_FAULT
+        return Exit.INTERNAL_ERROR
     if campaign.violating:
-        return Exit.NOT_HELD
+        return Exit.FAILURE
     if gaps := _describe_gaps(campaign, planned_count):
         print(f"NOT TESTED  {'; '.join(gaps)}", file=sys.stderr if output.json else sys.stdout)
         return Exit.NOT_TESTED
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _check_byzantine_target(target: str, schedule: Scenario) -> None:
@@ -241,9 +250,9 @@ def _write_results(search: FuzzOptions, campaign: Campaign, record: dict[str, ob
     """Write the files that `--record`, `--digests` and `--coverage` ask for."""
     coverage_lines = (f"{state}\t{event}\t{count}\n" for (state, event), count in sorted(campaign.pairs.items()))
     for path, text in (
-        (search.record, json.dumps(record, indent=1) + "\n"),
-        (search.digests, "".join(digest_lines)),
-        (search.coverage, "".join(("state\tevent\tschedules\n", *coverage_lines))),
+        (search.results_file, json.dumps(record, indent=1) + "\n"),
+        (search.digests_file, "".join(digest_lines)),
+        (search.coverage_file, "".join(("state\tevent\tschedules\n", *coverage_lines))),
     ):
         if path is not None:
             write_atomically(path, text, "another place")
@@ -276,7 +285,11 @@ def _select_cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates,
 
 def _check_output_paths(search: FuzzOptions) -> None:
     """Check the output paths before the campaign starts. Raises UsageError and ComputerError."""
-    options = (("--record", search.record), ("--digests", search.digests), ("--coverage", search.coverage))
+    options = (
+        ("--record", search.results_file),
+        ("--digests", search.digests_file),
+        ("--coverage", search.coverage_file),
+    )
     files = [(option, path) for option, path in options if path is not None]
     for (first_option, first_path), (second_option, second_path) in combinations(files, 2):
         if _is_same_file(first_path, second_path):
@@ -285,9 +298,9 @@ def _check_output_paths(search: FuzzOptions) -> None:
             )
     for option, path in files:
         check_writable(path, f"another file with {option} FILE")
-    prepare_runs_folder(search.found, "another folder with --found DIR")
+    prepare_runs_folder(search.failures_folder, "another folder with --found DIR")
     with suppress(OSError):
-        search.found.rmdir()  # it is created again for the first finding
+        search.failures_folder.rmdir()  # it is created again for the first finding
 
 
 def _is_same_file(first: Path, second: Path) -> bool:
@@ -300,7 +313,7 @@ def _run_schedules(
 ) -> Iterator[tuple[Lineage, Played]]:
     """Run the schedules in batches until the deadline passes, and yield their results in the order of the seeds."""
     pool = WorkerPool(search.jobs)
-    uses_workers = pool.processes > 1 and len(seeds) > _MAX_SCHEDULES_WITHOUT_WORKERS
+    uses_workers = pool.process_count > 1 and len(seeds) > _MAX_SCHEDULES_WITHOUT_WORKERS
     batch_size = _choose_batch_size(target, uses_workers=uses_workers)
     if uses_workers and target in MODELS:
         preload(target)
@@ -308,10 +321,10 @@ def _run_schedules(
     corpus = Corpus()
     generation_size = _GENERATION if search.guided else len(seeds)
     run_batch = partial(_run_batch, target, cells, search)
-    with Processes(run_batch, pool.processes) as workers:
+    with ProcessPool(run_batch, pool.process_count) as workers:
         for offset in range(0, len(seeds), generation_size):
             generation = seeds[offset : offset + generation_size]
-            lineages = corpus.planned(generation) if search.guided else [(seed,) for seed in generation]
+            lineages = corpus.plan_schedules(generation) if search.guided else [(seed,) for seed in generation]
             batches = [lineages[start : start + batch_size] for start in range(0, len(lineages), batch_size)]
             # The first two batches run in this process, so that workers inherit the modules and sentences they load.
             local_count = 2 if offset == 0 and target in MODELS else 0
@@ -320,7 +333,7 @@ def _run_schedules(
                     if search.guided:
                         corpus.add(lineage, result.pairs)
                     yield lineage, result
-                if deadline.is_over:
+                if deadline.has_passed:
                     return
 
 
@@ -343,7 +356,7 @@ def _run_batch(
 
 
 def _build_schedule(target: str, cells: tuple[CellCoordinates, ...], search: FuzzOptions, lineage: Lineage) -> Scenario:
-    return variant_of(target, lineage, cells, liars=search.liars, draw=search.draw)
+    return variant_of(target, lineage, cells, liars=search.always_byzantine, draw=search.generator_version)
 
 
 def _run_schedule(target: str, build_schedule: Callable[[], Scenario], seed: int, search: FuzzOptions) -> Played:
@@ -389,7 +402,7 @@ def _check_hash_seeds(
 
         reason = make_nondeterminism_error(seed) if schedule.has_code else "the trace depends on the order of a set"
         print(f"seed {seed}: {SAME_TRACE}: {reason}", flush=True)
-        file = search.found / f"{schedule.name}{SUFFIX}"
+        file = search.failures_folder / f"{schedule.name}{SUFFIX}"
         _save_schedule(campaign.target, schedule, seed, (SAME_TRACE,), file, search)
         code_option = " --allow-code" if schedule.has_code else ""
         rerun_command = f"ipchain run {shlex.quote(str(file))}{code_option}"
@@ -399,8 +412,8 @@ def _check_hash_seeds(
 def _save_schedule(
     target: str, schedule: Scenario, seed: int, failed_checks: tuple[str, ...], file: Path, search: FuzzOptions
 ) -> None:
-    options = f" --draw {search.draw}" if is_model(target) else ""
-    if search.liars:
+    options = f" --draw {search.generator_version}" if is_model(target) else ""
+    if search.always_byzantine:
         options += " --liars"
     header = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {', '.join(failed_checks)}.\n"
     write_atomically(file, header + dump_resolved_yaml(replace(schedule, ask=())), "another folder with --found DIR")
@@ -433,7 +446,7 @@ def _report_violations(
         if target == LAW_TARGET:
             schedule = shrink_story(schedule, partial(_fails_alike, result, search))
 
-    file = search.found / f"{schedule.name}{SUFFIX}"
+    file = search.failures_folder / f"{schedule.name}{SUFFIX}"
     _save_schedule(target, schedule, result.seed, result.broken, file, search)
     code_option = " --allow-code" if schedule.has_code else ""
     print(f"  Reproduce: ipchain run {shlex.quote(str(file))}{code_option}", flush=True)
@@ -458,7 +471,7 @@ def _shrink_findings(
     from ipchain.search.shrinking.shrink import shrink  # noqa: PLC0415 - the same
 
     for (check, _), lineage in findings.items():
-        time_left = Deadline.after(_SHRINK_BUDGET_US).left_us
+        time_left = Deadline.from_budget(_SHRINK_BUDGET_US).compute_remaining_us
         schedule = _build_schedule(target, cells, search, lineage)
         shrunk = shrink(schedule, check, left=time_left, where=WorkerPool(search.jobs), signatures=search.signatures)
         if shrunk is not None:

@@ -9,7 +9,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
 from ipchain.cli.running_office import Data, Folder, Running, parse_office_code, resolve_data_folder
 from ipchain.errors import ComputerError, UsageError, require_linux
-from ipchain.node.local_network.gateways import LOOPBACK, TOKEN, load_or_create_token, publish_address
+from ipchain.node.local_network.gateways import LOOPBACK, TOKEN_FILE, load_or_create_token, publish_address
 from ipchain.scenario.files import names_a_folder
 from ipchain.sentences.visible_text import escape_controls
 
@@ -23,7 +23,8 @@ def gateway(
     ] = LOOPBACK,
     port: Annotated[int, flag("--port", help="The port; 0 for a free one.", whole=True)] = 8090,
     token_file: Annotated[
-        Path | None, flag("--token-file", help=f"Made if it is missing; '{TOKEN}' in the office's folder if left out.")
+        Path | None,
+        flag("--token-file", help=f"Made if it is missing; '{TOKEN_FILE}' in the office's folder if left out."),
     ] = None,
     rate: Annotated[int, flag("--rate", help="The most requests in a second.", whole=True)] = 2000,
     folder: Folder = None,
@@ -32,7 +33,7 @@ def gateway(
     """Serve filings, rights, certificates and blocks of an office over HTTP, and a page of its network."""
     require_linux("A gateway")
     require_gateway_extra()
-    from ipchain.gateway.link import OfficeLink  # noqa: PLC0415 - it needs the extra
+    from ipchain.gateway.link import OfficeConnection  # noqa: PLC0415 - it needs the extra
     from ipchain.gateway.server import serve  # noqa: PLC0415
 
     if not 0 <= port < 1 << 16:
@@ -40,18 +41,18 @@ def gateway(
     if rate < 1:
         raise UsageError("--rate is the number of requests in a second; write 1 or more")
 
-    link = OfficeLink(parse_office_code(office), resolve_data_folder(office, folder, data))
-    office_folder = folder or data or link.data.parent
+    link = OfficeConnection(parse_office_code(office), resolve_data_folder(office, folder, data))
+    office_folder = folder or data or link.data_folder.parent
     if not names_a_folder(office_folder):
         raise UsageError(f"there is no folder {office_folder}; name the folder of {office} with --folder")
-    token_file = token_file or office_folder / TOKEN
+    token_file = token_file or office_folder / TOKEN_FILE
     token = load_or_create_token(token_file)
 
     with _open_listener(listen, port) as listener:
         address = publish_address(office_folder, listener)
         print(escape_controls(f"The gateway of {office} is at {address}; its token is in {token_file}"), flush=True)
         serve(link, listener, token, rate)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def require_gateway_extra() -> None:

@@ -12,11 +12,11 @@ from msgspec.structs import asdict
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, truncate
-from ipchain.register_files.reading import Reading, read_register, survey_register
+from ipchain.register_files.reading import ImportResult, read_register, survey_register
 from ipchain.register_files.records import (
     ENCODINGS,
     FIELDS,
@@ -77,7 +77,7 @@ def preview(
     records: Annotated[str, flag("--records", help="The path of the records in XML or JSON.")] = "",
     mapping: Annotated[str, flag("--mapping", help="A mapping file, or a shipped one such as euipo-trademarks.")] = "",
     write_mapping: Annotated[str, flag("--write-mapping", help="Write the guess into this new file, and stop.")] = "",
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Show which rights a scenario would take from the files of a register, and which not."""
     if not files:
@@ -113,10 +113,10 @@ def preview(
             print_json(msgspec.json.encode({"mapping": write_mapping}))
         elif not output.quiet:
             print(escape_controls(f"Wrote a guess. Correct it, then import with --mapping {write_mapping}"))
-        return Exit.HELD
+        return Exit.SUCCESS
 
     reading = read_register(tuple(_read_files(files)), hints, law, today, office=code)
-    states = [_find_state(right, law, today) for right in reading.taken]
+    states = [_find_state(right, law, today) for right in reading.imported]
     list_all = output.verbose > 0
     lines: list[str] = []
     if output.json:
@@ -128,7 +128,7 @@ def preview(
         lines += _describe_refusals(reading, list_all=list_all)
     for line in lines:
         print(escape_controls(line))
-    return Exit.NOT_HELD if reading.refused else Exit.HELD
+    return Exit.FAILURE if reading.refused else Exit.SUCCESS
 
 
 def _write_mapping_file(path: Path, lines: Iterator[str]) -> None:
@@ -216,19 +216,19 @@ def _find_state(right: ParsedRight, law: OfficeLaw, today: date) -> str:
     return advance_part(part, today).state.value
 
 
-def _format_json(reading: Reading, states: Sequence[str], office: str, today: date) -> bytes:
+def _format_json(reading: ImportResult, states: Sequence[str], office: str, today: date) -> bytes:
     rights = [
         {**asdict(right), "state": state, "right": name_imported_right(office, right) if office else None}
-        for right, state in zip(reading.taken, states, strict=True)
+        for right, state in zip(reading.imported, states, strict=True)
     ]
-    lists = {"refused": reading.refused, "repeated": reading.repeated, "taken": rights}
+    lists = {"refused": reading.refused, "repeated": reading.duplicates, "taken": rights}
     header = {"office": office or None, "calendar": today, "records": sum(map(len, lists.values()))}
     counts = {f"{name}_count": len(rows) for name, rows in lists.items()}
     return msgspec.json.encode({**header, **counts, "files": reading.files, "notes": reading.notes, **lists})
 
 
 def _describe_reading(
-    reading: Reading, states: Sequence[str], office: str, today: date, *, list_all: bool
+    reading: ImportResult, states: Sequence[str], office: str, today: date, *, list_all: bool
 ) -> Iterator[str]:
     yield _describe_totals(reading)
 
@@ -240,16 +240,16 @@ def _describe_reading(
         if file.unused:
             yield f"  not used: {format_short_list(map(truncate, file.unused), 30)}"
 
-    if reading.taken:
+    if reading.imported:
         yield from ("", f"Taken, as of {today}")
-        yield from _describe_states(reading.taken, states)
-        kind_counts = Counter(right.kind for right in reading.taken).most_common()
+        yield from _describe_states(reading.imported, states)
+        kind_counts = Counter(right.kind for right in reading.imported).most_common()
         yield f"  by kind: {', '.join(f'{count:,} {kind}' for kind, count in kind_counts)}"
-        if len(reading.taken) > _EXAMPLE_COUNT:
-            yield from _describe_owners(reading.taken)
+        if len(reading.imported) > _EXAMPLE_COUNT:
+            yield from _describe_owners(reading.imported)
 
         yield from ("", "Rights" if list_all else "For example")
-        rights_and_states = list(zip(reading.taken, states, strict=True))
+        rights_and_states = list(zip(reading.imported, states, strict=True))
         examples = rights_and_states if list_all else rights_and_states[:_EXAMPLE_COUNT]
         for right, state in examples:
             yield f"  {_describe_right(right, state, office)}"
@@ -263,10 +263,10 @@ def _describe_reading(
         yield from _describe_refusals(reading, list_all=list_all)
 
 
-def _describe_totals(reading: Reading) -> str:
-    imported_count = len(reading.taken)
+def _describe_totals(reading: ImportResult) -> str:
+    imported_count = len(reading.imported)
     refused_count = len(reading.refused)
-    duplicate_count = len(reading.repeated)
+    duplicate_count = len(reading.duplicates)
     total = imported_count + refused_count
 
     line = f"{imported_count:,} of {total:,} records would be taken"
@@ -336,7 +336,7 @@ def _describe_right(right: ParsedRight, state: str, office: str) -> str:
     return f"{name}  {', '.join(details)}"
 
 
-def _describe_refusals(reading: Reading, *, list_all: bool) -> Iterator[str]:
+def _describe_refusals(reading: ImportResult, *, list_all: bool) -> Iterator[str]:
     """Yield the refused records in file order.
 
     A shortened list takes the first records of each cause, so that a frequent cause does not hide the others.
@@ -364,7 +364,7 @@ def _format_scenario_path(path: Path) -> str:
 
 
 def _format_scenario_snippet(
-    reading: Reading, files: Sequence[str], hints: Hints, mapping: str, office: str, today: date
+    reading: ImportResult, files: Sequence[str], hints: Hints, mapping: str, office: str, today: date
 ) -> Iterator[str]:
     """Yield the YAML lines with which a scenario imports the files in the same way."""
     fields = {

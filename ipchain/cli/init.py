@@ -153,10 +153,10 @@ def init(
         write_files(build_files_with_schema(folder / file, content, is_needs=True), force=force)
         print(escape_controls(f"Created {folder} with {file} and its schema (for your editor)"))
         print(escape_controls(f"Next: ipchain advise {shlex.quote(str(folder / file))} --open"))
-        return Exit.HELD
+        return Exit.SUCCESS
 
     readme = _README.format(file=file, schema=SCHEMA_FILE).encode()
     write_files({**build_files_with_schema(folder / file, content), folder / "README.md": readme}, force=force)
     print(escape_controls(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
     print(escape_controls(f"Next: ipchain run {shlex.quote(str(folder / file))} --open"))
-    return Exit.HELD
+    return Exit.SUCCESS

@@ -18,11 +18,11 @@ from ipchain.interop.office_pairs import CodeAgreement, OfficePair, measure_all_
 from ipchain.interop.round_trip import RoundTrip
 from ipchain.interop.status import (
     NO_COMMON_CODE,
-    ONE_WORD_ONLY,
-    Basis,
+    ONE_STATUS_ONLY,
+    CommonStatus,
     Kappa,
+    MappingBasis,
     StatusCodes,
-    StatusWord,
     build_status_codes,
     find_label_conflicts,
 )
@@ -37,7 +37,7 @@ JsonValue = str | int | None | list[str] | dict[str, "JsonValue"]
 _MAX_SENDERS_NAMED: Final = 4
 _NO_KAPPA_REASONS: Final = {
     NO_COMMON_CODE: "no code in common whose word is known at both",
-    ONE_WORD_ONLY: "both give one and the same word to everything",
+    ONE_STATUS_ONLY: "both give one and the same word to everything",
 }
 
 
@@ -59,8 +59,8 @@ def list_status_mappings() -> Iterator[ListEntry]:
         if opposition is None:
             continue
         life_cycle = LIFE_CYCLE_TABLES[Kind.TRADE_MARK][opposition.mode.value]
-        source_codes = build_status_codes(table, office, Kind.TRADE_MARK, life_cycle, Basis.SOURCES)
-        model_codes = build_status_codes(table, office, Kind.TRADE_MARK, life_cycle, Basis.MODEL)
+        source_codes = build_status_codes(table, office, Kind.TRADE_MARK, life_cycle, MappingBasis.SOURCES)
+        model_codes = build_status_codes(table, office, Kind.TRADE_MARK, life_cycle, MappingBasis.MODEL)
         for code in model_codes.codes:
             yield _build_mapping_entry(source_codes, model_codes, code)
 
@@ -68,24 +68,24 @@ def list_status_mappings() -> Iterator[ListEntry]:
 def list_office_pairs() -> Iterator[ListEntry]:
     """Yield the mapping coverage, kappa and round-trip loss of every ordered pair of offices with complete data."""
     for pair in _build_complete_pairs():
-        trip = pair.trip
-        coverage = _describe_coverage(pair.model, pair.sources)
-        agreement = _describe_agreement(pair.model, pair.sources)
+        trip = pair.round_trip
+        coverage = _describe_coverage(pair.model_agreement, pair.sourced_agreement)
+        agreement = _describe_agreement(pair.model_agreement, pair.sourced_agreement)
         yield ListEntry(
             f"{pair.sender}->{pair.receiver}",
             f"{_describe_loss(trip)}; {coverage}; {agreement}",
             {
                 "sender": pair.sender,
                 "receiver": pair.receiver,
-                "read": _build_agreement_values(pair.sources),
-                "model": _build_agreement_values(pair.model),
+                "read": _build_agreement_values(pair.sourced_agreement),
+                "model": _build_agreement_values(pair.model_agreement),
                 "loss": _format_fraction(trip.loss),
-                "certain_loss": _format_fraction(trip.least),
-                "fields": trip.fields,
-                "equal": trip.equal,
-                "lost": trip.lost,
-                "unsaid": trip.unsaid,
-                "lost_fields": list(trip.gone),
+                "certain_loss": _format_fraction(trip.certain_loss),
+                "fields": trip.field_count,
+                "equal": trip.equal_count,
+                "lost": trip.lost_count,
+                "unsaid": trip.unknown_count,
+                "lost_fields": list(trip.lost_fields),
             },
         )
 
@@ -95,7 +95,7 @@ def summarise_office_pairs() -> Iterator[str]:
     office_pairs = _build_complete_pairs()
     total = len(office_pairs)
 
-    losses = [(pair.trip.least, pair) for pair in office_pairs if pair.trip.least]
+    losses = [(pair.round_trip.certain_loss, pair) for pair in office_pairs if pair.round_trip.certain_loss]
     if losses:
         max_loss = max(loss for loss, _ in losses)
         min_loss = min(loss for loss, _ in losses)
@@ -103,13 +103,17 @@ def summarise_office_pairs() -> Iterator[str]:
         yield f"A record loses most on the way {worst_pairs}: at least {float(100 * max_loss):.1f} % there and back."
         yield f"{len(losses)} of {total} pairs lose something; the least of them {float(100 * min_loss):.1f} %."
 
-    lost_field_counts = Counter(field for pair in office_pairs for field in pair.trip.gone)
+    lost_field_counts = Counter(field for pair in office_pairs for field in pair.round_trip.lost_fields)
     for field, count in lost_field_counts.most_common():
-        affected_pairs = [pair for pair in office_pairs if field in pair.trip.gone]
+        affected_pairs = [pair for pair in office_pairs if field in pair.round_trip.lost_fields]
         extent = "in every pair" if count == total else f"in {count} pairs, {_describe_pairs(affected_pairs)}"
         yield f"The field '{field.replace('_', ' ')}' can get lost {extent}."
 
-    kappas = [(pair.sources.kappa.value, pair) for pair in office_pairs if pair.sources.kappa.value is not None]
+    kappas = [
+        (pair.sourced_agreement.kappa.value, pair)
+        for pair in office_pairs
+        if pair.sourced_agreement.kappa.value is not None
+    ]
     chance_level_pairs = ["-".join(sorted((pair.sender, pair.receiver))) for kappa, pair in kappas if kappa <= 0]
     if chance_level_pairs:
         names = ", ".join(dict.fromkeys(chance_level_pairs))
@@ -143,21 +147,21 @@ def list_status_conflicts() -> Iterator[ListEntry]:
     for conflict in find_label_conflicts(load_standards().table):
         for row in conflict.rows:
             yield ListEntry(
-                f"{conflict.meaning}/{row.where}",
-                f"'{row.label}' is {row.word.value.value}; {_describe_source(row.word)}",
+                f"{conflict.meaning}/{row.used_by}",
+                f"'{row.label}' is {row.common_status.value.value}; {_describe_source(row.common_status)}",
                 {
                     "meaning": conflict.meaning,
-                    "where": row.where,
+                    "where": row.used_by,
                     "label": row.label,
-                    "word": row.word.value.value,
-                    **_build_source_values(row.word),
+                    "word": row.common_status.value.value,
+                    **_build_source_values(row.common_status),
                 },
             )
 
 
 def _build_mapping_entry(source_codes: StatusCodes, model_codes: StatusCodes, code: str) -> ListEntry:
-    source_word = source_codes.words.get(code)
-    model_word = model_codes.words.get(code)
+    source_word = source_codes.common_statuses.get(code)
+    model_word = model_codes.common_statuses.get(code)
     if source_word is not None:
         sentence = f"{source_word.value.value}; {_describe_source(source_word)}"
     elif model_word is not None:
@@ -179,16 +183,18 @@ def _build_mapping_entry(source_codes: StatusCodes, model_codes: StatusCodes, co
 
 def _describe_loss(trip: RoundTrip) -> str:
     """Describe the share of a record that a round trip loses, from the certain loss to the possible one."""
-    fields = f" ({', '.join(name.replace('_', ' ') for name in trip.gone)})" if trip.gone else ""
-    if trip.loss is None or trip.least is None:
+    fields = f" ({', '.join(name.replace('_', ' ') for name in trip.lost_fields)})" if trip.lost_fields else ""
+    if trip.loss is None or trip.certain_loss is None:
         return "what a record loses there and back is not measured"
-    return f"a record loses {float(100 * trip.least):.1f} to {float(100 * trip.loss):.1f} % there and back{fields}"
+    return (
+        f"a record loses {float(100 * trip.certain_loss):.1f} to {float(100 * trip.loss):.1f} % there and back{fields}"
+    )
 
 
 def _describe_coverage(model: CodeAgreement, sources: CodeAgreement) -> str:
     return (
-        f"{model.coverage.mapped} of {model.coverage.used} status codes have a common word by our rule, "
-        f"{sources.coverage.mapped} by published sources"
+        f"{model.coverage.mapped_count} of {model.coverage.used_count} status codes have a common word by our rule, "
+        f"{sources.coverage.mapped_count} by published sources"
     )
 
 
@@ -201,31 +207,35 @@ def _describe_agreement(model: CodeAgreement, sources: CodeAgreement) -> str:
     ]
     if phrases:
         return f"agreement (1 full, 0 chance) {', '.join(phrases)}"
-    return f"agreement not measured: {_NO_KAPPA_REASONS.get(model.kappa.why, '')}"
+    return f"agreement not measured: {_NO_KAPPA_REASONS.get(model.kappa.undefined_reason, '')}"
 
 
 def _build_agreement_values(agreement: CodeAgreement) -> dict[str, JsonValue]:
     return {
         "coverage": _format_fraction(agreement.coverage.share),
-        "mapped": agreement.coverage.mapped,
-        "used": agreement.coverage.used,
+        "mapped": agreement.coverage.mapped_count,
+        "used": agreement.coverage.used_count,
         **_build_kappa_values(agreement.kappa),
     }
 
 
 def _build_kappa_values(kappa: Kappa) -> dict[str, JsonValue]:
-    return {"kappa": _format_fraction(kappa.value), "kappa_items": kappa.items, "kappa_why_not": kappa.why or None}
+    return {
+        "kappa": _format_fraction(kappa.value),
+        "kappa_items": kappa.item_count,
+        "kappa_why_not": kappa.undefined_reason or None,
+    }
 
 
 def _format_fraction(share: Fraction | None) -> str | None:
     return None if share is None else str(share)
 
 
-def _describe_source(fact: Fact[StatusWord]) -> str:
+def _describe_source(fact: Fact[CommonStatus]) -> str:
     return f"{cite_fact(fact)}, {fact.as_of.isoformat()}, {fact.confidence.value}"
 
 
-def _build_source_values(fact: Fact[StatusWord]) -> dict[str, JsonValue]:
+def _build_source_values(fact: Fact[CommonStatus]) -> dict[str, JsonValue]:
     return {
         "source": fact.source,
         "as_of": fact.as_of.isoformat(),

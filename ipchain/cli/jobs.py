@@ -6,7 +6,7 @@ from functools import partial
 from ipchain.cli.deadline import Deadline
 from ipchain.cli.play import FinishedRun, RunSettings, ShouldStop, run_and_save
 from ipchain.experiment.plan import Plan, PlannedRun
-from ipchain.experiment.processes import Processes, check_interrupt
+from ipchain.experiment.processes import ProcessPool, check_interrupt
 from ipchain.names import Micros
 from ipchain.report.folder_names import format_folder_name
 
@@ -21,17 +21,17 @@ def run_in_processes(
     finished: dict[int, FinishedRun] = {}
     next_to_yield = 0
 
-    with Processes(partial(_run_in_worker, settings), jobs) as workers:
+    with ProcessPool(partial(_run_in_worker, settings), jobs) as workers:
         try:
             while True:
-                while len(running) < workers.most and not deadline.is_over:
+                while len(running) < workers.max_workers and not deadline.has_passed:
                     # Runs of one name and seed compete for folders, so each waits for the one before it in the plan.
                     index = next((index for index, name in waiting.items() if name not in running.values()), None)
                     if index is None:
                         break
                     running[index] = waiting.pop(index)
                     planned, _ = plan[index]
-                    workers.start(index, (planned, deadline.left_us()))
+                    workers.submit(index, (planned, deadline.compute_remaining_us()))
                 if not running:
                     break
 
@@ -42,7 +42,7 @@ def run_in_processes(
                     workers.interrupt()
                     continue
 
-                index, result = workers.take()
+                index, result = workers.take_result()
                 del running[index]
                 finished[index] = result
                 if should_stop(result):

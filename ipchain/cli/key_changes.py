@@ -17,13 +17,13 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
-from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, Passphrase
+from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.cli.running_office import connect_when_ready, wait_until_set_or_gone
 from ipchain.cli.scenarios import check_absent, write_files
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import digest_of
 from ipchain.errors import ComputerError, UsageError
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change, to_key_act
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import REASONS
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
@@ -34,8 +34,8 @@ from ipchain.node.first_store import remember_store
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.keys.changes import format_change_file, read_change
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.keys.event_keys import create_event_key, note_entered, open_event_key
-from ipchain.node.keys.key_file import MODERATE_COST, Cost, derive_public_key
+from ipchain.node.keys.event_keys import create_event_key, open_event_key, record_recovered_key
+from ipchain.node.keys.key_file import MODERATE_COST, Argon2Cost, derive_public_key
 from ipchain.node.keys.key_store import create_next_key, list_later_key_files, open_key
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.storage.disk import FolderOnDisk
@@ -65,7 +65,7 @@ def rotate_on_ledger(
     role: KeyRole,
     folder: Path,
     passphrase: Secret | None,
-    cost: Cost,
+    cost: Argon2Cost,
     recovery: Path | None,
 ) -> Exit:
     """Create a new key, hand it to the office that runs in the folder `data`, and enter the change on the ledger.
@@ -99,8 +99,8 @@ def rotate_on_ledger(
                 print(escape_controls(f"{office} holds the new key from its next start on"))
 
         exit_code = await _submit_and_wait(client, watcher, data, network, signed)
-        if recovers_consensus_key and watcher.ended.is_set():
-            note_entered(folder, derive_public_key(new_key))
+        if recovers_consensus_key and watcher.finished_event.is_set():
+            record_recovered_key(folder, derive_public_key(new_key))
         return exit_code
 
     return _call_office(data, hand_over)
@@ -108,13 +108,13 @@ def rotate_on_ledger(
 
 def _sign_rotation(
     change: RotateKey, network: str, new_key: Secret, authorising_key: Secret, *, is_recovery: bool
-) -> SignedChange:
+) -> SignedKeyChange:
     """Sign the change with the new key, and with the old key or the recovery key."""
     new_signature = sign_key_change(change, network, change.office, new_key)
     authorisation = sign_key_change(change, network, change.office, authorising_key)
     if is_recovery:
-        return SignedChange(change, by_new=new_signature, by_recovery=authorisation)
-    return SignedChange(change, by_old=authorisation, by_new=new_signature)
+        return SignedKeyChange(change, by_new=new_signature, by_recovery=authorisation)
+    return SignedKeyChange(change, by_old=authorisation, by_new=new_signature)
 
 
 def open_recovery_key(
@@ -125,7 +125,7 @@ def open_recovery_key(
     return open_event_key(folder, network, office, public_key, passphrase, test_keys=test_keys, role=KeyRole.RECOVERY)
 
 
-def submit_key_change(data: Path, network: str, signed: SignedChange) -> Exit:
+def submit_key_change(data: Path, network: str, signed: SignedKeyChange) -> Exit:
     """Enter a signed change on the ledger, through the office that runs in the folder `data`."""
     return _call_office(data, lambda client, watcher: _submit_and_wait(client, watcher, data, network, signed))
 
@@ -133,14 +133,15 @@ def submit_key_change(data: Path, network: str, signed: SignedChange) -> Exit:
 class KeyChangeWatcher:
     """Watches the office's notifications for the outcome of the key change with this `reference`.
 
-    Once `ended` is set, `height` is the last block of the old key, or `reason` says why the change was refused.
+    Once `finished_event` is set, `height` is the last block of the old key, or `refusal_reason` says why the change was
+    refused.
     """
 
     def __init__(self) -> None:
         self.reference = ""
-        self.ended = asyncio.Event()
+        self.finished_event = asyncio.Event()
         self.height = 0
-        self.reason = ""
+        self.refusal_reason = ""
 
     def __call__(self, notification: Happened | Spoke | Heard) -> None:
         """Handle one notification."""
@@ -149,24 +150,24 @@ class KeyChangeWatcher:
         event = unpacked(notification.event)
         if isinstance(event, EntryExecuted) and event.reference == self.reference:
             self.height = event.height
-            self.reason = event.reason
+            self.refusal_reason = event.reason
             if event.reason:
-                self.ended.set()
+                self.finished_event.set()
         elif isinstance(event, AdmissionRefused):
             # Once the change is in a block, these are other entries, such as those that waited under the old key.
             if not self.height:
-                self.reason = event.reason
+                self.refusal_reason = event.reason
         elif isinstance(event, KeyChanged) and self.height:
             # This event directly follows the entry that changed the key.
             self.height = event.height
-            self.ended.set()
+            self.finished_event.set()
             if event.contested:
                 entries = ", ".join(entry[:12] for entry in event.contested)
                 print(escape_controls(f"contested since the theft: {entries}"))
 
 
 async def _submit_and_wait(
-    client: ControlClient, watcher: KeyChangeWatcher, data: Path, network: str, signed: SignedChange
+    client: ControlClient, watcher: KeyChangeWatcher, data: Path, network: str, signed: SignedKeyChange
 ) -> Exit:
     """Submit the change, wait for its outcome, and save it as a file. Raises UsageError if it is refused."""
     act = to_key_act(signed)
@@ -176,15 +177,15 @@ async def _submit_and_wait(
 
     receipt = await client.hand_in(datetime.now(UTC).date(), watcher.reference, act)
     if not receipt.is_in:
-        raise UsageError(f"the office refused this change: {_describe_reason(watcher.reason)}")
+        raise UsageError(f"the office refused this change: {_describe_reason(watcher.refusal_reason)}")
     if receipt.was_in and receipt.refusal:
         raise UsageError(f"the ledger has refused this change before: {_describe_reason(receipt.refusal)}")
     if receipt.was_in and not receipt.is_pending:
         print("the ledger has this change already")
-        return Exit.HELD
+        return Exit.SUCCESS
 
-    await wait_until_set_or_gone(client, watcher.ended, TIMEOUT_S)
-    if not watcher.ended.is_set():
+    await wait_until_set_or_gone(client, watcher.finished_event, TIMEOUT_S)
+    if not watcher.finished_event.is_set():
         path = Path(f"{act.office}-{act.role}-pending.yaml")
         write_files({path: format_change_file(network, signed).encode()}, force=True)
         print("the office has stored the change, but it is not final: the old key still counts")
@@ -194,8 +195,8 @@ async def _submit_and_wait(
             )
         )
         return Exit.NOT_TESTED
-    if watcher.reason:
-        raise UsageError(f"block {watcher.height} refused the change: {_describe_reason(watcher.reason)}")
+    if watcher.refusal_reason:
+        raise UsageError(f"block {watcher.height} refused the change: {_describe_reason(watcher.refusal_reason)}")
 
     subject = f"the key {act.old.hex()[:12]}… of {act.office}"
     if current_key.counts:
@@ -205,7 +206,7 @@ async def _submit_and_wait(
     path = Path(f"{act.office}-{act.role}-after-{watcher.height}.yaml")
     write_files({path: format_change_file(network, signed).encode()}, force=True)
     print(escape_controls(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _describe_reason(reason: str) -> str:
@@ -254,7 +255,7 @@ def rotate(
     test_keys: TestKeys = False,
     out: Out = None,
     force: Force = False,
-    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
+    passphrase: PassphraseSource = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Replace a key. The old key signs the change, or the recovery key if the old one is lost."""
     consortium_file = read_consortium(consortium)
@@ -309,7 +310,7 @@ def revoke(
     test_keys: TestKeys = False,
     out: Out = None,
     force: Force = False,
-    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
+    passphrase: PassphraseSource = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Revoke a stolen key. Without the recovery key, two thirds of the other offices must agree."""
     consortium_file = read_consortium(consortium)
@@ -320,7 +321,7 @@ def revoke(
         old_key = fetch_current_key(at_window, member, key_role)
     change = RevokeKey(member, key_role, old_key, contested_after)
     if recovery is None:
-        unsigned = SignedChange(change)
+        unsigned = SignedKeyChange(change)
         return _write_change(consortium_file, unsigned, out, force=force, at_window=at_window, test_keys=test_keys)
 
     secret = None if test_keys else passphrase.read()
@@ -328,7 +329,7 @@ def revoke(
         signing_key = open_recovery_key(at_window, network, member, recovery, secret, test_keys=test_keys)
     else:
         signing_key = _open_current_key(recovery, consortium_file, member, KeyRole.RECOVERY, secret)
-    signed = SignedChange(change, by_recovery=sign_key_change(change, network, member, signing_key))
+    signed = SignedKeyChange(change, by_recovery=sign_key_change(change, network, member, signing_key))
 
     if at_window is not None:
         return submit_key_change(at_window, network, signed)
@@ -349,7 +350,7 @@ def agree(
         flag("--consortium", help="The consortium file, which names that key while the network is stopped."),
     ] = None,
     test_keys: TestKeys = False,
-    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
+    passphrase: PassphraseSource = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Sign the revocation of another office's key, with the event key of this one."""
     network, signed = read_change(change)
@@ -374,10 +375,10 @@ def agree(
         signing_key = open_event_key(folder, network, member, public_key, secret, test_keys=test_keys)
 
     signatures = {**signed.by_others, member: sign_key_change(signed.change, network, member, signing_key)}
-    countersigned = SignedChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, signatures)
+    countersigned = SignedKeyChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, signatures)
     write_files({change: format_change_file(network, countersigned).encode()}, force=True)
     print(escape_controls(f"{office} agrees; {change} is signed by {', '.join(sorted(signatures))}"))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def enter(
@@ -435,7 +436,7 @@ def _open_current_key(
 def _find_member_key(file: ConsortiumFile, office: str, role: str) -> tuple[OfficeId, KeyRole, bytes]:
     """Return the office, the role, and the office's newest public key in that role, whether revoked or not."""
     key_role = KeyRole(role)
-    tenures = file.history.tenures.get((OfficeId(office), key_role))
+    tenures = file.key_history.tenures.get((OfficeId(office), key_role))
     if tenures is None:
         raise UsageError(f"{office} is not a member of '{file.network}'; members: {', '.join(file.members)}")
     return OfficeId(office), key_role, tenures[-1].key
@@ -447,7 +448,7 @@ def _name_change_file(office: OfficeId, role: KeyRole) -> Path:
 
 def _write_change(
     file: ConsortiumFile,
-    signed: SignedChange,
+    signed: SignedKeyChange,
     out: Path | None,
     *,
     force: bool,
@@ -472,7 +473,7 @@ def _write_change(
         print(escape_controls(f"Then: {_format_enter_command(path, at_window)}"))
     else:
         print(escape_controls(f"Now: ipchain consortium renew CONSORTIUM {quoted_path} --after BLOCK"))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _format_enter_command(change: Path, data: Path) -> str:

@@ -72,7 +72,7 @@ def law(
                 elif vote:
                     status = await _vote(client, status, OfficeId(office), vote, offices, command)
             _print_status(status, installed, command, offices, new_facts=new_facts)
-            return Exit.HELD
+            return Exit.SUCCESS
 
     try:
         return run_exchange(office, exchange())

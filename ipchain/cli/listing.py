@@ -15,7 +15,7 @@ from ipchain.cli.interop_lists import (
     summarise_office_pairs,
 )
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions
 from ipchain.consensus.catalogue import MODELS
 from ipchain.plugins.plugin import Kind as PluginKind
 from ipchain.plugins.plugin import list_entry_points
@@ -25,12 +25,12 @@ from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_
 from ipchain.scenario.loader import examine
 from ipchain.scenario.needs.reading import load_needs
 from ipchain.scenario.reading.binding import OneOf
-from ipchain.scenario.sections.consensus import MODEL_WORDS
+from ipchain.scenario.sections.consensus import MODEL_KEYWORDS
 from ipchain.scenario.sections.expectations import EXPECTATION
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES, GUARANTEE_DESCRIPTIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.sentences.visible_text import escape_controls
 
 ListName = Literal[
@@ -50,7 +50,7 @@ def show(
     what: Annotated[ListName | None, Parameter(help="What to list; without it, the available lists.")] = None,
     /,
     *,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """List offices, models, faults, checks, metrics, reasons, examples, cases, languages, or how offices fit together.
 
@@ -65,7 +65,7 @@ def show(
             print(msgspec.json.encode(names).decode())
         else:
             print("\n".join(f"ipchain list {name}" for name in names))
-        return Exit.HELD
+        return Exit.SUCCESS
 
     if what in _DETAILED_LISTS:
         entries = list(_DETAILED_LISTS[what]())
@@ -74,14 +74,14 @@ def show(
     if output.json:
         objects = [{"name": entry.name, "meaning": entry.sentence, **entry.values} for entry in entries]
         print_json(msgspec.json.encode(objects))
-        return Exit.HELD
+        return Exit.SUCCESS
 
     if what == "pairs":
         print(*summarise_office_pairs(), sep="\n", end="\n\n")
     width = max((len(entry.name) for entry in entries), default=0)
     for entry in entries:
         print(escape_controls(f"{entry.name:<{width}}  {entry.sentence}"))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _list_offices() -> Iterable[Row]:
@@ -94,7 +94,7 @@ def _list_offices() -> Iterable[Row]:
 def _list_models() -> Iterable[Row]:
     for name, model in MODELS.items():
         size = "any number of offices" if model.smallest == 1 else f"{model.smallest} offices or more"
-        yield name, f"{MODEL_WORDS.words[name]}; {size}; {model.paper}"
+        yield name, f"{MODEL_KEYWORDS.keywords[name]}; {size}; {model.paper}"
     yield from _list_plugins("protocol")
 
 
@@ -103,13 +103,13 @@ def _list_plugins(kind: PluginKind) -> Iterable[Row]:
 
 
 def _list_faults() -> Iterable[Row]:
-    for word in FAULT.words:
-        yield word.key, _mark_if_unavailable(word.meaning, unavailable=word.unavailable)
+    for word in FAULT.keywords:
+        yield word.name, _mark_if_unavailable(word.meaning, unavailable=word.is_unavailable)
 
 
 def _list_checks() -> Iterable[Row]:
-    for word in EXPECTATION.words:
-        yield word.key, _mark_if_unavailable(word.meaning, unavailable=word.unavailable)
+    for word in EXPECTATION.keywords:
+        yield word.name, _mark_if_unavailable(word.meaning, unavailable=word.is_unavailable)
     for name, meaning in GUARANTEE_DESCRIPTIONS.items():
         kind = "built-in guarantee" if name in BUILT_IN_GUARANTEES else "guarantee"
         yield name, f"{kind}: {meaning}"
@@ -120,7 +120,9 @@ def _list_metrics() -> Iterable[Row]:
     for name, metric in ALL_METRICS.items():
         yield (
             name,
-            _mark_if_unavailable(f"{metric.meaning} ({metric.unit}, {metric.stat})", unavailable=metric.unavailable),
+            _mark_if_unavailable(
+                f"{metric.meaning} ({metric.unit}, {metric.default_stat})", unavailable=metric.is_unavailable
+            ),
         )
     yield from _list_plugins("metric")
 
@@ -153,9 +155,9 @@ def _list_cases() -> Iterable[ListEntry]:
 
 
 def _list_languages() -> Iterable[Row]:
-    language = TOP.field("language")
+    language = TOP_LEVEL_KEYS.find_key("language")
     assert language is not None and isinstance(language.shape, OneOf), language  # noqa: PT018 - one statement
-    for code, name in language.shape.words.items():
+    for code, name in language.shape.keywords.items():
         yield code, _mark_if_unavailable(name, unavailable=code not in _AVAILABLE_LANGUAGES)
 
 

@@ -15,29 +15,35 @@ from cyclopts import App, Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.gateway import require_gateway_extra
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.did import NETWORK_NAME
 from ipchain.names import OfficeId
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE
+from ipchain.node.broker.address import AUTHORITY_FILE, CERTIFICATE_FILE
 from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
-from ipchain.node.broker.expiry import Expiry, read_expiry
+from ipchain.node.broker.expiry import CertificateExpiry, read_expiry
 from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.probe import NOT_LISTENING, SLOW_US
 from ipchain.node.broker.program import Make
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.brokers import (
-    bring_up,
+    configure_brokers,
     is_process_running,
     measure_round_trip_us,
-    prepare,
-    take_down,
-    take_down_unlisted,
+    start_brokers,
+    stop_network,
+    stop_unlisted_processes,
 )
 from ipchain.node.local_network.brokers import revoke as revoke_certificate
-from ipchain.node.local_network.folder import CONSORTIUM, Site, build_test_consortium, has_test_keys, set_up_network
-from ipchain.node.local_network.gateways import TOKEN, format_gateway_name, read_gateway_address, start_gateways
+from ipchain.node.local_network.folder import (
+    CONSORTIUM_FILE,
+    BrokerPlacement,
+    build_test_consortium,
+    has_test_keys,
+    set_up_network,
+)
+from ipchain.node.local_network.gateways import TOKEN_FILE, format_gateway_name, read_gateway_address, start_gateways
 from ipchain.node.local_network.health import TIMEOUT_S, Statuses, check_health, collect_statuses
 from ipchain.node.local_network.offices import (
     build_node_arguments,
@@ -46,7 +52,13 @@ from ipchain.node.local_network.offices import (
     start_offices,
 )
 from ipchain.node.local_network.renewal import fetch_served_expiry, reload_broker, renew_certificates
-from ipchain.node.local_network.state import NetworkState, Region, format_folder_option, locked, require_state
+from ipchain.node.local_network.state import (
+    NetworkState,
+    Region,
+    format_folder_option,
+    lock_network_folder,
+    require_state,
+)
 from ipchain.node.presence import is_present
 from ipchain.scenario.loader import load
 from ipchain.scenario.unsupported import refuse_for_real_offices
@@ -116,15 +128,15 @@ def up(
         raise UsageError(f"offices do not start without their broker; leave {option} or --no-start out")
 
     region_offices = tuple(tuple(office.strip() for office in group.split(",")) for group in region or ())
-    with _explain_write_errors(folder), locked(folder):
-        site = Site(address, listen, port, make, region_offices)
+    with _explain_write_errors(folder), lock_network_folder(folder):
+        site = BrokerPlacement(address, listen, port, make, region_offices)
         state = set_up_network(folder, _load_consortium(folder, scenario, name, consortium), site)
         if no_start:
-            for arguments in prepare(folder, state):
+            for arguments in configure_brokers(folder, state):
                 print(escape_controls(f"{state.network} is ready. Its broker is started by: {shlex.join(arguments)}"))
             _print_office_commands(folder, state)
-            return Exit.HELD
-        state = bring_up(folder, state)
+            return Exit.SUCCESS
+        state = start_brokers(folder, state)
         round_trips_us = {
             broker_region: measure_round_trip_us(folder, state, broker_region) for broker_region in state.regions
         }
@@ -134,7 +146,7 @@ def up(
             state = start_gateways(folder, state)
 
     for broker_region, round_trip_us in round_trips_us.items():
-        broker = f"{state.make} at {state.place(broker_region)}"
+        broker = f"{state.make} at {state.get_region_broker_address(broker_region)}"
         print(escape_controls(f"{state.network} is up: {broker}, round trip {_format_milliseconds(round_trip_us)}"))
     if max(round_trips_us.values()) > SLOW_US:
         print("That is slow: the broker holds small packets back. Mosquitto wants 'set_tcp_nodelay true'.")
@@ -143,15 +155,15 @@ def up(
     else:
         _print_office_commands(folder, state)
     for office, gateway_address in _find_gateways(folder, state).items():
-        token_file = folder / "offices" / office / TOKEN
+        token_file = folder / "offices" / office / TOKEN_FILE
         print(escape_controls(f"Gateway of {office}: {gateway_address or 'ended'}, token in {token_file}"))
     print(escape_controls(f"Check it:  ipchain network status{format_folder_option(folder)}"))
     print(escape_controls(f"Stop it:   ipchain network down{format_folder_option(folder)}"))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @network.command
-def status(*, folder: Folder = DEFAULT_FOLDER, output: Output = DEFAULT_OUTPUT) -> Exit:
+def status(*, folder: Folder = DEFAULT_FOLDER, output: OutputOptions = DEFAULT_OUTPUT) -> Exit:
     """Check brokers, certificates and offices. Exit code 1 if one of them has a problem."""
     state = require_state(folder)
     probes = {region: _probe_broker(folder, state, region) for region in state.regions}
@@ -179,7 +191,7 @@ def status(*, folder: Folder = DEFAULT_FOLDER, output: Output = DEFAULT_OUTPUT) 
             "brokers": [
                 {
                     "program": state.make,
-                    "address": str(state.place(region)),
+                    "address": str(state.get_region_broker_address(region)),
                     "offices": region.offices,
                     "round_us": round_trip_us,
                     "reason": reason,
@@ -196,7 +208,9 @@ def status(*, folder: Folder = DEFAULT_FOLDER, output: Output = DEFAULT_OUTPUT) 
     elif warnings or not (is_healthy and output.quiet):
         for region, (round_trip_us, reason) in probes.items():
             result = reason if round_trip_us is None else f"answers, round trip {_format_milliseconds(round_trip_us)}"
-            print(escape_controls(f"{state.network}: {state.make} at {state.place(region)}: {result}"))
+            print(
+                escape_controls(f"{state.network}: {state.make} at {state.get_region_broker_address(region)}: {result}")
+            )
             for name in (region.name, *region.offices):
                 office = OfficeId(name)
                 health = _describe_health(statuses.get(office), problems.get(office))
@@ -206,14 +220,14 @@ def status(*, folder: Folder = DEFAULT_FOLDER, output: Output = DEFAULT_OUTPUT) 
             print(escape_controls(f"  gateway of {office}: {address or restart_hint}"))
         for warning in warnings:
             print(escape_controls(f"warning: {warning}"))
-    return Exit.HELD if is_healthy else Exit.NOT_HELD
+    return Exit.SUCCESS if is_healthy else Exit.FAILURE
 
 
 @network.command
 def renew(*, folder: Folder = DEFAULT_FOLDER) -> Exit:
     """Renew the TLS certificates of the broker and of all offices. Nothing has to stop."""
     state = require_state(folder)
-    with _explain_write_errors(folder), locked(folder):
+    with _explain_write_errors(folder), lock_network_folder(folder):
         expiry = renew_certificates(folder, state)
         print(f"Renewed all certificates; they are valid until {expiry.at:%Y-%m-%d}.")
         reload_results = {region.name: reload_broker(folder, state, region) for region in state.regions}
@@ -221,9 +235,13 @@ def renew(*, folder: Folder = DEFAULT_FOLDER) -> Exit:
         print(escape_controls(f"{name} {_RELOAD_MESSAGES[is_reloaded]}."))
     if not has_test_keys(folder, state):
         source = folder / "offices/OFFICE/credentials"
-        print(escape_controls(f"Copy {CERTIFICATE} and {AUTHORITY} from {source} into each office's 'credentials'."))
+        print(
+            escape_controls(
+                f"Copy {CERTIFICATE_FILE} and {AUTHORITY_FILE} from {source} into each office's 'credentials'."
+            )
+        )
         print("They are not secret, and the office needs no restart.")
-    return Exit.NOT_HELD if False in reload_results.values() else Exit.HELD
+    return Exit.FAILURE if False in reload_results.values() else Exit.SUCCESS
 
 
 @network.command
@@ -232,19 +250,19 @@ def down(*, folder: Folder = DEFAULT_FOLDER) -> Exit:
     try:
         state = require_state(folder)
     except BrokerProblem:
-        with locked(folder):
-            print(f"Found by their command lines and ended: {take_down_unlisted(folder)} processes.")
+        with lock_network_folder(folder):
+            print(f"Found by their command lines and ended: {stop_unlisted_processes(folder)} processes.")
         raise
 
-    with _explain_write_errors(folder), locked(folder):
-        stopped = take_down(folder, require_state(folder))
+    with _explain_write_errors(folder), lock_network_folder(folder):
+        stopped = stop_network(folder, require_state(folder))
         still_running = list_started_elsewhere(folder, require_state(folder))
     print(escape_controls(f"{state.network} is down; ended: {', '.join(stopped) or 'nothing, as nothing ran'}"))
     if still_running:
         print(escape_controls(f"Not started from here, and still running: {', '.join(still_running)}"))
     print(escape_controls(f"Its folder stays: '{_format_up_command(folder, state)}' goes on with it."))
     print("For another scenario, use another --folder or delete this one.")
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @network.command
@@ -256,7 +274,7 @@ def revoke(
 ) -> Exit:
     """Revoke an office's TLS certificate and issue a new one."""
     require_state(folder)
-    with _explain_write_errors(folder), locked(folder):
+    with _explain_write_errors(folder), lock_network_folder(folder):
         state = revoke_certificate(folder, require_state(folder), OfficeId(office))
 
     print(escape_controls(f"the old certificate of {office} is revoked"))
@@ -266,7 +284,7 @@ def revoke(
         print("The broker was restarted; the other offices reconnect by themselves.")
     else:
         print("Restart the broker: until then it accepts the old certificate.")
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _load_consortium(folder: Path, scenario: str | None, name: str | None, file: Path | None) -> ConsortiumFile | None:
@@ -309,7 +327,7 @@ def _print_office_commands(folder: Path, state: NetworkState) -> None:
     if has_test_keys(folder, state):
         print("Run each office in a terminal of its own, or all of them here with --offices:")
     else:
-        required_files = f"{folder / CONSORTIUM} and its own {folder / 'offices/*/credentials'}"
+        required_files = f"{folder / CONSORTIUM_FILE} and its own {folder / 'offices/*/credentials'}"
         print(escape_controls(f"Every office needs {required_files}."))
         print("Put both beside the office's keys, and start it in that folder:")
     for office in stopped_offices:
@@ -367,7 +385,7 @@ def _find_certificate_warnings(folder: Path, state: NetworkState, statuses: Stat
 
     for office in state.offices:
         credentials_folder = credentials_of(folder, office).folder
-        if (credentials_folder / CERTIFICATE).exists():
+        if (credentials_folder / CERTIFICATE_FILE).exists():
             issued_expiry = read_expiry(credentials_folder)
             if issued_expiry.is_near:
                 yield f"the certificate of {office} {issued_expiry}; {remedy}"
@@ -375,7 +393,7 @@ def _find_certificate_warnings(folder: Path, state: NetworkState, statuses: Stat
 
         status = statuses.get(office)
         if status and status.certificate_expires_s:
-            used_expiry = Expiry.at_second(status.certificate_expires_s)
+            used_expiry = CertificateExpiry.from_timestamp(status.certificate_expires_s)
             if used_expiry.is_near:
                 copy_advice = f"copy the renewed one from {credentials_folder}"
                 yield f"the certificate that {office} uses {used_expiry}; {copy_advice}"

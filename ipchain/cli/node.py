@@ -13,7 +13,7 @@ from ipchain.cli.key_changes import Keys, Office, agree, enter, revoke, rotate
 from ipchain.cli.law import law
 from ipchain.cli.node_export import export
 from ipchain.cli.options import flag
-from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, Passphrase
+from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.cli.running_office import parse_office_code
 from ipchain.cli.scenarios import write_files
 from ipchain.cli.showing import show
@@ -23,7 +23,7 @@ from ipchain.identity.did import NETWORK_NAME
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
 from ipchain.node.keys import make_keys
-from ipchain.node.keys.cards import NAME
+from ipchain.node.keys.cards import CARD_FILE
 from ipchain.node.keys.key_file import MODERATE_COST
 from ipchain.node.keys.key_store import KEY_FILES, change_passphrase
 from ipchain.sentences.visible_text import escape_controls
@@ -46,7 +46,7 @@ def keygen(
     *,
     network: Annotated[str, flag("--network", help="The name of the network, such as pacific.")],
     keys: Annotated[Path | None, flag("--keys", help="The folder for the keys; OFFICE/keys when left out.")] = None,
-    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
+    passphrase: PassphraseSource = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Create an office's keys, encrypted with a passphrase, and a file with the public keys."""
     code = parse_office_code(office)
@@ -54,15 +54,15 @@ def keygen(
     folder = keys if keys is not None else Path(code) / "keys"
     card = make_keys(folder, network, code, passphrase.read(new=True), MODERATE_COST)
     # The administrator collects one from each office, so this copy has the office in its name.
-    card_name = f"{code}-{NAME}"
-    write_files({folder / card_name: (folder / NAME).read_bytes()}, force=True)
+    card_name = f"{code}-{CARD_FILE}"
+    write_files({folder / card_name: (folder / CARD_FILE).read_bytes()}, force=True)
 
     print(escape_controls(f"made the keys of {code} for '{network}' in {folder}"))
     print(escape_controls(f"  {card_name}  goes to the network's administrator; its fingerprint is {card.fingerprint}"))
     print(
         escape_controls(f"  {KEY_FILES[KeyRole.RECOVERY]}  replaces lost or stolen keys: move it to an offline medium")
     )
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 @node.command
@@ -75,18 +75,18 @@ def reseal(
         Path | None, flag("--new-passphrase-file", help="Read the new passphrase from a file (0600); else it is asked.")
     ] = None,
     keys: Keys = None,
-    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
+    passphrase: PassphraseSource = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Change the passphrase of an office's keys."""
     _check_network_name(network)
     folder = keys or Path(office) / "keys"
     old_passphrase = passphrase.read()
-    new_passphrase = Passphrase(file=new_passphrase_file).read(new=True)
+    new_passphrase = PassphraseSource(file=new_passphrase_file).read(new=True)
     resealed_files = change_passphrase(folder, network, OfficeId(office), old_passphrase, new_passphrase, MODERATE_COST)
     if not resealed_files:
         raise UsageError(f"there are no keys in {folder}")
     print(escape_controls(f"under the new passphrase now: {', '.join(resealed_files)}"))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _check_network_name(name: str) -> None:

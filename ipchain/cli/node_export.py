@@ -7,7 +7,7 @@ from typing import Annotated
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.export import ExportFormatOption, write_export
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
 from ipchain.cli.running_office import (
     TIMEOUT_S,
     Data,
@@ -22,7 +22,7 @@ from ipchain.errors import ComputerError
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.report.export import build_st96_export, build_table_export
 from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
-from ipchain.rights.extracts import Extract
+from ipchain.rights.extracts import RegisterExtract
 
 
 def export(
@@ -34,14 +34,14 @@ def export(
     force: Force = False,
     folder: Folder = None,
     data: Data = None,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Write a running office's register as WIPO ST.96, or as tables of rights, licences and other interests."""
     data_folder = resolve_data_folder(office, folder, data)
     today = datetime.now(UTC).date()
 
     async def export_register() -> Exit:
-        extracts: list[Extract] = []
+        extracts: list[RegisterExtract] = []
         async with connect_when_ready(data_folder) as client:
             await check_office(client, office, data_folder)
             page = None
@@ -55,7 +55,7 @@ def export(
         else:
             files = build_table_export((build_table(extracts, {}) for build_table in REGISTER_TABLE_BUILDERS), to)
         write_export(files, out, output, force=force)
-        return Exit.HELD
+        return Exit.SUCCESS
 
     try:
         return run_exchange(office, export_register())

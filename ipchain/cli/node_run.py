@@ -18,7 +18,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
-from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, Passphrase
+from ipchain.cli.passphrases import PROMPT_FOR_PASSPHRASE, PassphraseSource
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials, is_loopback, parse_broker_address
@@ -77,7 +77,7 @@ def run(
         Path | None, flag("--record", help="Record the office's inputs in this folder, for 'ipchain replay'.")
     ] = None,
     test_keys: Annotated[bool, flag("--test-keys", help="Accept unencrypted keys; needs a local broker.")] = False,
-    passphrase: Passphrase = PROMPT_FOR_PASSPHRASE,
+    passphrase: PassphraseSource = PROMPT_FOR_PASSPHRASE,
 ) -> Exit:
     """Run one office until SIGTERM or Ctrl-C."""
     # A core dump would contain keys.
@@ -107,23 +107,23 @@ def run(
         tls_credentials = Credentials(credentials or office_folder / "credentials") if address.secured else None
         failpoint_name = os.environ.get(FAILPOINT_VARIABLE) if test_keys else None
         config = NodeConfig(
-            consortium=consortium_file.wire(),
+            consortium=consortium_file.build_wire_consortium(),
             scenario=consortium_file.scenario,
             signer=signer,
-            verifier=consortium_file.verifier(),
+            verifier=consortium_file.build_verifier(),
             folder=data,
             broker=BrokerLogin(address, tls_credentials),
             cipher=cipher,
-            waits=wait,
+            waits_for_begin=wait,
             status_port=status_port,
-            recordings=record,
-            store_height=consortium_file.store_height(office_id),
+            recordings_folder=record,
+            store_replaced_at_height=consortium_file.find_store_height(office_id),
             keys=load_event_keys(keys, consortium_file, office_id, signer, secret, test_keys=test_keys),
             failpoint=Failpoint(failpoint_name) if failpoint_name else None,
             notes_day=not test_keys,
         )
 
-        identity = StoreIdentity(consortium_file.network, office_id, consortium_file.store_key(office_id))
+        identity = StoreIdentity(consortium_file.network, office_id, consortium_file.find_store_key(office_id))
         if new:
             create_first_store(keys, config.folder, identity)
         else:
@@ -132,8 +132,10 @@ def run(
     stop_on_signal = _StopOnSignal()
 
     def on_ready(node: Node) -> None:
-        if config.keys is not None and config.keys.entered and node.standing(0).may_vote:
-            remember_store(keys, config.folder, StoreIdentity(consortium_file.network, office_id, config.keys.entered))
+        if config.keys is not None and config.keys.recovered_key and node.build_status(0).may_vote:
+            remember_store(
+                keys, config.folder, StoreIdentity(consortium_file.network, office_id, config.keys.recovered_key)
+            )
         stop_on_signal(node)
 
     try:
@@ -145,7 +147,7 @@ def run(
         drain_log()
         # Exit at once: closing a store that failed would write to its disk again.
         os._exit(error.exit_code)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _unblock_standard_error() -> Callable[[], None]:

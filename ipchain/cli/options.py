@@ -84,7 +84,7 @@ NoColor = Annotated[bool, flag("--no-color", help="Turn colours off, as NO_COLOR
 
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Output:
+class OutputOptions:
     """Flags for the terminal output."""
 
     verbose: Verbose = 0
@@ -93,7 +93,7 @@ class Output:
     no_color: NoColor = False
 
 
-DEFAULT_OUTPUT: Final = Output()
+DEFAULT_OUTPUT: Final = OutputOptions()
 
 RunsFolder = Annotated[Path, flag("--runs", help="The folder for the results.")]
 Force = Annotated[bool, flag("--force", help="Replace files that are there.")]

@@ -16,7 +16,7 @@ from ipchain.node.keys.passphrase import forbid_core_dumps
 
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Passphrase:
+class PassphraseSource:
     """The source of the passphrase. At most one may be given; without any, the user is prompted on the terminal."""
 
     file: Annotated[
@@ -39,12 +39,12 @@ class Passphrase:
             raise UsageError("a passphrase comes from one place; leave the other options out")
 
         if self.file is not None:
-            return passphrase.from_file(self.file)
+            return passphrase.read_passphrase_file(self.file)
         if self.descriptor is not None:
-            return passphrase.from_descriptor(self.descriptor)
+            return passphrase.read_passphrase_descriptor(self.descriptor)
         if self.variable is not None:
-            return passphrase.from_environment(self.variable, os.environ)
-        return passphrase.from_terminal(new=new)
+            return passphrase.read_passphrase_variable(self.variable, os.environ)
+        return passphrase.prompt_for_passphrase(new=new)
 
 
-PROMPT_FOR_PASSPHRASE: Final = Passphrase()
+PROMPT_FOR_PASSPHRASE: Final = PassphraseSource()

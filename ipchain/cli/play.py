@@ -15,7 +15,7 @@ from ipchain.cli.deadline import Deadline
 from ipchain.cli.exit_codes import Exit
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun
-from ipchain.experiment.runner import Observer, Progress, Signatures, run
+from ipchain.experiment.runner import Progress, RunObserver, Signatures, run
 from ipchain.experiment.transports import Speed, Transport, compute_budget_us
 from ipchain.names import Micros
 from ipchain.report.document.blocks import Block
@@ -35,7 +35,7 @@ KeepTrace = Literal["all", "failures", "none"]
 class RunSettings(Struct, frozen=True):
     """Settings for all runs of a command, as picklable values."""
 
-    runs: Path
+    runs_folder: Path
     signatures: Signatures
     keep_trace: KeepTrace | None
     strict: bool
@@ -47,36 +47,39 @@ class RunSettings(Struct, frozen=True):
 
 
 class FinishedRun(Struct, frozen=True):
-    """A finished, saved run: its plan, its data for the terminal (`shown`), and its exit code."""
+    """A finished, saved run: its plan, its data for the terminal (`printable`), and its exit code."""
 
-    planned: PlannedRun
-    shown: PrintableRun
-    code: Exit
+    planned_run: PlannedRun
+    printable: PrintableRun
+    exit_code: Exit
 
 
 class FinishedComparison(Struct, frozen=True):
     """A finished, saved comparison, with its summary in each format.
 
-    `last` is the closing line that reports a broken register, if there is one. `alerts` are the messages of
-    `report.alerts`, each with its scenario and cell.
+    `closing_lines` report a broken register, if there is one. `alerts` are the messages of `report.alerts`, each with
+    its scenario and cell.
     """
 
     folder: Path
-    code: Exit
+    exit_code: Exit
     json: bytes
     junit: bytes
     markdown: str
-    last: tuple[Block, ...] = ()
+    closing_lines: tuple[Block, ...] = ()
     alerts: tuple[str, ...] = ()
 
 
-class Batch(Struct, frozen=True):
-    """Runs and comparisons with the same settings. `compare` checks a repetition's folder against the stored one."""
+class RunBatch(Struct, frozen=True):
+    """Runs and comparisons with the same settings.
+
+    `compare_with_stored` checks a repetition's folder against the stored one.
+    """
 
     runs: Plan
     comparisons: tuple[PlannedComparison, ...]
     settings: RunSettings
-    compare: Callable[[Path], Iterable[str]] | None = None
+    compare_with_stored: Callable[[Path], Iterable[str]] | None = None
 
 
 ShouldStop = Callable[[FinishedRun], bool]
@@ -90,7 +93,7 @@ def run_sequentially(
 ) -> Iterator[FinishedRun]:
     """Execute the runs one after another, showing progress, until `should_stop` says so or the deadline passes."""
     for planned, scenario in plan:
-        if deadline.is_over:
+        if deadline.has_passed:
             return
         with progress_display(planned) as display:
             finished_run = run_and_save(
@@ -100,7 +103,7 @@ def run_sequentially(
                 progress=display.on_progress,
                 writes=display.on_progress,
                 observer=display.observer,
-                wall_time_us=deadline.left_us(),
+                wall_time_us=deadline.compute_remaining_us(),
             )
         yield finished_run
         if should_stop(finished_run):
@@ -114,7 +117,7 @@ def run_and_save(
     scenario: Scenario | None = None,
     progress: Callable[[Progress], None] | None = None,
     writes: Callable[[Progress], None] | None = None,
-    observer: Observer | None = None,
+    observer: RunObserver | None = None,
     wall_time_us: Micros | None = None,
 ) -> FinishedRun:
     """Run one scenario, evaluate it and save its folder. The scenario is loaded unless it is passed in.
@@ -137,7 +140,7 @@ def run_and_save(
         speed=settings.speed,
         observer=observer,
     )
-    invocation = stopwatch.invocation(*settings.command)
+    invocation = stopwatch.build_invocation(*settings.command)
     if writes is not None:
         writes(Progress(result.ended_at_us, scenario.duration_us, 0, 0, is_over=True))
 
@@ -151,7 +154,7 @@ def run_and_save(
     keep_trace = settings.keep_trace or ("failures" if is_ci() else "all")
     saved = write_run_folder(
         result,
-        settings.runs,
+        settings.runs_folder,
         invocation,
         keep_trace=keep_trace == "all" or (keep_trace == "failures" and not result.ok),
         language=settings.language,
@@ -163,7 +166,7 @@ def run_and_save(
         rerun_command += " --allow-large"
     if settings.searches_causes:
         rerun_command += " --why"
-    elapsed_us = stopwatch.invocation().took_us
+    elapsed_us = stopwatch.build_invocation().wall_time_us
     display_data = PrintableRun(
         saved.summary, saved.folder, saved.outcome, rerun_command, elapsed_us, saved.language, saved.diagram
     )
@@ -176,10 +179,10 @@ def find_run_exit_code(summary: Summary) -> Exit:
     if summary.ended == "interrupted":
         return Exit.INTERRUPTED
     if summary.verdict == "does-not-hold":
-        return Exit.NOT_HELD
+        return Exit.FAILURE
     if summary.verdict in ("not-tested", "nothing-to-judge") or summary.ended != "completed":
         return Exit.NOT_TESTED
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _pick_tighter_limit(first: Micros | None, second: Micros | None) -> Micros | None:

@@ -11,15 +11,15 @@ from typing import Final
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.next_steps import offer_next_steps
-from ipchain.cli.options import Output
-from ipchain.cli.play import Batch, FinishedRun, RunSettings, is_ci
+from ipchain.cli.options import OutputOptions
+from ipchain.cli.play import FinishedRun, RunBatch, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
 from ipchain.experiment.transports import PROCESS_TRANSPORTS
 from ipchain.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import Terminal, find_width
-from ipchain.report.github import is_github, list_annotations
+from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width
+from ipchain.report.github import is_github_actions, list_annotations
 from ipchain.report.summary import combine_summaries
 from ipchain.report.terminal import (
     PrintableRun,
@@ -57,27 +57,27 @@ def describe_transport(settings: RunSettings, duration_us: Micros | None = None)
     return f"{label}, takes about {wall_time} (less with {faster_option})"
 
 
-class Printer:
+class RunPrinter:
     """Prints progress, verdicts and the conclusion. `alone` is True if the command has a single run."""
 
-    def __init__(self, output: Output, *, alone: bool) -> None:
+    def __init__(self, output: OutputOptions, *, alone: bool) -> None:
         self.output = output
         self._is_single_run = alone
         stream = sys.stderr if output.json else sys.stdout
         self.is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not is_ci()
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
-        self.terminal = Terminal(stream, colour=colour, width=find_width(stream))
+        self.terminal = TerminalRenderer(stream, colour=colour, width=find_terminal_width(stream))
         self._header: Paragraph | None = None
         self._next_steps: list[Paragraph] = []
         self._is_live = False
         self._previous_run: PrintableRun | None = None
 
-    def open(self, plan: Plan, settings: RunSettings) -> None:
+    def prepare(self, plan: Plan, settings: RunSettings) -> None:
         """Announce how long live runs will take, and prepare the header, which is printed later, below the answer."""
         if self.output.quiet or not plan:
             return
         self._is_live = settings.transport != "simulated"
-        self.announce(settings, sum(scenario.duration_us for _, scenario in plan))
+        self.announce_duration(settings, sum(scenario.duration_us for _, scenario in plan))
         if self._is_single_run:
             run, scenario = plan[0]
             signatures = "ed25519" if settings.transport in PROCESS_TRANSPORTS else settings.signatures
@@ -89,13 +89,13 @@ class Printer:
         elif self._is_live:
             self._header = Paragraph(f"ipchain {VERSION} · {describe_transport(settings)}", "faint")
 
-    def announce(self, settings: RunSettings, duration_us: Micros) -> None:
+    def announce_duration(self, settings: RunSettings, duration_us: Micros) -> None:
         """Print on standard error how long live runs of this total duration will take."""
         if settings.transport != "simulated" and settings.speed != "max" and not self.output.quiet:
             print(f"  {describe_transport(settings, duration_us)}", file=sys.stderr, flush=True)
 
     @contextmanager
-    def progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:
+    def open_progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:
         """Open the run's progress display. In a pipe it goes to standard error, so that the answer comes first."""
         name = (
             "running" if self._is_single_run else f"{escape_controls(Path(planned.scenario).name)} seed {planned.seed}"
@@ -128,40 +128,40 @@ class Printer:
 
     def print_run(self, finished_run: FinishedRun) -> None:
         """Print the verdicts of a finished run."""
-        run = finished_run.shown
+        run = finished_run.printable
         verbose = self.output.verbose
         if self.output.quiet:
-            self.terminal.draw(format_quiet_run(run))
+            self.terminal.print_blocks(format_quiet_run(run))
         elif self._is_single_run:
-            self.terminal.draw(format_single_run(run, verbose=verbose, head=self._header))
+            self.terminal.print_blocks(format_single_run(run, verbose=verbose, head=self._header))
         else:
-            self.terminal.draw(format_run_in_batch(run, verbose=verbose, before=self._previous_run))
+            self.terminal.print_blocks(format_run_in_batch(run, verbose=verbose, before=self._previous_run))
             self._previous_run = run
-        if is_github(os.environ):
-            self.print_lines(list_annotations(run.summary, finished_run.planned.scenario))
+        if is_github_actions(os.environ):
+            self.print_lines(list_annotations(run.summary, finished_run.planned_run.scenario))
 
-    def print_repetition(self, batch: Batch, folder: Path) -> None:
+    def print_repetition(self, batch: RunBatch, folder: Path) -> None:
         """If the batch repeats a stored run, print how the new folder compares with it."""
-        lines = [] if batch.compare is None else list(batch.compare(folder))
+        lines = [] if batch.compare_with_stored is None else list(batch.compare_with_stored(folder))
         if lines and not self.output.quiet:
             self.print_lines([*lines, ""])
 
-    def conclude(self, finished: Sequence[FinishedRun], planned_count: int, exit_code: Exit) -> None:
+    def print_conclusion(self, finished: Sequence[FinishedRun], planned_count: int, exit_code: Exit) -> None:
         """Print the closing lines: the number of runs not started, the overall verdict, and any next steps."""
         if len(finished) < planned_count:
             self.print_lines([f"not started: {planned_count - len(finished)} of {planned_count} runs"])
-        is_quiet_success = self.output.quiet and exit_code is Exit.HELD
+        is_quiet_success = self.output.quiet and exit_code is Exit.SUCCESS
         if not finished or is_quiet_success:
             return
 
         if self._header and not self._is_single_run:
-            self.terminal.draw((self._header,))
-        runs = [finished_run.shown for finished_run in finished]
+            self.terminal.print_blocks((self._header,))
+        runs = [finished_run.printable for finished_run in finished]
         verdict = combine_summaries([run.summary for run in runs]).verdict
-        self.terminal.draw(format_conclusion(runs, verdict, exit_code.value))
-        if exit_code is Exit.HELD:
-            self.terminal.draw(self._next_steps)
+        self.terminal.print_blocks(format_conclusion(runs, verdict, exit_code.value))
+        if exit_code is Exit.SUCCESS:
+            self.terminal.print_blocks(self._next_steps)
 
     def print_lines(self, lines: Iterable[str]) -> None:
         """Print lines without colour. Control characters are made visible."""
-        self.terminal.draw(map(Paragraph, lines))
+        self.terminal.print_blocks(map(Paragraph, lines))

@@ -11,10 +11,10 @@ import msgspec
 from msgspec.structs import replace
 
 from ipchain.answers.model import OutcomeDifference
-from ipchain.cli.play import Batch, RunSettings
+from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.replays import is_replay
-from ipchain.experiment.plan import PlannedComparison, PlannedRun, Selection
+from ipchain.experiment.plan import PlannedComparison, PlannedRun, RunSelection
 from ipchain.register_files.records import OLD_READING_NOTE
 from ipchain.report.advice.sheet import ADVICE_JSON, render_advice_page
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE, is_comparison
@@ -38,14 +38,14 @@ class StoredRun:
         self._name = str(folder.parent / folder.readlink() if folder.is_symlink() else folder)
         self._folder = folder.resolve()  # `latest` will move
         self._files = ResultFolder(self._folder)
-        self._provenance = ResultFolder(folder).provenance(Provenance)
+        self._provenance = ResultFolder(folder).read_provenance(Provenance)
         self._summary: Summary | ComparisonSummary = (
             ResultFolder(folder).json("summary.json", ComparisonSummary)
             if is_comparison(folder)
             else read_summary(folder)
         )
 
-    def batch(self, settings: RunSettings) -> Batch:
+    def plan_repetition(self, settings: RunSettings) -> RunBatch:
         """Plan the repetition. `settings` supplies what the folder does not determine."""
         summary = self._summary
         scenario = self._scenario()
@@ -64,7 +64,7 @@ class StoredRun:
             return self._plan_run(summary, scenario, settings, trace_count)
         return self._plan_comparison(summary, scenario, settings, trace_count)
 
-    def _plan_run(self, summary: Summary, scenario: Scenario, settings: RunSettings, trace_count: int) -> Batch:
+    def _plan_run(self, summary: Summary, scenario: Scenario, settings: RunSettings, trace_count: int) -> RunBatch:
         if summary.live is not None and settings.speed == 1:
             speed = summary.live.speed
             settings = replace(settings, speed="max" if speed == "max" else Fraction(speed))
@@ -78,11 +78,11 @@ class StoredRun:
             settings = replace(settings, keep_trace="all")
 
         run = PlannedRun(self._name, summary.made_from.seed)
-        return Batch(((run, scenario),), (), settings, self.compare)
+        return RunBatch(((run, scenario),), (), settings, self.compare_with_repetition)
 
     def _plan_comparison(
         self, summary: ComparisonSummary, scenario: Scenario, settings: RunSettings, trace_count: int
-    ) -> Batch:
+    ) -> RunBatch:
         assert scenario.compare is not None
         origin = summary.made_from
         cells = tuple(cell for cell in scenario.compare.cells if cell.name in origin.cells)
@@ -90,12 +90,12 @@ class StoredRun:
             settings = replace(settings, keep_trace="all")
 
         command = self._files.read(COMPARISON_PAGE_DATA_FILE, msgspec.json.decode)["command"]
-        selection = Selection(overrides=origin.overrides, allow_large=True)
+        selection = RunSelection(overrides=origin.overrides, allow_large=True)
         comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, origin.seeds, selection, command)
         if self._has_advice:
             keys = (summary.runs_sha256, encode_cell_verdicts(summary))
             comparison = replace(comparison, advice=dict.fromkeys(keys, self._stored_advice))
-        return Batch((), (comparison,), settings, self.compare)
+        return RunBatch((), (comparison,), settings, self.compare_with_repetition)
 
     @cached_property
     def _stored_advice(self) -> Advice:
@@ -113,7 +113,7 @@ class StoredRun:
         cell = tuple(summary.made_from.cell.items()) if isinstance(summary, Summary) else ()
         return load_scenario_to_repeat(self._folder, origin.scenario, origin.overrides, cell)
 
-    def compare(self, folder: Path) -> Iterator[str]:
+    def compare_with_repetition(self, folder: Path) -> Iterator[str]:
         """Yield lines that say how the repetition in `folder` compares with this stored run."""
         repetition = StoredRun(folder)
         old = self._provenance

@@ -11,7 +11,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.page.sections import Reader
-from ipchain.report.rewrite import DEFAULT_READER, write_page_again
+from ipchain.report.rewrite import DEFAULT_READER, regenerate_report
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import escape_controls
 
@@ -33,11 +33,11 @@ def report(
 ) -> Exit:
     """Write the page of a run again, in another language or for another reader."""
     language = parse_language(lang) if lang else None
-    path = write_page_again(_find_run_folder(run, runs), language, reader, output)
+    path = regenerate_report(_find_run_folder(run, runs), language, reader, output)
     print(escape_controls(str(path)))
     if open_it:
         open_in_browser(path)
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def open_in_browser(path: Path) -> None:

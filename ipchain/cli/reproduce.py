@@ -17,12 +17,12 @@ import msgspec
 from msgspec.structs import replace
 
 from ipchain.cli.exit_codes import Exit, pick_most_severe
-from ipchain.cli.play import Batch, RunSettings
+from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.cli.repeat import StoredRun
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.problems import ScenarioError
 from ipchain.report.archive.citation import describe_build
-from ipchain.report.archive.reading import unpack
+from ipchain.report.archive.reading import unpack_archive
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
@@ -70,7 +70,7 @@ class ArchivedRun(StoredRun):
         """The build of ipchain that made the run; empty if it is the current build."""
         return "" if self._provenance.code_sha256 == code_sha256() else describe_build(self._provenance)
 
-    def batch(self, settings: RunSettings) -> Batch:
+    def plan_repetition(self, settings: RunSettings) -> RunBatch:
         """Build the batch that repeats the run. Raises UsageError and ScenarioError."""
         for file, page_type in (
             (FILE, _PageData),
@@ -79,7 +79,7 @@ class ArchivedRun(StoredRun):
         ):
             if file in self._provenance.files_sha256:
                 parse_language(self._files.json(file, page_type).language)
-        return super().batch(settings)
+        return super().plan_repetition(settings)
 
     def _scenario(self) -> Scenario:
         if not self._allow_large:
@@ -124,8 +124,8 @@ class ArchivedRun(StoredRun):
     def _check_size(self) -> None:
         """Enforce the size limits on the original and the resolved scenario, since either may be run."""
         summary = self._summary
-        inputs = self._files.inputs()
-        registers = self._files.stored_registers()
+        inputs = self._files.read_inputs()
+        registers = self._files.read_stored_registers()
         run_count = 1 if isinstance(summary, Summary) else len(summary.made_from.cells) * len(summary.made_from.seeds)
         if run_count > MAX_COMPARISON_RUNS:
             raise UsageError(
@@ -143,7 +143,7 @@ class ArchivedRun(StoredRun):
                     if problem.code in _SIZE_LIMIT_CODES:
                         raise UsageError(f"{self._folder / file}: {problem.message}; add --allow-large") from None
 
-    def outcome(self, folder: Path) -> tuple[Exit, list[str]]:
+    def judge_repetition(self, folder: Path) -> tuple[Exit, list[str]]:
         """Return whether the repetition in `folder` confirms this run, contradicts it or neither, and what differs."""
         repetition = ArchivedRun(folder)
         differences = [difference.text() for difference in self._find_differences(folder)]
@@ -162,15 +162,15 @@ class ArchivedRun(StoredRun):
 
         endings = {self._summary.ended, repetition._summary.ended}
         is_complete = endings <= {"completed", "halted"}
-        if not differences and (self.has_trace_of(folder) or (is_complete and self._is_of_earlier_release)):
-            return Exit.HELD, differences
+        if not differences and (self.has_same_trace(folder) or (is_complete and self._is_of_earlier_release)):
+            return Exit.SUCCESS, differences
         if self.other_build or endings != {"completed"}:
             return Exit.NOT_TESTED, differences
-        return Exit.NOT_HELD, differences
+        return Exit.FAILURE, differences
 
-    def has_trace_of(self, folder: Path) -> bool:
+    def has_same_trace(self, folder: Path) -> bool:
         """Return whether the run in this folder has the same trace hash."""
-        return self._provenance.trace_sha256 == ResultFolder(folder).provenance(Provenance).trace_sha256
+        return self._provenance.trace_sha256 == ResultFolder(folder).read_provenance(Provenance).trace_sha256
 
     @property
     def _is_of_earlier_release(self) -> bool:
@@ -193,26 +193,26 @@ class ArchivedRun(StoredRun):
         return msgspec.structs.replace(summary, made_from=origin, **cleared_references)
 
 
-class Reproduction:
+class ArchiveReproduction:
     """The repetition of one archive: the batches to run, and their outcomes so far."""
 
     def __init__(self, name: str, runs: dict[str, ArchivedRun], settings: RunSettings) -> None:
         self._name = name
-        self._live = [run for run, stored in runs.items() if stored.is_live]
+        self._live_runs = [run for run, stored in runs.items() if stored.is_live]
         self._other_builds = sorted(
             {stored.other_build for stored in runs.values() if stored.other_build and not stored.is_live}
         )
         self._outcomes: list[Exit] = []
         self._differences: list[str] = []
-        self._changed_traces = 0
+        self._changed_trace_count = 0
         """How many runs were reproduced by their outcomes alone."""
         self._shows_advice = False
         self.batches = [self._build_batch(run, stored, settings) for run, stored in runs.items() if not stored.is_live]
         if not self.batches:
             raise NothingToRun(f"{name} has no simulated run; unpack it to read what it has")
 
-    def _build_batch(self, run: str, stored: ArchivedRun, settings: RunSettings) -> Batch:
-        batch = stored.batch(settings)
+    def _build_batch(self, run: str, stored: ArchivedRun, settings: RunSettings) -> RunBatch:
+        batch = stored.plan_repetition(settings)
         command = shlex.join(("ipchain", "run", self._name))
 
         # This build recomputes its own advice. Another build's advice may rest on other runs, and can only be shown.
@@ -223,50 +223,53 @@ class Reproduction:
 
         renamed_runs = tuple((replace(planned, scenario=self._name), scenario) for planned, scenario in batch.runs)
         renamed_comparisons = tuple(
-            replace(comparison, named=self._name, command=command + " --allow-code" * comparison.scenario.has_code)
+            replace(
+                comparison, name_or_path=self._name, command=command + " --allow-code" * comparison.scenario.has_code
+            )
             for comparison in comparisons
         )
-        return Batch(renamed_runs, renamed_comparisons, batch.settings, partial(self._compare, run, stored))
+        return RunBatch(renamed_runs, renamed_comparisons, batch.settings, partial(self._compare, run, stored))
 
     def _compare(self, run: str, stored: ArchivedRun, folder: Path) -> list[str]:
-        lines = list(stored.compare(folder))
-        outcome, differences = stored.outcome(folder)
+        lines = list(stored.compare_with_repetition(folder))
+        outcome, differences = stored.judge_repetition(folder)
         self._outcomes.append(outcome)
-        if outcome is not Exit.HELD:
+        if outcome is not Exit.SUCCESS:
             self._differences += [line for line in lines if line.startswith("Repeated")]
             self._differences += [f"  {run}: {difference}" for difference in differences]
-        elif not stored.has_trace_of(folder):
-            self._changed_traces += 1
+        elif not stored.has_same_trace(folder):
+            self._changed_trace_count += 1
         return lines
 
     @property
-    def code(self) -> Exit:
+    def exit_code(self) -> Exit:
         """The exit code, which says whether the runs repeated so far were reproduced."""
-        return pick_most_severe([Exit.HELD, *self._outcomes])
+        return pick_most_severe([Exit.SUCCESS, *self._outcomes])
 
     @property
     def _criterion(self) -> str:
         if not self._other_builds:
             return "trace hash and results"
-        if self._changed_traces:
+        if self._changed_trace_count:
             return "outcomes and verdicts"
-        return "trace hash" if set(self._outcomes) <= {Exit.HELD} else "trace hash and outcomes"
+        return "trace hash" if set(self._outcomes) <= {Exit.SUCCESS} else "trace hash and outcomes"
 
-    def conclusion(self) -> Iterator[str]:
+    def format_conclusion(self) -> Iterator[str]:
         """Yield the closing lines of the output: the differences, the caveats and the verdict."""
         yield from self._differences
-        if self._live:
-            yield f"Not repeated, because live runs have no trace hash: {', '.join(self._live)}."
+        if self._live_runs:
+            yield f"Not repeated, because live runs have no trace hash: {', '.join(self._live_runs)}."
         for build in self._other_builds:
             yield f"Another version made this archive: {build}. This is ipchain {VERSION}, code {code_sha256()[:12]}."
         if self._shows_advice:
             yield "The advice may be the archive's own word; 'ipchain advise' with its needs file works it out anew."
 
-        reproduced = self._outcomes.count(Exit.HELD)
+        reproduced = self._outcomes.count(Exit.SUCCESS)
         total = len(self.batches)
-        if self._changed_traces:
+        if self._changed_trace_count:
             yield (
-                f"The trace has changed since that release in {self._changed_traces} of {total}, so times and metrics "
+                f"The trace has changed since that release in {self._changed_trace_count} of {total}, so times "
+                f"and metrics "
                 "are not confirmed; to confirm them, run the archive with that release."
             )
         verdict = "Reproduced" if reproduced == total else "NOT reproduced"
@@ -274,14 +277,14 @@ class Reproduction:
 
 
 @contextmanager
-def open_reproduction(name: str, settings: RunSettings, *, allow_large: bool) -> Iterator[Reproduction]:
+def open_reproduction(name: str, settings: RunSettings, *, allow_large: bool) -> Iterator[ArchiveReproduction]:
     """Unpack the archive for as long as the block lasts. Raises UsageError, ScenarioError and NothingToRun."""
     with TemporaryDirectory(prefix="ipchain-") as temporary:
         scratch = Path(temporary).resolve()
         try:
-            folders = unpack(Path(name), scratch, allow_large=allow_large).items()
+            folders = unpack_archive(Path(name), scratch, allow_large=allow_large).items()
             runs = {run: ArchivedRun(folder, f"{run} of {name}", allow_large=allow_large) for run, folder in folders}
-            planned = Reproduction(name, runs, settings)
+            planned = ArchiveReproduction(name, runs, settings)
         except UsageError as error:
             if str(scratch) not in str(error):
                 raise

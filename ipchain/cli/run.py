@@ -18,25 +18,25 @@ from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit, apply_exit_zero, pick_most_severe
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, check_jobs, check_seed
-from ipchain.cli.play import Batch, FinishedComparison, FinishedRun, RunSettings, run_sequentially
-from ipchain.cli.printer import Printer
-from ipchain.cli.run_options import OUTPUT, SCENARIO, Choice, FileFlags, RunFlags
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, check_jobs, check_seed
+from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, run_sequentially
+from ipchain.cli.printer import RunPrinter
+from ipchain.cli.run_options import OUTPUT, SCENARIO, FileFlags, RunFlags, SelectionFlags
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import (
     Plan,
     PlannedComparison,
     PlannedRun,
-    Selection,
+    RunSelection,
     is_archive,
     is_stored_run,
     parse_seeds,
     plan_runs,
 )
 from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
-from ipchain.report.folder import PAGE, point_latest, prepare_runs_folder
+from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.summary import combine_summaries
-from ipchain.scenario.checking.estimate import Estimate, estimate_run_cost, sum_sequential_costs
+from ipchain.scenario.checking.estimate import RunCostEstimate, estimate_run_cost, sum_sequential_costs
 from ipchain.scenario.describing.explain import format_timeline
 from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.model import Scenario
@@ -48,7 +48,7 @@ from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.visible_text import encode_json_file, escape_controls
 
 if TYPE_CHECKING:
-    from ipchain.cli.reproduce import Reproduction
+    from ipchain.cli.reproduce import ArchiveReproduction
 
 
 def print_plan(
@@ -62,7 +62,7 @@ def print_plan(
     if as_json:
         rows = [*(_build_run_row(run, scenario) for run, scenario in planned), *map(_build_comparison_row, comparisons)]
         print_json(msgspec.json.format(msgspec.json.encode(rows), indent=2))
-        return Exit.HELD
+        return Exit.SUCCESS
     described_scenarios: set[str] = set()
     for run, scenario in planned:
         if run.scenario not in described_scenarios:
@@ -82,20 +82,20 @@ def print_plan(
     )
     print(f"Simulated on one processor, this needs roughly {cost}.")
     print(escape_controls(f"{run_count_text} would be kept below {runs}. Nothing was run."))
-    return Exit.HELD
+    return Exit.SUCCESS
 
 
 def _print_comparison_plan(comparison: PlannedComparison) -> None:
     scenario = comparison.scenario
-    print(escape_controls(f"{scenario.title} ({comparison.named})"))
-    for line in describe_comparison(comparison.comparing):
+    print(escape_controls(f"{scenario.title} ({comparison.name_or_path})"))
+    for line in describe_comparison(comparison.plan):
         print(escape_controls(f"  {line}"))
     print(f"  now: {len(comparison.cells)} cells, {len(comparison.seeds)} seeds")
     for line in format_timeline(scenario):
         print(escape_controls(f"  {line}"))
 
 
-def _estimate_comparison(comparison: PlannedComparison) -> Estimate:
+def _estimate_comparison(comparison: PlannedComparison) -> RunCostEstimate:
     selected_cells = {cell.choice for cell in comparison.cells}
     estimates = [
         estimate_run_cost(cell)
@@ -107,13 +107,13 @@ def _estimate_comparison(comparison: PlannedComparison) -> Estimate:
 
 def _build_comparison_row(comparison: PlannedComparison) -> dict[str, object]:
     return {
-        "scenario": comparison.named,
+        "scenario": comparison.name_or_path,
         "name": comparison.scenario.name,
         "cells": [cell.name for cell in comparison.cells],
         "seeds": list(comparison.seeds),
         "overrides": list(comparison.selection.overrides),
-        "baseline": comparison.comparing.baseline.name,
-        "metrics": [metric.name for metric in comparison.comparing.figures],
+        "baseline": comparison.plan.baseline.name,
+        "metrics": [metric.name for metric in comparison.plan.figures],
         "estimate": _estimate_comparison(comparison)._asdict(),
     }
 
@@ -161,7 +161,7 @@ def _parse_speed(text: str) -> Speed:
     return speed
 
 
-_CHOICE: Final = Choice()
+_CHOICE: Final = SelectionFlags()
 _RUN_FLAGS: Final = RunFlags()
 _FILE_FLAGS: Final = FileFlags()
 
@@ -175,9 +175,9 @@ def run(
             group=SCENARIO,
         ),
     ],
-    choice: Choice = _CHOICE,
+    choice: SelectionFlags = _CHOICE,
     flags: RunFlags = _RUN_FLAGS,
-    output: Annotated[Output, Parameter(group=OUTPUT)] = DEFAULT_OUTPUT,
+    output: Annotated[OutputOptions, Parameter(group=OUTPUT)] = DEFAULT_OUTPUT,
     files: FileFlags = _FILE_FLAGS,
 ) -> Exit:
     """Run scenarios, check their expectations and save the results."""
@@ -193,15 +193,15 @@ def run(
 
 def _run(
     scenarios: Sequence[str],
-    choice: Choice,
+    choice: SelectionFlags,
     flags: RunFlags,
     files: FileFlags,
-    output: Output,
+    output: OutputOptions,
     exit_stack: ExitStack,
     reports: CiReports,
 ) -> Exit:
     transport, speed = parse_transport_and_speed(flags.transport, flags.speed)
-    if flags.why and transport != "simulated":
+    if flags.searches_causes and transport != "simulated":
         raise UsageError("--why plays a story again, and only a simulated run repeats exactly; take --transport away")
     check_jobs(flags.jobs, flags.scheduler)
     budget_us = parse_time_budget(flags.time_budget) if flags.time_budget else None
@@ -209,7 +209,15 @@ def _run(
 
     command = ("ipchain", *sys.argv[1:])
     settings = RunSettings(
-        files.runs, flags.signatures, files.trace, flags.strict, command, language, transport, speed, flags.why
+        files.runs_folder,
+        flags.signatures,
+        files.trace,
+        flags.strict,
+        command,
+        language,
+        transport,
+        speed,
+        flags.searches_causes,
     )
 
     archives = {name: _open_archive(name, choice, settings, exit_stack) for name in scenarios if is_archive(Path(name))}
@@ -221,48 +229,48 @@ def _run(
     comparisons = [comparison for batch in batches for comparison in batch.comparisons]
     if flags.scheduler and any(batch.comparisons and batch.settings.transport != "simulated" for batch in batches):
         raise UsageError("a cluster plays simulated comparisons; live runs need a computer to themselves")
-    if flags.why and comparisons and not planned:
+    if flags.searches_causes and comparisons and not planned:
         raise UsageError("--why searches the causes of a single run, and this is a comparison; take --why away")
     if flags.dry_run:
-        return print_plan(planned, comparisons, files.runs, as_json=output.json)
+        return print_plan(planned, comparisons, files.runs_folder, as_json=output.json)
 
-    prepare_runs_folder(files.runs)
+    prepare_runs_folder(files.runs_folder)
     reports.check_writable()
-    printer = Printer(output, alone=len(planned) == 1 and not comparisons)
-    printer.open(planned, batches[0].settings)
+    printer = RunPrinter(output, alone=len(planned) == 1 and not comparisons)
+    printer.prepare(planned, batches[0].settings)
     finished = reports.runs
     compared = reports.comparisons
     try:
         with treat_termination_as_interrupt(), _only_json_on_stdout(output):
-            for result in _run_batches(batches, flags, Deadline.after(budget_us), printer):
+            for result in _run_batches(batches, flags, Deadline.from_budget(budget_us), printer):
                 if isinstance(result, FinishedRun):
                     finished.append(result)
                 else:
                     compared.append(result)
     finally:
-        _update_latest_link(finished, compared, files.runs)
+        _update_latest_link(finished, compared, files.runs_folder)
 
     reports.write(list(_find_problems(reports, len(planned), len(comparisons), archives.values())))
-    archive_codes = [archive.code for archive in archives.values()]
+    archive_codes = [archive.exit_code for archive in archives.values()]
     code = _decide_exit_code(finished, compared, len(planned), len(comparisons), flags, archive_codes)
     if planned:
-        printer.conclude(finished, len(planned), code)
-    printer.terminal.draw(line for done in compared for line in done.last)
-    printer.print_lines(line for archive in archives.values() for line in archive.conclusion())
+        printer.print_conclusion(finished, len(planned), code)
+    printer.terminal.print_blocks(line for done in compared for line in done.closing_lines)
+    printer.print_lines(line for archive in archives.values() for line in archive.format_conclusion())
     if output.json:
-        summaries = [done.shown.summary for done in finished]
+        summaries = [done.printable.summary for done in finished]
         if summaries:
             print_json(encode_json_file(summaries[0] if len(planned) == 1 else combine_summaries(summaries)))
         for comparison in compared:
             print_json(comparison.json)
     if files.open_page and code is not Exit.INTERRUPTED:
-        results = [(run_result.shown.folder, run_result.code) for run_result in finished]
-        results += [(comparison.folder, comparison.code) for comparison in compared]
+        results = [(run_result.printable.folder, run_result.exit_code) for run_result in finished]
+        results += [(comparison.folder, comparison.exit_code) for comparison in compared]
         _open_page(results)
     return code
 
 
-def _only_json_on_stdout(output: Output) -> AbstractContextManager[object]:
+def _only_json_on_stdout(output: OutputOptions) -> AbstractContextManager[object]:
     """Redirect stdout to stderr under `--json`, so that what a plugin prints cannot corrupt the JSON."""
     return redirect_stdout(sys.stderr if output.json else sys.stdout)
 
@@ -273,11 +281,11 @@ def _open_page(results: Sequence[tuple[Path, Exit]]) -> None:
 
     if not results:
         return
-    folder = next((folder for folder, code in results if code is not Exit.HELD), results[-1][0])
+    folder = next((folder for folder, code in results if code is not Exit.SUCCESS), results[-1][0])
     try_open_in_browser(folder / PAGE)
 
 
-def _plan_batches(names: Sequence[str], choice: Choice, settings: RunSettings) -> Iterator[Batch]:
+def _plan_batches(names: Sequence[str], choice: SelectionFlags, settings: RunSettings) -> Iterator[RunBatch]:
     """Yield one batch for all scenario files, and one for each stored run."""
     stored_runs = {Path(name).resolve(): name for name in names if is_stored_run(Path(name))}
     scenario_names = [name for name in names if not is_stored_run(Path(name))]
@@ -289,28 +297,30 @@ def _plan_batches(names: Sequence[str], choice: Choice, settings: RunSettings) -
             is_live=settings.transport != "simulated",
             on_corrections=partial(print_problems, form="text"),
         )
-        yield Batch(planned_runs, comparisons, settings)
+        yield RunBatch(planned_runs, comparisons, settings)
     for name in stored_runs.values():
         from ipchain.cli.repeat import StoredRun  # noqa: PLC0415 - loads the code of comparisons
 
         _refuse_changes(name, choice)
-        yield StoredRun(Path(name)).batch(settings)
+        yield StoredRun(Path(name)).plan_repetition(settings)
 
 
-def _open_archive(name: str, choice: Choice, settings: RunSettings, exit_stack: ExitStack) -> "Reproduction":
+def _open_archive(
+    name: str, choice: SelectionFlags, settings: RunSettings, exit_stack: ExitStack
+) -> "ArchiveReproduction":
     from ipchain.cli.reproduce import open_reproduction  # noqa: PLC0415 - loads the code of comparisons
 
     _refuse_changes(name, choice)
     return exit_stack.enter_context(open_reproduction(name, settings, allow_large=choice.allow_large))
 
 
-def _refuse_changes(name: str, choice: Choice) -> None:
+def _refuse_changes(name: str, choice: SelectionFlags) -> None:
     if replace(choice, allow_large=False) != _CHOICE:
         raise UsageError(f"{name} is repeated as it was; for other seeds, cells or settings, run its scenario file")
 
 
 def _run_batches(
-    batches: Sequence[Batch], flags: RunFlags, deadline: Deadline, printer: Printer
+    batches: Sequence[RunBatch], flags: RunFlags, deadline: Deadline, printer: RunPrinter
 ) -> Iterator[FinishedRun | FinishedComparison]:
     """Run and print the batches in order, until an interruption, the deadline or `--fail-fast` stops them."""
     is_stopped = False
@@ -320,22 +330,24 @@ def _run_batches(
         for result in _start_runs(batch.runs, batch.settings, flags, deadline, printer):
             yield result
             printer.print_run(result)
-            printer.print_repetition(batch, result.shown.folder)
-            is_stopped |= flags.stops_after(result)
+            printer.print_repetition(batch, result.printable.folder)
+            is_stopped |= flags.should_stop_after(result)
         for planned in batch.comparisons:
             from ipchain.cli.comparisons import ExecutionOptions, run_comparison  # noqa: PLC0415 - single runs do not need it
 
-            if is_stopped or deadline.is_over:
+            if is_stopped or deadline.has_passed:
                 return
-            fresh = flags.fresh or batch.compare is not None
-            work = ExecutionOptions(flags.jobs, flags.scheduler, deadline.left_us(), flags.fail_fast, fresh)
+            fresh = flags.fresh or batch.compare_with_stored is not None
+            work = ExecutionOptions(
+                flags.jobs, flags.scheduler, deadline.compute_remaining_us(), flags.fail_fast, fresh
+            )
             compared = run_comparison(planned, batch.settings, work, printer)
             yield compared
             printer.print_repetition(batch, compared.folder)
-            is_stopped = flags.stops_after(compared)
+            is_stopped = flags.should_stop_after(compared)
 
 
-def _build_selection(choice: Choice) -> Selection:
+def _build_selection(choice: SelectionFlags) -> RunSelection:
     if choice.seeds and choice.seed is not None:
         raise UsageError("--seed and --seeds exclude each other; write --seeds 1-30 for several")
     check_seed(choice.seed)
@@ -344,20 +356,22 @@ def _build_selection(choice: Choice) -> Selection:
         seeds = parse_seeds(choice.seeds)
     elif choice.seed is not None:
         seeds = (choice.seed,)
-    return Selection(seeds, choice.overrides, choice.only, choice.tags, choice.allow_large, choice.where)
+    return RunSelection(
+        seeds, choice.overrides, choice.scenario_names, choice.tags, choice.allow_large, choice.cell_filters
+    )
 
 
 def _start_runs(
-    planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: Printer
+    planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: RunPrinter
 ) -> Iterator[FinishedRun]:
     # Concurrent live runs would delay one another.
     default_jobs = 1 if settings.transport != "simulated" else os.cpu_count() or 1
     jobs = min(len(planned), flags.jobs or default_jobs)
     if jobs <= 1:
-        return run_sequentially(planned, settings, deadline, flags.stops_after, printer.progress_display)
+        return run_sequentially(planned, settings, deadline, flags.should_stop_after, printer.open_progress_display)
     from ipchain.cli.jobs import run_in_processes  # noqa: PLC0415 - a single run needs no multiprocessing
 
-    return run_in_processes(planned, settings, deadline, flags.stops_after, jobs)
+    return run_in_processes(planned, settings, deadline, flags.should_stop_after, jobs)
 
 
 def _decide_exit_code(
@@ -368,7 +382,7 @@ def _decide_exit_code(
     flags: RunFlags,
     archive_codes: Sequence[Exit],
 ) -> Exit:
-    codes = [*(done.code for done in finished), *(done.code for done in compared), *archive_codes]
+    codes = [*(done.exit_code for done in finished), *(done.exit_code for done in compared), *archive_codes]
     if len(finished) < run_count or len(compared) < comparison_count:
         # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)
@@ -377,7 +391,7 @@ def _decide_exit_code(
 
 
 def _find_problems(
-    reports: CiReports, run_count: int, comparison_count: int, archives: Iterable["Reproduction"]
+    reports: CiReports, run_count: int, comparison_count: int, archives: Iterable["ArchiveReproduction"]
 ) -> Iterator[str]:
     """Yield the reasons for a non-zero exit code that the checks of the finished runs may not show."""
     if len(reports.runs) < run_count:
@@ -385,15 +399,15 @@ def _find_problems(
     if len(reports.comparisons) < comparison_count:
         not_started = comparison_count - len(reports.comparisons)
         yield f"Not started: {not_started} of {format_count(comparison_count, 'comparison')}."
-    if Exit.INTERRUPTED in [done.code for done in reports.runs] + [done.code for done in reports.comparisons]:
+    if Exit.INTERRUPTED in [done.exit_code for done in reports.runs] + [done.exit_code for done in reports.comparisons]:
         yield "The command was interrupted."
     for archive in archives:
-        if archive.code is not Exit.HELD:
-            yield " ".join(archive.conclusion())
+        if archive.exit_code is not Exit.SUCCESS:
+            yield " ".join(archive.format_conclusion())
 
 
 def _update_latest_link(finished: Sequence[FinishedRun], compared: Sequence[FinishedComparison], runs: Path) -> None:
     if compared:
-        point_latest(runs, compared[-1].folder.name)
+        update_latest_link(runs, compared[-1].folder.name)
     elif finished:
-        point_latest(runs, finished[-1].shown.folder.name)
+        update_latest_link(runs, finished[-1].printable.folder.name)

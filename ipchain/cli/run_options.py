@@ -21,7 +21,7 @@ _CI: Final = Group("CI", sort_key=4)
 
 @Parameter(name="*")
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Choice:
+class SelectionFlags:
     """Flags that select runs."""
 
     overrides: Annotated[
@@ -40,13 +40,13 @@ class Choice:
     seeds: Annotated[
         str, flag("--seeds", group=_SEVERAL, metavar="RANGE", help="Run once per seed: 1-30, or 1-10,42.")
     ] = ""
-    only: Annotated[
+    scenario_names: Annotated[
         tuple[str, ...], flag("--only", group=_SEVERAL, metavar="NAME", help="Run only the scenarios with these names.")
     ] = ()
     tags: Annotated[
         tuple[str, ...], flag("--tag", group=_SEVERAL, metavar="TAG", help="Run only scenarios with one of these tags.")
     ] = ()
-    where: Annotated[
+    cell_filters: Annotated[
         tuple[str, ...],
         flag(
             "--where",
@@ -67,7 +67,7 @@ class RunFlags:
         Signatures,
         flag("--signatures", group=SCENARIO, metavar="KIND", help="Simulated signatures (the default) or real ones."),
     ] = "ideal"
-    why: Annotated[
+    searches_causes: Annotated[
         bool,
         flag("--why", group=SCENARIO, help="Find what decided the answer, by rerunning with one change at a time."),
     ] = False
@@ -120,9 +120,9 @@ class RunFlags:
         bool, flag("--exit-zero", group=_CI, help="Exit 0 whatever the verdict; 2, 4 and 70 remain.")
     ] = False
 
-    def stops_after(self, result: FinishedRun | FinishedComparison) -> bool:
+    def should_stop_after(self, result: FinishedRun | FinishedComparison) -> bool:
         """Return whether this result stops all further runs: an interruption, or a failure under `--fail-fast`."""
-        return result.code is Exit.INTERRUPTED or (self.fail_fast and result.code is not Exit.HELD)
+        return result.exit_code is Exit.INTERRUPTED or (self.fail_fast and result.exit_code is not Exit.SUCCESS)
 
 
 @Parameter(name="*")
@@ -141,7 +141,7 @@ class FileFlags:
     lang: Annotated[
         str, flag("--lang", group=OUTPUT, metavar="CODE", help="Report language: en or zh. Default: the scenario's.")
     ] = ""
-    runs: Annotated[RunsFolder, Parameter(group=OUTPUT)] = Path("runs")
+    runs_folder: Annotated[RunsFolder, Parameter(group=OUTPUT)] = Path("runs")
     trace: Annotated[
         Literal["all", "failures", "none"] | None,
         flag(

@@ -120,4 +120,4 @@ def copy(
     write_files(build_files_with_schema(target, content, is_needs=is_needs) | input_files, force=force)
     verb = "advise" if is_needs else "run"
     print(escape_controls(f"{target} is yours to change. Run it: ipchain {verb} {shlex.quote(str(target))}"))
-    return Exit.HELD
+    return Exit.SUCCESS

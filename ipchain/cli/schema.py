@@ -61,4 +61,4 @@ def schema(what: Literal["scenario", "summary", "comparison", "events", "needs",
     }
     json_schema = builders[what]()
     print_json(msgspec.json.format(msgspec.json.encode(json_schema), indent=2))
-    return Exit.HELD
+    return Exit.SUCCESS

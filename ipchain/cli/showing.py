@@ -79,7 +79,7 @@ def show(
             print("\n".join(escape_controls(line) for line in _describe_right(response.view, response)))
             source = f"by the copy of {office}, which has {_format_block_count(response)}"
             print(escape_controls(f"  {source}; simulated law, no legal effect"))
-        return Exit.HELD if response.view is not None else Exit.NOT_HELD
+        return Exit.SUCCESS if response.view is not None else Exit.FAILURE
 
     try:
         return run_exchange(office, ask())

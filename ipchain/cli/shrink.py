@@ -16,12 +16,12 @@ from cyclopts import Parameter
 from ipchain.cli.deadline import Deadline, parse_time_budget
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, check_jobs, check_seed, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, check_jobs, check_seed, flag
 from ipchain.diagram.model import Diagram
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explain_exception, explain_violation
-from ipchain.experiment.runner import Signatures, run_through
+from ipchain.experiment.runner import Signatures, run_without_metrics
 from ipchain.problems import ScenarioError, truncate
 from ipchain.report.folder import prepare_runs_folder, write_atomically
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
@@ -51,7 +51,7 @@ def shrink_scenario(
         Signatures, flag("--signatures", help="Unforgeable by construction (ideal), or real ones (ed25519).")
     ] = "ideal",
     folder: Annotated[Path, flag("--folder", help="Where the small scenario is kept.")] = REGRESSIONS,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Reduce a failing scenario to the smallest file that breaks the same check."""
     budget_us = parse_time_budget(time_budget)
@@ -71,10 +71,12 @@ def shrink_scenario(
         raise UsageError(f"{file} has no check '{truncate(check)}'; {hint}")
 
     prepare_runs_folder(folder, _OTHER_FOLDER_HINT)
-    deadline = Deadline.after(budget_us * 9 // 10)  # the rest is for tidying and verifying the result
+    deadline = Deadline.from_budget(budget_us * 9 // 10)  # the rest is for tidying and verifying the result
     stream = sys.stderr if output.json else sys.stdout
     for scenario in scenarios:
-        shrunk = shrink(scenario, check, left=deadline.left_us, where=WorkerPool(jobs), signatures=signatures)
+        shrunk = shrink(
+            scenario, check, left=deadline.compute_remaining_us, where=WorkerPool(jobs), signatures=signatures
+        )
         if shrunk is not None:
             shrunk, path = save_shrunk_scenario(shrunk, folder, signatures)
             if not output.quiet:
@@ -86,12 +88,12 @@ def shrink_scenario(
                     "file": str(path),
                     "check": shrunk.check,
                     "observed": shrunk.observed,
-                    "before": shrunk.before,
-                    "after": shrunk.after,
-                    "complete": shrunk.is_whole,
+                    "before": shrunk.original_size,
+                    "after": shrunk.shrunk_size,
+                    "complete": shrunk.is_complete,
                 }
                 print_json(msgspec.json.encode(document))
-            return Exit.HELD
+            return Exit.SUCCESS
 
     with suppress(OSError):
         folder.rmdir()  # only if it is empty
@@ -107,17 +109,19 @@ def save_shrunk_scenario(shrunk: ShrunkScenario, folder: Path, signatures: Signa
 
     An existing file that passes is the regression test of a fixed bug. It stays, and the new file gets a longer name.
     """
-    if any((folder / name).exists() and (folder / name).read_bytes() != content for name, content in shrunk.inputs):
-        folder /= shrunk.longer_name.removesuffix(SUFFIX)  # another scenario needs the files that are there
-    short_path, long_path = folder / shrunk.name, folder / shrunk.longer_name
+    if any(
+        (folder / name).exists() and (folder / name).read_bytes() != content for name, content in shrunk.companion_files
+    ):
+        folder /= shrunk.unique_name.removesuffix(SUFFIX)  # another scenario needs the files that are there
+    short_path, long_path = folder / shrunk.name, folder / shrunk.unique_name
     for path in (short_path, long_path):
         if path.exists() and (observed := _observe_failure(path, shrunk.check, signatures)):
             return replace(shrunk, observed=observed), path
     # Only a damaged copy of this file can have the longer name, so it may be overwritten.
     path = long_path if short_path.exists() else short_path
-    for name, raw in shrunk.inputs:
+    for name, raw in shrunk.companion_files:
         write_atomically(folder / name, raw, _OTHER_FOLDER_HINT)
-    write_atomically(path, shrunk.text(str(path)), _OTHER_FOLDER_HINT)
+    write_atomically(path, shrunk.format_file(str(path)), _OTHER_FOLDER_HINT)
     # The file's name is the network's name, and so changes the digests that an observation may quote.
     return replace(shrunk, observed=_observe_failure(path, shrunk.check, signatures) or shrunk.observed), path
 
@@ -134,14 +138,17 @@ def _observe_failure(path: Path, check: str, signatures: Signatures) -> str:
 def _build_diagram(path: Path, check: str, signatures: Signatures) -> Diagram | None:
     if check in {CRASH, PLUGIN_CRASH}:
         return explain_exception(load(path), signatures, check)
-    return explain_violation(run_through(load(path), signatures=signatures), check)
+    return explain_violation(run_without_metrics(load(path), signatures=signatures), check)
 
 
 def describe_shrunk_scenario(shrunk: ShrunkScenario, path: Path, diagram: Diagram | None = None) -> str:
     """Describe the result, with its diagram and the command that reproduces it."""
-    timeout_note = "" if shrunk.is_whole else ", then the time was over"
-    code_flag = " --allow-code" * any(name.endswith(".py") for name, _ in shrunk.inputs)
-    lines = [f"{shrunk.check}: {shrunk.observed}", f"  {shrunk.changes}; {shrunk.played:,} runs{timeout_note}"]
+    timeout_note = "" if shrunk.is_complete else ", then the time was over"
+    code_flag = " --allow-code" * any(name.endswith(".py") for name, _ in shrunk.companion_files)
+    lines = [
+        f"{shrunk.check}: {shrunk.observed}",
+        f"  {shrunk.reduction_summary}; {shrunk.run_count:,} runs{timeout_note}",
+    ]
     if diagram:
         lines += ["", *(f"  {line}" for line, _ in diagram.lines()), ""]
     lines.append(f"  Reproduce: ipchain run {shlex.quote(str(path))}{code_flag}")

@@ -9,12 +9,12 @@ import msgspec
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, Output, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
-from ipchain.experiment.validation.rows import Measurement, Rerun
+from ipchain.experiment.validation.rows import PublishedMeasurement, ValidationResult
 from ipchain.problems import truncate
-from ipchain.report.document.terminal import Terminal
+from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.validation import (
     build_validation_progress,
     convert_reruns_to_json,
@@ -24,8 +24,8 @@ from ipchain.report.validation import (
 )
 
 _EXIT_CODES = {
-    Finding.HOLDS: Exit.HELD,
-    Finding.DOES_NOT_HOLD: Exit.NOT_HELD,
+    Finding.HOLDS: Exit.SUCCESS,
+    Finding.DOES_NOT_HOLD: Exit.FAILURE,
     Finding.NOT_TESTED: Exit.NOT_TESTED,
 }
 
@@ -36,15 +36,15 @@ def validate(
     quick: Annotated[
         bool, flag("--quick", help="A slice of a minute: fewer rows and repetitions, same bounds.")
     ] = False,
-    output: Output = DEFAULT_OUTPUT,
+    output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Repeat published measurements with our protocols and compare. Takes minutes; about one with --quick."""
     measurements = _select_measurements(only)
-    terminal = Terminal(sys.stdout, colour=False)
-    reruns: list[Rerun] = []
+    terminal = TerminalRenderer(sys.stdout, colour=False)
+    reruns: list[ValidationResult] = []
     for measurement in measurements:
         if not (output.json or output.quiet):
-            terminal.draw(format_measurement_heading(measurement))
+            terminal.print_blocks(format_measurement_heading(measurement))
         started_ns = monotonic_ns()
         on_progress = build_validation_progress(sys.stderr if output.json else sys.stdout, measurement)
         result = rerun(
@@ -52,15 +52,15 @@ def validate(
         )
         reruns.append(result)
         if not output.json and (result.finding is not Finding.HOLDS or not output.quiet):
-            terminal.draw(format_measurement_result(result, (monotonic_ns() - started_ns) // 1000))
+            terminal.print_blocks(format_measurement_result(result, (monotonic_ns() - started_ns) // 1000))
     if output.json:
         print_json(msgspec.json.encode(convert_reruns_to_json(reruns)))
     elif not output.quiet:
-        terminal.draw([format_validation_conclusion(reruns)])
+        terminal.print_blocks([format_validation_conclusion(reruns)])
     return pick_most_severe(_EXIT_CODES[result.finding] for result in reruns)
 
 
-def _select_measurements(only: str) -> tuple[Measurement, ...]:
+def _select_measurements(only: str) -> tuple[PublishedMeasurement, ...]:
     names = tuple(name.strip().upper() for name in only.split(",")) if only else tuple(MEASUREMENTS)
     for name in names:
         if name not in MEASUREMENTS:

@@ -14,10 +14,10 @@ from ipchain.sentences.catalogue import ENGLISH, parse_language
 from ipchain.sentences.visible_text import encode_json_file
 
 EXITS: Final[Mapping[Verdict, Exit]] = {
-    "genuine": Exit.HELD,
-    "demonstration": Exit.HELD,
-    "not-genuine": Exit.NOT_HELD,
-    "unreadable": Exit.USAGE,
+    "genuine": Exit.SUCCESS,
+    "demonstration": Exit.SUCCESS,
+    "not-genuine": Exit.FAILURE,
+    "unreadable": Exit.USAGE_ERROR,
     "not-proven": Exit.NOT_TESTED,
 }
 

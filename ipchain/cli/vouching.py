@@ -26,8 +26,8 @@ from ipchain.cli.running_office import (
 from ipchain.cli.scenarios import write_files
 from ipchain.cli.verify import EXITS
 from ipchain.errors import ComputerError, UsageError
-from ipchain.interop.certificate_file import NotRead, format_certificate, read_certificate
-from ipchain.interop.consortium_keys import SUFFIX, read_keys
+from ipchain.interop.certificate_file import UnreadableCertificate, format_certificate, read_certificate
+from ipchain.interop.consortium_keys import SUFFIX, parse_keys_file
 from ipchain.node.certifying import add_member_voucher
 from ipchain.node.control_client import ControlClient
 from ipchain.report.verification import compute_keys_fingerprint, read_limited_bytes, verify_certificate
@@ -46,13 +46,13 @@ def vouch(
     content = read_limited_bytes(file)
     try:
         certificate = read_certificate(content)
-    except NotRead:
+    except UnreadableCertificate:
         raise UsageError(verify_certificate(content, None).headline) from None
 
     async def exchange() -> Exit:
         async with _connect_to_office(office, resolve_data_folder(office, folder, data)) as client:
             keys_file = await client.keys_file()
-            text = format_certificate(await add_member_voucher(client, certificate, read_keys(keys_file)))
+            text = format_certificate(await add_member_voucher(client, certificate, parse_keys_file(keys_file)))
         write_files({file: text}, force=True)
         verification = verify_certificate(text, keys_file)
         print(escape_controls(f"added the voucher of {office} to {file}"))
@@ -76,12 +76,12 @@ def keys(
     async def exchange() -> Exit:
         async with _connect_to_office(office, resolve_data_folder(office, folder, data)) as client:
             text = await client.keys_file()
-        consortium_keys = read_keys(text)
+        consortium_keys = parse_keys_file(text)
         path = out or Path(consortium_keys.network + SUFFIX)
         write_files({path: text}, force=force)
         fingerprint = compute_keys_fingerprint(consortium_keys)
         print(escape_controls(f"made {path}, as of block {consortium_keys.height}; its fingerprint is {fingerprint}"))
-        return Exit.HELD
+        return Exit.SUCCESS
 
     return run_exchange(office, exchange())
 

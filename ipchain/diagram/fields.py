@@ -55,18 +55,18 @@ class MessageFormatter:
         self._offices = offices
         self._digests_by_prefix: dict[str, list[bytes]] = {}
 
-    def message(self, message: Struct, sender: str = "") -> str:
+    def format_message(self, message: Struct, sender: str = "") -> str:
         """Format a message's kind and fields, omitting a field that names the sender as the signer."""
         if description := get_opaque_description(message):
             return description
-        hidden_field = self._find_signer_field(message) if self.signer(message) == sender else ""
+        hidden_field = self._find_signer_field(message) if self.find_signer(message) == sender else ""
         return f"{type(message).__name__} {self._format_fields(message, {}, 0, hidden_field)}".rstrip()
 
-    def signer(self, value: object) -> str:
+    def find_signer(self, value: object) -> str:
         """Return the office that signed a struct; empty for any other value."""
         return getattr(value, self._find_signer_field(value), "")
 
-    def digest(self, digest: bytes) -> str:
+    def format_digest(self, digest: bytes) -> str:
         """Return the short name of a digest, such as `9f2c`, or `9f2c/2` for the second with these digits."""
         if digest == NIL:
             return "nil"
@@ -85,11 +85,11 @@ class MessageFormatter:
             case bool():
                 return "yes" if value else "no"
             case bytes():
-                return self.digest(value) or "''"
+                return self.format_digest(value) or "''"
             case Batch():
-                return self.digest(value.digest)
+                return self.format_digest(value.digest)
             case str() if len(value) == 2 * DIGEST_BYTES and not value.strip("0123456789abcdef"):
-                return self.digest(bytes.fromhex(value))
+                return self.format_digest(bytes.fromhex(value))
             case Struct() | tuple() | list() | set() | frozenset() | dict() if depth >= _MAX_DEPTH:
                 return "..."
             case Struct():
@@ -141,14 +141,14 @@ class MessageFormatter:
         """Format a list. Signed structs that differ only in their signer are grouped: `QM QN: height=3`."""
         if items and all(map(self._is_office, items)):
             return [" ".join(map(str, items))]
-        if not all(map(self.signer, items)):
+        if not all(map(self.find_signer, items)):
             return [self.value(item, outer, depth) for item in items]
 
         signers_by_text: dict[str, list[str]] = {}
         for struct in items:
             assert isinstance(struct, Struct)
             text = self._format_fields(struct, outer, depth, self._find_signer_field(struct))
-            signers_by_text.setdefault(text, []).append(self.signer(struct))
+            signers_by_text.setdefault(text, []).append(self.find_signer(struct))
         return [" ".join(offices) + (f": {text}" if text else "") for text, offices in signers_by_text.items()]
 
 

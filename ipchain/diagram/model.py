@@ -88,18 +88,18 @@ class Diagram(Struct, frozen=True, kw_only=True):
     def legend(self) -> list[tuple[str, LocalizedText]]:
         """The marks that occur, each with its meaning."""
         used = {mark for row in self.rows for mark in row.marks}
-        return [(mark, diagram_sentence(f"mark-{key}").stored()) for mark, key in MEANINGS.items() if mark in used]
+        return [(mark, diagram_sentence(f"mark-{key}").localize()) for mark, key in MEANINGS.items() if mark in used]
 
     def lines(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
         """Yield the whole diagram as lines of text, each with its tone."""
         yield self.title.in_language(language), ""
-        yield from self.table(language)
+        yield from self.format_table(language)
         if self.rows:
             yield "   ".join(f"{mark} {meaning.in_language(language)}" for mark, meaning in self.legend), ""
         for note in self.notes:
             yield from ((line, "") for line in wrap(note.in_language(language), _COLUMNS))
 
-    def table(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
+    def format_table(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
         """Yield the names of the lanes, then the rows. A long text wraps in its own column."""
         if not self.rows:
             return

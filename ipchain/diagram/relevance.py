@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from ipchain.adversary.message_parts import walk
 from ipchain.diagram.fields import DIGEST_BYTES, iter_fields
-from ipchain.diagram.recording import DiagramEvent, Send, Step, unwrap_message
+from ipchain.diagram.recording import DiagramEvent, HandledInput, SentMessage, unwrap_message
 from ipchain.ledger.block import Batch
 from ipchain.names import Height
 from ipchain.office.messages import Relay
@@ -40,7 +40,7 @@ _FAULTS_WITH_ROWS: Final = frozenset({"partition", "byzantine"})
 """Other faults show only in their effects."""
 
 
-class Rank(IntEnum):
+class RowRank(IntEnum):
     """How important a row is. When there are too many, those with the highest number are dropped first."""
 
     VIOLATION = 0
@@ -50,13 +50,13 @@ class Rank(IntEnum):
     ASIDE = 4
 
 
-def find_round(send: Send) -> int | None:
+def find_round(send: SentMessage) -> int | None:
     """Return the round, view, term or ballot that a message names, if any."""
     fields = iter_fields(unwrap_message(send.message))
     return next((value for name, value in fields if name in _ROUND_FIELDS and type(value) is int), None)
 
 
-def find_named_heights(send: Send) -> set[int]:
+def find_named_heights(send: SentMessage) -> set[int]:
     """Return the heights in a message's fields; failing that, those in its header, if it carries a batch."""
     body = unwrap_message(send.message)
     if heights := _collect_height_fields([body]):
@@ -74,88 +74,89 @@ def _collect_height_fields(structs: Sequence[Struct]) -> set[int]:
 class HeightAtStake:
     """The height that a diagram is about; unless `is_exact`, all heights above it too.
 
-    `batches` are the digests that were committed there. `since` is the position in the recording from which entries
-    that name no height count: the commit of the block before, or the first proposal of such a batch if that is earlier.
+    `batch_digests` are those of the batches that were committed there. `start_position` is the position in the
+    recording from which entries that name no height count: the commit of the block before, or the first proposal of
+    such a batch if that is earlier.
     """
 
-    def __init__(self, entries: Sequence[Send | DiagramEvent], height: Height, *, is_exact: bool) -> None:
+    def __init__(self, entries: Sequence[SentMessage | DiagramEvent], height: Height, *, is_exact: bool) -> None:
         self._height = height
         self._is_exact = is_exact
         self._digests_by_message: dict[int, tuple[set[bytes], set[bytes]]] = {}
         events = [entry for entry in entries if isinstance(entry, DiagramEvent)]
 
-        commits = [(event.place, event.what) for event in events if isinstance(event.what, BlockCommitted)]
+        commits = [(event.position, event.content) for event in events if isinstance(event.content, BlockCommitted)]
         self._heights_by_batch: dict[bytes, set[Height]] = {}
         for _, block in commits:
             self._heights_by_batch.setdefault(bytes.fromhex(block.batch), set()).add(block.height)
-        self.batches = {batch for batch, heights in self._heights_by_batch.items() if self._includes_any(heights)}
+        self.batch_digests = {batch for batch, heights in self._heights_by_batch.items() if self._includes_any(heights)}
 
-        honest_sends = [entry for entry in entries if isinstance(entry, Send) and not entry.lie]
-        carriers = [send for send in honest_sends if self.find_digests(send)[0] & self.batches]
-        self.since = next((place for place, block in commits if block.height == height - 1), 0)
+        honest_sends = [entry for entry in entries if isinstance(entry, SentMessage) and not entry.lie]
+        carriers = [send for send in honest_sends if self.find_digests(send)[0] & self.batch_digests]
+        self.start_position = next((place for place, block in commits if block.height == height - 1), 0)
         if carriers:
-            self.since = min(self.since, carriers[0].step.place)
+            self.start_position = min(self.start_position, carriers[0].step.position)
 
         # A protocol may count its heights from 0, or anew after a refounding.
         named_heights = next(filter(None, map(find_named_heights, carriers)), {height})
         self._offset = 0 if self._includes_any(named_heights) else max(named_heights) - height
 
-        self._faults = _find_faults_with_rows(events, self.since)
+        self._faults = _find_faults_with_rows(events, self.start_position)
 
-    def may_cause(self, send: Send) -> bool:
+    def may_cause(self, send: SentMessage) -> bool:
         """Return False for a message of earlier heights, and for an entry on its way to the mempool."""
         if isinstance(send.message, Relay):
             return False
         heights = self._find_heights(send)
         return not heights or max(heights) >= self._height
 
-    def may_concern(self, send: Send) -> bool:
+    def may_concern(self, send: SentMessage) -> bool:
         """Return False for a message that is about other heights."""
         heights = self._find_heights(send)
         return not heights or self._includes_any(heights)
 
-    def rank_message(self, send: Send, reading_steps: Sequence[Step]) -> Rank | None:
+    def rank_message(self, send: SentMessage, reading_steps: Sequence[HandledInput]) -> RowRank | None:
         """Rank a message, given the steps that read it in time. None means that it is omitted."""
         heights = self._find_heights(send)
-        is_in_scope = self._includes_any(heights) if heights else send.place >= self.since
+        is_in_scope = self._includes_any(heights) if heights else send.position >= self.start_position
         if isinstance(send.message, Relay) or not is_in_scope:
             return None
 
         batches, other_digests = self.find_digests(send)
         digests = batches | other_digests
         has_effect = any(map(self._has_effect, reading_steps))
-        is_at_stake = not self.batches.isdisjoint(digests)
+        is_at_stake = not self.batch_digests.isdisjoint(digests)
         if send.lie is not None:
             if has_effect:
-                return Rank.CAUSE
-            is_accepted = any(step.cause and not step.cause.refusal for step in reading_steps)
-            is_withheld = send.lie.told is None
+                return RowRank.CAUSE
+            is_accepted = any(step.cause and not step.cause.refusal_reason for step in reading_steps)
+            is_withheld = send.lie.sent_message is None
             if is_at_stake and (is_accepted or is_withheld):
-                return Rank.AT_STAKE
-            return Rank.ASIDE if digests else None
+                return RowRank.AT_STAKE
+            return RowRank.ASIDE if digests else None
 
         if has_effect or is_at_stake:
-            return Rank.AT_STAKE
-        follows_state_change = self._has_effect(send.step) and not send.step.committed
-        return Rank.CONTEXT if digests or follows_state_change else None
+            return RowRank.AT_STAKE
+        follows_state_change = self._has_effect(send.step) and not send.step.committed_heights
+        return RowRank.CONTEXT if digests or follows_state_change else None
 
-    def rank_event(self, event: DiagramEvent) -> Rank | None:
+    def rank_event(self, event: DiagramEvent) -> RowRank | None:
         """Rank an event. None means that it is omitted."""
-        match event.what:
-            case BlockCommitted() | QuorumReached() if self._includes(event.what.height):
-                return Rank.AT_STAKE if isinstance(event.what, BlockCommitted) else Rank.CONTEXT
-            case FaultBegan() | FaultEnded() if event.what.fault in self._faults:
-                return Rank.CONTEXT
-            case _ if event.place < self.since:
+        match event.content:
+            case BlockCommitted() | QuorumReached() if self._includes(event.content.height):
+                return RowRank.AT_STAKE if isinstance(event.content, BlockCommitted) else RowRank.CONTEXT
+            case FaultBegan() | FaultEnded() if event.content.fault in self._faults:
+                return RowRank.CONTEXT
+            case _ if event.position < self.start_position:
                 return None
-            case OfficeStarted() if event.what.again:
-                return Rank.AT_STAKE
+            case OfficeStarted() if event.content.again:
+                return RowRank.AT_STAKE
             case LeaderChosen() | OfficePaused() | OfficeResumed():
-                return Rank.CONTEXT
+                return RowRank.CONTEXT
             case _:
-                return Rank.AT_STAKE if isinstance(event.what, _DISRUPTIONS) else None
+                return RowRank.AT_STAKE if isinstance(event.content, _DISRUPTIONS) else None
 
-    def find_digests(self, send: Send) -> tuple[set[bytes], set[bytes]]:
+    def find_digests(self, send: SentMessage) -> tuple[set[bytes], set[bytes]]:
         """Return the digests of the batches that a message carries, and the other digests in it."""
         key = id(send.message)
         if key not in self._digests_by_message:
@@ -171,10 +172,10 @@ class HeightAtStake:
     def _includes_any(self, heights: Iterable[Height]) -> bool:
         return any(map(self._includes, heights))
 
-    def _has_effect(self, step: Step) -> bool:
-        return self._includes_any(step.committed) if step.committed else step.has_changed
+    def _has_effect(self, step: HandledInput) -> bool:
+        return self._includes_any(step.committed_heights) if step.committed_heights else step.has_changed
 
-    def _find_heights(self, send: Send) -> set[Height]:
+    def _find_heights(self, send: SentMessage) -> set[Height]:
         """Return the heights that a message is about. A bare response has those of the proposal that it answers."""
         heights = self._find_own_heights(send)
         cause = send.step.cause
@@ -183,22 +184,22 @@ class HeightAtStake:
         answers_proposal = not self.find_digests(send)[0] and self.find_digests(cause.send)[0]
         return self._find_own_heights(cause.send) if answers_proposal else heights
 
-    def _find_own_heights(self, send: Send) -> set[Height]:
+    def _find_own_heights(self, send: SentMessage) -> set[Height]:
         if named_heights := find_named_heights(send):
             return {height - self._offset for height in named_heights}
         batches = self.find_digests(send)[0]
         are_all_committed = batches <= self._heights_by_batch.keys()
         if are_all_committed:
             return {height for batch in batches for height in self._heights_by_batch[batch]}
-        return {self._height} if batches & self.batches else set()
+        return {self._height} if batches & self.batch_digests else set()
 
 
 def _find_faults_with_rows(events: Sequence[DiagramEvent], since: int) -> set[str]:
     """Return the partitions and Byzantine faults that had not ended before the position `since`."""
     begun, ended = set(), set()
     for event in events:
-        if isinstance(event.what, FaultBegan) and event.what.kind in _FAULTS_WITH_ROWS:
-            begun.add(event.what.fault)
-        elif isinstance(event.what, FaultEnded) and event.place < since:
-            ended.add(event.what.fault)
+        if isinstance(event.content, FaultBegan) and event.content.kind in _FAULTS_WITH_ROWS:
+            begun.add(event.content.fault)
+        elif isinstance(event.content, FaultEnded) and event.position < since:
+            ended.add(event.content.fault)
     return begun - ended

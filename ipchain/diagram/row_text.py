@@ -7,7 +7,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.adversary.lies import Lie, diff_messages
+from ipchain.adversary.lies import ByzantineDeviation, diff_messages
 from ipchain.adversary.message_parts import walk
 from ipchain.diagram.fields import DIGEST_BYTES, MessageFormatter, get_opaque_description, is_signature, iter_fields
 from ipchain.diagram.model import (
@@ -22,9 +22,16 @@ from ipchain.diagram.model import (
     Tone,
     diagram_sentence,
 )
-from ipchain.diagram.recording import Copy, DiagramEvent, Recording, Send, Step, unwrap_message
-from ipchain.diagram.relevance import Rank
-from ipchain.diagram.selection import SelectedEntry, Selection
+from ipchain.diagram.recording import (
+    DiagramEvent,
+    HandledInput,
+    MessageDelivery,
+    MessageRecording,
+    SentMessage,
+    unwrap_message,
+)
+from ipchain.diagram.relevance import RowRank
+from ipchain.diagram.selection import DiagramSelection, SelectedEntry
 from ipchain.encoding import encode
 from ipchain.names import Micros, OfficeId
 from ipchain.problems import truncate
@@ -72,22 +79,22 @@ _EVENT_KEYS: Final[dict[type[Event], str]] = {
 class DraftRow:
     """A row before the lanes are chosen.
 
-    `place` is its position in the recording, `marks` has the mark of each office that takes part, and `copies` are the
-    deliveries of its message.
+    `position` is its index in the recording, `marks` has the mark of each office that takes part, and `deliveries` are
+    those of its message.
     """
 
-    place: int
+    position: int
     at_us: Micros
-    rank: Rank
+    rank: RowRank
     marks: dict[OfficeId, str]
     text: str
     remarks: list[str] = field(default_factory=list)
     tone: Tone = ""
     senders: list[OfficeId] = field(default_factory=list)
-    copies: list[Copy] = field(default_factory=list)
+    deliveries: list[MessageDelivery] = field(default_factory=list)
 
     @property
-    def height(self) -> int:
+    def line_count(self) -> int:
         """The estimated number of lines of its text and remarks."""
         texts = (f"{' '.join(self.senders)} {self.text}", *self.remarks)
         return sum(1 + len(text) // _LINE_WIDTH for text in texts)
@@ -102,61 +109,65 @@ class RowWriter:
     """Writes a draft row for each entry of one selection."""
 
     def __init__(
-        self, recording: Recording, selection: Selection, offices: Sequence[OfficeId], *, has_clock: bool
+        self, recording: MessageRecording, selection: DiagramSelection, offices: Sequence[OfficeId], *, has_clock: bool
     ) -> None:
         self._selection = selection
         self._formatter = MessageFormatter(frozenset(offices))
-        sends = [entry for entry in recording.entries if isinstance(entry, Send)]
+        sends = [entry for entry in recording.entries if isinstance(entry, SentMessage)]
 
-        delays = sorted(copy.read.at_us - send.at_us for send in sends for copy in send.copies if copy.read)
+        delays = sorted(
+            copy.handled_in.at_us - send.at_us for send in sends for copy in send.deliveries if copy.handled_in
+        )
         self._late_after_us = 0
         if delays and has_clock:
             self._late_after_us = _LATE_AFTER_MEDIAN_DELAYS * delays[len(delays) // 2]
 
         self._byzantine = {send.office for send in sends if send.lie}
         # A forgery can be proved only if no message was dropped from the recording.
-        self._genuine_parts = self._index_genuine_parts(sends) if self._byzantine and recording.is_whole else None
+        self._genuine_parts = self._index_genuine_parts(sends) if self._byzantine and recording.is_complete else None
 
-        self._row_places: dict[OfficeId | None, list[int]] = {}
-        for chosen in selection.chosen:
-            self._row_places.setdefault(chosen.entry.office, []).append(chosen.entry.place)
+        self._row_positions: dict[OfficeId | None, list[int]] = {}
+        for chosen in selection.selected_entries:
+            self._row_positions.setdefault(chosen.entry.office, []).append(chosen.entry.position)
 
     def write_rows(self) -> Iterator[DraftRow]:
         """Yield the rows of all selected entries."""
         # Of two events that contradict each other, either may be the right one.
-        violating_events = sum(chosen.rank is Rank.VIOLATION for chosen in self._selection.chosen)
+        violating_events = sum(chosen.rank is RowRank.VIOLATION for chosen in self._selection.selected_entries)
         violation_key = "conflict" if violating_events > 1 else "violation"
-        for chosen in self._selection.chosen:
-            if isinstance(chosen.entry, Send):
+        for chosen in self._selection.selected_entries:
+            if isinstance(chosen.entry, SentMessage):
                 yield from self._write_message_rows(chosen, chosen.entry)
             else:
                 yield self._write_event_row(chosen.entry, chosen.rank, violation_key)
 
-    def _write_event_row(self, event: DiagramEvent, rank: Rank, violation_key: str) -> DraftRow:
-        text = event.what if isinstance(event.what, str) else self._describe_event(event.what)
+    def _write_event_row(self, event: DiagramEvent, rank: RowRank, violation_key: str) -> DraftRow:
+        text = event.content if isinstance(event.content, str) else self._describe_event(event.content)
         marks = {event.office: ACTS} if event.office else {}
-        row = DraftRow(event.place, event.at_us, rank, marks, text)
-        if rank is Rank.VIOLATION:
+        row = DraftRow(event.position, event.at_us, rank, marks, text)
+        if rank is RowRank.VIOLATION:
             row.tone = "violation"
             row.remarks.append(_describe_violation(event, violation_key))
-        elif isinstance(event.what, _FAULT_EVENTS):
+        elif isinstance(event.content, _FAULT_EVENTS):
             row.tone = "fault"
         return row
 
-    def _write_message_rows(self, chosen: SelectedEntry, send: Send) -> Iterator[DraftRow]:
+    def _write_message_rows(self, chosen: SelectedEntry, send: SentMessage) -> Iterator[DraftRow]:
         """Yield the row of a message, and one more for each copy that is read late."""
-        text = truncate(self._formatter.message(unwrap_message(send.message), send.office), _MAX_TEXT_LENGTH)
-        row = DraftRow(send.place, send.at_us, chosen.rank, {}, text, senders=[send.office], copies=list(chosen.copies))
+        text = truncate(self._formatter.format_message(unwrap_message(send.message), send.office), _MAX_TEXT_LENGTH)
+        row = DraftRow(
+            send.position, send.at_us, chosen.rank, {}, text, senders=[send.office], deliveries=list(chosen.deliveries)
+        )
 
         refusers_by_reason: dict[str, list[OfficeId]] = {}
-        for copy in chosen.copies:
+        for copy in chosen.deliveries:
             mark = _choose_receiver_mark(copy)
-            if copy.read is not None and self._is_late(copy, copy.read):
-                if copy.read.place <= self._selection.last.get(copy.receiver, 0):
-                    yield self._write_late_read_row(copy, copy.read, chosen.rank, text)
+            if copy.handled_in is not None and self._is_late(copy, copy.handled_in):
+                if copy.handled_in.position <= self._selection.causal_past.get(copy.receiver, 0):
+                    yield self._write_late_read_row(copy, copy.handled_in, chosen.rank, text)
                 mark = LATE
-            if copy.refusal:
-                refusers_by_reason.setdefault(copy.refusal, []).append(copy.receiver)
+            if copy.refusal_reason:
+                refusers_by_reason.setdefault(copy.refusal_reason, []).append(copy.receiver)
             row.marks[copy.receiver] = choose_stronger_mark(mark, row.marks.get(copy.receiver, UP))
 
         row.marks[send.office] = SENDS
@@ -168,25 +179,27 @@ class RowWriter:
             row.remarks.append(diagram_sentence("refused", offices=tuple(refusers), reason=reason))
         yield row
 
-    def _write_late_read_row(self, copy: Copy, read: Step, rank: Rank, message_text: str) -> DraftRow:
+    def _write_late_read_row(
+        self, copy: MessageDelivery, read: HandledInput, rank: RowRank, message_text: str
+    ) -> DraftRow:
         text = diagram_sentence(
             "reads-late", office=copy.receiver, sender=copy.send.office, message=truncate(message_text)
         )
-        waiting = self._selection.waiting
+        waiting = self._selection.lagging_offices
         if waiting and copy.receiver not in waiting:
-            rank = Rank.ASIDE
-        return DraftRow(read.place, read.at_us, rank, {copy.receiver: _choose_receiver_mark(copy)}, text)
+            rank = RowRank.ASIDE
+        return DraftRow(read.position, read.at_us, rank, {copy.receiver: _choose_receiver_mark(copy)}, text)
 
-    def _is_late(self, copy: Copy, read: Step) -> bool:
+    def _is_late(self, copy: MessageDelivery, read: HandledInput) -> bool:
         """Return True if the delivery took unusually long, and the receiver has a row in between."""
-        places = self._row_places.get(copy.receiver, [])
+        places = self._row_positions.get(copy.receiver, [])
         is_slow = read.at_us - copy.send.at_us >= self._late_after_us
-        return is_slow and bisect(places, copy.send.place) < bisect(places, read.place)
+        return is_slow and bisect(places, copy.send.position) < bisect(places, read.position)
 
     def _walk_signed_parts(self, message: Struct) -> Iterator[Struct]:
-        return (part for _, part in walk(unwrap_message(message)) if self._formatter.signer(part))
+        return (part for _, part in walk(unwrap_message(message)) if self._formatter.find_signer(part))
 
-    def _index_genuine_parts(self, sends: Sequence[Send]) -> dict[bytes, set[type]]:
+    def _index_genuine_parts(self, sends: Sequence[SentMessage]) -> dict[bytes, set[type]]:
         """Map the bytes of each signed part that its signer sent to the types as which it was sent.
 
         Parts sent by others do not count, because an honest office may forward a forged one.
@@ -194,39 +207,39 @@ class RowWriter:
         types_by_bytes: dict[bytes, set[type]] = {}
         for send in sends:
             for part in self._walk_signed_parts(send.message):
-                if self._formatter.signer(part) == send.office:
+                if self._formatter.find_signer(part) == send.office:
                     types_by_bytes.setdefault(encode(part), set()).add(type(part))
         return types_by_bytes
 
-    def _describe_lie(self, send: Send, lie: Lie) -> str:
-        if lie.told is None:
-            return diagram_sentence("lie-kept-back", office=send.office, how=lie.how)
-        if lie.truth is None:
-            return diagram_sentence("lie-added", office=send.office, how=lie.how)
+    def _describe_lie(self, send: SentMessage, lie: ByzantineDeviation) -> str:
+        if lie.sent_message is None:
+            return diagram_sentence("lie-kept-back", office=send.office, how=lie.behaviour)
+        if lie.honest_message is None:
+            return diagram_sentence("lie-added", office=send.office, how=lie.behaviour)
 
-        all_changes = list(diff_messages(unwrap_message(lie.truth), unwrap_message(lie.told)))
+        all_changes = list(diff_messages(unwrap_message(lie.honest_message), unwrap_message(lie.sent_message)))
         # A Byzantine office signs again what it has changed, which is not worth a remark.
         content_changes = [(path, old, new) for path, old, new in all_changes if not is_signature(new)]
         descriptions = [self._describe_change(*change) for change in content_changes or all_changes]
         if len(descriptions) > _MAX_CHANGES:
             descriptions[_MAX_CHANGES:] = ["..."]
         key = "lie-changed" if descriptions else "lie-added"
-        return diagram_sentence(key, office=send.office, how=lie.how, changes=tuple(descriptions))
+        return diagram_sentence(key, office=send.office, how=lie.behaviour, changes=tuple(descriptions))
 
-    def _describe_forgery(self, send: Send) -> list[str]:
+    def _describe_forgery(self, send: SentMessage) -> list[str]:
         """Return a remark if the message has a part in an honest office's name which that office never sent as such."""
         if self._genuine_parts is None:
             return []
         forged = [
             part
             for part in self._walk_signed_parts(send.message)
-            if self._formatter.signer(part) not in self._byzantine
+            if self._formatter.find_signer(part) not in self._byzantine
             and type(part) not in self._genuine_parts.get(encode(part), ())
         ]
         if not forged:
             return []
 
-        victims = tuple(dict.fromkeys(map(self._formatter.signer, forged)))
+        victims = tuple(dict.fromkeys(map(self._formatter.find_signer, forged)))
         genuine_types = self._genuine_parts.get(encode(forged[0]))
         if not genuine_types:
             return [diagram_sentence("forged", offices=victims)]
@@ -259,7 +272,7 @@ class RowWriter:
             case _ if type(event) in _EVENT_KEYS:
                 return diagram_sentence(_EVENT_KEYS[type(event)], **facts)
             case _:
-                return self._formatter.message(event)
+                return self._formatter.format_message(event)
 
     def _format_event_field(self, value: object) -> str:
         if isinstance(value, tuple):
@@ -268,17 +281,17 @@ class RowWriter:
         return truncate(str(value), _MAX_TEXT_LENGTH) if is_text else self._formatter.value(value)
 
 
-def _choose_receiver_mark(copy: Copy) -> str:
+def _choose_receiver_mark(copy: MessageDelivery) -> str:
     if copy.is_lost:
         return LOST
-    if copy.read is None:
+    if copy.handled_in is None:
         return LATE
-    return REFUSES if copy.refusal else READS
+    return REFUSES if copy.refusal_reason else READS
 
 
 def _describe_violation(event: DiagramEvent, key: str) -> str:
     """Mark an event as part of the violation, naming the message that its office had just read."""
-    if event.step.cause is None or isinstance(event.what, OfficeStarted | LedgerShown):
+    if event.step.cause is None or isinstance(event.content, OfficeStarted | LedgerShown):
         return diagram_sentence(key)
     send = event.step.cause.send
     kind = get_opaque_description(unwrap_message(send.message)).partition(" ")[0] or type(send.message).__name__

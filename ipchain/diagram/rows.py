@@ -19,10 +19,10 @@ from ipchain.diagram.model import (
     Row,
     diagram_sentence,
 )
-from ipchain.diagram.recording import DiagramEvent, Recording, Send
-from ipchain.diagram.relevance import Rank
+from ipchain.diagram.recording import DiagramEvent, MessageRecording, SentMessage
+from ipchain.diagram.relevance import RowRank
 from ipchain.diagram.row_text import DraftRow, RowWriter, choose_stronger_mark
-from ipchain.diagram.selection import Selection
+from ipchain.diagram.selection import DiagramSelection
 from ipchain.names import OfficeId
 from ipchain.problems import printable
 from ipchain.sentences.localized import LocalizedText, in_every_language
@@ -42,19 +42,25 @@ _OTHER_OFFICES_LANE: Final = "..."
 
 
 def build_diagram(
-    recording: Recording, selection: Selection, offices: Sequence[OfficeId], check: str, title: str, *, has_clock: bool
+    recording: MessageRecording,
+    selection: DiagramSelection,
+    offices: Sequence[OfficeId],
+    check: str,
+    title: str,
+    *,
+    has_clock: bool,
 ) -> Diagram:
     """Build the diagram of a selection.
 
     Without a clock, as for a counterexample of the model checker, no row is dropped and none has a time.
     """
     writer = RowWriter(recording, selection, offices, has_clock=has_clock)
-    drafts = sorted(writer.write_rows(), key=lambda draft: draft.place)
+    drafts = sorted(writer.write_rows(), key=lambda draft: draft.position)
     notes: list[str] = []
     if has_clock:
         drafts, notes = _fit_on_two_screens(drafts, recording)
 
-    lanes = _choose_lanes(drafts, offices, selection.waiting)
+    lanes = _choose_lanes(drafts, offices, selection.lagging_offices)
     offices_without_lane = len(offices) - len(lanes)
     has_others = offices_without_lane > 0
     if has_others:
@@ -63,7 +69,7 @@ def build_diagram(
     starts_and_stops = [
         entry
         for entry in recording.entries
-        if isinstance(entry, DiagramEvent) and isinstance(entry.what, OfficeStopped | OfficeStarted)
+        if isinstance(entry, DiagramEvent) and isinstance(entry.content, OfficeStopped | OfficeStarted)
     ]
     rows = [_build_row(draft, lanes, starts_and_stops, has_others=has_others, has_clock=has_clock) for draft in drafts]
     return Diagram(
@@ -80,28 +86,28 @@ def localize_printable(sentence: str) -> LocalizedText:
     return in_every_language(lambda language: printable(translate(sentence, language)))
 
 
-def _fit_on_two_screens(drafts: list[DraftRow], recording: Recording) -> tuple[list[DraftRow], list[str]]:
+def _fit_on_two_screens(drafts: list[DraftRow], recording: MessageRecording) -> tuple[list[DraftRow], list[str]]:
     """Return the rows that fit, and the notes that tell the reader what was omitted."""
-    if sum(draft.height for draft in drafts) > _MAX_LINES_WITH_ASIDES:
-        drafts = [draft for draft in drafts if draft.rank < Rank.ASIDE]
-    if sum(draft.height for draft in drafts) > MAX_LINES:
+    if sum(draft.line_count for draft in drafts) > _MAX_LINES_WITH_ASIDES:
+        drafts = [draft for draft in drafts if draft.rank < RowRank.ASIDE]
+    if sum(draft.line_count for draft in drafts) > MAX_LINES:
         drafts = _merge_equal_messages(drafts)
     fitting = _keep_most_important(drafts)
 
-    drawn_copies = {copy for draft in fitting for copy in draft.copies if not _is_withheld(copy.send)}
-    notes: list[str] = [diagram_sentence("left-out", shown=len(drawn_copies), sent=recording.copies_sent)]
+    drawn_copies = {copy for draft in fitting for copy in draft.deliveries if not _is_withheld(copy.send)}
+    notes: list[str] = [diagram_sentence("left-out", shown=len(drawn_copies), sent=recording.delivery_count)]
     if any(len(draft.senders) > 1 for draft in fitting):
         notes.append(diagram_sentence("merged"))
     if len(fitting) < len(drafts):
         notes.append(diagram_sentence("too-many", count=len(drafts) - len(fitting)))
-    if not recording.is_whole:
+    if not recording.is_complete:
         notes.append(diagram_sentence("long-run"))
     return fitting, notes
 
 
-def _is_withheld(send: Send) -> bool:
+def _is_withheld(send: SentMessage) -> bool:
     """Return True for a message that a Byzantine office should have sent, and did not."""
-    return send.lie is not None and send.lie.told is None
+    return send.lie is not None and send.lie.sent_message is None
 
 
 def _merge_equal_messages(drafts: Sequence[DraftRow]) -> list[DraftRow]:
@@ -114,7 +120,7 @@ def _merge_equal_messages(drafts: Sequence[DraftRow]) -> list[DraftRow]:
             continue
         first.rank = min(first.rank, draft.rank)
         first.senders += [sender for sender in draft.senders if sender not in first.senders]
-        first.copies += draft.copies
+        first.deliveries += draft.deliveries
         first.remarks = []
         for office, mark in draft.marks.items():
             first.marks[office] = choose_stronger_mark(mark, first.marks.get(office, UP))
@@ -123,13 +129,13 @@ def _merge_equal_messages(drafts: Sequence[DraftRow]) -> list[DraftRow]:
 
 def _keep_most_important(drafts: Sequence[DraftRow]) -> list[DraftRow]:
     """Keep as many rows as fit: by rank, then by distance from the violation, or from either end if there is none."""
-    anchors = [index for index, draft in enumerate(drafts) if draft.rank is Rank.VIOLATION] or [0, len(drafts)]
+    anchors = [index for index, draft in enumerate(drafts) if draft.rank is RowRank.VIOLATION] or [0, len(drafts)]
 
-    def rate_importance(index: int) -> tuple[Rank, int]:
+    def rate_importance(index: int) -> tuple[RowRank, int]:
         return drafts[index].rank, min(abs(anchor - index) for anchor in anchors)
 
     by_importance = sorted(range(len(drafts)), key=rate_importance)
-    running_heights = accumulate(drafts[index].height for index in by_importance)
+    running_heights = accumulate(drafts[index].line_count for index in by_importance)
     fitting_count = sum(height <= MAX_LINES for height in running_heights)
     return [drafts[index] for index in sorted(by_importance[:fitting_count])]
 
@@ -162,7 +168,9 @@ def _build_row(
     has_clock: bool,
 ) -> Row:
     is_down = {
-        event.office: isinstance(event.what, OfficeStopped) for event in starts_and_stops if event.place < draft.place
+        event.office: isinstance(event.content, OfficeStopped)
+        for event in starts_and_stops
+        if event.position < draft.position
     }
     marks = [draft.marks.get(office, DOWN if is_down.get(office) else UP) for office in lanes]
     if has_others:
@@ -174,7 +182,7 @@ def _build_row(
         text = f"{' '.join(sorted(draft.senders))} {text}"
 
     remarks = list(draft.remarks)
-    lost_links = sorted({f"{copy.send.office}>{copy.receiver}" for copy in draft.copies if copy.is_lost})
+    lost_links = sorted({f"{copy.send.office}>{copy.receiver}" for copy in draft.deliveries if copy.is_lost})
     are_marks_ambiguous = len(draft.senders) > 1 or has_others
     if lost_links and are_marks_ambiguous:
         ellipsis = " ..." if len(lost_links) > MAX_LANES else ""

@@ -12,7 +12,7 @@ CROSS_LEDGER_VERBS: Final = frozenset({"send", "take", "settle", "open", "releas
 """The verbs of the entries that are followed by a border event of their own."""
 
 
-class BlockOrder:
+class BlockEventOrderer:
     """Replaces each cross-ledger entry with its border event, and holds back later entries until that event arrives."""
 
     def __init__(self) -> None:

@@ -12,14 +12,14 @@ during the run, the step submits one `extend` for each office.
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 
-from ipchain.ecosystem.lock_owner import LockOwner
+from ipchain.ecosystem.lock_owner import HashLockOwner
 from ipchain.governance.motions import ExpelOffice, SuspendOffice
-from ipchain.interop.packets import Send
+from ipchain.interop.packets import SendPacket
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import Micros, OfficeId
 from ipchain.rights import actions
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import extract_local_step, find_link_to_office, list_offices_abroad
+from ipchain.scenario.parts import extract_local_step, find_link_to_office, list_remote_offices
 from ipchain.scenario.sections.ledgers import find_link_between
 from ipchain.scenario.sections.steps import Extend, License, Move, Propose, Recognise, Step
 from ipchain.scenario_driver.driver import ScenarioDriver
@@ -40,17 +40,17 @@ from ipchain.trace import (
 class _Crossing:
     """A cross-ledger step in progress.
 
-    `asked` are the offices that must answer. `answers` maps each office that has answered to `accepted` or `refused`.
-    `reason` is the reason for the first refusal.
+    `addressed_offices` must answer it. `answers` maps each office that has answered to `accepted` or `refused`.
+    `refusal_reason` is the reason for the first refusal.
     """
 
     step: Step
-    asked: frozenset[OfficeId]
+    addressed_offices: frozenset[OfficeId]
     answers: dict[OfficeId, str] = field(default_factory=dict)
-    reason: str = ""
+    refusal_reason: str = ""
 
 
-class CrossingSteps:
+class CrossLedgerSteps:
     """Runs all cross-ledger steps of one scenario run.
 
     `report_milestone` tells every ledger that a step has reached a milestone. `create_lock_owner` takes a step, its
@@ -63,17 +63,17 @@ class CrossingSteps:
         drivers: Mapping[str, ScenarioDriver],
         record: Callable[[Micros, Event], None],
         report_milestone: Callable[[Micros, str, str], None],
-        create_lock_owner: Callable[[str, str, str], LockOwner | None],
+        create_lock_owner: Callable[[str, str, str], HashLockOwner | None],
     ) -> None:
         self._create_lock_owner = create_lock_owner
-        self._lock_owners: dict[str, LockOwner] = {}
+        self._lock_owners: dict[str, HashLockOwner] = {}
         self._scenario = scenario
         self._drivers = drivers
         self._record = record
         self._report_milestone = report_milestone
         self._steps_by_id = {step.id: step for step in scenario.steps}
 
-        crossing_steps = [step for step in scenario.steps if list_offices_abroad(step, scenario)]
+        crossing_steps = [step for step in scenario.steps if list_remote_offices(step, scenario)]
         self.steps = tuple(step for step in crossing_steps if extract_local_step(step, scenario) is not step)
         """The steps that must be started with `run`. Their own ledger runs the others."""
         self._crossings = {step.id: _Crossing(step, _list_addressed_offices(step)) for step in crossing_steps}
@@ -87,7 +87,7 @@ class CrossingSteps:
         self._sends = {
             f"{step.id}/to/{office}": (self._crossings[step.id], office)
             for step in crossing_steps
-            for office in list_offices_abroad(step, scenario)
+            for office in list_remote_offices(step, scenario)
         }
         """The step and the addressed office of each packet, by the reference of its request."""
         self._packets: dict[str, tuple[_Crossing, OfficeId]] = {}
@@ -117,16 +117,16 @@ class CrossingSteps:
         self._record(now, Requested(step.id, True, act.at_office, step.verb, right, now))
         self._report_milestone(now, step.id, "submitted")
 
-        for office in list_offices_abroad(step, self._scenario):
+        for office in list_remote_offices(step, self._scenario):
             reference = f"{step.id}/to/{office}"
             if isinstance(act, Recognise):
                 link = self._find_link_between(source.ledger, step.ledger)
-                send = Send(link, "licence", right, office, self._find_licence_entry(source))
+                send = SendPacket(link, "licence", right, office, self._find_licence_entry(source))
             elif isinstance(act, Move):
                 link = self._find_link_to(step.ledger, office)
                 if owner := self._create_lock_owner(step.id, step.ledger, link):
                     self._lock_owners[step.id] = owner
-                send = Send(link, "title", right, office, hashlock=owner.hashlock if owner else b"")
+                send = SendPacket(link, "title", right, office, hashlock=owner.hashlock if owner else b"")
             elif (self._find_link_to(step.ledger, office), act.at_office) in self._sharing:
                 # The ledger creates the packet itself, and appends the office to the reference once more.
                 self._sends[f"{reference}/to/{office}"] = self._sends[reference]
@@ -134,7 +134,7 @@ class CrossingSteps:
                 driver.submit(now, act.at_office, reference, extend, "extend", right)
                 continue
             else:
-                send = Send(self._find_link_to(step.ledger, office), "extension", right, office)
+                send = SendPacket(self._find_link_to(step.ledger, office), "extension", right, office)
             driver.submit(now, source.act.at_office, reference, send, "send", right)
 
     def _send_decision(self, step: Step, office: OfficeId, proposal: Step, now: Micros) -> None:
@@ -152,7 +152,7 @@ class CrossingSteps:
         self._record(now, Requested(step.id, True, office, step.verb, proposal.id, now))
         self._report_milestone(now, step.id, "submitted")
         link = self._find_link_between(proposal.ledger, step.ledger)
-        send = Send(link, "decision", to_office=office, entry=proposal.id)
+        send = SendPacket(link, "decision", to_office=office, entry=proposal.id)
         self._drivers[proposal.ledger].submit(now, sender, f"{step.id}/to/{office}", send, "send", "")
 
     def _find_licence_entry(self, step: Step) -> str:
@@ -185,7 +185,7 @@ class CrossingSteps:
         elif type(event) is StepDecided and event.step in self._step_of_local_part:
             self._on_local_part_decided(now, event)
 
-    def _find_lock_owner(self, reference: str) -> LockOwner | None:
+    def _find_lock_owner(self, reference: str) -> HashLockOwner | None:
         step_id = reference.partition("/")[0]
         return self._lock_owners.get(step_id)
 
@@ -233,13 +233,13 @@ class CrossingSteps:
         # A recognition is decided on the receiving ledger, any other step on the sending ledger.
         is_deciding_event = is_taken if isinstance(act, Recognise) else not is_taken
         if event.office == act.at_office and is_deciding_event:
-            lock_refusal = owner.declined if owner else ""
+            lock_refusal = owner.refusal_reason if owner else ""
             self._count_answer(now, crossing, office, lock_refusal or event.reason)
 
     def _on_local_part_decided(self, now: Micros, event: StepDecided) -> None:
         """Count the answers of the offices on the step's own ledger."""
         crossing = self._crossings[self._step_of_local_part[event.step]]
-        local_offices = crossing.asked.difference(list_offices_abroad(crossing.step, self._scenario))
+        local_offices = crossing.addressed_offices.difference(list_remote_offices(crossing.step, self._scenario))
         for office in sorted(local_offices):
             is_refused = dict(event.by_office).get(office) != "accepted"
             self._count_answer(now, crossing, office, event.reason, is_refused=is_refused)
@@ -255,14 +255,14 @@ class CrossingSteps:
             return  # an office that restarts may execute a block again
 
         crossing.answers[office] = "refused" if reason or is_refused else "accepted"
-        crossing.reason = crossing.reason or reason
-        if len(crossing.answers) < len(crossing.asked):
+        crossing.refusal_reason = crossing.refusal_reason or reason
+        if len(crossing.answers) < len(crossing.addressed_offices):
             return
 
         step = crossing.step
         distinct_answers = set(crossing.answers.values())
         outcome = distinct_answers.pop() if len(distinct_answers) == 1 else "partly"
-        reason = crossing.reason if outcome == "refused" else ""
+        reason = crossing.refusal_reason if outcome == "refused" else ""
         if isinstance(step.act, Recognise | Move):
             self._record(now, StepDecided(step.id, "refused" if reason else "final", reason, ()))
         else:

@@ -17,10 +17,10 @@ from ipchain.scenario.parts import build_neighbours
 from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.office_keys import format_simulated_network
-from ipchain.trace.meter import Meter
+from ipchain.trace.meter import ByteMeter
 
 
-class Offices(Protocol):
+class LedgerAccess(Protocol):
     """A client's access to the offices of one ledger: the part of `DriverHost` that a relayer may use."""
 
     @property
@@ -49,12 +49,12 @@ class Offices(Protocol):
 class LinkEnd:
     """One end of a link: the offices of a ledger (`world`), and their configuration of the link."""
 
-    world: Offices
+    world: LedgerAccess
     link: Link
-    meter: Meter | None = None
+    meter: ByteMeter | None = None
     """Counts the traffic between the offices and relayers; None in a relayer's own process."""
 
-    def count(self, now: Micros, office: OfficeId, message: object) -> None:
+    def meter_message(self, now: Micros, office: OfficeId, message: object) -> None:
         """Meter a message between a relayer and this office, as if it went through the broker."""
         if self.meter is not None:
             self.meter.add(now, office, size_bytes(message) + PACKET_BYTES + self.world.scenario.more_frame_bytes)
@@ -82,19 +82,19 @@ def build_ledger_links(
         peer = parts[link.get_peer(ledger)]
         configured_link = Link(
             id=link.id,
-            here=ledger,
-            peer=peer.ledger,
-            members=_list_notaries(link, peer) or tuple(sorted(peer.governance.constitution.validators)),
-            needed=partial(link.needed, peer.consensus.model),
+            local_ledger=ledger,
+            peer_ledger=peer.ledger,
+            peer_signers=_list_notaries(link, peer) or tuple(sorted(peer.governance.constitution.validators)),
+            signature_threshold=partial(link.needed, peer.consensus.model),
             verifier=verifiers[peer.ledger],
             network=format_simulated_network(peer),
             expires_us=link.expires_us,
-            heard_within_us=link.heard_within_us,
+            max_proof_age_us=link.heard_within_us,
             notaries=_list_notaries(link, part),
             hash_lock=link.proof == "hash-lock",
-            follows=link.list_followed_decisions(ledger),
+            following_tests=link.list_followed_decisions(ledger),
             registry=peer.registry if peer.registry in link.between else "",
-            registered=tuple(office.code for office in peer.offices if office in part.offices),
+            common_members=tuple(office.code for office in peer.offices if office in part.offices),
             neighbours=neighbours,
             reviewers=tuple(office.code for office in part.offices if office.review_us),
         )

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final
 
 from ipchain.ecosystem.ends import LinkEnd
-from ipchain.interop.packets import Send
+from ipchain.interop.packets import SendPacket
 from ipchain.names import Micros
 from ipchain.scenario_driver.host import Calendar
 
@@ -19,9 +19,13 @@ def send_heartbeat(end: LinkEnd, legal_date: Calendar, number: int, now: Micros)
     """Send the heartbeat with this number, and schedule the next. The offices take turns to send."""
     world = end.world
     link = end.link
-    world.at(now + link.heard_within_us // HEARTBEATS_PER_TIMEOUT, partial(send_heartbeat, end, legal_date, number + 1))
+    world.at(
+        now + link.max_proof_age_us // HEARTBEATS_PER_TIMEOUT, partial(send_heartbeat, end, legal_date, number + 1)
+    )
     if office := end.pick_free_office(number):
-        world.submit(now, office, f"{link.id}/heartbeat/{number}", Send(link.id, "heartbeat"), legal_date, _ignore)
+        world.submit(
+            now, office, f"{link.id}/heartbeat/{number}", SendPacket(link.id, "heartbeat"), legal_date, _ignore
+        )
 
 
 def _ignore(*_: object) -> None:

@@ -12,7 +12,7 @@ from ipchain.ecosystem.ends import LinkEnd
 from ipchain.governance.motions import Upgrade
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.link import format_release_version, format_signers_version
-from ipchain.interop.packets import Release
+from ipchain.interop.packets import ReleasePacket
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.link_motions import parse_link_draft
 from ipchain.scenario.sections.steps import Propose, Step
@@ -35,7 +35,7 @@ class LinkMotions:
         self._releases: dict[str, tuple[OfficeId, PacketSent]] = {}
         """The proposer and the packet of each `releases` motion, by motion."""
 
-    def complete(self, step: Step, act: Propose) -> Propose:
+    def complete_motion(self, step: Step, act: Propose) -> Propose:
         """Fill in a draft motion. A draft that names no known move or link stays as it is, and has no effect."""
         kind, name = parse_link_draft(act.content)
         if kind == "releases" and name in self._title_packets:
@@ -49,18 +49,18 @@ class LinkMotions:
     def _format_peer_signers(self, link_id: str, ledger: str) -> str:
         """Format the version string that names the current signers of the other ledger, with their changed keys."""
         link = self._ends[link_id, ledger].link
-        listing = self._latest_members.get((link_id, link.peer))
+        listing = self._latest_members.get((link_id, link.peer_ledger))
         epoch = listing.epoch if listing else 0
-        members = listing.members if listing else link.members
+        members = listing.members if listing else link.peer_signers
 
         keys = []
         for office in members:
-            key_change = self._latest_keys.get((link.peer, office))
+            key_change = self._latest_keys.get((link.peer_ledger, office))
             if key_change is not None:
                 keys.append((office, bytes.fromhex(key_change.new)))
         return format_signers_version(link_id, epoch, members, keys)
 
-    def listeners(self, ledger: str) -> Listeners:
+    def build_listeners(self, ledger: str) -> Listeners:
         """Return the listeners for the events of this ledger."""
         kinds = (MembersListed, KeyChanged, PacketSent, DecisionEnacted)
         return dict.fromkeys(kinds, (partial(self._observe, ledger),))
@@ -81,7 +81,7 @@ class LinkMotions:
 
     def _schedule_release(self, ledger: str, now: Micros, motion: str) -> None:
         proposer, packet = self._releases.pop(motion)
-        release = Release(packet.link, packet.number)
+        release = ReleasePacket(packet.link, packet.number)
 
         def submit(submitted_at: Micros) -> None:
             self._drivers[ledger].submit(submitted_at, proposer, f"{motion}/release", release, "release", packet.right)

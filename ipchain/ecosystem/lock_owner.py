@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from ipchain.ecosystem.ends import LinkEnd
 from ipchain.ecosystem.relayer import POLL_INTERVAL_US, RELAYER_STAGGER_US, RETRY_AFTER_US
 from ipchain.encoding import digest
-from ipchain.interop.packets import Lock, Open, Packet
+from ipchain.interop.packets import LockTitle, OpenLock, Packet
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import Micros, OfficeId
 from ipchain.office.queries import Answer, LinkQuery
@@ -29,11 +29,11 @@ _RETRYABLE_REASONS: Final = {"taken-before", *KEY_FAULTS}
 _MAY_NOT_WRITE: Final = {"office-suspended", *KEY_FAULTS}
 
 
-class LockOwner:
-    """Drives one move. Call `begin` when its packet was sent, and `advance` as the ledgers respond.
+class HashLockOwner:
+    """Drives one move of a title. Call `begin` when its packet was sent, and `advance` as the ledgers respond.
 
-    `relayer_faults` has the active faults of each relayer, by id. `declined` is the receiver's reason for refusing the
-    lock, or empty.
+    `relayer_faults` has the active faults of each relayer, by id. `refusal_reason` is the receiver's reason for
+    refusing the lock, or empty.
     """
 
     def __init__(
@@ -46,7 +46,7 @@ class LockOwner:
         record: Callable[[Micros, Event], None],
     ) -> None:
         self.hashlock: Final = digest(secret)
-        self.declined = ""
+        self.refusal_reason = ""
         self._step = step
         self._secret = secret
         self._sender, self._receiver = ends
@@ -72,7 +72,7 @@ class LockOwner:
         if event.reason == "out-of-order":
             self._next_try_at = 0  # the record of the right is still on its way
         elif self._stage == "sent" and event.outcome != "repeated" and event.reason not in _RETRYABLE_REASONS:
-            self.declined = event.reason
+            self.refusal_reason = event.reason
             self.advance("declined" if event.reason else "locked")
 
     def on_open_executed(self, event: EntryExecuted) -> None:
@@ -123,23 +123,25 @@ class LockOwner:
         link = packet.link
         reference = f"{self._step}/lock/{self._tries}"
 
-        # An `Open` without the secret reclaims the title.
+        # An `OpenLock` without the secret reclaims the title.
         if now >= packet.expires_at + self._sender.link.expires_us:
-            return self._submit(now, self._sender, reference, Open(link, packet))
+            return self._submit(now, self._sender, reference, OpenLock(link, packet))
         if now >= packet.expires_at and not self._has_tried_early:
-            self._has_tried_early = self._submit(now, self._sender, f"{reference}/early", Open(link, packet))
+            self._has_tried_early = self._submit(now, self._sender, f"{reference}/early", OpenLock(link, packet))
 
         if self._stage == "sent":
-            return self._relay(now, self._receiver, packet.to_office, Lock(link, packet))
+            return self._relay(now, self._receiver, packet.to_office, LockTitle(link, packet))
         if self._stage == "locked":
             if now >= packet.expires_at:
                 return False
-            return self._submit(now, self._receiver, reference, Open(link, packet, self._secret))
+            return self._submit(now, self._receiver, reference, OpenLock(link, packet, self._secret))
         if self._stage == "declined":
             return False
-        return self._relay(now, self._sender, self._pick_next_office(self._sender), Open(link, packet, self._secret))
+        return self._relay(
+            now, self._sender, self._pick_next_office(self._sender), OpenLock(link, packet, self._secret)
+        )
 
-    def _relay(self, now: Micros, end: LinkEnd, office: OfficeId | None, act: Lock | Open) -> bool:
+    def _relay(self, now: Micros, end: LinkEnd, office: OfficeId | None, act: LockTitle | OpenLock) -> bool:
         """Give the act to each relayer in turn, until one delivers it unchanged and without delay.
 
         Return False if the office is not available.
@@ -151,7 +153,7 @@ class LockOwner:
             behaviours = {fault.how for fault in faults.values()}
             delay_us = sum(fault.delay_us for fault in faults.values() if fault.how == "slow")
             if behaviours & {"forging", "lying"}:
-                if isinstance(act, Open):
+                if isinstance(act, OpenLock):
                     forged_act = replace(act, secret=act.secret[::-1])
                     self._schedule_delivery(now + delay_us, relayer, end, office, forged_act, "wrong-secret")
             elif "silent" not in behaviours:
@@ -163,7 +165,7 @@ class LockOwner:
         return True
 
     def _schedule_delivery(
-        self, arrives_at: Micros, relayer: int, end: LinkEnd, office: OfficeId, act: Lock | Open, label: str
+        self, arrives_at: Micros, relayer: int, end: LinkEnd, office: OfficeId, act: LockTitle | OpenLock, label: str
     ) -> None:
         """Schedule a relayer's delivery. It is lost if by then the office is down or the relayer is silent."""
         reference = f"{self._step}/lock/{self._tries}/{relayer}/{label}"
@@ -174,12 +176,12 @@ class LockOwner:
             if any(fault.how == "silent" for fault in self._relayers[relayer - 1].values()):
                 return
             number = act.packet.number
-            self._record(now, ProofCarried(act.link, relayer, end.link.here, office, reference, number, label))
+            self._record(now, ProofCarried(act.link, relayer, end.link.local_ledger, office, reference, number, label))
             end.world.submit(now, office, reference, act, self._legal_date, lambda *_: None)
 
         end.world.at(arrives_at, arrive)
 
-    def _submit(self, now: Micros, end: LinkEnd, reference: str, act: Open) -> bool:
+    def _submit(self, now: Micros, end: LinkEnd, reference: str, act: OpenLock) -> bool:
         """Submit the act as the owner, without a relayer. Return False if no office is available."""
         office = self._pick_next_office(end)
         if office is not None:

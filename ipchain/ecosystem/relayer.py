@@ -17,10 +17,10 @@ from typing import Final
 
 from ipchain.ecosystem.ends import LinkEnd
 from ipchain.ecosystem.forgery import FORGERIES
-from ipchain.ecosystem.second_story import FalseSigners
+from ipchain.ecosystem.second_story import AdversaryKeys
 from ipchain.encoding import digest_of
 from ipchain.interop.link import Link, LinkView
-from ipchain.interop.packets import Handover, Item, Packet, Signers, get_news
+from ipchain.interop.packets import Handover, Item, Packet, Signers, get_record_update
 from ipchain.interop.proofs import Proof, SignatureCollector, build_submission
 from ipchain.names import SECOND, Digest, Micros, OfficeId
 from ipchain.office.queries import Answer, LinkQuery, ProofQuery, Question
@@ -28,7 +28,7 @@ from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.network import compute_delays
-from ipchain.scenario_driver.host import Calendar, Routine
+from ipchain.scenario_driver.host import Calendar, RecurringAction
 from ipchain.trace import Event, ProofCarried
 
 POLL_INTERVAL_US: Final[Micros] = SECOND
@@ -44,47 +44,47 @@ class _PendingItem:
 
     item: Item
     next_try_at: Micros
-    tries: int = 0
+    attempt_count: int = 0
     turn: int = 0
     """The round-robin position of the office that got the last genuine proof; 0 before the first."""
-    withheld: Proof | None = None
+    withheld_proof: Proof | None = None
     """The last genuine proof that a forging relayer withheld."""
 
 
 @dataclass(slots=True)
-class _Side:
+class _LedgerKnowledge:
     """What a relayer knows about one of its two ledgers. An office may lag, so this knowledge only moves forward."""
 
     end: LinkEnd
     link: Link
     """This ledger's configuration of the link, with the number of signatures that it last required."""
     offices: tuple[OfficeId, ...]
-    believed: list[Signers]
+    trusted_signers: list[Signers]
     """The other ledger's signers that this ledger has trusted, the newest last."""
     is_open: bool = True
-    sizes: dict[OfficeId, int] = field(default_factory=dict)
+    read_counts: dict[OfficeId, int] = field(default_factory=dict)
     """How many outbox items were read at each office."""
-    read: set[Item] = field(default_factory=set)
-    waiting: dict[Digest, _PendingItem] = field(default_factory=dict)
+    seen_items: set[Item] = field(default_factory=set)
+    pending_items: dict[Digest, _PendingItem] = field(default_factory=dict)
     """The items of this ledger's outbox that remain to be delivered."""
-    latest: dict[int, Digest] = field(default_factory=dict)
+    latest_digests: dict[int, Digest] = field(default_factory=dict)
     """The digests of the last items that this ledger entered, by number."""
-    arrived: list[Proof] = field(default_factory=list)
+    recent_proofs: list[Proof] = field(default_factory=list)
     """The last genuine proofs that this relayer submitted here."""
-    missing: int = 0
+    first_missing_number: int = 0
     """The lowest number among the other ledger's items that this ledger has not entered."""
-    entered: set[int] = field(default_factory=set)
+    entered_numbers: set[int] = field(default_factory=set)
     """The higher numbers that it has entered."""
-    looks: int = 0
+    poll_count: int = 0
     """The number of polls so far."""
-    read_at: Micros = -1
+    last_read_at: Micros = -1
     """When the relayer sent the latest outbox query that was answered."""
-    handed_in: int = 0
+    submission_count: int = 0
     """The number of proofs submitted here so far."""
 
     def has_entered(self, number: int) -> bool:
         """Return whether this ledger is known to have entered the other ledger's item with this number."""
-        return number < self.missing or number in self.entered
+        return number < self.first_missing_number or number in self.entered_numbers
 
 
 class Relayer:
@@ -98,7 +98,7 @@ class Relayer:
         stream: RandomStream,
         legal_date: Calendar,
         record: Callable[[Micros, Event], None],
-        false_signers: FalseSigners,
+        false_signers: AdversaryKeys,
     ) -> None:
         self.faults: Final[dict[str, RelayFault]] = {}
         """The active faults, by id."""
@@ -106,16 +106,16 @@ class Relayer:
         self._link = ends[0].link.id
         self._schedule = ends[0].world.at
         self._sides = tuple(
-            _Side(
+            _LedgerKnowledge(
                 end,
                 end.link,
                 tuple(office.code for office in end.world.scenario.offices),
-                [Signers(0, end.link.members)],
+                [Signers(0, end.link.peer_signers)],
             )
             for end in ends
         )
         self._delays_us = delays_us
-        self._stream = stream
+        self._rng = stream
         self._legal_date = legal_date
         self._record = record
         self._false_signers = false_signers
@@ -124,8 +124,8 @@ class Relayer:
 
     def begin(self) -> None:
         """Schedule the first poll."""
-        self._next_poll_at = self._stream.below(POLL_INTERVAL_US)
-        self._schedule(self._next_poll_at, Routine(self._poll))
+        self._next_poll_at = self._rng.below(POLL_INTERVAL_US)
+        self._schedule(self._next_poll_at, RecurringAction(self._poll))
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
         """Activate the fault with this id, or end it if `fault` is None."""
@@ -138,14 +138,19 @@ class Relayer:
         """Return whether polling will find nothing to do, provided that neither ledger has changed after `since`."""
         if self._has_fault("silent"):
             return True
-        has_delivered_all = all(side.read_at >= since and not side.waiting for side in self._sides)
+        has_delivered_all = all(side.last_read_at >= since and not side.pending_items for side in self._sides)
         return has_delivered_all and not self._has_fault("repeating")
 
     def _has_fault(self, behaviour: str) -> bool:
         return any(fault.how == behaviour for fault in self.faults.values())
 
     def _query(
-        self, now: Micros, side: _Side, office: OfficeId, question: Question, callback: Callable[[Micros, Answer], None]
+        self,
+        now: Micros,
+        side: _LedgerKnowledge,
+        office: OfficeId,
+        question: Question,
+        callback: Callable[[Micros, Answer], None],
     ) -> None:
         """Query an office, with network latency in both directions. The query is lost if the office is unavailable."""
         world = side.end.world
@@ -153,15 +158,17 @@ class Relayer:
 
         def on_answer(answered_at: Micros, answer: Answer | None) -> None:
             if answer is not None:
-                side.end.count(answered_at, office, question)
-                side.end.count(answered_at, office, answer)
-                self._schedule(answered_at + delay_us, Routine(lambda received_at: callback(received_at, answer)))
+                side.end.meter_message(answered_at, office, question)
+                side.end.meter_message(answered_at, office, answer)
+                self._schedule(
+                    answered_at + delay_us, RecurringAction(lambda received_at: callback(received_at, answer))
+                )
 
         def ask(arrived_at: Micros) -> None:
             if world.is_free(office):
                 world.ask(arrived_at, office, question, on_answer)
 
-        self._schedule(now + delay_us, Routine(ask))
+        self._schedule(now + delay_us, RecurringAction(ask))
 
     # ---- reading ---------------------------------------------------------------------------------
 
@@ -169,49 +176,55 @@ class Relayer:
         # Skipped polls count too, so that the times and offices are the same as in a run that skips no idle time.
         polls = 1 + max(0, now - self._next_poll_at) // POLL_INTERVAL_US
         self._next_poll_at += polls * POLL_INTERVAL_US
-        self._schedule(self._next_poll_at, Routine(self._poll))
+        self._schedule(self._next_poll_at, RecurringAction(self._poll))
         if self._has_fault("silent"):
             return
 
         for side, peer in (self._sides, self._sides[::-1]):
-            side.looks += polls
-            if office := side.end.pick_free_office(side.looks + self._number):
-                question = LinkQuery(self._link, side.sizes.get(office, 0))
+            side.poll_count += polls
+            if office := side.end.pick_free_office(side.poll_count + self._number):
+                question = LinkQuery(self._link, side.read_counts.get(office, 0))
                 self._query(now, side, office, question, partial(self._on_link_view, side, peer, office, now))
 
         if now >= self._next_repeat_at and self._has_fault("repeating"):
             self._next_repeat_at = now + RETRY_AFTER_US
             for side in self._sides:
-                if side.arrived:
-                    self._submit_proof(now, side, self._stream.choose(side.arrived), "repeated")
+                if side.recent_proofs:
+                    self._submit_proof(now, side, self._rng.choose(side.recent_proofs), "repeated")
 
     def _on_link_view(
-        self, side: _Side, peer: _Side, office: OfficeId, queried_at: Micros, now: Micros, answer: Answer
+        self,
+        side: _LedgerKnowledge,
+        peer: _LedgerKnowledge,
+        office: OfficeId,
+        queried_at: Micros,
+        now: Micros,
+        answer: Answer,
     ) -> None:
         """Handle an office's response to a poll: queue its new outbox items, and relay those that are due."""
-        side.read_at = max(side.read_at, queried_at)
+        side.last_read_at = max(side.last_read_at, queried_at)
         view: LinkView | None = answer.link
         if view is None:
             return
         _update_side(side, view)
 
         for item in view.items:
-            side.sizes[office] = item.number + 1
-            has_hash_lock = isinstance(item, Packet) and item.hashlock  # `LockOwner` delivers these
-            if item not in side.read and not has_hash_lock:
-                side.read.add(item)
-                side.waiting[digest_of(item)] = _PendingItem(item, now + (self._number - 1) * RELAYER_STAGGER_US)
+            side.read_counts[office] = item.number + 1
+            has_hash_lock = isinstance(item, Packet) and item.hashlock  # `HashLockOwner` delivers these
+            if item not in side.seen_items and not has_hash_lock:
+                side.seen_items.add(item)
+                side.pending_items[digest_of(item)] = _PendingItem(item, now + (self._number - 1) * RELAYER_STAGGER_US)
         self._relay_due_items(now, side, peer)
 
     # ---- relaying --------------------------------------------------------------------------------
 
-    def _relay_due_items(self, now: Micros, sender: _Side, receiver: _Side) -> None:
+    def _relay_due_items(self, now: Micros, sender: _LedgerKnowledge, receiver: _LedgerKnowledge) -> None:
         """Forget the items that the receiver has entered, and gather signatures for those that are due."""
-        for digest, pending in tuple(sender.waiting.items()):
+        for digest, pending in tuple(sender.pending_items.items()):
             number = pending.item.number
             is_entered = receiver.has_entered(number)
-            if is_entered and receiver.latest.get(number, digest) == digest:
-                del sender.waiting[digest]
+            if is_entered and receiver.latest_digests.get(number, digest) == digest:
+                del sender.pending_items[digest]
                 continue
             if not receiver.has_entered(_find_predecessor(pending.item)):
                 continue
@@ -221,13 +234,13 @@ class Relayer:
                 self._gather_signatures(now, sender, receiver, pending)
 
     def _gather_signatures(
-        self, now: Micros, sender: _Side, receiver: _Side, pending: _PendingItem, turn: int = 0
+        self, now: Micros, sender: _LedgerKnowledge, receiver: _LedgerKnowledge, pending: _PendingItem, turn: int = 0
     ) -> None:
         """Ask every signer that the receiver trusts to sign an item, and submit the proof once enough have signed.
 
         If too few sign, the next poll asks again. `turn` selects the office that gets the proof; 0 means the next one.
         """
-        signers = receiver.believed[-1]
+        signers = receiver.trusted_signers[-1]
         collector = SignatureCollector(receiver.link, signers)
 
         def on_signature(received_at: Micros, answer: Answer) -> None:
@@ -237,8 +250,8 @@ class Relayer:
             if proof is None:
                 return
 
-            pending.next_try_at = received_at + (RETRY_AFTER_US << min(pending.tries, 2))
-            pending.tries += 1
+            pending.next_try_at = received_at + (RETRY_AFTER_US << min(pending.attempt_count, 2))
+            pending.attempt_count += 1
             if lie := self._build_false_proof(receiver, proof):
                 false_proof, label = lie
                 pending.next_try_at = received_at + RETRY_AFTER_US
@@ -255,89 +268,101 @@ class Relayer:
                 self._query(now, sender, office, question, on_signature)
 
     def _submit_genuine(
-        self, now: Micros, sender: _Side, receiver: _Side, pending: _PendingItem, proof: Proof, turn: int
+        self,
+        now: Micros,
+        sender: _LedgerKnowledge,
+        receiver: _LedgerKnowledge,
+        pending: _PendingItem,
+        proof: Proof,
+        turn: int,
     ) -> None:
         """Submit a genuine proof. Then relay the items that must follow it, to the same office."""
-        receiver.arrived[:] = (*receiver.arrived[-15:], proof)
+        receiver.recent_proofs[:] = (*receiver.recent_proofs[-15:], proof)
 
         # A retry goes to the next office: plain round-robin could pick an expelled office every time.
-        is_retry = pending.turn and self._link in receiver.link.neighbours.shares
+        is_retry = pending.turn and self._link in receiver.link.neighbours.shared_groups_by_link
         if is_retry:
             turn = pending.turn + 1
         self._submit_proof(now, receiver, proof, "true", turn)
-        pending.turn = turn or receiver.handed_in
+        pending.turn = turn or receiver.submission_count
 
-        for successor in tuple(sender.waiting.values()):
+        for successor in tuple(sender.pending_items.values()):
             if _find_predecessor(successor.item) == pending.item.number:
                 self._gather_signatures(now, sender, receiver, successor, pending.turn)
 
-    def _build_false_proof(self, receiver: _Side, proof: Proof) -> tuple[Proof, str] | None:
+    def _build_false_proof(self, receiver: _LedgerKnowledge, proof: Proof) -> tuple[Proof, str] | None:
         """Build a false proof and its label for the trace. None if this relayer does not lie, or cannot."""
         if not self._has_fault("lying"):
             return None
         byzantine_offices = {office for fault in self.faults.values() for office in fault.signers}
         return self._false_signers.build_false_proof(
-            proof, receiver.link, receiver.believed, byzantine_offices, self._stream
+            proof, receiver.link, receiver.trusted_signers, byzantine_offices, self._rng
         )
 
-    def _submit_forgery(self, now: Micros, sender: _Side, receiver: _Side, pending: _PendingItem, proof: Proof) -> None:
+    def _submit_forgery(
+        self, now: Micros, sender: _LedgerKnowledge, receiver: _LedgerKnowledge, pending: _PendingItem, proof: Proof
+    ) -> None:
         """Withhold a genuine proof, and submit a forged, outdated or misdirected one instead.
 
         A forging relayer delivers handovers unchanged, so that the proofs it withheld become those of former members.
         """
-        earlier_proof = pending.withheld
-        pending.withheld = proof
+        earlier_proof = pending.withheld_proof
+        pending.withheld_proof = proof
         if earlier_proof is not None and earlier_proof.head.epoch < proof.head.epoch:
             self._submit_proof(now, receiver, earlier_proof, "old-members")
             return
 
-        forgery = self._stream.choose((*FORGERIES, "other-link"))
+        forgery = self._rng.choose((*FORGERIES, "other-link"))
         if forgery == "other-link":
             self._submit_proof(now, sender, proof, forgery)
         else:
-            self._submit_proof(now, receiver, FORGERIES[forgery](proof, self._stream), forgery)
+            self._submit_proof(now, receiver, FORGERIES[forgery](proof, self._rng), forgery)
 
-    def _submit_proof(self, now: Micros, side: _Side, proof: Proof, label: str, turn: int = 0) -> None:
+    def _submit_proof(self, now: Micros, side: _LedgerKnowledge, proof: Proof, label: str, turn: int = 0) -> None:
         """Send a proof to an office of this ledger. `label` tells the trace what kind of proof it is."""
-        side.handed_in += 1
-        office = side.end.pick_free_office((turn or side.handed_in) + self._number)
+        side.submission_count += 1
+        office = side.end.pick_free_office((turn or side.submission_count) + self._number)
         if office is None:
             return
         world = side.end.world
-        reference = f"{self._link}/relayer-{self._number}/{side.handed_in}"
+        reference = f"{self._link}/relayer-{self._number}/{side.submission_count}"
 
         def arrive(arrived_at: Micros) -> None:
             if not world.is_up(office) or self._has_fault("silent"):
                 return
-            ledger = side.end.link.here
+            ledger = side.end.link.local_ledger
             event = ProofCarried(self._link, self._number, ledger, office, reference, proof.item.number, label)
             self._record(arrived_at, event)
-            side.end.count(arrived_at, office, proof)
+            side.end.meter_message(arrived_at, office, proof)
             world.submit(arrived_at, office, reference, build_submission(proof), self._legal_date, lambda *_: None)
 
         extra_delay_us = sum(fault.delay_us for fault in self.faults.values() if fault.how == "slow")
         self._schedule(now + self._delays_us[office] + extra_delay_us, arrive)
 
 
-def _update_side(side: _Side, view: LinkView) -> None:
+def _update_side(side: _LedgerKnowledge, view: LinkView) -> None:
     """Merge one office's view of the link into what the relayer knows about that office's ledger."""
     side.is_open = view.state == "open"
-    if view.believed.epoch > side.believed[-1].epoch:
-        side.believed.append(view.believed)
+    if view.believed.epoch > side.trusted_signers[-1].epoch:
+        side.trusted_signers.append(view.believed)
     side.link = side.end.link
-    if view.needed != side.link.needed_of(view.believed):
-        side.link = side.link.needing(view.needed)
+    if view.needed != side.link.count_required_signatures(view.believed):
+        side.link = side.link.with_required_signatures(view.needed)
 
     # Take the digests only from an office that has entered everything known so far.
-    if view.missing >= side.missing and side.entered.issubset((*view.entered, *range(side.missing, view.missing))):
-        side.latest = dict(view.latest)
-    side.missing = max(side.missing, view.missing)
-    side.entered = {number for number in (*side.entered, *view.entered) if number >= side.missing}
+    if view.missing >= side.first_missing_number and side.entered_numbers.issubset(
+        (*view.entered, *range(side.first_missing_number, view.missing))
+    ):
+        side.latest_digests = dict(view.latest)
+    side.first_missing_number = max(side.first_missing_number, view.missing)
+    side.entered_numbers = {
+        number for number in (*side.entered_numbers, *view.entered) if number >= side.first_missing_number
+    }
 
 
 def _find_predecessor(item: Item) -> int:
     """Find the number of the item that must be entered before this one; -1 for none."""
-    news = get_news(item)
+    news = get_record_update(item)
     return -1 if news is None else news.after
 
 
@@ -347,7 +372,7 @@ def build_relayer(
     ends: tuple[LinkEnd, LinkEnd],
     legal_date: Calendar,
     record: Callable[[Micros, Event], None],
-    false_signers: FalseSigners,
+    false_signers: AdversaryKeys,
 ) -> Relayer:
     """Build a relayer of the scenario. Relayers are located in the offices' cities, alternating between the ledgers."""
     office_index, end_index = divmod(number - 1, 2)

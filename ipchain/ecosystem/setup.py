@@ -9,7 +9,7 @@ from ipchain.identity.keys import Signer, SigningVerifier, Verifier
 from ipchain.interop.link import Link
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import OfficeId
-from ipchain.office.state import SharedExecutions, State
+from ipchain.office.state import ReplicatedState, SharedExecutions
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.parts import split_by_ledger
@@ -18,13 +18,13 @@ from ipchain.scenario_driver.office_setup import Signatures, build_office_config
 
 @dataclass(frozen=True, slots=True)
 class LedgerSetup:
-    """One ledger's part of the scenario, the keys of its offices, and its ends of the links."""
+    """One ledger's own scenario, the keys of its offices, and its ends of the links."""
 
     scenario: Scenario
     keys: tuple[Mapping[OfficeId, Signer], Verifier]
     links: tuple[Link, ...]
 
-    def link(self, name: str) -> Link:
+    def find_link(self, name: str) -> Link:
         """Find this ledger's end of the link with this id."""
         return next(link for link in self.links if link.id == name)
 
@@ -49,13 +49,13 @@ def build_ledger_setups(scenario: Scenario, signatures: Signatures) -> dict[str,
 
 def build_genesis_state(
     scenario: Scenario, signatures: Signatures, ledger: str, office: OfficeId, memory: SharedExecutions
-) -> State:
+) -> ReplicatedState:
     """Build an office's state before the first block of a ledger, for executing the blocks of a finished run again."""
     setups = build_ledger_setups(scenario, signatures)
     config = build_office_configs(setups[ledger].scenario, *setups[ledger].keys, None)[office]
     parts = {name: setup.scenario for name, setup in setups.items()}
     verifiers = {name: SigningVerifier(setup.keys[0]) for name, setup in setups.items()}
-    return State(
+    return ReplicatedState(
         config.profiles,
         config.constitution,
         memory,

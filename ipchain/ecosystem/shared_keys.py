@@ -48,7 +48,7 @@ class SharedKeys:
                 if fault.event == "stolen":
                     driver.steal_key(fault.office, self._newest_keys.get(fault.office))
                 elif fault.event == "lost":
-                    world.ring(fault.office, KeyRole.EVENT).lose()
+                    world.get_key_ring(fault.office, KeyRole.EVENT).remove_all_keys()
 
     def _install_key(self, office: OfficeId, key: bytes) -> None:
         """Put the secret of this public key into the office's key ring on each of its other ledgers."""
@@ -63,7 +63,7 @@ class SharedKeys:
         secret = derive_secret_key(self._scenario, office, KeyRole.EVENT, key_number).expose()
         for world, _ in self._list_other_ledgers_of(office):
             signer = Ed25519Signer(office, format_simulated_network(world.scenario), secret)
-            world.ring(office, KeyRole.EVENT).put(key, signer)
+            world.get_key_ring(office, KeyRole.EVENT).add_key(key, signer)
 
     def _list_other_ledgers_of(self, office: OfficeId) -> list[tuple[DriverHost, ScenarioDriver]]:
         ledgers = []

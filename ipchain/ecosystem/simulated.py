@@ -17,8 +17,8 @@ from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.scenario_driver.progress import ReportProgress, watch_progress
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.quiet import QuietSkipper
-from ipchain.simulation.scheduler import Stop
-from ipchain.simulation.world import Noise, SimulatedWorld, choose_scheduler
+from ipchain.simulation.scheduler import StopScheduler
+from ipchain.simulation.world import GarbleMessage, SimulatedWorld, choose_scheduler
 
 
 class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
@@ -37,14 +37,14 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
         watchers: LedgerWatchers = lambda *_: (),
         signatures: Signatures = "ideal",
         keep_messages: bool = True,
-        noise: Callable[[Scenario], Noise | None] = lambda _: None,
+        noise: Callable[[Scenario], GarbleMessage | None] = lambda _: None,
     ) -> None:
         self.scheduler = choose_scheduler(scenario)
         self._ended: tuple[Micros, str] | None = None
         texts: IdealTexts = {}
 
         def build_world(setup: LedgerSetup) -> SimulatedWorld:
-            part = self.parts[setup.scenario.ledger]
+            part = self.ledger_scenarios[setup.scenario.ledger]
             return SimulatedWorld(
                 setup.scenario,
                 watchers=partial(watchers, part),
@@ -78,7 +78,7 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
         self._end(now, reason)
 
     def _skip_quiet_time(self) -> None:
-        ledgers = [world.quiet_ledger() for world in self.worlds.values()]
+        ledgers = [world.build_quiet_monitor() for world in self.worlds.values()]
         for ledger in ledgers:
             ledger.follow_changes(self.trace)
         all_relayers = chain.from_iterable(self._relayers.values())
@@ -91,4 +91,4 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
 
     def _stop(self, reason: str) -> None:
         self._ended = (self.scheduler.now, reason)
-        raise Stop
+        raise StopScheduler

@@ -16,15 +16,15 @@ from typing import Final, Generic, Protocol, TypeVar, get_args
 
 import msgspec
 
-from ipchain.ecosystem.block_order import BlockOrder
-from ipchain.ecosystem.crossing_steps import CrossingSteps
+from ipchain.ecosystem.block_order import BlockEventOrderer
+from ipchain.ecosystem.crossing_steps import CrossLedgerSteps
 from ipchain.ecosystem.ends import LinkEnd
 from ipchain.ecosystem.heartbeats import send_heartbeat
 from ipchain.ecosystem.link_motions import LinkMotions
-from ipchain.ecosystem.lock_owner import LockOwner
+from ipchain.ecosystem.lock_owner import HashLockOwner
 from ipchain.ecosystem.records_shown import list_record_rows
 from ipchain.ecosystem.relayer import build_relayer
-from ipchain.ecosystem.second_story import FalseSigners
+from ipchain.ecosystem.second_story import AdversaryKeys
 from ipchain.ecosystem.setup import LedgerSetup, build_ledger_setups
 from ipchain.ecosystem.shared_keys import SharedKeys
 from ipchain.encoding import digest_of
@@ -107,7 +107,7 @@ class LedgerWorld(DriverHost, Protocol):
     def begin(self) -> None:
         """Schedule its steps and faults."""
 
-    def copies(self) -> Mapping[OfficeId, LedgerCopy]:
+    def get_ledger_copies(self) -> Mapping[OfficeId, LedgerCopy]:
         """Return the ledger copies of the offices that were up at the end. Call it after the run."""
 
 
@@ -132,18 +132,18 @@ class Ecosystem(ABC, Generic[World_co]):
     ) -> None:
         self.scenario = scenario
         self.trace = Trace()
-        self.parts: Final = {part.ledger: part for part in split_by_ledger(scenario)}
+        self.ledger_scenarios: Final = {part.ledger: part for part in split_by_ledger(scenario)}
         self._calendar = RunCalendar(scenario.calendar)
         self._setups = build_ledger_setups(scenario, signatures)
         self.worlds: Final[Mapping[str, World_co]] = {name: build_world(setup) for name, setup in self._setups.items()}
 
         drivers = {name: world.driver for name, world in self.worlds.items()}
-        self._crossing_steps = CrossingSteps(
+        self._crossing_steps = CrossLedgerSteps(
             scenario, drivers, self.record, self._on_milestone, self._create_lock_owner
         )
         self._ends = {
             (link.id, name): LinkEnd(
-                self.worlds[name], self._setups[name].link(link.id), self.worlds[name].trace.relayed
+                self.worlds[name], self._setups[name].find_link(link.id), self.worlds[name].trace.relayed
             )
             for link in scenario.links
             for name in link.between
@@ -152,7 +152,7 @@ class Ecosystem(ABC, Generic[World_co]):
             link.id: [{} for _ in range(link.relayers)] for link in scenario.links
         }
         """The active faults, by link and relayer."""
-        self._false_signers = FalseSigners(scenario, self._get_key_ring)
+        self._false_signers = AdversaryKeys(scenario, self._get_key_ring)
         motions = LinkMotions(self._ends, drivers)
         if scenario.registry:
             self.worlds[scenario.registry].listen(SharedKeys(scenario, self.worlds, drivers).listeners)
@@ -167,8 +167,8 @@ class Ecosystem(ABC, Generic[World_co]):
         self._waiting_actions: dict[tuple[str, str], list[Action]] = {}
         """The actions that wait for a milestone, by step and milestone."""
         self._milestones: set[tuple[str, str]] = set()
-        self._block_orders: defaultdict[tuple[str, OfficeId], BlockOrder] = defaultdict(BlockOrder)
-        self._spread = ChangePropagation(scenario)
+        self._block_orders: defaultdict[tuple[str, OfficeId], BlockEventOrderer] = defaultdict(BlockEventOrderer)
+        self._propagation = ChangePropagation(scenario)
         self._seen_updates: set[tuple[str, type[Event], str, int]] = set()
         self._awaited_records = _find_awaited_records(scenario)
         self._propagating_steps: dict[str, str] = {}
@@ -190,9 +190,9 @@ class Ecosystem(ABC, Generic[World_co]):
         world.listen({CalendarJumped: (partial(self._on_calendar_jumped, ledger),)})
         world.listen(self._crossing_steps.listeners)
         world.listen(dict.fromkeys((ItemsListed, ItemsCopied), (partial(self._on_record_update, ledger),)))
-        world.listen(self._false_signers.listeners(ledger))
-        world.listen(motions.listeners(ledger))
-        world.driver.complete_motions(motions.complete)
+        world.listen(self._false_signers.build_listeners(ledger))
+        world.listen(motions.build_listeners(ledger))
+        world.driver.set_motion_completer(motions.complete_motion)
 
         for reached_ledger in list_ledgers_sharing_deposits(self.scenario.links, ledger):
             world.driver.show_deposits_to(self.worlds[reached_ledger])
@@ -207,19 +207,19 @@ class Ecosystem(ABC, Generic[World_co]):
             self.scenario, number, (first, second), self._calendar.legal_date, self.record, self._false_signers
         )
 
-    def _create_lock_owner(self, step: str, ledger: str, link: str) -> LockOwner | None:
+    def _create_lock_owner(self, step: str, ledger: str, link: str) -> HashLockOwner | None:
         """Create the owner of the title that a step moves; None if the link uses no hash locks."""
         sender = self._ends[link, ledger]
         if not sender.link.hash_lock:
             return None
-        receiver = self._ends[link, sender.link.peer]
+        receiver = self._ends[link, sender.link.peer_ledger]
         secret = digest_of((self.scenario.seed, "secret", step))
         faults = self._relay_faults[link]
-        return LockOwner(step, secret, (sender, receiver), faults, self._calendar.legal_date, self.record)
+        return HashLockOwner(step, secret, (sender, receiver), faults, self._calendar.legal_date, self.record)
 
     def _get_key_ring(self, ledger: str, office: OfficeId) -> KeyRing:
-        if changes_keys(self.parts[ledger]):
-            return self.worlds[ledger].ring(office, KeyRole.EVENT)
+        if changes_keys(self.ledger_scenarios[ledger]):
+            return self.worlds[ledger].get_key_ring(office, KeyRole.EVENT)
         return KeyRing(self._setups[ledger].keys[0][office])
 
     # ---- one run ---------------------------------------------------------------------------------
@@ -277,7 +277,7 @@ class Ecosystem(ABC, Generic[World_co]):
         An office that is still writing a block is left out.
         """
         committed_height = self._heights.get(ledger, 0)
-        copies = {office: copy for office, copy in world.copies().items() if copy.height <= committed_height}
+        copies = {office: copy for office, copy in world.get_ledger_copies().items() if copy.height <= committed_height}
         if not copies:
             return
         office = max(copies, key=lambda code: copies[code].height)
@@ -289,7 +289,7 @@ class Ecosystem(ABC, Generic[World_co]):
             if view is not None:
                 self.trace.record(now, TitleShown(ledger, office, height, right, view.title))
 
-        for right in dict.fromkeys(RightId(right) for right, _ in self._spread.crossed_links):
+        for right in dict.fromkeys(RightId(right) for right, _ in self._propagation.published_links):
             view = longest_copy.view(right, self._calendar.legal_date(now))
             if view is not None:
                 filing = f"{view.origin} {view.kind.value}"
@@ -300,7 +300,7 @@ class Ecosystem(ABC, Generic[World_co]):
     # ---- steps and faults that wait --------------------------------------------------------------
 
     def _run_crossing_step(self, step: Step, now: Micros) -> None:
-        if not self.worlds[step.ledger].driver.holds_back(step, partial(self._run_crossing_step, step)):
+        if not self.worlds[step.ledger].driver.defer_until_imported(step, partial(self._run_crossing_step, step)):
             self._crossing_steps.run(step, now)
 
     def _schedule_or_defer(self, at_us: Micros | None, after: str | None, milestone: str, action: Action) -> None:
@@ -331,7 +331,7 @@ class Ecosystem(ABC, Generic[World_co]):
         This runs after the events of a block, so the updates that the block published already count as in transit.
         """
         for step, right in tuple(self._propagating_steps.items()):
-            if not self._spread.is_on_its_way(right):
+            if not self._propagation.is_in_transit(right):
                 del self._propagating_steps[step]
                 self._on_milestone(now, step, "known")
 
@@ -341,7 +341,7 @@ class Ecosystem(ABC, Generic[World_co]):
         if key in self._seen_updates:
             return
         self._seen_updates.add(key)
-        self._spread.observe(now, OnLedger(ledger, event))
+        self._propagation.observe(now, OnLedger(ledger, event))
         if self._propagating_steps:
             self.at(now, self._check_propagation)
 
@@ -375,7 +375,7 @@ class Ecosystem(ABC, Generic[World_co]):
     def _on_calendar_jumped(self, ledger: str, now: Micros, event: Event) -> None:
         """Copy a jump of the shared calendar to all other traces, if a step or load of this ledger caused it."""
         assert type(event) is CalendarJumped
-        part = self.parts[ledger]
+        part = self.ledger_scenarios[ledger]
         if any(step.id == event.step for step in part.steps) or any(load.id == event.step for load in part.load):
             self.record(now, event)
             for name, world in self.worlds.items():

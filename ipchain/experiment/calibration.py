@@ -15,7 +15,7 @@ from typing import Final, Literal
 from ipchain.experiment.runner import Result, run
 from ipchain.experiment.transports import Speed
 from ipchain.names import Micros, OfficeId
-from ipchain.node.measured_costs import Costs
+from ipchain.node.measured_costs import MeasuredCosts
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Requested, Sent, Trace
 
@@ -35,19 +35,19 @@ class LatencyPair:
     live_us: Micros
 
     @property
-    def off(self) -> Fraction:
+    def relative_error(self) -> Fraction:
         """The relative error of the simulated value; negative when it is too low."""
         return Fraction(self.simulated_us - self.live_us, self.live_us) if self.live_us else Fraction(0)
 
     @property
-    def is_near(self) -> bool | None:
+    def is_within_tolerance(self) -> bool | None:
         """Whether the error is within the limit; None for a statistic without a limit."""
         max_error = MAX_RELATIVE_ERROR.get(self.stat)
-        return None if max_error is None else abs(self.off) <= max_error
+        return None if max_error is None else abs(self.relative_error) <= max_error
 
 
 @dataclass(frozen=True, slots=True)
-class Fidelity:
+class LatencyComparison:
     """One scenario, run live and simulated. `samples` counts the requests of each run.
 
     `disk_us` is the write latency given to the simulation.
@@ -62,8 +62,8 @@ class Fidelity:
 
 
 def compare_ledgers(
-    scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"], speed: Speed
-) -> list[Fidelity]:
+    scenario: Scenario, costs: MeasuredCosts, transport: Literal["memory", "mqtt"], speed: Speed
+) -> list[LatencyComparison]:
     """Run the scenario live and simulated, and compare the latencies on each of its ledgers."""
     live = run(scenario, transport=transport, speed=speed)
     calibrated = with_measured_costs(scenario, costs, transport)
@@ -76,12 +76,12 @@ def compare_ledgers(
         simulated_us = _get_latency_stats(simulated_ledger)
         live_us = _get_latency_stats(live_ledger)
         common_stats = [stat for stat in STATS if stat in simulated_us and stat in live_us]
-        fidelity = Fidelity(
+        fidelity = LatencyComparison(
             scenario="/".join(filter(None, (scenario.name, live_ledger.scenario.ledger))),
             samples=(_count_samples(simulated_ledger), _count_samples(live_ledger)),
             pairs=tuple(LatencyPair(stat, simulated_us[stat], live_us[stat]) for stat in common_stats),
             disk_us=calibrated.network.disk_us,
-            was_late=live.live is not None and live.live.lateness.is_too_much,
+            was_late=live.live is not None and live.live.lateness.exceeds_allowance,
         )
         fidelities.append(fidelity)
     return fidelities
@@ -106,10 +106,10 @@ def measure_durability_us(trace: Trace) -> Micros | None:
     return median_low(durations_us) if durations_us else None
 
 
-def with_measured_costs(scenario: Scenario, costs: Costs, transport: Literal["memory", "mqtt"]) -> Scenario:
+def with_measured_costs(scenario: Scenario, costs: MeasuredCosts, transport: Literal["memory", "mqtt"]) -> Scenario:
     """Replace the scenario's costs with this computer's. In-process runs keep the scenario's disk latency."""
     disk_us = costs.disk_us if transport == "mqtt" else scenario.network.disk_us
-    network = replace(scenario.network, disk_us=disk_us, handling_us=costs.handling_us(transport))
+    network = replace(scenario.network, disk_us=disk_us, handling_us=costs.compute_handling_us(transport))
     return replace(scenario, network=network, costs=None)
 
 

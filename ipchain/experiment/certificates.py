@@ -95,8 +95,10 @@ def _collect_certificate(
     assert isinstance(event, CertificateIssued)
     certificate = world.driver.certificates[event.step]
     legal_date = world.driver.calendar.legal_date(now)
-    issuer = world.copies()[event.office]
-    file = issuer.extract(format_simulated_network(world.scenario), certificate, RightId(event.right), legal_date)
+    issuer = world.get_ledger_copies()[event.office]
+    file = issuer.attach_extract(
+        format_simulated_network(world.scenario), certificate, RightId(event.right), legal_date
+    )
     if file is not None:
         files.append((event.step, world.scenario.ledger, file))
 
@@ -106,13 +108,13 @@ def _certify_at_end(world: SimulatedWorld, right: RightId, office: str, goods: s
 
     Unless `office` names the issuer, the office of origin is asked first.
     """
-    if not world.copies():
+    if not world.get_ledger_copies():
         return
     legal_date = world.driver.calendar.legal_date(world.scenario.duration_us)
     most_advanced = _find_most_advanced_office(world)
-    validators = {code: copy for code, copy in world.copies().items() if code in most_advanced.roster.newest}
+    validators = {code: copy for code, copy in world.get_ledger_copies().items() if code in most_advanced.roster.newest}
     other_members = most_advanced.state.council.constitution.other_members
-    members = validators | {code: copy for code, copy in world.copies().items() if code in other_members}
+    members = validators | {code: copy for code, copy in world.get_ledger_copies().items() if code in other_members}
 
     view = most_advanced.view(right, legal_date)
     if office:
@@ -130,13 +132,15 @@ def _certify_at_end(world: SimulatedWorld, right: RightId, office: str, goods: s
             voucher = copy.vouch(certificate.header.height, certificate.header.digest, certificate.index)
             if isinstance(voucher, bytes):
                 certificate = certificate.with_voucher(validator, voucher)
-        if file := members[issuer].extract(format_simulated_network(world.scenario), certificate, right, legal_date):
+        if file := members[issuer].attach_extract(
+            format_simulated_network(world.scenario), certificate, right, legal_date
+        ):
             yield file
             return
 
 
 def _find_most_advanced_office(world: SimulatedWorld) -> Office:
-    copies = world.copies().values()
+    copies = world.get_ledger_copies().values()
     if not copies:
         raise UsageError("no office is up at the end of the run, so none can name the consortium's keys")
     return max(copies, key=lambda office: office.height)

@@ -13,7 +13,7 @@ from msgspec import Struct
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.problems import IGNORED_OPTION_CODE, SPELLING_CODE, InvalidValue, Problem, ScenarioError, has_errors
 from ipchain.scenario.checking.ignored import asks_for_changes, build_ignored_override_warning, split_override_path
-from ipchain.scenario.files import EXCLUSIONS, SUFFIX, names_a_folder, strip_scenario_suffix
+from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import ALIASES
@@ -38,38 +38,38 @@ class PlannedRun(Struct, frozen=True):
     allow_large: bool = False
 
 
-class Selection(Struct, frozen=True):
+class RunSelection(Struct, frozen=True):
     """The command-line flags that select and modify the named scenarios."""
 
     seeds: tuple[int, ...] = ()
     overrides: tuple[str, ...] = ()
-    only: tuple[str, ...] = ()
+    scenario_names: tuple[str, ...] = ()
     tags: tuple[str, ...] = ()
     allow_large: bool = False
-    where: tuple[str, ...] = ()
+    cell_filters: tuple[str, ...] = ()
 
 
 class PlannedComparison(Struct, frozen=True):
     """One comparison, with the cells and seeds to run.
 
-    `named` is the file as the user named it, `scenario` the baseline, and `comparing` its `compare` section.
+    `name_or_path` is the file as the user named it, `scenario` the baseline, and `plan` its `compare` section.
     """
 
-    named: str
+    name_or_path: str
     scenario: Scenario
-    comparing: ComparisonPlan
+    plan: ComparisonPlan
     cells: tuple[Cell, ...]
     seeds: tuple[int, ...]
-    selection: Selection
+    selection: RunSelection
     command: str = ""
     """For a repeated comparison: the command that originally produced it."""
     advice: Mapping[str, "Advice"] = {}
     """For repeated advice: the earlier advice, keyed by the hash of its runs and by the verdicts of its cells."""
 
     @property
-    def runs(self) -> int:
+    def run_count(self) -> int:
         """The number of runs, including the extra seeds of individual cells."""
-        return sum(len(self.comparing.seeds_of(cell.name, self.seeds)) for cell in self.cells)
+        return sum(len(self.plan.seeds_of(cell.name, self.seeds)) for cell in self.cells)
 
 
 Plan = tuple[tuple[PlannedRun, Scenario], ...]
@@ -78,7 +78,7 @@ Plan = tuple[tuple[PlannedRun, Scenario], ...]
 
 def plan_runs(
     named: Sequence[str],
-    selection: Selection,
+    selection: RunSelection,
     *,
     strict: bool = False,
     is_live: bool = False,
@@ -113,19 +113,21 @@ def plan_runs(
                 run = PlannedRun(location, seed, selection.overrides, selection.allow_large)
                 runs.append((run, scenario))
         else:
-            cells = select_cells(scenario.compare, selection.where)
+            cells = select_cells(scenario.compare, selection.cell_filters)
             cell_seeds = selection.seeds or scenario.compare.seeds
             comparisons.append(PlannedComparison(location, scenario, scenario.compare, cells, cell_seeds, selection))
 
-    if selection.where and not comparisons:
-        raise UsageError(f"--where {selection.where[0]} chooses cells of a comparison, and no comparison was named")
+    if selection.cell_filters and not comparisons:
+        raise UsageError(
+            f"--where {selection.cell_filters[0]} chooses cells of a comparison, and no comparison was named"
+        )
     run_count = len(runs) + sum(len(comparison.cells) * len(comparison.seeds) for comparison in comparisons)
     if run_count > MAX_RUNS and not selection.allow_large:
         raise UsageError(f"{run_count} runs are too many for one command; at most {MAX_RUNS}. Split the seeds.")
     return tuple(runs), tuple(comparisons)
 
 
-def _find_overruled(selection: Selection, *, is_live: bool) -> Iterator[Problem]:
+def _find_overruled(selection: RunSelection, *, is_live: bool) -> Iterator[Problem]:
     """Find the overrides that another option of the command leaves without effect."""
     for override in selection.overrides:
         if selection.seeds and split_override_path(override) in (["seed"], ["compare", "seeds"]):
@@ -233,7 +235,7 @@ def _is_exclusion(file: Path) -> bool:
 
     Such a scenario is meant to fail, so it is collected only if its own folder is named.
     """
-    return file.parent.name == EXCLUSIONS and is_stored_run(file.parent.parent)
+    return file.parent.name == EXCLUSIONS_FOLDER and is_stored_run(file.parent.parent)
 
 
 _TOLERATED_UNDER_STRICT: Final = frozenset({"W601", "W660", IGNORED_OPTION_CODE, SPELLING_CODE})
@@ -245,16 +247,16 @@ a setting without effect changes a verdict.
 
 
 def _load_scenarios(
-    locations: Iterable[str], selection: Selection, *, strict: bool
+    locations: Iterable[str], selection: RunSelection, *, strict: bool
 ) -> tuple[list[tuple[str, Scenario]], list[Problem]]:
     scenarios: list[tuple[str, Scenario]] = []
     problems: list[Problem] = []
     for location in locations:
         # Files that `--only` excludes are not parsed, so their errors do not matter.
         if (
-            selection.only
+            selection.scenario_names
             and Path(location).is_file()
-            and strip_scenario_suffix(Path(location).name) not in selection.only
+            and strip_scenario_suffix(Path(location).name) not in selection.scenario_names
         ):
             continue
         scenario, file_problems = examine(location, overrides=selection.overrides, allow_large=selection.allow_large)
@@ -268,13 +270,13 @@ def _load_scenarios(
     return scenarios, problems
 
 
-def _is_selected(scenario: Scenario, selection: Selection) -> bool:
-    matches_name = not selection.only or scenario.name in selection.only
+def _is_selected(scenario: Scenario, selection: RunSelection) -> bool:
+    matches_name = not selection.scenario_names or scenario.name in selection.scenario_names
     matches_tag = not selection.tags or any(tag in scenario.tags for tag in selection.tags)
     return matches_name and matches_tag
 
 
-def _describe_no_match(named: Sequence[str], selection: Selection) -> str:
-    filters = [f"--only {name}" for name in selection.only] + [f"--tag {tag}" for tag in selection.tags]
+def _describe_no_match(named: Sequence[str], selection: RunSelection) -> str:
+    filters = [f"--only {name}" for name in selection.scenario_names] + [f"--tag {tag}" for tag in selection.tags]
     filter_text = f" with {' '.join(filters)}" if filters else ""
     return f"no scenario matched {' '.join(named)}{filter_text}"

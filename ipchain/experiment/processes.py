@@ -55,15 +55,15 @@ def can_fork() -> bool:
     return all_threads - progress_threads == {threading.get_native_id()}
 
 
-class Processes(Generic[Item, Result]):
+class ProcessPool(Generic[Item, Result]):
     """A pool of workers that are started on demand and killed at the end of the `with` block.
 
-    The attribute `most` is the maximum number of workers. `work`, items and results must be picklable. Methods raise
-    ComputerError if a worker dies. An error in `work` is raised in the form that `make_picklable` gives it.
+    `work`, items and results must be picklable. Methods raise ComputerError if a worker dies. An error in `work` is
+    raised in the form that `make_picklable` gives it.
     """
 
     def __init__(self, work: Callable[[Item], Result], max_workers: int) -> None:
-        self.most = min(max_workers, MAX_WORKERS_ON_WINDOWS) if sys.platform == "win32" else max_workers
+        self.max_workers = min(max_workers, MAX_WORKERS_ON_WINDOWS) if sys.platform == "win32" else max_workers
         self._work = work
         self._idle: list[Connection] = []
         self._running: dict[Connection, int] = {}
@@ -77,29 +77,29 @@ class Processes(Generic[Item, Result]):
 
     def map(self, items: Sequence[Item]) -> Iterator[Result]:
         """Yield the results in the order of the items. If one worker would do, work in this process instead."""
-        if min(self.most, len(items)) <= 1:
+        if min(self.max_workers, len(items)) <= 1:
             yield from map(self._work, items)
             return
 
-        completions = self.unordered(items)
+        completions = self.map_unordered(items)
         buffered_results: dict[int, Result] = {}
         for index in range(len(items)):
             while index not in buffered_results:
                 buffered_results.update([next(completions)])
             yield buffered_results.pop(index)
 
-    def unordered(self, items: Iterable[Item]) -> Iterator[tuple[int, Result]]:
+    def map_unordered(self, items: Iterable[Item]) -> Iterator[tuple[int, Result]]:
         """Yield the index and result of each item as it finishes. An item is consumed only when a worker is free."""
         pending_items = enumerate(items)
         while True:
-            for index, item in islice(pending_items, self.most - len(self._running)):
-                self.start(index, item)
+            for index, item in islice(pending_items, self.max_workers - len(self._running)):
+                self.submit(index, item)
             if not self._running:
                 return
-            yield self.take()
+            yield self.take_result()
 
-    def start(self, number: int, item: Item) -> None:
-        """Give an item to a free worker. `take` returns its result with this number."""
+    def submit(self, number: int, item: Item) -> None:
+        """Give an item to a free worker. `take_result` returns its result with this number."""
         with _report_dead_worker():
             if not self._idle:
                 self._add_worker()
@@ -110,7 +110,7 @@ class Processes(Generic[Item, Result]):
         """Wait until a result is ready, and return its pipe. No result is lost if the wait is interrupted."""
         return cast("Connection", wait(list(self._running))[0])
 
-    def take(self) -> tuple[int, Result]:
+    def take_result(self) -> tuple[int, Result]:
         """Wait for the next result, and return the number of its item together with the result."""
         pipe = self.wait()
         number = self._running.pop(pipe)

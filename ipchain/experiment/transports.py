@@ -28,7 +28,7 @@ from ipchain.trace import Listeners, Trace
 from ipchain.trace.lateness import Lateness
 
 if TYPE_CHECKING:
-    from ipchain.simulation.world import Noise
+    from ipchain.simulation.world import GarbleMessage
 
 Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
 """`mqtts` is `mqtt` with TLS and a certificate for every office."""
@@ -83,7 +83,7 @@ class Runnable(Protocol):
 class LedgerWorld(Runnable, Protocol):
     """The run of one ledger."""
 
-    def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
+    def get_ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Return each office's own copy of the ledger."""
         ...
 
@@ -176,13 +176,13 @@ def _check_number_of_processes(scenario: Scenario) -> None:
         )
 
 
-def build_noise(scenario: Scenario) -> "Noise | None":
+def build_noise(scenario: Scenario) -> "GarbleMessage | None":
     """Build the object that garbles simulated messages; None if the scenario has no `garble` fault."""
     if not any(fault.kind == "garble" for fault in scenario.faults):
         return None
-    from ipchain.node.wire.garbling import Garbling  # noqa: PLC0415 - the wire, which few simulations need
+    from ipchain.node.wire.garbling import BitErrorInjector  # noqa: PLC0415 - the wire, which few simulations need
 
-    return Garbling(scenario)
+    return BitErrorInjector(scenario)
 
 
 def check_can_run_live(scenario: Scenario, *, has_bytes: bool) -> None:

@@ -97,7 +97,7 @@ def _list_dependent_fields(verb: str, body: Mapping[str, Any]) -> list[str]:
 @cache
 def build_request_type(verb: str, registers: Registers) -> type[Struct]:
     """Build the struct type of the request body for this act."""
-    required = {"right", *ACTS[verb].required}
+    required = {"right", *ACTS[verb].required_fields}
     fields: list[Any] = []
     for name, annotation in list_action_fields(verb).items():
         is_required = name in required

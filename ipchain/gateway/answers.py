@@ -34,7 +34,7 @@ class Entry(Struct, frozen=True):
     on: date | None = None
 
     @classmethod
-    def of(cls, listed: ListedEntry) -> Self:
+    def from_listing(cls, listed: ListedEntry) -> Self:
         """Convert an entry as the office lists it."""
         parsed = parse_entry(SignedTransaction(listed.body, b""))
         reason = listed.reason
@@ -64,10 +64,10 @@ class Block(Struct, frozen=True):
     entries: list[Entry]
 
     @classmethod
-    def of(cls, told: BlockInfo) -> Self:
+    def from_reply(cls, told: BlockInfo) -> Self:
         """Convert the office's reply about a block."""
         header = told.header
-        entries = [Entry.of(listed) for listed in told.entries]
+        entries = [Entry.from_listing(listed) for listed in told.entries]
         time = datetime.fromtimestamp(header.time // SECOND, UTC)
         return cls(header.height, header.digest.hex(), header.previous.hex(), time, entries)
 
@@ -116,7 +116,7 @@ class Right(Struct, frozen=True):
     height: int
 
     @classmethod
-    def of(cls, told: RightTold) -> Self:
+    def from_reply(cls, told: RightTold) -> Self:
         """Convert the office's reply about a right, which must exist."""
         view = told.view
         assert view is not None

@@ -9,21 +9,21 @@ from ipchain.names import OfficeId
 from ipchain.node.control_client import ControlClient, connect
 
 
-class OfficeLink:
-    """The connection to the office `code`, whose data folder is `data`.
+class OfficeConnection:
+    """The gateway's connection to its office.
 
     `registers` are the offices of the network. They are empty until the first connection.
     """
 
-    def __init__(self, code: OfficeId, data: Path) -> None:
-        self.code = code
-        self.data = data
+    def __init__(self, office_code: OfficeId, data_folder: Path) -> None:
+        self.office_code = office_code
+        self.data_folder = data_folder
         self.registers: tuple[OfficeId, ...] = ()
         self._client: ControlClient | None = None
-        self._open = AsyncExitStack()
+        self._exit_stack = AsyncExitStack()
         self._connect_lock = asyncio.Lock()
 
-    async def client(self) -> ControlClient:
+    async def get_client(self) -> ControlClient:
         """Return the connection, and open it first if necessary.
 
         Raises OfficeGone, ComputerError, and RequestRefused if the office runs an older release.
@@ -31,10 +31,10 @@ class OfficeLink:
         async with self._connect_lock:
             if self._client is None or self._client.gone.is_set():
                 await self.close()
-                client = await self._open.enter_async_context(connect(self.data))
+                client = await self._exit_stack.enter_async_context(connect(self.data_folder))
                 status = await client.standing()
-                if status.office != self.code:
-                    raise ComputerError(f"the office in {self.data} is {status.office}, not {self.code}")
+                if status.office != self.office_code:
+                    raise ComputerError(f"the office in {self.data_folder} is {status.office}, not {self.office_code}")
                 await client.members()  # fails on an office of an older release, which must not get any filing
                 self._client = client
                 self.registers = status.registers
@@ -42,4 +42,4 @@ class OfficeLink:
 
     async def close(self) -> None:
         """Close the connection."""
-        await self._open.aclose()
+        await self._exit_stack.aclose()

@@ -18,25 +18,28 @@ from ipchain.version import VERSION
 def openapi(registers: Registers, *, reads_need_token: bool) -> dict[str, Any]:
     """Build the document for a network of these offices."""
     request_types = {verb: build_request_type(verb, registers) for verb in VERBS}
-    response_types = (body_type for route in ROUTES for body_type in route.answers.values() if body_type)
+    response_types = (body_type for route in ROUTES for body_type in route.response_types.values() if body_type)
     types = [Problem, *response_types, *request_types.values(), *PARAMETERS.values()]
     references, schemas = json.schema_components(types, ref_template="#/components/schemas/{name}")
     # The type None stands for a text body.
     schema_by_type: dict[Any, Any] = {None: {"type": "string"}, **dict(zip(types, references, strict=True))}
 
     def describe_operation(route: Route, operation_id: str, request_type: Any) -> dict[str, Any]:
-        content = {media: {"schema": schema_by_type[body_type]} for media, body_type in route.answers.items()}
+        content = {media: {"schema": schema_by_type[body_type]} for media, body_type in route.response_types.items()}
         problem = {"description": "An error.", "content": {PROBLEM_MEDIA_TYPE: {"schema": schema_by_type[Problem]}}}
         operation: dict[str, Any] = {
             "operationId": operation_id,
-            "description": inspect.getdoc(route.handle),
+            "description": inspect.getdoc(route.handler),
             "parameters": _describe_parameters(route, schema_by_type),
-            "security": [{"token": []}] if route.takes or reads_need_token else [],
+            "security": [{"token": []}] if route.request_media_type or reads_need_token else [],
             "responses": {"2XX": {"description": "The answer.", "content": content}, "default": problem},
         }
-        if not route.takes:
+        if not route.request_media_type:
             return {"get": operation}
-        request_body = {"required": True, "content": {route.takes: {"schema": schema_by_type[request_type]}}}
+        request_body = {
+            "required": True,
+            "content": {route.request_media_type: {"schema": schema_by_type[request_type]}},
+        }
         return {"post": {**operation, "requestBody": request_body}}
 
     paths: dict[str, Any] = {}
@@ -45,7 +48,7 @@ def openapi(registers: Registers, *, reads_need_token: bool) -> dict[str, Any]:
             for verb, request_type in request_types.items():
                 paths[route.path.format(verb=verb)] = describe_operation(route, verb, request_type)
         else:
-            paths[route.path.replace(":path", "")] = describe_operation(route, route.handle.__name__, None)
+            paths[route.path.replace(":path", "")] = describe_operation(route, route.handler.__name__, None)
 
     for verb, request_type in request_types.items():
         first_sentence = str(VERBS[verb].__doc__).partition(".")[0] + "."

@@ -17,8 +17,8 @@ from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import BlockInfo, MemberInfo
 from ipchain.office.used_references import ListedEntry
 from ipchain.report.data.entry import decode_entry_details
-from ipchain.report.document.blocks import AuthorText, Content, Paragraph, Span, Table, add_notes, build_badge
-from ipchain.report.document.html import Html
+from ipchain.report.document.blocks import AuthorText, Content, Paragraph, StyledText, Table, add_notes, build_badge
+from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page.frame import render_bare_page
 from ipchain.report.page.rights import describe_action
 from ipchain.report.page.story import classify_outcome
@@ -38,7 +38,7 @@ async def serve_page(call: Call) -> Response:
     """Serve the page. Its script refreshes it by fetching it again without the search."""
     say = _choose_localizer(call.request)
     status = await fetch_status(call.office)
-    query = call.given.get("q", "").strip()
+    query = call.parameters.get("q", "").strip()
     search_results = await _build_search_results(call, query, say) if query else None
     newest = await _fetch_newest_entries(call.office)
 
@@ -62,8 +62,8 @@ async def serve_page(call: Call) -> Response:
 async def _build_search_results(call: Call, query: str, say: SectionLocalizer) -> Content:
     """Search for rights. A right whose name is exactly the query comes first."""
     matches, next_offset = await search_rights(call, 0, MAX_SEARCH_RESULTS)
-    exact_match = await call.office.read(RightId(query), call.on)
-    rights = {match.view.right: Right.of(match) for match in (exact_match, *matches) if match.view}
+    exact_match = await call.office.read(RightId(query), call.legal_date)
+    rights = {match.view.right: Right.from_reply(match) for match in (exact_match, *matches) if match.view}
     note = say("first-found", count=len(rights)) if next_offset else ""
     if not rights:
         return Paragraph(say("none-found"))
@@ -74,14 +74,20 @@ def render_problem_page(request: Request, office: str, problem: Problem) -> Resp
     """Render the page that is shown while the office does not respond."""
     say = _choose_localizer(request)
     response = _render_page(
-        say, office, title=office, answer=(say("down", office=office),), ailment=problem.detail, text="", parts={}
+        say,
+        office,
+        title=office,
+        answer=(say("down", office=office),),
+        ailment=problem.detail,
+        text="",
+        parts={},
     )
     response.status_code = problem.status
     return response
 
 
 def _render_page(say: SectionLocalizer, office: str, **facts: object) -> Response:
-    draw = Html(say.language, ENGLISH).draw
+    draw = HtmlRenderer(say.language, ENGLISH).render
     styles = ("page/assets/page.css", "page/assets/network.css")
     scripts = ("page/assets/network.js",)
     context = {"say": say, "draw": draw, "office": office, "language": get_language_tag(say.language), **facts}
@@ -109,7 +115,7 @@ async def _fetch_newest_entries(office: ControlClient) -> list[_EntryInBlock]:
 def _build_members_table(status: Status, say: SectionLocalizer) -> Table:
     def describe_role(member: MemberInfo) -> str:
         roles = {"leader": member.office == status.leader, "this-office": member.office == status.office}
-        return say.list(say(key) for key, has_role in roles.items() if has_role)
+        return say.join_list(say(key) for key, has_role in roles.items() if has_role)
 
     def describe_progress(member: MemberInfo) -> Content:
         if not member.answers:
@@ -119,7 +125,7 @@ def _build_members_table(status: Status, say: SectionLocalizer) -> Table:
         behind = status.height - member.height
         return build_badge("wait", say("behind", count=behind)) if behind > 0 else build_badge("good", say("level"))
 
-    return say.table(
+    return say.build_table(
         "members",
         say("members"),
         status.members,
@@ -134,16 +140,16 @@ def _build_entries_table(newest: Sequence[_EntryInBlock], say: SectionLocalizer)
     of_rights = SectionLocalizer(say.language, "rights")
     rows: list[Sequence[Content]] = []
     for block, listed in newest:
-        entry = Entry.of(listed)
+        entry = Entry.from_listing(listed)
         details, _ = decode_entry_details(listed.body)
         action = (
             describe_action(entry.act, details, of_rights) if entry.act in ALL_VERBS else say("other", act=entry.act)
         )
         key, tone = classify_outcome(entry.state)
         reason = REGISTER_REASONS.get(entry.reason) or VOTE_REASONS.get(entry.reason)
-        time = Block.of(BlockInfo(block.header, ())).time
+        time = Block.from_reply(BlockInfo(block.header, ())).time
 
-        block_cell = add_notes(say.number(listed.height), Span(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time"))
+        block_cell = add_notes(say.number(listed.height), StyledText(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time"))
         right_cell = _build_right_cell(entry.right, details.words) if entry.right else ""
         action_cell = of_rights("attempt", did=action) if entry.state == "refused" else action
         result_cell = add_notes(build_badge(tone, say(key)), reason and reason.text(say.language))
@@ -158,14 +164,14 @@ def _build_right_cell(right: str, words: str) -> Content:
 
 def _build_rights_table(rights: Sequence[Right], say: SectionLocalizer) -> Table:
     def describe_owners(right: Right) -> AuthorText:
-        return AuthorText(say.list(f"{owner.party} {owner.share}".removesuffix(" 1/1") for owner in right.owners))
+        return AuthorText(say.join_list(f"{owner.party} {owner.share}".removesuffix(" 1/1") for owner in right.owners))
 
     def describe_states(right: Right) -> str:
-        entered = (f"{part.office} {say.status(part.state)}" for part in right.registers)
+        entered = (f"{part.office} {say.translate_status(part.state)}" for part in right.registers)
         awaited = (say("awaited", office=office) for office in right.awaiting)
-        return say.list((*entered, *awaited))
+        return say.join_list((*entered, *awaited))
 
-    return say.table(
+    return say.build_table(
         "rights",
         say("search"),
         rights,

@@ -35,7 +35,7 @@ class Refusal(IpchainError):
         detail = detail.encode(errors="backslashreplace").decode()
         self.problem = Problem(HTTPStatus(status).phrase, status, code, detail, remedy)
 
-    def response(self) -> Response:
+    def build_response(self) -> Response:
         """Build the HTTP response for the client."""
         return Response(
             json.encode(self.problem), self.problem.status, _HEADERS.get(self.problem.status), PROBLEM_MEDIA_TYPE

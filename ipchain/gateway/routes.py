@@ -1,7 +1,7 @@
 """The routes of the gateway. Each handler reads its parameters, queries the office and builds the response.
 
-Handlers use only the read requests of the control socket, `HandIn` with an act on a right, and vouchers. A handler's
-name and docstring appear in the OpenAPI document. Tokens and rate limits are checked in `server`.
+Handlers use only the read requests of the control socket, `SubmitRequest` with an act on a right, and vouchers. A
+handler's name and docstring appear in the OpenAPI document. Tokens and rate limits are checked in `server`.
 """
 
 import asyncio
@@ -19,10 +19,10 @@ from starlette.responses import Response, StreamingResponse
 from ipchain.errors import IpchainError, UsageError
 from ipchain.gateway.acts import Day, build_pattern_type, parse_act
 from ipchain.gateway.answers import Block, Blocks, Entry, Right, Rights, Status
-from ipchain.gateway.link import OfficeLink
+from ipchain.gateway.link import OfficeConnection
 from ipchain.gateway.refusals import Refusal
 from ipchain.interop import certificate_file
-from ipchain.interop.consortium_keys import read_keys
+from ipchain.interop.consortium_keys import parse_keys_file
 from ipchain.names import RightId
 from ipchain.node.certifying import add_member_voucher, request_certificate
 from ipchain.node.control_client import ControlClient
@@ -70,25 +70,25 @@ REQUIRED_PARAMETERS: Final = frozenset({"Idempotency-Key"})
 
 
 class Call(NamedTuple):
-    """A request with its validated parameters (`given`), and the connection to the office."""
+    """A request with its validated parameters, and the connection to the office."""
 
     request: Request
-    given: Mapping[str, Any]
-    link: OfficeLink
+    parameters: Mapping[str, Any]
+    connection: OfficeConnection
     office: ControlClient
 
     @property
-    def on(self) -> date:
+    def legal_date(self) -> date:
         """The requested legal date; by default today in UTC."""
-        return self.given.get("on") or datetime.now(UTC).date()
+        return self.parameters.get("on") or datetime.now(UTC).date()
 
     @property
     def wait_s(self) -> int:
         """How many seconds the client prefers to wait (RFC 7240), up to the gateway's limit."""
-        match = re.search(r'\bwait *= *"?([0-9]{1,9})', self.given.get("Prefer", ""), re.IGNORECASE)
+        match = re.search(r'\bwait *= *"?([0-9]{1,9})', self.parameters.get("Prefer", ""), re.IGNORECASE)
         return min(int(match[1]), MAX_WAIT_S) if match else 0
 
-    async def body(self, most_bytes: int) -> bytes:
+    async def read_body(self, most_bytes: int) -> bytes:
         """Read the body. Raises Refusal as soon as it is too long or too slow."""
         try:
             async with asyncio.timeout(BODY_TIMEOUT_S):
@@ -113,7 +113,7 @@ async def _read_limited_body(request: Request, max_bytes: int) -> bytes | None:
     return bytes(body)
 
 
-def prefers(request: Request, media: str) -> bool:
+def prefers_media_type(request: Request, media: str) -> bool:
     """Return whether the Accept header ranks this media type above JSON, and above the HTML that browsers ask for."""
     qualities = {}
     for media_range in request.headers.get("accept", "").lower().split(","):
@@ -131,12 +131,12 @@ def build_json_response(value: object, status: int = 200, headers: Mapping[str, 
 async def file(call: Call) -> Response:
     """File an act. 202: stored and pending; 200: decided, so read `state`. Repeat with the same key when in doubt."""
     verb = call.request.path_params["verb"]
-    key = call.given["Idempotency-Key"].strip('"')
+    key = call.parameters["Idempotency-Key"].strip('"')
     if verb not in VERBS:
         raise Refusal(404, "unknown-act", f"there is no act '{truncate(verb)}'", f"use one of {', '.join(VERBS)}")
-    action = parse_act(verb, await call.body(MAX_BODY_BYTES), call.link.registers)
+    action = parse_act(verb, await call.read_body(MAX_BODY_BYTES), call.connection.registers)
 
-    submission = await call.office.hand_in(call.on, key, action)
+    submission = await call.office.hand_in(call.legal_date, key, action)
     if submission.refusal == "too-long" and not submission.is_in:
         raise Refusal(413, submission.refusal, f"a signed entry has at most {MAX_BODY_BYTES:,} bytes", "shorten it")
 
@@ -151,26 +151,28 @@ async def file(call: Call) -> Response:
         remedy = f"use a new key; {API}/filings/{key} shows the first request"
         raise Refusal(409, "key-reused", f"another request has the key '{key}', so this one is not entered", remedy)
 
-    return build_json_response(Entry.of(listed), 200 if listed.height else 202, {"Location": f"{API}/filings/{key}"})
+    return build_json_response(
+        Entry.from_listing(listed), 200 if listed.height else 202, {"Location": f"{API}/filings/{key}"}
+    )
 
 
 async def filing(call: Call) -> Response:
     """What became of the filing with this key. 404: the office has not stored it."""
     key = call.request.path_params["key"]
     if listed := await call.office.read_filing(key, call.wait_s):
-        return build_json_response(Entry.of(listed))
+        return build_json_response(Entry.from_listing(listed))
     raise Refusal(404, "unknown", f"the office has no filing '{truncate(key)}'", "send it again with the same key")
 
 
 async def right(call: Call) -> Response:
     """A right by this office's copy of the ledger, or as WIPO ST.96 from its own register."""
     name = RightId(call.request.path_params["right"])
-    lookup = await call.office.read(name, call.on)
+    lookup = await call.office.read(name, call.legal_date)
     if lookup.view is None:
         raise Refusal(404, "unknown-right", f"there is no right '{truncate(name)}'", f"search: {API}/rights?q=TEXT")
-    if not prefers(call.request, XML):
-        return build_json_response(Right.of(lookup))
-    if document := await _export_st96(call, [Right.of(lookup)]):
+    if not prefers_media_type(call.request, XML):
+        return build_json_response(Right.from_reply(lookup))
+    if document := await _export_st96(call, [Right.from_reply(lookup)]):
         return Response(document, media_type=XML)
     raise Refusal(406, "no-st96", "it is not in this office's register, or ST.96 lacks its kind", f"accept {JSON}")
 
@@ -180,9 +182,11 @@ async def rights(call: Call) -> Response:
 
     As ST.96 a page has those of one `kind` in this office's register, and is 204 without any; `Link` names the next.
     """
-    matches, next_offset = await search_rights(call, call.given.get("offset", 0), call.given.get("limit", 100))
-    kind = call.given.get("kind")
-    items = [Right.of(match) for match in matches if match.view and (kind is None or kind is match.view.kind)]
+    matches, next_offset = await search_rights(
+        call, call.parameters.get("offset", 0), call.parameters.get("limit", 100)
+    )
+    kind = call.parameters.get("kind")
+    items = [Right.from_reply(match) for match in matches if match.view and (kind is None or kind is match.view.kind)]
 
     next_url = None
     headers: dict[str, str] = {}
@@ -190,7 +194,7 @@ async def rights(call: Call) -> Response:
         next_url = f"{API}/rights?{urlencode({**call.request.query_params, 'offset': next_offset})}"
         headers["Link"] = f'<{next_url}>; rel="next"'
 
-    if not prefers(call.request, XML):
+    if not prefers_media_type(call.request, XML):
         return build_json_response(Rights(items, next_url), 200, headers)
     document = await _export_st96(call, items)
     return Response(document, 200, headers, XML) if document else Response(None, 204, headers)
@@ -200,7 +204,9 @@ async def search_rights(call: Call, offset: int | None, limit: int) -> tuple[lis
     """Find up to `limit` rights that match the parameter `q`. Return them and the next offset, None at the end."""
     matches: list[RightTold] = []
     while offset is not None and len(matches) < limit:
-        page = await call.office.read_rights(call.on, offset, limit - len(matches), call.given.get("q", "").strip())
+        page = await call.office.read_rights(
+            call.legal_date, offset, limit - len(matches), call.parameters.get("q", "").strip()
+        )
         matches += page.rights
         offset = page.following
     return matches, offset
@@ -208,7 +214,7 @@ async def search_rights(call: Call, offset: int | None, limit: int) -> tuple[lis
 
 async def _export_st96(call: Call, items: list[Right]) -> bytes:
     """Export these rights as one WIPO ST.96 document; empty if none of them can be exported."""
-    page = await call.office.read_extracts(call.on, [RightId(item.right) for item in items])
+    page = await call.office.read_extracts(call.legal_date, [RightId(item.right) for item in items])
     files = export_st96(page.extracts, page.on, {}).files
     if len(files) > 1:
         raise Refusal(
@@ -221,7 +227,7 @@ async def certificate(call: Call) -> Response:
     """A certificate of the newest entry on a right, with the vouchers of the members on this computer."""
     try:
         right_id = call.request.path_params["right"]
-        issued, _ = await request_certificate(call.link.data, right_id, call.given.get("goods", ""))
+        issued, _ = await request_certificate(call.connection.data_folder, right_id, call.parameters.get("goods", ""))
     except UsageError:
         detail = "the office has no such right or goods, or no key to sign with"
         raise Refusal(404, "no-certificate", detail, f"see {API}/rights and {API}/status") from None
@@ -230,11 +236,11 @@ async def certificate(call: Call) -> Response:
 
 async def vouch(call: Call) -> Response:
     """Add this office's voucher to a certificate of another member. 409: it does not confirm that file."""
-    body = await call.body(certificate_file.MAX_FILE_BYTES)
-    known_keys = read_keys(await call.office.keys_file())
+    body = await call.read_body(certificate_file.MAX_FILE_BYTES)
+    known_keys = parse_keys_file(await call.office.keys_file())
     try:
         vouched = await add_member_voucher(call.office, certificate_file.read_certificate(body), known_keys)
-    except (UsageError, certificate_file.NotRead) as error:
+    except (UsageError, certificate_file.UnreadableCertificate) as error:
         remedy = "send the certificate as it was issued; 'ipchain verify' says what is wrong with it"
         raise Refusal(409, "not-vouched", str(error), remedy) from None
     return Response(certificate_file.format_certificate(vouched), media_type=TEXT)
@@ -251,26 +257,26 @@ async def blocks(call: Call) -> Response:
     As server-sent events they do not end, each id is a height, and `Last-Event-ID` goes on without a gap.
     """
     first_height = await _find_first_height(call)
-    if prefers(call.request, EVENTS) and call.request.method == "GET":
-        return StreamingResponse(_stream_blocks(call.link, first_height), media_type=EVENTS)
+    if prefers_media_type(call.request, EVENTS) and call.request.method == "GET":
+        return StreamingResponse(_stream_blocks(call.connection, first_height), media_type=EVENTS)
 
-    limit = call.given.get("limit", 100)
+    limit = call.parameters.get("limit", 100)
     page = await call.office.read_blocks(first_height, limit, call.wait_s)
     next_url = f"{API}/blocks?from={first_height + len(page.blocks)}&limit={limit}"
-    return build_json_response(Blocks([Block.of(block) for block in page.blocks], next_url))
+    return build_json_response(Blocks([Block.from_reply(block) for block in page.blocks], next_url))
 
 
 async def _find_first_height(call: Call) -> int:
     """Find the first block to send: the one after `Last-Event-ID`, else `from`, else the next to be committed."""
-    if "Last-Event-ID" in call.given:
-        return int(call.given["Last-Event-ID"]) + 1
-    if "from" in call.given:
-        requested_height: int = call.given["from"]
+    if "Last-Event-ID" in call.parameters:
+        return int(call.parameters["Last-Event-ID"]) + 1
+    if "from" in call.parameters:
+        requested_height: int = call.parameters["from"]
         return max(1, requested_height)
     return (await call.office.read_blocks(0, 0)).height + 1
 
 
-async def _stream_blocks(link: OfficeLink, next_height: int) -> AsyncIterator[bytes]:
+async def _stream_blocks(link: OfficeConnection, next_height: int) -> AsyncIterator[bytes]:
     """Stream blocks as server-sent events, without end.
 
     The stream stays open while the office is down, because a browser does not reconnect after an error.
@@ -279,12 +285,12 @@ async def _stream_blocks(link: OfficeLink, next_height: int) -> AsyncIterator[by
     while True:
         page = None
         with suppress(IpchainError):
-            client = await link.client()
+            client = await link.get_client()
             page = await client.read_blocks(next_height, MAX_ITEMS, PING_S)
 
         new_blocks = page.blocks if page else ()
         for block in new_blocks:
-            yield b"id: %d\nevent: block\ndata: %b\n\n" % (next_height, json.encode(Block.of(block)))
+            yield b"id: %d\nevent: block\ndata: %b\n\n" % (next_height, json.encode(Block.from_reply(block)))
             next_height += 1
         if not new_blocks:
             yield b":\n\n"  # a comment line, as a keep-alive
@@ -315,15 +321,15 @@ async def fetch_status(office: ControlClient) -> Status:
 class Route(NamedTuple):
     """A path with its handler.
 
-    `answers` maps each media type of the response to its type, or to None for text. `takes` is the media type of the
-    request body; a route that has one is a write.
+    `response_types` maps each media type of the response to its type, or to None for text. `request_media_type` is that
+    of the request body; a route that has one is a write.
     """
 
     path: str
-    handle: Callable[[Call], Awaitable[Response]]
+    handler: Callable[[Call], Awaitable[Response]]
     parameters: tuple[str, ...]
-    answers: Mapping[str, Any]
-    takes: str = ""
+    response_types: Mapping[str, Any]
+    request_media_type: str = ""
 
 
 ROUTES: Final = (

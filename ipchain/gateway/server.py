@@ -23,7 +23,7 @@ from starlette.types import Receive, Scope, Send
 from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 
 from ipchain.errors import ComputerError
-from ipchain.gateway.link import OfficeLink
+from ipchain.gateway.link import OfficeConnection
 from ipchain.gateway.openapi import openapi
 from ipchain.gateway.page import render_problem_page, serve_page
 from ipchain.gateway.refusals import Refusal
@@ -37,11 +37,11 @@ from ipchain.gateway.routes import (
     Call,
     Route,
     build_json_response,
-    prefers,
+    prefers_media_type,
 )
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.listening import ConnectionLimiter
-from ipchain.node.wire.rate_limit import Bucket, Rate
+from ipchain.node.wire.rate_limit import Rate, TokenBucket
 from ipchain.problems import truncate
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
@@ -62,7 +62,7 @@ _RETRY_REMEDY: Final = (
 )
 
 
-def serve(link: OfficeLink, listener: socket.socket, token: str, rate: int) -> None:
+def serve(link: OfficeConnection, listener: socket.socket, token: str, rate: int) -> None:
     """Serve requests on this socket until SIGTERM or SIGINT."""
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=not _is_loopback(listener.getsockname()[0])),
@@ -85,12 +85,12 @@ def serve(link: OfficeLink, listener: socket.socket, token: str, rate: int) -> N
 class Gateway:
     """The ASGI application. It accepts `rate` requests per second with the token, and as many again without it."""
 
-    def __init__(self, link: OfficeLink, token: str, rate: int, *, reads_need_token: bool) -> None:
+    def __init__(self, link: OfficeConnection, token: str, rate: int, *, reads_need_token: bool) -> None:
         self._link = link
         self._token = token.encode()
         self._reads_need_token = reads_need_token
         self._rate = rate
-        self._buckets = {has_token: Bucket(Rate(rate, rate)) for has_token in (False, True)}
+        self._buckets = {has_token: TokenBucket(Rate(rate, rate)) for has_token in (False, True)}
         self._open_counts: Counter[tuple[bool, str]] = Counter()
         routes = (
             *ROUTES,
@@ -105,9 +105,9 @@ class Gateway:
         """Serve one request."""
         request = Request(scope)
         has_token = self._has_token(request)
-        category = "streams" if scope["path"] == f"{API}/blocks" and prefers(request, EVENTS) else "requests"
+        category = "streams" if scope["path"] == f"{API}/blocks" and prefers_media_type(request, EVENTS) else "requests"
         if refusal := self._check_admission(request, category, has_token=has_token):
-            response = refusal.response()
+            response = refusal.build_response()
             if refusal.problem.status == 401 and request.method in _READ_METHODS:
                 response.headers.append("WWW-Authenticate", 'Basic realm="ipchain"')
             await response(scope, receive, send)
@@ -135,7 +135,7 @@ class Gateway:
     def _check_admission(self, request: Request, category: str, *, has_token: bool) -> Refusal | None:
         """Apply the rate limit, the size limit, authentication and the concurrency limit. None admits the request."""
         bucket = self._buckets[has_token]
-        if not bucket.holds(1, time.monotonic_ns() // 1000):
+        if not bucket.has_tokens(1, time.monotonic_ns() // 1000):
             return Refusal(429, "rate", f"it takes {self._rate:,} requests a second", "send fewer, or raise --rate")
         bucket.take(1)
 
@@ -164,7 +164,7 @@ class Gateway:
             try:
                 parameters = _parse_parameters(request, route.parameters)
                 async with asyncio.timeout(OFFICE_TIMEOUT_S):
-                    return await route.handle(Call(request, parameters, self._link, await self._link.client()))
+                    return await route.handler(Call(request, parameters, self._link, await self._link.get_client()))
             except Refusal as error:
                 refusal = error
             except RequestRefused as error:
@@ -178,11 +178,11 @@ class Gateway:
                 detail = f"the office has not answered for {OFFICE_TIMEOUT_S} s"
                 refusal = Refusal(503, "office-silent", detail, _RETRY_REMEDY)
 
-            if route.handle is serve_page and refusal.problem.status == 503:
-                return render_problem_page(request, self._link.code, refusal.problem)
-            return refusal.response()
+            if route.handler is serve_page and refusal.problem.status == 503:
+                return render_problem_page(request, self._link.office_code, refusal.problem)
+            return refusal.build_response()
 
-        app_route = routing.Route(route.path, answer, methods=["POST" if route.takes else "GET"])
+        app_route = routing.Route(route.path, answer, methods=["POST" if route.request_media_type else "GET"])
         app_route.path_regex = re.compile(app_route.path_regex.pattern, re.DOTALL)  # a name may have a line break
         return app_route
 
@@ -228,14 +228,14 @@ def _build_parameter_refusal(name: str, complaint: str) -> Refusal:
 def _handle_unknown_route(request: Request, error: Exception) -> Response:
     assert isinstance(error, HTTPException)
     detail = f"there is no route {request.method} {truncate(request.scope['path'])}"
-    response = Refusal(error.status_code, "no-route", detail, f"see {API}/openapi.json").response()
+    response = Refusal(error.status_code, "no-route", detail, f"see {API}/openapi.json").build_response()
     response.headers.update(error.headers or {})
     return response
 
 
 def _handle_internal_error(_request: Request, _error: Exception) -> Response:
     remedy = "report it with the gateway's log; a filing with the same key is entered once"
-    return Refusal(500, "fault", "this is a fault of ipchain", remedy).response()
+    return Refusal(500, "fault", "this is a fault of ipchain", remedy).build_response()
 
 
 def _is_local(request: Request) -> bool:
@@ -263,18 +263,18 @@ class _Connection(H11Protocol):
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
-        self._slots.use(transport)
+        self._slots.mark_active(transport)
 
     def data_received(self, data: bytes) -> None:
         super().data_received(data)
-        self._slots.use(self.transport, rank=int(bool(self.cycle)))
+        self._slots.mark_active(self.transport, rank=int(bool(self.cycle)))
 
     def send_400_response(self, msg: str) -> None:
         """Respond to a request that the HTTP parser rejects, in the same format as to every other error."""
         remedy = (
             f"percent-encode blanks and other letters in the address; keep the head within {MAX_HEAD_BYTES:,} bytes"
         )
-        response = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).response()
+        response = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).build_response()
         headers = b"".join(b"%b: %b\r\n" % header for header in response.raw_headers)
         cycle: RequestResponseCycle | None = self.cycle
         if cycle is None or cycle.response_complete or not cycle.response_started:
@@ -282,5 +282,5 @@ class _Connection(H11Protocol):
         self.transport.close()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._slots.forget(self.transport)
+        self._slots.release(self.transport)
         super().connection_lost(exc)

@@ -25,7 +25,7 @@ from ipchain.governance.constitution import (
     Weighted,
 )
 from ipchain.governance.electorate import Rule, Weights, votes
-from ipchain.governance.errors import GovernanceError, NoSuchKind, NotAmendable
+from ipchain.governance.errors import GovernanceError, NotAmendable, UnknownKeyword
 from ipchain.governance.motions import (
     AdmitOffice,
     ChangeRules,
@@ -160,11 +160,11 @@ def _change_weight(constitution: Constitution, change: ChangeWeight) -> Constitu
 
 
 def _change_rule(constitution: Constitution, change: ChangeRules) -> Constitution:
-    rule = change.rule()
+    rule = change.build_rule()
     if not change.decision:
         return replace(constitution, default=rule)
     if change.decision not in KINDS:
-        raise NoSuchKind("kind of decision", change.decision, tuple(KINDS))
+        raise UnknownKeyword("kind of decision", change.decision, tuple(KINDS))
     rules = {**dict(constitution.rules), cast("DecisionKind", change.decision): rule}
     return replace(constitution, rules=tuple(sorted(rules.items(), key=_get_kind)))
 

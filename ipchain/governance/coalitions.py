@@ -14,7 +14,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.game import Game
+from ipchain.governance.game import VotingGame
 from ipchain.names import OfficeId
 
 MAX_STEPS: Final = 5_000_000
@@ -24,7 +24,7 @@ MAX_TABLE_BYTES: Final = 64_000_000
 """The limit on the size of a full table."""
 
 
-class Packing:
+class PolynomialPacking:
     """Polynomials in the size of a coalition, each packed into one integer, for games of n >= 1 players.
 
     The coefficient of y^s counts coalitions of s players and lies in the bits from s * slot on. Adding packed numbers
@@ -33,36 +33,36 @@ class Packing:
     overflow.
     """
 
-    __slots__ = ("_slot_bytes", "players", "slot_bits")
+    __slots__ = ("_slot_bytes", "player_count", "slot_bits")
 
-    def __init__(self, players: int) -> None:
-        self.players = players
-        self._slot_bytes = players // 8 + 1
+    def __init__(self, player_count: int) -> None:
+        self.player_count = player_count
+        self._slot_bytes = player_count // 8 + 1
         self.slot_bits = 8 * self._slot_bytes
 
-    def most_cells(self, players: int) -> int:
+    def compute_max_cells(self, players: int) -> int:
         """Compute how many cells a table for this many players (>= 1) may have within the time and memory limits."""
         return min(MAX_STEPS // players, MAX_TABLE_BYTES // (self._slot_bytes * (players + 1)))
 
     @property
-    def one_more(self) -> int:
+    def one_plus_y(self) -> int:
         """The polynomial 1 + y, which stands for one player who is either out or in."""
         return 1 + (1 << self.slot_bits)
 
-    def binomials(self, players: int) -> int:
+    def compute_binomials(self, players: int) -> int:
         """Return (1 + y)^players, which counts all coalitions of this many players by size."""
-        return int(self.one_more**players)
+        return int(self.one_plus_y**players)
 
-    def shifted(self, packed: int, by: int) -> int:
+    def shift(self, packed: int, by: int) -> int:
         """Multiply by y^by. A negative `by` divides, and the terms that would fall below size 0 must be zero."""
         return packed << (by * self.slot_bits) if by >= 0 else packed >> (-by * self.slot_bits)
 
-    def at_least(self, packed: int, size: int) -> int:
+    def keep_at_least(self, packed: int, size: int) -> int:
         """Keep only the terms of this size and above. `size` may be negative."""
         dropped_bits = max(0, size) * self.slot_bits
         return packed >> dropped_bits << dropped_bits
 
-    def mirrored(self, packed: int, degree: int) -> int:
+    def mirror(self, packed: int, degree: int) -> int:
         """Reverse the terms of sizes 0 to `degree`, so that a coalition of size s becomes one of size degree - s."""
         return self.pack(self.unpack(packed)[degree::-1])
 
@@ -73,7 +73,7 @@ class Packing:
     def unpack(self, packed: int) -> tuple[int, ...]:
         """Return the coefficients of sizes 0 to n."""
         width = self._slot_bytes
-        raw = packed.to_bytes(width * (self.players + 1), "little")
+        raw = packed.to_bytes(width * (self.player_count + 1), "little")
         return tuple(int.from_bytes(raw[start : start + width], "little") for start in range(0, len(raw), width))
 
 
@@ -87,9 +87,9 @@ MAX_ENUMERATED_PLAYERS: Final = 20
 
 
 def enumerate_coalitions(
-    players: Sequence[OfficeId], votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: Packing
+    players: Sequence[OfficeId], votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: PolynomialPacking
 ) -> tuple[int, dict[OfficeId, int]]:
-    """Count the winning coalitions, and each player's swings, by size and packed. At most MOST_MEMBERS players.
+    """Count the winning coalitions and each player's swings by size, packed. Up to MAX_ENUMERATED_PLAYERS.
 
     A swing is a losing coalition that wins if the player joins it. `votes[j][t]` are the votes of player j under
     threshold t, and `needed[t]` the votes that it requires. All thresholds must be met.
@@ -108,9 +108,9 @@ def enumerate_coalitions(
 
 
 def enumerate_minimal_coalitions(
-    votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: Packing, *, blocking: bool
+    votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: PolynomialPacking, *, blocking: bool
 ) -> int:
-    """Count the minimal winning (or blocking) coalitions by size, packed. At most MOST_MEMBERS players."""
+    """Count the minimal winning (or blocking) coalitions by size, packed. Up to MAX_ENUMERATED_PLAYERS."""
     assert len(votes) <= MAX_ENUMERATED_PLAYERS
     size_bitsets = build_size_bitsets(len(votes))
     all_coalitions = sum(size_bitsets)
@@ -155,31 +155,31 @@ def build_bitset_without(index: int, all_coalitions: int) -> int:
     return all_coalitions // (1 + (1 << (1 << index)))
 
 
-def _count_by_size(coalitions: int, size_bitsets: Sequence[int], packing: Packing) -> int:
+def _count_by_size(coalitions: int, size_bitsets: Sequence[int], packing: PolynomialPacking) -> int:
     return packing.pack(tuple((coalitions & of_size).bit_count() for of_size in size_bitsets))
 
 
-class Part(Struct, frozen=True):
-    """An independent subgame: its players, their `votes[player][threshold]`, and the votes `needed` per threshold.
+class Subgame(Struct, frozen=True):
+    """An independent subgame: its players, their `votes[player][threshold]`, and the `quotas` in votes per threshold.
 
     Every threshold needs at least 1 vote, and every player has votes under at least one. Common divisors are removed.
     """
 
     players: tuple[OfficeId, ...]
     votes: tuple[tuple[int, ...], ...]
-    needed: tuple[int, ...]
+    quotas: tuple[int, ...]
 
 
-class Parted(Struct, frozen=True):
-    """A decomposed game: the veto players, the subgames with no player in common, and the `idle` players in none."""
+class DecomposedGame(Struct, frozen=True):
+    """A decomposed game: the veto players, the subgames with no player in common, and the null players in none."""
 
-    vetoes: tuple[OfficeId, ...]
-    parts: tuple[Part, ...]
-    idle: tuple[OfficeId, ...]
+    veto_players: tuple[OfficeId, ...]
+    subgames: tuple[Subgame, ...]
+    null_players: tuple[OfficeId, ...]
 
 
-def decompose_game(game: Game) -> Parted:
-    """Decompose the game. A coalition wins when it holds all veto players and wins in every part.
+def decompose_game(game: VotingGame) -> DecomposedGame:
+    """Decompose the game. A coalition wins when it holds all veto players and wins in every subgame.
 
     The thresholds shrink by the votes of the veto players, and are dropped when they reach 0. The rest splits into
     parts that share no player, so the coalitions of the game are products of those of the parts.
@@ -187,20 +187,22 @@ def decompose_game(game: Game) -> Parted:
     vetoes, other_players, needed = _remove_veto_players(game)
     parts = _split_into_parts(game, other_players, needed)
     active_players = {player for part in parts for player in part.players}
-    return Parted(vetoes, tuple(parts), tuple(player for player in other_players if player not in active_players))
+    return DecomposedGame(
+        vetoes, tuple(parts), tuple(player for player in other_players if player not in active_players)
+    )
 
 
-def _remove_veto_players(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...], tuple[int, ...]]:
+def _remove_veto_players(game: VotingGame) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...], tuple[int, ...]]:
     """Return the veto players, the other players, and the votes that each threshold needs beyond the vetoes'."""
     vetoes = game.veto_players
     needed = tuple(
-        threshold.needed - sum(weight for office, weight in threshold.weights if office in vetoes)
+        threshold.required_votes - sum(weight for office, weight in threshold.weights if office in vetoes)
         for threshold in game.thresholds
     )
     return vetoes, tuple(player for player in game.players if player not in vetoes), needed
 
 
-def _split_into_parts(game: Game, players: tuple[OfficeId, ...], needed: tuple[int, ...]) -> list[Part]:
+def _split_into_parts(game: VotingGame, players: tuple[OfficeId, ...], needed: tuple[int, ...]) -> list[Subgame]:
     """Group the unmet thresholds that share any of these players, and build one part for each group."""
     groups: list[tuple[set[OfficeId], list[int]]] = []  # the voters, and the indices of their thresholds
     for index, threshold in enumerate(game.thresholds):
@@ -225,7 +227,9 @@ def _split_into_parts(game: Game, players: tuple[OfficeId, ...], needed: tuple[i
     return parts
 
 
-def _build_part(game: Game, players: tuple[OfficeId, ...], indices: list[int], needed: tuple[int, ...]) -> Part:
+def _build_part(
+    game: VotingGame, players: tuple[OfficeId, ...], indices: list[int], needed: tuple[int, ...]
+) -> Subgame:
     """Build the subgame of the thresholds at these indices, dividing each by the common divisor of its votes."""
     columns = []
     quotas = []
@@ -235,52 +239,52 @@ def _build_part(game: Game, players: tuple[OfficeId, ...], indices: list[int], n
         divisor = gcd(*column)
         columns.append([vote // divisor for vote in column])
         quotas.append(-(-needed[index] // divisor))  # rounded up
-    return Part(players, tuple(zip(*columns, strict=True)), tuple(quotas))
+    return Subgame(players, tuple(zip(*columns, strict=True)), tuple(quotas))
 
 
-def count_minimal_winning(game: Game) -> tuple[int, ...]:
+def count_minimal_winning(game: VotingGame) -> tuple[int, ...]:
     """Count, for each size from 0 to n, the winning coalitions that lose if any one member leaves.
 
     Raises GameTooLarge if a part is too large both for counting by sums and for enumeration.
     """
     decomposition = decompose_game(game)
-    packing = Packing(len(game.players))
-    counts = prod(_count_minimal(part, packing, blocking=False) for part in decomposition.parts)
-    return packing.unpack(packing.shifted(counts, len(decomposition.vetoes)))
+    packing = PolynomialPacking(len(game.players))
+    counts = prod(_count_minimal(part, packing, blocking=False) for part in decomposition.subgames)
+    return packing.unpack(packing.shift(counts, len(decomposition.veto_players)))
 
 
-def count_minimal_blocking(game: Game) -> tuple[int, ...]:
+def count_minimal_blocking(game: VotingGame) -> tuple[int, ...]:
     """Count, for each size, the coalitions without which the others lose, but win if any one member joins them.
 
     Raises GameTooLarge if a part is too large both for counting by sums and for enumeration.
     """
     decomposition = decompose_game(game)
-    packing = Packing(len(game.players))
-    single_vetoes = packing.shifted(len(decomposition.vetoes), 1)
-    counts = sum(_count_minimal(part, packing, blocking=True) for part in decomposition.parts)
+    packing = PolynomialPacking(len(game.players))
+    single_vetoes = packing.shift(len(decomposition.veto_players), 1)
+    counts = sum(_count_minimal(part, packing, blocking=True) for part in decomposition.subgames)
     return packing.unpack(single_vetoes + counts)
 
 
-def _count_minimal(part: Part, packing: Packing, *, blocking: bool) -> int:
+def _count_minimal(part: Subgame, packing: PolynomialPacking, *, blocking: bool) -> int:
     """Count the minimal coalitions of a part by size, packed."""
     votes = [player_votes[0] for player_votes in part.votes]
     # To block a threshold is to reach its dual.
-    needed = sum(votes) - part.needed[0] + 1 if blocking else part.needed[0]
-    if len(part.needed) == 1:
+    needed = sum(votes) - part.quotas[0] + 1 if blocking else part.quotas[0]
+    if len(part.quotas) == 1:
         cells = needed
-        max_cells = packing.most_cells(len(part.players))
+        max_cells = packing.compute_max_cells(len(part.players))
     else:  # several thresholds over the same players cannot be counted by sums
-        cells = prod(quota + 1 for quota in part.needed)
+        cells = prod(quota + 1 for quota in part.quotas)
         max_cells = 0
 
     if cells <= max_cells:
         return _count_minimal_by_sums(votes, needed, packing)
     if len(part.players) <= MAX_ENUMERATED_PLAYERS:
-        return enumerate_minimal_coalitions(part.votes, part.needed, packing, blocking=blocking)
+        return enumerate_minimal_coalitions(part.votes, part.quotas, packing, blocking=blocking)
     raise GameTooLarge(len(part.players), MAX_ENUMERATED_PLAYERS, cells, max_cells)
 
 
-def _count_minimal_by_sums(votes: list[int], needed: int, packing: Packing) -> int:
+def _count_minimal_by_sums(votes: list[int], needed: int, packing: PolynomialPacking) -> int:
     """Add players from the heaviest down, and count each coalition when a player first lifts it to the threshold."""
     losing = [0] * needed  # by total votes: the packed counts of the coalitions that are still short
     losing[0] = 1

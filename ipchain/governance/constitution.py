@@ -18,7 +18,7 @@ from msgspec import Struct
 
 from ipchain.governance import voting_rules
 from ipchain.governance.electorate import Chamber, Electorate, Rule, Weights
-from ipchain.governance.errors import NamedTwice, NoMembers, NoSuchKind, NoTime, NotMembers, NoValidator
+from ipchain.governance.errors import DuplicateName, NoMembers, NotMembers, NoValidator, PeriodTooShort, UnknownKeyword
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.names import Micros, OfficeId
 from ipchain.structs import replaceable
@@ -98,11 +98,11 @@ class RotatingChair(Struct, frozen=True):
         if not self.order:
             raise NoMembers("the order of turns")
         if len(set(self.order)) != len(self.order):
-            raise NamedTwice("the order of turns", self.order)
+            raise DuplicateName("the order of turns", self.order)
         if self.turn_us < 1:
-            raise NoTime("a turn", self.turn_us)
+            raise PeriodTooShort("a turn", self.turn_us)
 
-    def chair_at(self, moment: Micros) -> OfficeId:
+    def find_chair_at(self, moment: Micros) -> OfficeId:
         """Return the office that has the chair at this moment (>= 0) of ledger time."""
         return self.order[moment // self.turn_us % len(self.order)]
 
@@ -142,13 +142,13 @@ class Constitution(Struct, frozen=True):
         if self.non_validators and not self.validators:
             raise NoValidator(self.members)
         if self.observers and len({*self.members, *self.observers}) < len(self.members) + len(self.observers):
-            raise NamedTwice("the list of members and observers", (*self.members, *self.observers))
+            raise DuplicateName("the list of members and observers", (*self.members, *self.observers))
         kinds = tuple(kind for kind, _ in self.rules)
         for kind in kinds:
             if kind not in KINDS:
-                raise NoSuchKind("kind of decision", kind, tuple(KINDS))
+                raise UnknownKeyword("kind of decision", kind, tuple(KINDS))
         if len(set(kinds)) != len(kinds):
-            raise NamedTwice("the list of rules", kinds)
+            raise DuplicateName("the list of rules", kinds)
         if isinstance(self.model, RotatingChair):
             non_members = tuple(office for office in self.model.order if office not in self.members)
             if non_members:
@@ -200,7 +200,7 @@ def _build_chambers(constitution: Constitution, moment: Micros) -> tuple[Chamber
         case LeadOffice(lead, alone):
             return voting_rules.lead_office(members, lead, alone=alone)
         case RotatingChair() as rotation:
-            return voting_rules.rotating_chair({rotation.chair_at(moment): 1}, 0)
+            return voting_rules.rotating_chair({rotation.find_chair_at(moment): 1}, 0)
         case PluginRule() as plugin_rule:
             return plugin_rule.chambers(constitution.members, moment)
         case _:

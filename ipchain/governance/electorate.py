@@ -14,15 +14,15 @@ from typing import Final, Literal, get_args
 from msgspec import Struct
 
 from ipchain.governance.errors import (
-    NamedTwice,
+    DuplicateName,
     NegativeWeight,
     NoMembers,
     NoPositiveWeight,
-    NoSuchKind,
-    NoTime,
     NotMembers,
+    PeriodTooShort,
     QuotaOutOfRange,
     QuotaUnreachable,
+    UnknownKeyword,
 )
 from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.structs import replaceable
@@ -60,10 +60,10 @@ class Rule(Struct, frozen=True):
         if not 0 <= self.present <= 1:
             raise QuotaOutOfRange(self.present)
         if self.quota_of not in QUOTA_BASES:
-            raise NoSuchKind("quota base", self.quota_of, QUOTA_BASES)
+            raise UnknownKeyword("quota base", self.quota_of, QUOTA_BASES)
         _check_unique("the veto", self.veto)
         if self.period_us < 1:
-            raise NoTime("the voting period", self.period_us)
+            raise PeriodTooShort("the voting period", self.period_us)
 
 
 @replaceable
@@ -114,11 +114,11 @@ class Electorate(Struct, frozen=True):
         _check_members("the veto", self.rule.veto, self.members)
         for chamber in self.chambers:
             _check_members(f"chamber '{chamber.name}'", tuple(office for office, _ in chamber.weights), self.members)
-            needed = self.needed(chamber, chamber.total)
+            needed = self.count_needed_votes(chamber, chamber.total)
             if needed > chamber.total:
                 raise QuotaUnreachable(chamber.name, needed, chamber.total)
 
-    def needed(self, chamber: Chamber, base: int) -> int:
+    def count_needed_votes(self, chamber: Chamber, base: int) -> int:
         """Compute the fewest yes votes that suffice if the quota is a share of `base` votes (>= 0).
 
         The result is at least 1, because a motion always needs a yes vote.
@@ -133,7 +133,7 @@ class Electorate(Struct, frozen=True):
         return max(1, needed_votes)
 
     @property
-    def entitled(self) -> tuple[OfficeId, ...]:
+    def eligible_voters(self) -> tuple[OfficeId, ...]:
         """The offices whose ballot can count, sorted by code: those with votes in some chamber, or with a veto."""
         voters = {office for chamber in self.chambers for office, weight in chamber.weights if weight}
         return tuple(sorted(voters.union(self.rule.veto)))
@@ -141,7 +141,7 @@ class Electorate(Struct, frozen=True):
     @property
     def quorum(self) -> int:
         """How many of the entitled offices must cast a ballot, whatever their votes; 0 if the rule has no quorum."""
-        return ceil(self.rule.present * len(self.entitled)) if self.rule.present else 0
+        return ceil(self.rule.present * len(self.eligible_voters)) if self.rule.present else 0
 
 
 def votes(stated: Mapping[OfficeId, int]) -> Weights:
@@ -156,7 +156,7 @@ def assign_one_vote_each(offices: tuple[OfficeId, ...]) -> Weights:
 
 def _check_unique(subject: str, names: tuple[str, ...]) -> None:
     if len(set(names)) != len(names):
-        raise NamedTwice(subject, names)
+        raise DuplicateName(subject, names)
 
 
 def _check_members(subject: str, offices: tuple[OfficeId, ...], members: tuple[OfficeId, ...]) -> None:

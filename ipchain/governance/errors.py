@@ -1,7 +1,7 @@
 """Errors for invalid constitutions, ballots and amounts. Each carries the conflicting values.
 
-In a scenario file they are reported as the user's mistakes; in a motion they become refusal codes. An attribute `what`
-names the offending list or setting.
+In a scenario file they are reported as the user's mistakes; in a motion they become refusal codes. An attribute
+`subject` names the offending list or setting.
 """
 
 from fractions import Fraction
@@ -35,28 +35,28 @@ class QuotaUnreachable(GovernanceError):
 class NotMembers(GovernanceError):
     """Weights, a veto, a lead or a turn are given to offices that are not members of the consortium."""
 
-    def __init__(self, what: str, strangers: tuple[OfficeId, ...], members: tuple[OfficeId, ...]) -> None:
-        super().__init__(f"{what} names {', '.join(strangers)}; the members are {', '.join(members)}")
-        self.what = what
-        self.strangers = strangers
+    def __init__(self, subject: str, non_members: tuple[OfficeId, ...], members: tuple[OfficeId, ...]) -> None:
+        super().__init__(f"{subject} names {', '.join(non_members)}; the members are {', '.join(members)}")
+        self.subject = subject
+        self.non_members = non_members
         self.members = members
 
 
-class NamedTwice(GovernanceError):
+class DuplicateName(GovernanceError):
     """An office, a chamber or a kind of decision is named twice."""
 
-    def __init__(self, what: str, names: tuple[str, ...]) -> None:
-        super().__init__(f"{what} names one twice: {', '.join(names)}")
-        self.what = what
+    def __init__(self, subject: str, names: tuple[str, ...]) -> None:
+        super().__init__(f"{subject} names one twice: {', '.join(names)}")
+        self.subject = subject
         self.names = names
 
 
 class NoMembers(GovernanceError):
     """A consortium, chamber or order of turns without members."""
 
-    def __init__(self, what: str) -> None:
-        super().__init__(f"{what} has no members")
-        self.what = what
+    def __init__(self, subject: str) -> None:
+        super().__init__(f"{subject} has no members")
+        self.subject = subject
 
 
 class NegativeWeight(GovernanceError):
@@ -71,38 +71,38 @@ class NegativeWeight(GovernanceError):
 class NoPositiveWeight(GovernanceError):
     """All weights or amounts are 0."""
 
-    def __init__(self, what: str, holders: int) -> None:
-        super().__init__(f"{what}: none of {holders} has more than 0")
-        self.what = what
-        self.holders = holders
+    def __init__(self, subject: str, holder_count: int) -> None:
+        super().__init__(f"{subject}: none of {holder_count} has more than 0")
+        self.subject = subject
+        self.holder_count = holder_count
 
 
-class NoTime(GovernanceError):
+class PeriodTooShort(GovernanceError):
     """A voting period or a turn is shorter than 1 microsecond."""
 
-    def __init__(self, what: str, length_us: Micros) -> None:
-        super().__init__(f"{what} lasts {length_us} us, and it must last at least 1 us")
-        self.what = what
+    def __init__(self, subject: str, length_us: Micros) -> None:
+        super().__init__(f"{subject} lasts {length_us} us, and it must last at least 1 us")
+        self.subject = subject
         self.length_us = length_us
 
 
-class NoSuchKind(GovernanceError):
+class UnknownKeyword(GovernanceError):
     """A kind of decision, quota base or choice that is not in the closed list."""
 
-    def __init__(self, what: str, word: str, known: tuple[str, ...]) -> None:
-        super().__init__(f"{what} '{word}' is none of {', '.join(known)}")
-        self.what = what
-        self.word = word
-        self.known = known
+    def __init__(self, subject: str, keyword: str, known_keywords: tuple[str, ...]) -> None:
+        super().__init__(f"{subject} '{keyword}' is none of {', '.join(known_keywords)}")
+        self.subject = subject
+        self.keyword = keyword
+        self.known_keywords = known_keywords
 
 
-class BallotsOfOthers(GovernanceError):
+class IneligibleVoters(GovernanceError):
     """Ballots were cast by offices that have no vote on this decision."""
 
-    def __init__(self, others: tuple[OfficeId, ...], entitled: tuple[OfficeId, ...]) -> None:
-        super().__init__(f"{', '.join(others)} voted; entitled are {', '.join(entitled)}")
-        self.others = others
-        self.entitled = entitled
+    def __init__(self, ineligible_voters: tuple[OfficeId, ...], eligible_voters: tuple[OfficeId, ...]) -> None:
+        super().__init__(f"{', '.join(ineligible_voters)} voted; entitled are {', '.join(eligible_voters)}")
+        self.ineligible_voters = ineligible_voters
+        self.eligible_voters = eligible_voters
 
 
 class NoValidator(GovernanceError):
@@ -114,17 +114,18 @@ class NoValidator(GovernanceError):
 
 
 class GameTooLarge(GovernanceError):
-    """A voting game is too large to count exactly, either by sums (`most_cells`) or by enumeration (`most_members`)."""
+    """A voting game is too large to count exactly, either by sums (`max_cells`) or by enumeration (`max_members`)."""
 
-    def __init__(self, members: int, most_members: int, cells: int, most_cells: int) -> None:
+    def __init__(self, member_count: int, max_members: int, cell_count: int, max_cells: int) -> None:
         super().__init__(
-            f"{members} members whose sums of votes fill {cells} cells: counting by sums ends at {most_cells} cells, "
-            f"counting every coalition at {most_members} members"
+            f"{member_count} members whose sums of votes fill {cell_count} cells: counting by sums ends at "
+            f"{max_cells} cells, "
+            f"counting every coalition at {max_members} members"
         )
-        self.members = members
-        self.most_members = most_members
-        self.cells = cells
-        self.most_cells = most_cells
+        self.member_count = member_count
+        self.max_members = max_members
+        self.cell_count = cell_count
+        self.max_cells = max_cells
 
 
 class ThresholdOutOfRange(GovernanceError):
@@ -138,7 +139,7 @@ class ThresholdOutOfRange(GovernanceError):
 class NotAmendable(GovernanceError):
     """The constitution's model has nothing that such a motion could change."""
 
-    def __init__(self, what: str, model: str) -> None:
-        super().__init__(f"there is no {what} to change under '{model}'")
-        self.what = what
+    def __init__(self, subject: str, model: str) -> None:
+        super().__init__(f"there is no {subject} to change under '{model}'")
+        self.subject = subject
         self.model = model

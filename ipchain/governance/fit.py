@@ -20,7 +20,7 @@ from msgspec import Struct
 
 from ipchain.governance.constitution import Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate, Rule
-from ipchain.governance.game import Game, Threshold, build_voting_game
+from ipchain.governance.game import Threshold, VotingGame, build_voting_game
 from ipchain.governance.power import count_winning_coalitions, find_smallest_winning_size
 
 FollowingTest = Literal["own-quota", "adopted", "unanimous"]
@@ -59,28 +59,29 @@ def count_offices_needed(test: FollowingTest, rule: Rule, members: int, cast: in
     return max(1, needed)
 
 
-class Fit(Struct, frozen=True):
-    """The fit for one kind of decision.
+class ConstitutionFit(Struct, frozen=True):
+    """How well two constitutions fit, for one kind of decision.
 
-    The sender has `members` offices and `winning` winning coalitions, the smallest of which has `fewest` offices.
-    `followed` of those coalitions have the `needed` number of offices that the receiver requires.
+    The sender has `member_count` offices and `winning_count` winning coalitions, the smallest of which has
+    `smallest_winning_size` offices. `followed_count` of those coalitions have the `required_yes_count` offices that the
+    receiver requires.
     """
 
-    members: int
-    needed: int
-    fewest: int
-    winning: int
-    followed: int
+    member_count: int
+    required_yes_count: int
+    smallest_winning_size: int
+    winning_count: int
+    followed_count: int
 
     @property
     def share(self) -> Fraction:
         """The fit, from 0 to 1."""
-        return Fraction(self.followed, self.winning)
+        return Fraction(self.followed_count, self.winning_count)
 
 
 def compute_fit(
     sender: Constitution, receiver: Constitution, kind: DecisionKind, test: FollowingTest = "own-quota"
-) -> Fit:
+) -> ConstitutionFit:
     """Compute the fit for one kind of decision. Raises GameTooLarge, see `power.count_winning_coalitions`."""
     members = len(sender.members)
     needed = count_offices_needed(test, receiver.rule_for(kind), members)
@@ -91,22 +92,23 @@ def compute_fit(
     fewest = min(size for wins in tables for size, count in enumerate(wins) if count)
     winning = sum(sum(wins) for wins in tables)
     followed = sum(sum(wins[needed:]) for wins in tables)
-    return Fit(members, needed, fewest, winning, followed)
+    return ConstitutionFit(members, needed, fewest, winning, followed)
 
 
-class Remedies(Struct, frozen=True):
+class QuotaRemedies(Struct, frozen=True):
     """Two alternative quotas, either of which makes the fit complete; None where no quota does.
 
-    `raised` is the lowest quota that the sender could adopt, and `lowered` the highest that the receiver could keep.
+    `raised_sender_quota` is the lowest that the sender could adopt, and `lowered_receiver_quota` the highest that the
+    receiver could keep.
     """
 
-    raised: Fraction | None
-    lowered: Fraction | None
+    raised_sender_quota: Fraction | None
+    lowered_receiver_quota: Fraction | None
 
 
 def find_remedies(
     sender: Constitution, receiver: Constitution, kind: DecisionKind, test: FollowingTest = "own-quota"
-) -> Remedies | None:
+) -> QuotaRemedies | None:
     """Find the smallest changes of quota that make the fit complete; None if it already is.
 
     Raises GameTooLarge only for two chambers with unequal votes.
@@ -117,7 +119,7 @@ def find_remedies(
     if fewest >= needed:
         return None
     lowered = Fraction(fewest, members) if test == "own-quota" else None
-    return Remedies(_find_lowest_sender_quota(list_electorates_by_turn(sender, kind), needed), lowered)
+    return QuotaRemedies(_find_lowest_sender_quota(list_electorates_by_turn(sender, kind), needed), lowered)
 
 
 def _find_lowest_sender_quota(electorates: tuple[Electorate, ...], needed: int) -> Fraction | None:
@@ -144,14 +146,14 @@ def _find_lowest_sender_quota(electorates: tuple[Electorate, ...], needed: int) 
     return min(map(find_lowest, totals))
 
 
-def _build_games(sender: Constitution, kind: DecisionKind) -> tuple[Game, ...]:
+def _build_games(sender: Constitution, kind: DecisionKind) -> tuple[VotingGame, ...]:
     return tuple(map(_build_game, list_electorates_by_turn(sender, kind)))
 
 
-def _build_game(electorate: Electorate) -> Game:
+def _build_game(electorate: Electorate) -> VotingGame:
     """Build the voting game of the entitled offices, leaving out weights of 0."""
     thresholds = []
     for threshold in build_voting_game(electorate).thresholds:
         weights = tuple((office, weight) for office, weight in threshold.weights if weight)
-        thresholds.append(Threshold(weights, threshold.needed))
-    return Game(electorate.entitled, tuple(thresholds))
+        thresholds.append(Threshold(weights, threshold.required_votes))
+    return VotingGame(electorate.eligible_voters, tuple(thresholds))

@@ -20,7 +20,7 @@ from msgspec import Struct
 
 from ipchain.governance.electorate import Electorate, Weights, assign_one_vote_each
 from ipchain.governance.errors import (
-    NamedTwice,
+    DuplicateName,
     NegativeWeight,
     NoMembers,
     NotMembers,
@@ -33,18 +33,18 @@ _MAX_VOTE_TOTALS: Final = 20_000
 
 
 class Threshold(Struct, frozen=True):
-    """A weighted quota, met by `needed` votes (1 <= needed <= all votes). An office not in `weights` has no votes."""
+    """A weighted quota, met by `required_votes` (from 1 to all votes). An office not in `weights` has no votes."""
 
     weights: Weights
-    needed: int
+    required_votes: int
 
     @property
-    def spare(self) -> int:
+    def spare_votes(self) -> int:
         """The largest number of votes that a winning coalition can do without."""
-        return sum(weight for _, weight in self.weights) - self.needed
+        return sum(weight for _, weight in self.weights) - self.required_votes
 
 
-class Game(Struct, frozen=True):
+class VotingGame(Struct, frozen=True):
     """The players, and the thresholds that a winning coalition must all meet. Validated on construction."""
 
     players: tuple[OfficeId, ...]
@@ -56,16 +56,16 @@ class Game(Struct, frozen=True):
         if not self.thresholds:
             raise NoMembers("the list of thresholds")
         if len(set(self.players)) != len(self.players):
-            raise NamedTwice("the game", self.players)
+            raise DuplicateName("the game", self.players)
         for number, threshold in enumerate(self.thresholds, start=1):
             _check_threshold(threshold, f"threshold {number}", self.players)
 
-    def wins(self, coalition: Iterable[OfficeId]) -> bool:
+    def is_winning(self, coalition: Iterable[OfficeId]) -> bool:
         """Return whether these players together meet every threshold. Unknown players have no votes."""
         members = set(coalition)
         for threshold in self.thresholds:
             votes = sum(weight for office, weight in threshold.weights if office in members)
-            if votes < threshold.needed:
+            if votes < threshold.required_votes:
                 return False
         return True
 
@@ -74,18 +74,18 @@ class Game(Struct, frozen=True):
         """The players without whom no coalition wins."""
         indispensable: set[OfficeId] = set()
         for threshold in self.thresholds:
-            spare_votes = threshold.spare
+            spare_votes = threshold.spare_votes
             indispensable.update(office for office, weight in threshold.weights if weight > spare_votes)
         return tuple(player for player in self.players if player in indispensable)
 
     @property
-    def fewest_to_block(self) -> int:
+    def smallest_blocking_size(self) -> int:
         """The size of the smallest blocking coalition, which consists of the heaviest players of one threshold."""
         sizes = []
         for threshold in self.thresholds:
             heaviest_first = sorted(dict(threshold.weights).values(), reverse=True)
             cumulative_votes = list(accumulate(heaviest_first))
-            sizes.append(1 + bisect_right(cumulative_votes, threshold.spare))
+            sizes.append(1 + bisect_right(cumulative_votes, threshold.spare_votes))
         return min(sizes)
 
 
@@ -93,7 +93,7 @@ def _check_threshold(threshold: Threshold, label: str, players: tuple[OfficeId, 
     """Raise a GovernanceError if the threshold is invalid for these players. `label` names it in the message."""
     offices = tuple(office for office, _ in threshold.weights)
     if len(set(offices)) != len(offices):
-        raise NamedTwice(label, offices)
+        raise DuplicateName(label, offices)
     non_players = tuple(sorted(set(offices) - set(players)))
     if non_players:
         raise NotMembers(label, non_players, players)
@@ -102,39 +102,40 @@ def _check_threshold(threshold: Threshold, label: str, players: tuple[OfficeId, 
     for office, weight in threshold.weights:
         if weight < 0:
             raise NegativeWeight(office, weight)
-    if threshold.needed < 1:
-        raise QuotaOutOfRange(Fraction(threshold.needed))
-    if threshold.needed > total_votes:
-        raise QuotaUnreachable(label, threshold.needed, total_votes)
+    if threshold.required_votes < 1:
+        raise QuotaOutOfRange(Fraction(threshold.required_votes))
+    if threshold.required_votes > total_votes:
+        raise QuotaUnreachable(label, threshold.required_votes, total_votes)
 
 
-def build_voting_game(electorate: Electorate) -> Game:
+def build_voting_game(electorate: Electorate) -> VotingGame:
     """Build the game of a decision on which every member votes. Members without votes are players without power."""
     thresholds = [
-        Threshold(chamber.weights, electorate.needed(chamber, chamber.total)) for chamber in electorate.chambers
+        Threshold(chamber.weights, electorate.count_needed_votes(chamber, chamber.total))
+        for chamber in electorate.chambers
     ]
     if veto_offices := electorate.rule.veto:
         thresholds.append(Threshold(assign_one_vote_each(veto_offices), len(veto_offices)))
-    return Game(electorate.members, tuple(thresholds))
+    return VotingGame(electorate.members, tuple(thresholds))
 
 
-def build_blocking_game(electorate: Electorate) -> Game:
+def build_blocking_game(electorate: Electorate) -> VotingGame:
     """Build the game in which opponents may also stay away, so that a coalition must meet the quorum by itself."""
     game = build_voting_game(electorate)
     if not electorate.quorum:
         return game
-    quorum = Threshold(assign_one_vote_each(electorate.entitled), electorate.quorum)
-    return Game(game.players, (*game.thresholds, quorum))
+    quorum = Threshold(assign_one_vote_each(electorate.eligible_voters), electorate.quorum)
+    return VotingGame(game.players, (*game.thresholds, quorum))
 
 
-def find_disjoint_winning_coalitions(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...]] | None:
+def find_disjoint_winning_coalitions(game: VotingGame) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...]] | None:
     """Find two winning coalitions with no member in common, or return None.
 
     This is a subset-sum search for a coalition that wins and leaves the other players enough votes to win too.
     It is exact up to 20,000 distinct vote totals. Beyond that it keeps only the largest, and may miss a pair.
     """
     thresholds = game.thresholds
-    if any(threshold.needed > threshold.spare for threshold in thresholds):
+    if any(threshold.required_votes > threshold.spare_votes for threshold in thresholds):
         return None
 
     # Votes and totals are tuples with one number per threshold.
@@ -165,8 +166,8 @@ def find_disjoint_winning_coalitions(game: Game) -> tuple[tuple[OfficeId, ...], 
 
 
 def _blocks_the_others(totals: tuple[int, ...], thresholds: tuple[Threshold, ...]) -> bool:
-    return any(total > threshold.spare for total, threshold in zip(totals, thresholds, strict=True))
+    return any(total > threshold.spare_votes for total, threshold in zip(totals, thresholds, strict=True))
 
 
 def _meets_every_threshold(totals: tuple[int, ...], thresholds: tuple[Threshold, ...]) -> bool:
-    return all(total >= threshold.needed for total, threshold in zip(totals, thresholds, strict=True))
+    return all(total >= threshold.required_votes for total, threshold in zip(totals, thresholds, strict=True))

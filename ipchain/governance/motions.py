@@ -64,7 +64,7 @@ class ChangeRules(Struct, frozen=True, array_like=True, tag=104):
     veto: tuple[OfficeId, ...]
     period_us: Micros
 
-    def rule(self) -> Rule:
+    def build_rule(self) -> Rule:
         """Build the new rule. Raise GovernanceError if the values are invalid."""
         quota = _to_fraction(self.quota_numerator, self.quota_denominator)
         present = _to_fraction(*self.present) if isinstance(self, ChangeRulesWithQuorum) else Fraction(0)
@@ -143,7 +143,7 @@ class Ballot(Struct, frozen=True, array_like=True, tag=108):
     choice: str
 
 
-class Close(Struct, frozen=True, array_like=True, tag=109):
+class CloseVote(Struct, frozen=True, array_like=True, tag=109):
     """Declares the voting period of the named motion over. An idle ledger would not notice that by itself."""
 
     motion: str
@@ -152,25 +152,25 @@ class Close(Struct, frozen=True, array_like=True, tag=109):
 # These verbs differ from those of acts on rights, so `Transaction.kind` says which state an entry changes.
 
 
-Act = Motion | Ballot | Close
+GovernanceAct = Motion | Ballot | CloseVote
 
-VERBS: Final[dict[str, type[Act]]] = {"propose": Motion, "vote": Ballot, "close": Close}
+VERBS: Final[dict[str, type[GovernanceAct]]] = {"propose": Motion, "vote": Ballot, "close": CloseVote}
 """The type of act for each verb (`Transaction.kind`)."""
 
-VERB_OF: Final[dict[type[Act], str]] = {act: verb for verb, act in VERBS.items()}
+VERB_OF: Final[dict[type[GovernanceAct], str]] = {act: verb for verb, act in VERBS.items()}
 """The verb of each type of act."""
 
 
-def encode_act(act: Act) -> tuple[str, bytes]:
+def encode_governance_act(act: GovernanceAct) -> tuple[str, bytes]:
     """Return the verb and the canonical payload for a transaction."""
     return VERB_OF[type(act)], encode(act)
 
 
-def decode_act(kind: str, payload: bytes) -> Act:
+def decode_governance_act(kind: str, payload: bytes) -> GovernanceAct:
     """Decode the payload of a transaction with this verb. Raises EncodingError."""
     return decode_by_verb(kind, payload, VERBS)
 
 
-def get_motion_name(act: Act) -> str:
+def get_motion_name(act: GovernanceAct) -> str:
     """Return the name of the motion that the act concerns."""
     return act.name if isinstance(act, Motion) else act.motion

@@ -12,7 +12,7 @@ others that lose without it and win with it):
 
 All members vote yes or no, and all coalitions (or orders) are equally likely.
 
-The indices follow from the two tables of `Counts`, which take a second for 200 members instead of 2^200 steps:
+The indices follow from the two tables of `CoalitionCounts`, which take a second for 200 members instead of 2^200 steps:
 
 1.  The veto players are removed, and the thresholds reduced by their votes (`coalitions.parted`).
 2.  Thresholds that share no player form independent parts. The counts of a part are a polynomial in y, whose
@@ -39,40 +39,46 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.governance.coalitions import MAX_ENUMERATED_PLAYERS, Packing, Part, decompose_game, enumerate_coalitions
+from ipchain.governance.coalitions import (
+    MAX_ENUMERATED_PLAYERS,
+    PolynomialPacking,
+    Subgame,
+    decompose_game,
+    enumerate_coalitions,
+)
 from ipchain.governance.constitution import Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.game import Game, Threshold, build_voting_game
+from ipchain.governance.game import Threshold, VotingGame, build_voting_game
 from ipchain.names import OfficeId
 
 _MAX_VOTE_TOTALS: Final = 200_000
 
 
-class Counts(Struct, frozen=True):
+class CoalitionCounts(Struct, frozen=True):
     """Numbers of coalitions by size, for a game of n players.
 
-    `wins[s]` counts the winning coalitions of s players (0 <= s <= n).
-    `swings[i][s]` counts the coalitions of s other players (0 <= s < n) that lose without player i and win with it.
+    `winning_by_size[s]` counts the winning coalitions of s players (0 <= s <= n). `swings_by_size[i][s]` counts the
+    coalitions of s other players (0 <= s < n) that lose without player i and win with it.
     """
 
-    wins: tuple[int, ...]
-    swings: Mapping[OfficeId, tuple[int, ...]]
-    vetoes: tuple[OfficeId, ...]
+    winning_by_size: tuple[int, ...]
+    swings_by_size: Mapping[OfficeId, tuple[int, ...]]
+    veto_players: tuple[OfficeId, ...]
 
 
-def count_coalitions(game: Game) -> Counts:
+def count_coalitions(game: VotingGame) -> CoalitionCounts:
     """Count the winning coalitions and each player's swings, by size.
 
-    Raise GameTooLarge if a part has both too many vote totals (`Packing.most_cells`) and more than 20 players.
+    Raise GameTooLarge if a part has both too many vote totals (`Packing.max_cells`) and more than 20 players.
     """
     decomposition = decompose_game(game)
-    packing = Packing(len(game.players))
-    solutions = [_solve_part(part, packing) for part in decomposition.parts]
+    packing = PolynomialPacking(len(game.players))
+    solutions = [_solve_part(part, packing) for part in decomposition.subgames]
     wins_by_part = [part_wins for part_wins, _ in solutions]
-    idle_coalitions = packing.binomials(len(decomposition.idle))
-    veto_count = len(decomposition.vetoes)
-    wins = packing.shifted(prod(wins_by_part, start=idle_coalitions), veto_count)
+    idle_coalitions = packing.compute_binomials(len(decomposition.null_players))
+    veto_count = len(decomposition.veto_players)
+    wins = packing.shift(prod(wins_by_part, start=idle_coalitions), veto_count)
 
     # A swing in one part is a swing in the game when all other parts win.
     swings: dict[OfficeId, int] = dict.fromkeys(game.players, 0)
@@ -81,40 +87,42 @@ def count_coalitions(game: Game) -> Counts:
         products: dict[int, int] = {}  # players with equal swings share one multiplication
         for player, player_swings in swings_in_part.items():
             if player_swings not in products:
-                products[player_swings] = packing.shifted(player_swings * other_parts_wins, veto_count)
+                products[player_swings] = packing.shift(player_swings * other_parts_wins, veto_count)
             swings[player] = products[player_swings]
     # A veto player is critical in every winning coalition.
-    swings.update(dict.fromkeys(decomposition.vetoes, packing.shifted(wins, -1)))
+    swings.update(dict.fromkeys(decomposition.veto_players, packing.shift(wins, -1)))
 
     unpacked = {packed: packing.unpack(packed)[:-1] for packed in set(swings.values())}
     swings_by_size = {player: unpacked[swings[player]] for player in game.players}
-    return Counts(packing.unpack(wins), swings_by_size, decomposition.vetoes)
+    return CoalitionCounts(packing.unpack(wins), swings_by_size, decomposition.veto_players)
 
 
 @lru_cache(maxsize=64)  # most kinds of decision share one rule
-def count_winning_coalitions(game: Game) -> tuple[int, ...]:
-    """Compute only `Counts.wins`, which is faster. Raise GameTooLarge like `count_coalitions`."""
+def count_winning_coalitions(game: VotingGame) -> tuple[int, ...]:
+    """Compute only `winning_by_size`, which is faster. Raise GameTooLarge like `count_coalitions`."""
     decomposition = decompose_game(game)
-    packing = Packing(len(game.players))
-    wins = packing.binomials(len(decomposition.idle))
-    for part in decomposition.parts:
+    packing = PolynomialPacking(len(game.players))
+    wins = packing.compute_binomials(len(decomposition.null_players))
+    for part in decomposition.subgames:
         part_wins, _ = _solve_part(part, packing, with_swings=False)
         wins *= part_wins
-    return packing.unpack(packing.shifted(wins, len(decomposition.vetoes)))
+    return packing.unpack(packing.shift(wins, len(decomposition.veto_players)))
 
 
-def _solve_part(part: Part, packing: Packing, *, with_swings: bool = True) -> tuple[int, dict[OfficeId, int]]:
+def _solve_part(
+    part: Subgame, packing: PolynomialPacking, *, with_swings: bool = True
+) -> tuple[int, dict[OfficeId, int]]:
     """Count the part's winning coalitions and each player's swings by size, as packed polynomials."""
     # An unweighted threshold only sets a minimum size. Each weighted one is a dimension of the table.
     unweighted: list[int] = []
     weighted: list[int] = []
-    for index in range(len(part.needed)):
+    for index in range(len(part.quotas)):
         if all(player_votes[index] == 1 for player_votes in part.votes):
             unweighted.append(index)
         else:
             weighted.append(index)
-    min_size = max((part.needed[index] for index in unweighted), default=0)
-    needed = tuple(part.needed[index] for index in weighted)
+    min_size = max((part.quotas[index] for index in unweighted), default=0)
+    needed = tuple(part.quotas[index] for index in weighted)
     votes = [tuple(player_votes[index] for index in weighted) for player_votes in part.votes]
 
     # The dual of "at least q of w votes" is "at least w - q + 1", which needs far fewer cells if q is high.
@@ -126,16 +134,16 @@ def _solve_part(part: Part, packing: Packing, *, with_swings: bool = True) -> tu
             needed = (dual_quota,)
 
     cell_count = prod(quota + 1 for quota in needed)
-    max_cells = packing.most_cells(len(part.players))
+    max_cells = packing.compute_max_cells(len(part.players))
     if cell_count > max_cells:
         if len(part.players) > MAX_ENUMERATED_PLAYERS:
             raise GameTooLarge(len(part.players), MAX_ENUMERATED_PLAYERS, cell_count, max_cells)
-        return enumerate_coalitions(part.players, part.votes, part.needed, packing)
+        return enumerate_coalitions(part.players, part.votes, part.quotas, packing)
 
     if not with_swings:
-        wins = packing.at_least(_fill_table(votes, needed, packing)[-1], min_size)
+        wins = packing.keep_at_least(_fill_table(votes, needed, packing)[-1], min_size)
         if is_dual:
-            wins = packing.binomials(len(votes)) - packing.mirrored(wins, len(votes))
+            wins = packing.compute_binomials(len(votes)) - packing.mirror(wins, len(votes))
         return wins, {}
 
     wins, swings = _solve_with_table(part.players, votes, needed, min_size, packing)
@@ -144,12 +152,14 @@ def _solve_part(part: Part, packing: Packing, *, with_swings: bool = True) -> tu
     return wins, swings
 
 
-def _convert_from_dual(wins: int, swings: Mapping[OfficeId, int], packing: Packing) -> tuple[int, dict[OfficeId, int]]:
+def _convert_from_dual(
+    wins: int, swings: Mapping[OfficeId, int], packing: PolynomialPacking
+) -> tuple[int, dict[OfficeId, int]]:
     """Convert the dual game's counts to the original's: a coalition wins if its complement loses in the dual."""
     player_count = len(swings)
-    mirrored = {packed: packing.mirrored(packed, player_count - 1) for packed in set(swings.values())}
+    mirrored = {packed: packing.mirror(packed, player_count - 1) for packed in set(swings.values())}
     return (
-        packing.binomials(player_count) - packing.mirrored(wins, player_count),
+        packing.compute_binomials(player_count) - packing.mirror(wins, player_count),
         {player: mirrored[packed] for player, packed in swings.items()},
     )
 
@@ -159,7 +169,7 @@ def _solve_with_table(
     votes: Sequence[tuple[int, ...]],
     needed: tuple[int, ...],
     min_size: int,
-    packing: Packing,
+    packing: PolynomialPacking,
 ) -> tuple[int, dict[OfficeId, int]]:
     """Count wins and swings by steps 3 and 4 of the module docstring.
 
@@ -175,16 +185,16 @@ def _solve_with_table(
         # Coalitions of the other players that have enough votes once the player joins, and without it.
         needed_from_others = _subtract_votes(needed, player_votes)
         enough_with_player = _count_without_player(table, player_votes, needed_from_others, needed, packing)
-        enough_without_player = with_enough_votes - packing.shifted(enough_with_player, 1)
-        wins_with_player = packing.at_least(enough_with_player, min_size - 1)
-        wins_without_player = packing.at_least(enough_without_player, min_size)
+        enough_without_player = with_enough_votes - packing.shift(enough_with_player, 1)
+        wins_with_player = packing.keep_at_least(enough_with_player, min_size - 1)
+        wins_without_player = packing.keep_at_least(enough_without_player, min_size)
         swings_by_votes[player_votes] = wins_with_player - wins_without_player
 
     swings = {player: swings_by_votes[player_votes] for player, player_votes in zip(players, votes, strict=True)}
-    return packing.at_least(with_enough_votes, min_size), swings
+    return packing.keep_at_least(with_enough_votes, min_size), swings
 
 
-def _fill_table(votes: Sequence[tuple[int, ...]], needed: tuple[int, ...], packing: Packing) -> list[int]:
+def _fill_table(votes: Sequence[tuple[int, ...]], needed: tuple[int, ...], packing: PolynomialPacking) -> list[int]:
     """Count, for each combination of vote totals up to `needed`, the coalitions with at least those totals.
 
     The table has one dimension per threshold and is flattened; see `_to_cell_index`.
@@ -216,7 +226,7 @@ def _fill_table(votes: Sequence[tuple[int, ...]], needed: tuple[int, ...], packi
                 target = targets[cell]
                 cells[target] += coalitions if min_sizes[target] > min_sizes[cell] else coalitions << slot_bits
         last_filled = targets[last_filled]
-    cells = [packing.shifted(coalitions, size) for coalitions, size in zip(cells, min_sizes, strict=True)]
+    cells = [packing.shift(coalitions, size) for coalitions, size in zip(cells, min_sizes, strict=True)]
 
     # Suffix sums along each dimension turn "exactly these totals" into "at least these totals".
     stride = 1
@@ -233,7 +243,7 @@ def _count_without_player(
     player_votes: tuple[int, ...],
     totals: tuple[int, ...],
     needed: tuple[int, ...],
-    packing: Packing,
+    packing: PolynomialPacking,
 ) -> int:
     """Count the coalitions that have at least `totals` and exclude one given player, who has `player_votes`."""
     higher_totals = []
@@ -242,9 +252,9 @@ def _count_without_player(
         totals = lower_totals
 
     # At these totals the player's votes make no difference, so each coalition counts with and without it: 1 + y.
-    coalitions = table[_to_cell_index(totals, needed)] // packing.one_more
+    coalitions = table[_to_cell_index(totals, needed)] // packing.one_plus_y
     for next_totals in reversed(higher_totals):
-        coalitions = table[_to_cell_index(next_totals, needed)] - packing.shifted(coalitions, 1)
+        coalitions = table[_to_cell_index(next_totals, needed)] - packing.shift(coalitions, 1)
     return coalitions
 
 
@@ -261,154 +271,154 @@ def _to_cell_index(totals: tuple[int, ...], needed: tuple[int, ...]) -> int:
 
 
 class MemberPower(Struct, frozen=True):
-    """One member's power indices, each from 0 to 1, and its number of `swings`.
+    """One member's power indices, each from 0 to 1, and its number of swings.
 
-    `prevent` and `initiate` are Coleman's power to prevent action and to initiate it.
+    `power_to_prevent` and `power_to_initiate` are Coleman's indices.
     """
 
     office: OfficeId
-    swings: int
+    swing_count: int
     banzhaf: Fraction
     banzhaf_absolute: Fraction
     shapley_shubik: Fraction
-    prevent: Fraction
-    initiate: Fraction
+    power_to_prevent: Fraction
+    power_to_initiate: Fraction
 
     @property
     def is_dummy(self) -> bool:
         """True when the member's vote never changes an outcome."""
-        return self.swings == 0
+        return self.swing_count == 0
 
 
-class Power(Struct, frozen=True):
+class PowerIndices(Struct, frozen=True):
     """The power indices of all members, in the order of the game's players, and of the body as a whole.
 
-    `act` is Coleman's power to act: the share of coalitions that win. `fewest_to_decide` is the size of the smallest
-    winning coalition, and `fewest_to_block` that of the smallest whose complement loses; both lie between 1 and n.
+    `power_to_act` is Coleman's index: the share of coalitions that win. A coalition blocks if its complement loses.
+    `smallest_winning_size` and `smallest_blocking_size` both lie between 1 and n.
     """
 
     members: tuple[MemberPower, ...]
-    winning: int
-    losing: int
-    act: Fraction
-    fewest_to_decide: int
-    fewest_to_block: int
+    winning_count: int
+    losing_count: int
+    power_to_act: Fraction
+    smallest_winning_size: int
+    smallest_blocking_size: int
     veto_players: tuple[OfficeId, ...]
 
     @property
     def dummies(self) -> tuple[OfficeId, ...]:
-        """Members with a seat and no power."""
+        """The members whose votes never change an outcome."""
         return tuple(member.office for member in self.members if member.is_dummy)
 
     @property
     def dictator(self) -> OfficeId | None:
         """The member that can both adopt and block a motion alone; None if there is none."""
-        if self.fewest_to_decide == 1 and len(self.veto_players) == 1:
+        if self.smallest_winning_size == 1 and len(self.veto_players) == 1:
             return self.veto_players[0]
         return None
 
-    def of(self, office: OfficeId) -> MemberPower:
+    def get_member(self, office: OfficeId) -> MemberPower:
         """Return one member's power. Raise KeyError for an office that is not a member."""
         return {member.office: member for member in self.members}[office]
 
 
-def compute_power(game: Game) -> Power:
+def compute_power(game: VotingGame) -> PowerIndices:
     """Compute all power indices of the game. Raise GameTooLarge like `count_coalitions`."""
     counts = count_coalitions(game)
     n = len(game.players)
-    winning = sum(counts.wins)
+    winning = sum(counts.winning_by_size)
     losing = 2**n - winning
 
-    distinct_tables = sorted(set(counts.swings.values()))
+    distinct_tables = sorted(set(counts.swings_by_size.values()))
     swing_counts = {table: sum(table) for table in distinct_tables}
     shapley_shubik = {table: _compute_shapley_shubik(table) for table in distinct_tables}
-    total_swings = sum(swing_counts[table] for table in counts.swings.values())
+    total_swings = sum(swing_counts[table] for table in counts.swings_by_size.values())
 
     members = []
     for player in game.players:
-        table = counts.swings[player]
+        table = counts.swings_by_size[player]
         swings = swing_counts[table]
         members.append(
             MemberPower(
                 office=player,
-                swings=swings,
+                swing_count=swings,
                 banzhaf=Fraction(swings, total_swings),
                 banzhaf_absolute=Fraction(swings, 2 ** (n - 1)),
                 shapley_shubik=shapley_shubik[table],
-                prevent=Fraction(swings, winning),
-                initiate=Fraction(swings, losing),
+                power_to_prevent=Fraction(swings, winning),
+                power_to_initiate=Fraction(swings, losing),
             )
         )
 
-    return Power(
+    return PowerIndices(
         members=tuple(members),
-        winning=winning,
-        losing=losing,
-        act=Fraction(winning, 2**n),
-        fewest_to_decide=min(size for size, count in enumerate(counts.wins) if count),
+        winning_count=winning,
+        losing_count=losing,
+        power_to_act=Fraction(winning, 2**n),
+        smallest_winning_size=min(size for size, count in enumerate(counts.winning_by_size) if count),
         # k players block when the other n - k do not win.
-        fewest_to_block=min(k for k in range(n + 1) if counts.wins[n - k] < comb(n, k)),
-        veto_players=counts.vetoes,
+        smallest_blocking_size=min(k for k in range(n + 1) if counts.winning_by_size[n - k] < comb(n, k)),
+        veto_players=counts.veto_players,
     )
 
 
-def compute_power_over_turns(constitution: Constitution, kind: DecisionKind) -> tuple[Power, ...]:
+def compute_power_over_turns(constitution: Constitution, kind: DecisionKind) -> tuple[PowerIndices, ...]:
     """Compute the power indices for each turn of a rotating chair, in order. Other models have a single turn."""
     return tuple(
         compute_power(build_voting_game(electorate)) for electorate in list_electorates_by_turn(constitution, kind)
     )
 
 
-def mean_shapley_shubik(powers: tuple[Power, ...]) -> tuple[tuple[OfficeId, Fraction], ...]:
+def compute_mean_shapley_shubik(powers: tuple[PowerIndices, ...]) -> tuple[tuple[OfficeId, Fraction], ...]:
     """Average each member's Shapley-Shubik index over turns of equal length. The results sum to 1."""
     means = []
     for member in powers[0].members:
-        total = sum((power.of(member.office).shapley_shubik for power in powers), Fraction(0))
+        total = sum((power.get_member(member.office).shapley_shubik for power in powers), Fraction(0))
         means.append((member.office, total / len(powers)))
     return tuple(means)
 
 
-def find_smallest_winning_size(game: Game) -> int:
+def find_smallest_winning_size(game: VotingGame) -> int:
     """Return the size of the smallest winning coalition.
 
     If all chambers rank the members alike, the heaviest members form it. Otherwise the coalitions are counted.
     """
     decomposition = decompose_game(game)
-    sizes = [_find_smallest_size_greedily(part) for part in decomposition.parts]
+    sizes = [_find_smallest_size_greedily(part) for part in decomposition.subgames]
     if None in sizes:
         return next(size for size, count in enumerate(count_winning_coalitions(game)) if count)
-    return len(decomposition.vetoes) + sum(filter(None, sizes))
+    return len(decomposition.veto_players) + sum(filter(None, sizes))
 
 
-def _find_smallest_size_greedily(part: Part) -> int | None:
+def _find_smallest_size_greedily(part: Subgame) -> int | None:
     """Return how many of the heaviest players win the part, or None if its thresholds rank the players differently."""
     weights_by_threshold = list(zip(*sorted(part.votes, reverse=True), strict=True))
     if any(list(weights) != sorted(weights, reverse=True) for weights in weights_by_threshold):
         return None
     return 1 + max(
         bisect_left(list(accumulate(weights)), quota)
-        for weights, quota in zip(weights_by_threshold, part.needed, strict=True)
+        for weights, quota in zip(weights_by_threshold, part.quotas, strict=True)
     )
 
 
-def fewest_to_decide(electorate: Electorate) -> int:
+def count_fewest_to_decide(electorate: Electorate) -> int:
     """Return the fewest offices that can adopt a motion if all others stay away. Raise GameTooLarge."""
     is_quota_of_all = electorate.rule.quota_of == "all"
     thresholds = []
     for chamber in electorate.chambers:
         base = chamber.total if is_quota_of_all else 0
-        thresholds.append(Threshold(chamber.weights, electorate.needed(chamber, base)))
-    game = Game(electorate.members, tuple(thresholds))
+        thresholds.append(Threshold(chamber.weights, electorate.count_needed_votes(chamber, base)))
+    game = VotingGame(electorate.members, tuple(thresholds))
     return max(electorate.quorum, find_smallest_winning_size(game))
 
 
-def find_lightest_winning_size(game: Game, sizes: Mapping[OfficeId, int]) -> int:
+def find_lightest_winning_size(game: VotingGame, sizes: Mapping[OfficeId, int]) -> int:
     """Return the smallest sum of `sizes` over all winning coalitions. Raise GameTooLarge.
 
     This is a knapsack problem, solved by dynamic programming over the votes that a coalition still lacks.
     """
     weight_tables = [dict(threshold.weights) for threshold in game.thresholds]
-    min_size_by_shortfall = {tuple(threshold.needed for threshold in game.thresholds): 0}
+    min_size_by_shortfall = {tuple(threshold.required_votes for threshold in game.thresholds): 0}
     for player in game.players:
         player_votes = tuple(weights.get(player, 0) for weights in weight_tables)
         for shortfall, size in tuple(min_size_by_shortfall.items()):
@@ -420,7 +430,7 @@ def find_lightest_winning_size(game: Game, sizes: Mapping[OfficeId, int]) -> int
     return min_size_by_shortfall[(0,) * len(weight_tables)]
 
 
-def compute_vote_power_gap(power: Power, weights: tuple[tuple[OfficeId, int], ...]) -> Fraction:
+def compute_vote_power_gap(power: PowerIndices, weights: tuple[tuple[OfficeId, int], ...]) -> Fraction:
     """Return the largest difference between a member's share of the votes and its normalised Banzhaf index.
 
     It is 0 if power is proportional to votes. An office not in `weights` has no votes; at least one must have some.

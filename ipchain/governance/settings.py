@@ -15,15 +15,18 @@ from msgspec.structs import replace
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.structs import replaceable
 
-FIRST_SCHEMA: Final = 1
+INITIAL_SCHEMA: Final = 1
 
-Endorse = tuple[tuple[str, int], ...]
+EndorsementPolicy = tuple[tuple[str, int], ...]
 """Acts in alphabetical order, each with the number of offices that must sign it, the entering office included."""
 
 
 @replaceable
 class Emergency(Struct, frozen=True):
-    """The emergency clause: after `after_us` without a quorum, `needed` of the `signers` may name new members."""
+    """The emergency clause: after `after_us` without a quorum, some of the `signers` may name new members.
+
+    `needed` is how many of them must sign.
+    """
 
     signers: tuple[OfficeId, ...]
     after_us: Micros
@@ -33,17 +36,17 @@ class Emergency(Struct, frozen=True):
 class SettingsChange(Struct, frozen=True):
     """A change of settings, which applies from `from_block` but never to a past block.
 
-    A `schema` of 0 or an empty `endorse` leaves that setting unchanged.
+    A `schema` of 0 or an empty `endorsement_policy` leaves that setting unchanged.
     """
 
     schema: int = 0
-    endorse: Endorse = ()
+    endorsement_policy: EndorsementPolicy = ()
     from_block: Height = 0
 
     @property
     def version(self) -> str:
         """The version string of the `upgrade` motion, such as `schema 2` or `endorse assign 3 from block 40`."""
-        policy = "".join(f" {act} {count}" for act, count in self.endorse)
+        policy = "".join(f" {act} {count}" for act, count in self.endorsement_policy)
         setting = f"schema {self.schema}" if self.schema else f"endorse{policy}"
         return f"{setting} from block {self.from_block}" if self.from_block else setting
 
@@ -52,8 +55,8 @@ class SettingsChange(Struct, frozen=True):
 class LedgerSettings(Struct, frozen=True):
     """The settings of one block."""
 
-    schema: int = FIRST_SCHEMA
-    endorse: Endorse = ()
+    schema: int = INITIAL_SCHEMA
+    endorse: EndorsementPolicy = ()
     emergency: Emergency | None = None
 
     def signatures_for(self, act: str) -> int:
@@ -62,11 +65,11 @@ class LedgerSettings(Struct, frozen=True):
 
     def changed(self, change: SettingsChange) -> "LedgerSettings":
         """Return the settings after this change."""
-        endorse = tuple(sorted(dict((*self.endorse, *change.endorse)).items()))
+        endorse = tuple(sorted(dict((*self.endorse, *change.endorsement_policy)).items()))
         return replace(self, schema=change.schema or self.schema, endorse=endorse)
 
 
-FIRST_SETTINGS: Final = LedgerSettings()
+INITIAL_SETTINGS: Final = LedgerSettings()
 
 _NUMBER: Final = "[1-9][0-9]{0,8}"
 _CHANGE_PATTERN: Final = re.compile(

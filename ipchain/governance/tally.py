@@ -23,7 +23,7 @@ from msgspec import Struct
 
 from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
 from ipchain.governance.electorate import Chamber, Electorate
-from ipchain.governance.errors import BallotsOfOthers, NoSuchKind
+from ipchain.governance.errors import IneligibleVoters, UnknownKeyword
 from ipchain.names import Micros, OfficeId
 from ipchain.structs import replaceable
 
@@ -38,24 +38,24 @@ Ballots = Mapping[OfficeId, Choice]
 
 
 @replaceable
-class Count(Struct, frozen=True):
-    """The votes of one chamber. `yes + no + abstain + absent` is its total; `needed` is the yes votes required."""
+class ChamberCount(Struct, frozen=True):
+    """The votes of one chamber. `yes + no + abstain + absent` is its total."""
 
     chamber: str
     yes: int
     no: int
     abstain: int
     absent: int
-    needed: int
+    required_yes: int
     result: Result
 
 
-class OtherBallot(Struct, frozen=True):
-    """A counterfactual ballot: had `office` voted `instead` rather than `cast`, the result would be `outcome`."""
+class CounterfactualBallot(Struct, frozen=True):
+    """Had `office` voted `alternative_choice` rather than `actual_choice`, the result would be `outcome`."""
 
     office: OfficeId
-    cast: CastOrAbsent
-    instead: Choice
+    actual_choice: CastOrAbsent
+    alternative_choice: Choice
     outcome: Outcome
 
 
@@ -63,14 +63,14 @@ class OtherBallot(Struct, frozen=True):
 class Tally(Struct, frozen=True):
     """The outcome, the count of each chamber, who used a veto, and each single ballot that would have changed it.
 
-    `certain` says that no ballot still to come can change the outcome.
+    `is_certain` means that no ballot still to come can change the outcome.
     """
 
     outcome: Outcome
-    counts: tuple[Count, ...]
+    chamber_counts: tuple[ChamberCount, ...]
     vetoed_by: tuple[OfficeId, ...]
-    certain: bool
-    decisive: tuple[OtherBallot, ...]
+    is_certain: bool
+    decisive_ballots: tuple[CounterfactualBallot, ...]
 
 
 def tally(constitution: Constitution, kind: DecisionKind, ballots: Ballots, proposed_at: Micros = 0) -> Tally:
@@ -84,13 +84,13 @@ def tally(constitution: Constitution, kind: DecisionKind, ballots: Ballots, prop
 
 def tally_ballots(electorate: Electorate, ballots: Ballots) -> Tally:
     """Count the ballots of a given electorate. Raise like `tally`."""
-    entitled = electorate.entitled
+    entitled = electorate.eligible_voters
     not_entitled = tuple(sorted(set(ballots) - set(entitled)))
     if not_entitled:
-        raise BallotsOfOthers(not_entitled, entitled)
+        raise IneligibleVoters(not_entitled, entitled)
     for choice in ballots.values():
         if choice not in CHOICES:
-            raise NoSuchKind("choice", choice, CHOICES)
+            raise UnknownKeyword("choice", choice, CHOICES)
     return Tally(
         decide_outcome(electorate, ballots),
         tuple(count_chamber_votes(electorate, chamber, ballots) for chamber in electorate.chambers),
@@ -112,7 +112,7 @@ def decide_outcome(electorate: Electorate, ballots: Ballots) -> Outcome:
     return "lapsed" if "undecided" in results else "adopted"
 
 
-def count_chamber_votes(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> Count:
+def count_chamber_votes(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> ChamberCount:
     """Count the votes of one chamber. Abstentions are part of the base only under a quota of all votes."""
     votes: dict[CastOrAbsent, int] = {"yes": 0, "no": 0, "abstain": 0, "absent": 0}
     for office, weight in chamber.weights:
@@ -120,11 +120,11 @@ def count_chamber_votes(electorate: Electorate, chamber: Chamber, ballots: Ballo
     yes_votes = votes["yes"]
 
     if electorate.rule.quota_of == "all":
-        needed = electorate.needed(chamber, chamber.total)
+        needed = electorate.count_needed_votes(chamber, chamber.total)
         is_missed = yes_votes + votes["absent"] < needed
     else:
         votes_cast = votes["yes"] + votes["no"]
-        needed = electorate.needed(chamber, votes_cast)
+        needed = electorate.count_needed_votes(chamber, votes_cast)
         is_missed = votes_cast > 0
 
     result: Result
@@ -134,7 +134,7 @@ def count_chamber_votes(electorate: Electorate, chamber: Chamber, ballots: Ballo
         result = "missed"
     else:
         result = "undecided"
-    return Count(chamber.name, yes_votes, votes["no"], votes["abstain"], votes["absent"], needed, result)
+    return ChamberCount(chamber.name, yes_votes, votes["no"], votes["abstain"], votes["absent"], needed, result)
 
 
 def find_certain_outcome(electorate: Electorate, ballots: Ballots) -> Outcome | None:
@@ -145,7 +145,7 @@ def find_certain_outcome(electorate: Electorate, ballots: Ballots) -> Outcome | 
     uses every remaining veto. A chamber can end undecided, or the quorum be missed, only if that is already so without
     further ballots. Ballots are never withdrawn.
     """
-    absent = [office for office in electorate.entitled if office not in ballots]
+    absent = [office for office in electorate.eligible_voters if office not in ballots]
     outcome = decide_outcome(electorate, ballots)
     if not absent:
         return outcome
@@ -159,14 +159,14 @@ def _list_vetoes(electorate: Electorate, ballots: Ballots) -> tuple[OfficeId, ..
     return tuple(office for office in sorted(electorate.rule.veto) if ballots.get(office) == "no")
 
 
-def _list_decisive_ballots(electorate: Electorate, ballots: Ballots) -> tuple[OtherBallot, ...]:
+def _list_decisive_ballots(electorate: Electorate, ballots: Ballots) -> tuple[CounterfactualBallot, ...]:
     """List each single ballot that would have changed the outcome, by office and then as yes, no, abstain."""
     outcome = decide_outcome(electorate, ballots)
     changes = []
-    for office in electorate.entitled:
+    for office in electorate.eligible_voters:
         actual_choice: CastOrAbsent = ballots.get(office, "absent")
         for alternative in CHOICES:
             other_outcome = decide_outcome(electorate, {**ballots, office: alternative})
             if other_outcome != outcome:
-                changes.append(OtherBallot(office, actual_choice, alternative, other_outcome))
+                changes.append(CounterfactualBallot(office, actual_choice, alternative, other_outcome))
     return tuple(changes)

@@ -60,12 +60,12 @@ Status = Literal["open", "adopted", "rejected", "lapsed"]
 
 
 @replaceable
-class Cast(Struct, frozen=True):
+class RecordedBallot(Struct, frozen=True):
     """One ballot on record, and when it was entered."""
 
     office: OfficeId
     choice: Choice
-    at: Micros
+    cast_at: Micros
 
 
 @replaceable
@@ -81,7 +81,7 @@ class Poll(Struct, frozen=True):
     electorate: Electorate
     opened_at: Micros
     closes_at: Micros
-    ballots: tuple[Cast, ...] = ()
+    ballots: tuple[RecordedBallot, ...] = ()
     status: Status = "open"
     decided_at: Micros | None = None
     closed: bool = False
@@ -92,7 +92,7 @@ class Poll(Struct, frozen=True):
         return {ballot.office: ballot.choice for ballot in self.ballots}
 
     @property
-    def decided_early(self) -> bool:
+    def was_decided_early(self) -> bool:
         """True when the outcome was certain before the vote ended."""
         return self.decided_at is not None and self.decided_at < self.closes_at
 
@@ -109,7 +109,7 @@ class Poll(Struct, frozen=True):
 
 
 @replaceable
-class Ruling(Struct, frozen=True):
+class GovernanceRuling(Struct, frozen=True):
     """The ruling on an act. `reason` is empty if it was accepted, otherwise a code from `reasons.REASONS`."""
 
     reason: str = ""
@@ -118,25 +118,25 @@ class Ruling(Struct, frozen=True):
         invariant(not self.reason or self.reason in REASONS, "governance.reason-known", reason=self.reason)
 
     @property
-    def taken(self) -> bool:
+    def is_accepted(self) -> bool:
         """True if the act was accepted."""
         return not self.reason
 
 
 @replaceable
 class VotingRecord(Struct, frozen=True):
-    """The constitution in force, all polls in the order of their proposal, and the time `at` of the latest act."""
+    """The constitution in force, all polls in the order of their proposal, and the time of the latest act."""
 
     constitution: Constitution
     polls: tuple[Poll, ...] = ()
-    at: Micros = 0
+    last_act_at: Micros = 0
 
-    def poll(self, name: str) -> Poll | None:
+    def get_poll(self, name: str) -> Poll | None:
         """Return the poll on the named motion, or None if there is none."""
         return next((poll for poll in self.polls if poll.motion.name == name), None)
 
 
-Transition = tuple[VotingRecord, Ruling]
+Transition = tuple[VotingRecord, GovernanceRuling]
 """The result of a transition: the next record, and the ruling on the act."""
 
 
@@ -145,49 +145,49 @@ def propose(record: VotingRecord, office: OfficeId, motion: Motion, at: Micros) 
     record = _advance_clock(record, at)
     reason = _check_proposal(record, office, motion)
     if reason:
-        return record, Ruling(reason)
+        return record, GovernanceRuling(reason)
 
     electorate = build_electorate(record.constitution, motion.kind, at)
     closes_at = at + (motion.open_for_us or electorate.rule.period_us)
     poll = Poll(motion, office, electorate, at, closes_at)
-    return replace(record, polls=(*record.polls, poll)), Ruling()
+    return replace(record, polls=(*record.polls, poll)), GovernanceRuling()
 
 
 def cast(record: VotingRecord, office: OfficeId, ballot: Ballot, at: Micros) -> Transition:
     """Enter an office's ballot. Each office has one, and it is final."""
     record = _advance_clock(record, at)
-    poll = record.poll(ballot.motion)
+    poll = record.get_poll(ballot.motion)
     if poll is None:
-        return record, Ruling("unknown-motion")
+        return record, GovernanceRuling("unknown-motion")
     if office not in poll.electorate.members or office not in record.constitution.members:
-        return record, Ruling("not-a-member")
-    if office not in poll.electorate.entitled:
-        return record, Ruling("no-vote")
+        return record, GovernanceRuling("not-a-member")
+    if office not in poll.electorate.eligible_voters:
+        return record, GovernanceRuling("no-vote")
     if ballot.choice not in CHOICES:
-        return record, Ruling("choice-unknown")
+        return record, GovernanceRuling("choice-unknown")
     if poll.closed or at >= poll.closes_at:
-        return record, Ruling("too-late")
+        return record, GovernanceRuling("too-late")
     if office in poll.choices:
-        return record, Ruling("voted-before")
+        return record, GovernanceRuling("voted-before")
 
-    poll = replace(poll, ballots=(*poll.ballots, Cast(office, ballot.choice, at)))
+    poll = replace(poll, ballots=(*poll.ballots, RecordedBallot(office, ballot.choice, at)))
     poll = _record_outcome(poll, find_certain_outcome(poll.electorate, poll.choices), at)
-    return _replace_poll(record, poll), Ruling()
+    return _replace_poll(record, poll), GovernanceRuling()
 
 
 def close(record: VotingRecord, name: str, at: Micros) -> Transition:
     """End the vote on a motion, once its time is over or everybody has voted."""
     record = _advance_clock(record, at)
-    poll = record.poll(name)
+    poll = record.get_poll(name)
     if poll is None:
-        return record, Ruling("unknown-motion")
+        return record, GovernanceRuling("unknown-motion")
     if poll.closed:
-        return record, Ruling("closed-before")
-    if at < poll.closes_at and len(poll.ballots) < len(poll.electorate.entitled):
-        return record, Ruling("still-open")
+        return record, GovernanceRuling("closed-before")
+    if at < poll.closes_at and len(poll.ballots) < len(poll.electorate.eligible_voters):
+        return record, GovernanceRuling("still-open")
 
     poll = _record_outcome(poll, decide_outcome(poll.electorate, poll.choices), poll.closes_at)
-    return _replace_poll(record, replace(poll, closed=True)), Ruling()
+    return _replace_poll(record, replace(poll, closed=True)), GovernanceRuling()
 
 
 def close_due(record: VotingRecord, at: Micros) -> tuple[VotingRecord, tuple[Poll, ...]]:
@@ -219,7 +219,7 @@ def _check_proposal(record: VotingRecord, office: OfficeId, motion: Motion) -> s
         return "not-a-member"
     if not motion.name:
         return "name-missing"
-    if record.poll(motion.name):
+    if record.get_poll(motion.name):
         return "motion-exists"
     if not 0 <= motion.open_for_us <= MAX_VOTING_PERIOD_US:
         return "period-impossible"
@@ -263,5 +263,5 @@ def _replace_poll(record: VotingRecord, poll: Poll) -> VotingRecord:
 
 
 def _advance_clock(record: VotingRecord, at: Micros) -> VotingRecord:
-    invariant(at >= record.at, "governance.time-runs-forward", held=record.at, offered=at)
-    return replace(record, at=at)
+    invariant(at >= record.last_act_at, "governance.time-runs-forward", held=record.last_act_at, offered=at)
+    return replace(record, last_act_at=at)

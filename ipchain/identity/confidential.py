@@ -11,8 +11,8 @@ bytes, which reveal the readers, the time of entry and the length in steps of 25
 All parts are bound to their entry by a byte string, the `binding`, so contents copied into another entry do not
 decrypt.
 
-A deposit has only its commitment on the ledger (`Fingerprint`). Its text and salt are stored in the vault of each
-office that received them, so they can be erased.
+A deposit has only its commitment on the ledger (`DepositFingerprint`). Its text and salt are stored in the vault of
+each office that received them, so they can be erased.
 
 Sources: Halevi and Micali, "Practical and provably-secure commitment schemes from collision-free hashing", 1996, in its
 random-oracle form; padding by ISO/IEC 7816-4. Trade-offs: docs/decisions.md, 16.
@@ -27,7 +27,7 @@ from msgspec import Struct
 
 from ipchain.encoding import decode, digest, encode
 from ipchain.errors import EncodingError, invariant
-from ipchain.identity.keys import domain
+from ipchain.identity.keys import build_signing_domain
 from ipchain.names import OfficeId
 from ipchain.random_streams import RandomStream
 
@@ -42,7 +42,7 @@ MAX_TEXT_BYTES: Final = 2_000
 """Measured in UTF-8. A longer document is handed over by other means, and the text refers to it by its digest."""
 
 
-class Contents(Struct, frozen=True, array_like=True, tag=250):
+class SealedContents(Struct, frozen=True, array_like=True, tag=250):
     """The stored form: commitment (32 bytes), the sealed key for each reader, and the ciphertext."""
 
     commitment: bytes
@@ -65,24 +65,24 @@ class Opening(Struct, frozen=True, array_like=True, tag=251):
         return "Opening(text not shown)"
 
 
-Length = tuple[int, int, int]
+TermLength = tuple[int, int, int]
 """A term as years, months and days."""
 
 
-class Terms(Struct, frozen=True, array_like=True):
+class DepositTerms(Struct, frozen=True, array_like=True):
     """The terms of a deposit: after how long it is released or erased (None: never), and if it has an access code."""
 
-    release: Length | None = None
-    erase_after: Length | None = None
+    release: TermLength | None = None
+    erase_after: TermLength | None = None
     has_code: bool = False
 
 
-class Fingerprint(Struct, frozen=True, array_like=True, tag=425):
+class DepositFingerprint(Struct, frozen=True, array_like=True, tag=425):
     """What the ledger stores of a deposit."""
 
     commitment: bytes
     readers: tuple[OfficeId, ...]
-    terms: Terms
+    terms: DepositTerms
 
 
 DepositKey = tuple[OfficeId, str]
@@ -123,15 +123,15 @@ class TextCipher(Protocol):
         """The offices for which it can encrypt."""
         ...
 
-    def seal(self, binding: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
+    def seal(self, binding: bytes, readers: Sequence[OfficeId], text: str) -> SealedContents:
         """Encrypt a text of at most `MAX_TEXT_BYTES` for these readers."""
         ...
 
-    def open(self, binding: bytes, contents: Contents) -> Opening | UnreadableReason:
+    def open(self, binding: bytes, contents: SealedContents) -> Opening | UnreadableReason:
         """Decrypt the contents of the entry with this binding. Never raises."""
         ...
 
-    def salt(self) -> bytes:
+    def generate_salt(self) -> bytes:
         """Return a new salt."""
         ...
 
@@ -139,14 +139,16 @@ class TextCipher(Protocol):
         """Return the commitment of a deposit."""
         ...
 
-    def fits(self, binding: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
+    def matches_commitment(
+        self, binding: bytes, contents: SealedContents | DepositFingerprint, opening: Opening
+    ) -> bool:
         """Return whether the entry with this binding committed to exactly this text. Needs no secret."""
         ...
 
 
 def compute_commitment(network: str, binding: bytes, opening: Opening) -> bytes:
     """Return 32 bytes that bind the text without revealing it."""
-    return digest(domain(network, DOMAIN) + encode((binding, opening)))
+    return digest(build_signing_domain(network, DOMAIN) + encode((binding, opening)))
 
 
 def pad_opening(opening: Opening) -> bytes:
@@ -200,7 +202,7 @@ class IdealCiphers:
         self._offices = frozenset(offices)
         self._texts = {} if texts is None else texts
 
-    def cipher(self, office: OfficeId) -> "IdealCipher":
+    def create_cipher(self, office: OfficeId) -> "IdealCipher":
         """Return the cipher of this office."""
         return IdealCipher(office, self._offices, RandomStream(self._seed, f"contents:{office}"), self._texts)
 
@@ -223,11 +225,11 @@ class IdealCipher:
         self._texts = texts
         self.vault: Vault = {}
 
-    def seal(self, binding: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
+    def seal(self, binding: bytes, readers: Sequence[OfficeId], text: str) -> SealedContents:
         """Store the text for these readers and return random contents."""
         invariant(self.readers.issuperset(readers), "contents.readers-have-keys", readers=readers)
-        opening = Opening(text, self.salt())
-        contents = Contents(
+        opening = Opening(text, self.generate_salt())
+        contents = SealedContents(
             self._draw_bytes(32),
             tuple((reader, self._draw_bytes(_SEALED_KEY_BYTES)) for reader in sorted(set(readers))),
             self._draw_bytes(len(pad_opening(opening)) + _CIPHER_OVERHEAD_BYTES),
@@ -235,13 +237,13 @@ class IdealCipher:
         self._texts[binding, encode(contents)] = opening
         return contents
 
-    def open(self, binding: bytes, contents: Contents) -> Opening | UnreadableReason:
+    def open(self, binding: bytes, contents: SealedContents) -> Opening | UnreadableReason:
         """Return the text if this office is a reader."""
         if self.office not in contents.readers:
             return "not-named"
         return self._texts.get((binding, encode(contents)), "unreadable")
 
-    def salt(self) -> bytes:
+    def generate_salt(self) -> bytes:
         """Draw the next salt from the seeded random stream."""
         return self._draw_bytes(SALT_BYTES)
 
@@ -251,9 +253,11 @@ class IdealCipher:
         self._texts[binding, commitment] = opening
         return commitment
 
-    def fits(self, binding: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
+    def matches_commitment(
+        self, binding: bytes, contents: SealedContents | DepositFingerprint, opening: Opening
+    ) -> bool:
         """Return whether the entry committed to exactly this text."""
-        stored = contents.commitment if isinstance(contents, Fingerprint) else encode(contents)
+        stored = contents.commitment if isinstance(contents, DepositFingerprint) else encode(contents)
         return self._texts.get((binding, stored)) == opening
 
     def _draw_bytes(self, count: int) -> bytes:

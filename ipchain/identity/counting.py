@@ -9,10 +9,10 @@ from ipchain.names import Height, OfficeId, Signature
 
 
 class SignatureCount(Struct):
-    """How many signatures an office has made and checked."""
+    """How many signatures an office has created and verified."""
 
-    made: int = 0
-    checked: int = 0
+    signed: int = 0
+    verified: int = 0
 
 
 class CountingSigner(Struct, frozen=True):
@@ -28,7 +28,7 @@ class CountingSigner(Struct, frozen=True):
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """Sign the statement, and count the signature."""
-        self.count.made += 1
+        self.count.signed += 1
         return self.inner.sign(purpose, statement)
 
     def about(self, height: Height) -> "CountingSigner":
@@ -45,14 +45,14 @@ class CountingVerifier(Struct, frozen=True):
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """Verify the signature, and count the check."""
-        self.count.checked += 1
+        self.count.verified += 1
         return self.inner.verify(office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of the invalid signatures, and count one check per signature."""
-        self.count.checked += len(signatures)
+        self.count.verified += len(signatures)
         return self.inner.forged(purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "CountingVerifier":
@@ -61,10 +61,10 @@ class CountingVerifier(Struct, frozen=True):
         return self if inner is self.inner else CountingVerifier(self.count, inner)
 
 
-def count_check(verifier: Verifier) -> None:
-    """Count a check against a rotated key, which bypasses the verifier of the initial keys."""
+def count_verification(verifier: Verifier) -> None:
+    """Count a verification against a rotated key, which bypasses the verifier of the initial keys."""
     if isinstance(verifier, CountingVerifier):
-        verifier.count.checked += 1
+        verifier.count.verified += 1
 
 
 def without_counting(verifier: Verifier) -> Verifier:

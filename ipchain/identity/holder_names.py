@@ -66,7 +66,7 @@ MIN_LENGTH_FOR_TYPO: Final = 5
 """In a shorter name, a difference of one letter makes it a different name."""
 
 
-class Likeness(IntEnum):
+class NameSimilarity(IntEnum):
     """How closely two spellings agree. From `NAME_ONLY` upwards, they match."""
 
     NAMESAKE = -1
@@ -93,30 +93,29 @@ def transliterate(text: str) -> str:
     return text if text.isascii() else anyascii(text)
 
 
-class Compared(Struct, frozen=True):
+class NormalisedSpelling(Struct, frozen=True):
     """A spelling, normalised for comparison.
 
-    `form` is the legal form, or empty. `words` are the words of the name, sorted; `letters` are those words joined in
-    their original order. `address` and `numbers` are the words and the numbers of the address.
+    `legal_form` may be empty. `name_words` are sorted; `joined_name` has them joined in their original order.
     """
 
     country: str
-    form: str
-    words: tuple[str, ...]
-    letters: str
-    address: frozenset[str]
-    numbers: frozenset[str]
+    legal_form: str
+    name_words: tuple[str, ...]
+    joined_name: str
+    address_words: frozenset[str]
+    address_numbers: frozenset[str]
 
-    def keys(self) -> Iterator[tuple[str, ...]]:
+    def iter_index_keys(self) -> Iterator[tuple[str, ...]]:
         """Yield the index keys under which to look for matches: the name, and pairs of address word and number."""
-        yield self.country, "letters", self.letters
-        yield self.country, "words", *self.words
-        for word, number in product(sorted(self.address)[:4] or [""], sorted(self.numbers)[:3] or [""]):
+        yield self.country, "letters", self.joined_name
+        yield self.country, "words", *self.name_words
+        for word, number in product(sorted(self.address_words)[:4] or [""], sorted(self.address_numbers)[:3] or [""]):
             if word or number:
                 yield self.country, "address", word, number
 
 
-def normalise_spelling(spelling: Spelling) -> Compared:
+def normalise_spelling(spelling: Spelling) -> NormalisedSpelling:
     """Normalise case, punctuation, legal form, abbreviations and transliteration."""
     all_words = _split_words(spelling.name)
     form, name_words = _split_legal_form([word for word in all_words if word not in _STOP_WORDS])
@@ -125,50 +124,52 @@ def normalise_spelling(spelling: Spelling) -> Compared:
     words = [_fold_phonetically(_ABBREVIATIONS.get(word, word)) for word in name_words]
 
     address_words = [word for word in _split_words(spelling.address) if word not in _ADDRESS_STOP_WORDS]
-    return Compared(
+    return NormalisedSpelling(
         country=spelling.country,
-        form=_FORM_OVERRIDES.get((spelling.country, form), form),
-        words=tuple(sorted(words)),
-        letters="".join(words),
-        address=frozenset(_fold_phonetically(word) for word in address_words if not word.isdigit()),
-        numbers=frozenset(word for word in address_words if word.isdigit()),
+        legal_form=_FORM_OVERRIDES.get((spelling.country, form), form),
+        name_words=tuple(sorted(words)),
+        joined_name="".join(words),
+        address_words=frozenset(_fold_phonetically(word) for word in address_words if not word.isdigit()),
+        address_numbers=frozenset(word for word in address_words if word.isdigit()),
     )
 
 
-def compare_spellings(first: Compared, second: Compared) -> Likeness:
+def compare_spellings(first: NormalisedSpelling, second: NormalisedSpelling) -> NameSimilarity:
     """Compare two normalised spellings."""
     if first.country != second.country:
-        return Likeness.NONE
+        return NameSimilarity.NONE
 
-    names_equal = first.letters == second.letters or first.words == second.words
-    forms_differ = first.form and second.form and first.form != second.form
-    both_have_address = (first.address or first.numbers) and (second.address or second.numbers)
+    names_equal = first.joined_name == second.joined_name or first.name_words == second.name_words
+    forms_differ = first.legal_form and second.legal_form and first.legal_form != second.legal_form
+    both_have_address = (first.address_words or first.address_numbers) and (
+        second.address_words or second.address_numbers
+    )
     if forms_differ or (both_have_address and not _is_same_address(first, second)):
-        return Likeness.NAMESAKE if names_equal else Likeness.NONE
+        return NameSimilarity.NAMESAKE if names_equal else NameSimilarity.NONE
     if not both_have_address:
-        return Likeness.NAME_ONLY if names_equal else Likeness.NONE
+        return NameSimilarity.NAME_ONLY if names_equal else NameSimilarity.NONE
     if names_equal:
-        return Likeness.EQUAL
+        return NameSimilarity.EQUAL
 
-    if (first.form or second.form) and _list_single_letters(first) != _list_single_letters(second):
-        return Likeness.NONE  # `Holding A GmbH` and `Holding B GmbH` often share an address
-    if _differs_by_one_typo(first.letters, second.letters) or _is_abbreviated(first, second):
-        return Likeness.SIMILAR
-    return Likeness.NONE
-
-
-def _list_single_letters(spelling: Compared) -> list[str]:
-    return [word for word in spelling.words if len(word) == 1]
+    if (first.legal_form or second.legal_form) and _list_single_letters(first) != _list_single_letters(second):
+        return NameSimilarity.NONE  # `Holding A GmbH` and `Holding B GmbH` often share an address
+    if _differs_by_one_typo(first.joined_name, second.joined_name) or _is_abbreviated(first, second):
+        return NameSimilarity.SIMILAR
+    return NameSimilarity.NONE
 
 
-def _is_same_address(first: Compared, second: Compared) -> bool:
+def _list_single_letters(spelling: NormalisedSpelling) -> list[str]:
+    return [word for word in spelling.name_words if len(word) == 1]
+
+
+def _is_same_address(first: NormalisedSpelling, second: NormalisedSpelling) -> bool:
     """Return whether no number differs (one address may omit some) and half of the shorter one's words are shared."""
-    if not (first.numbers <= second.numbers or second.numbers <= first.numbers):
+    if not (first.address_numbers <= second.address_numbers or second.address_numbers <= first.address_numbers):
         return False
-    shared_words = len(first.address & second.address)
-    if 2 * shared_words < min(len(first.address), len(second.address)):
+    shared_words = len(first.address_words & second.address_words)
+    if 2 * shared_words < min(len(first.address_words), len(second.address_words)):
         return False
-    return bool(shared_words or first.numbers & second.numbers)
+    return bool(shared_words or first.address_numbers & second.address_numbers)
 
 
 def _split_words(text: str) -> list[str]:
@@ -215,16 +216,16 @@ def _differs_by_one_typo(first: str, second: str) -> bool:
     return is_missing or is_wrong or is_swapped
 
 
-def _is_abbreviated(first: Compared, second: Compared) -> bool:
+def _is_abbreviated(first: NormalisedSpelling, second: NormalisedSpelling) -> bool:
     """Return whether the names share a whole word, and each other word is a prefix of its counterpart or vice versa.
 
     Examples of abbreviated names: `H. Muller`, `Muller Eng.`
     """
-    only_in_first = [word for word in first.words if word not in second.words]
-    only_in_second = [word for word in second.words if word not in first.words]
+    only_in_first = [word for word in first.name_words if word not in second.name_words]
+    only_in_second = [word for word in second.name_words if word not in first.name_words]
     if len(only_in_first) != len(only_in_second):
         return False
-    if not any(len(word) > 1 and word in second.words for word in first.words):
+    if not any(len(word) > 1 and word in second.name_words for word in first.name_words):
         return False
     return all(
         (word + counterpart).isalpha() and (word.startswith(counterpart) or counterpart.startswith(word))

@@ -14,7 +14,13 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.identity.holder_names import Compared, Likeness, Spelling, compare_spellings, normalise_spelling
+from ipchain.identity.holder_names import (
+    NameSimilarity,
+    NormalisedSpelling,
+    Spelling,
+    compare_spellings,
+    normalise_spelling,
+)
 from ipchain.names import OfficeId, PartyId
 
 MAX_CHARACTERS: Final = 200
@@ -24,7 +30,7 @@ MAX_CANDIDATES_PER_KEY: Final = 64
 """A spelling is compared with only this many of the newest records per index key, to bound the cost of an entry."""
 
 
-class Enrol(Struct, frozen=True, array_like=True, tag=252):
+class EnrolHolder(Struct, frozen=True, array_like=True, tag=252):
     """Add a record. `party` is the holder's name in the office's own register; it is not used for matching."""
 
     record: str
@@ -32,20 +38,20 @@ class Enrol(Struct, frozen=True, array_like=True, tag=252):
     spelling: Spelling
 
 
-class Merge(Struct, frozen=True, array_like=True, tag=253):
+class MergeHolders(Struct, frozen=True, array_like=True, tag=253):
     """Merge the holders of these two records. The older identifier is kept."""
 
     first: str
     second: str
 
 
-class Split(Struct, frozen=True, array_like=True, tag=254):
+class SplitHolder(Struct, frozen=True, array_like=True, tag=254):
     """Separate these records from their holder; together they become a new holder."""
 
     records: tuple[str, ...]
 
 
-HolderAct = Enrol | Merge | Split
+HolderAct = EnrolHolder | MergeHolders | SplitHolder
 
 
 class HolderRecord(Struct, frozen=True, array_like=True):
@@ -62,7 +68,7 @@ HolderActResult = tuple[HolderRecord, ...] | str
 """The records that an act changed, or the reason code of a refusal. Empty if the act awaits a second office."""
 
 
-class Holders:
+class HolderRegistry:
     """One office's replica of the registry of holders. `records` is read-only."""
 
     __slots__ = ("_by_key", "_former_identifiers", "_last_identifier", "_records_by_holder", "_requested_by", "records")
@@ -70,7 +76,7 @@ class Holders:
     def __init__(self) -> None:
         self.records: Final[dict[str, HolderRecord]] = {}
         self._records_by_holder: dict[int, list[str]] = {}
-        self._by_key: dict[tuple[str, ...], list[tuple[str, Compared]]] = {}
+        self._by_key: dict[tuple[str, ...], list[tuple[str, NormalisedSpelling]]] = {}
         """The index for matching: each record and its normalised spelling, under each of the spelling's keys."""
         self._former_identifiers: dict[str, list[int]] = {}
         """The identifiers that each record lost in merges."""
@@ -78,17 +84,17 @@ class Holders:
         """The office that first requested each correction."""
         self._last_identifier = 0
 
-    def enter(self, office: OfficeId, act: HolderAct) -> HolderActResult:
+    def execute(self, office: OfficeId, act: HolderAct) -> HolderActResult:
         """Execute an act of this office."""
         match act:
-            case Enrol():
+            case EnrolHolder():
                 return self._enrol(office, act)
-            case Merge():
+            case MergeHolders():
                 return self._merge(office, act)
-            case Split():
+            case SplitHolder():
                 return self._split(office, act)
 
-    def _enrol(self, office: OfficeId, act: Enrol) -> HolderActResult:
+    def _enrol(self, office: OfficeId, act: EnrolHolder) -> HolderActResult:
         spelling = act.spelling
         required_texts = (act.record, act.party, spelling.name.strip(), spelling.country)
         if not all(required_texts):
@@ -102,32 +108,32 @@ class Holders:
 
         normalised = normalise_spelling(spelling)
         holder = self._find_best_match(normalised) or self._allocate_identifier()
-        for key in normalised.keys():  # noqa: SIM118 - it is not a mapping
+        for key in normalised.iter_index_keys():
             self._by_key.setdefault(key, []).append((act.record, normalised))
         self._records_by_holder.setdefault(holder, []).append(act.record)
         self.records[act.record] = HolderRecord(act.record, office, act.party, holder)
         return (self.records[act.record],)
 
-    def _find_best_match(self, normalised: Compared) -> int:
+    def _find_best_match(self, normalised: NormalisedSpelling) -> int:
         """Return the oldest of the holders that match best, or 0 if none matches."""
-        candidates: dict[str, Compared] = {}
-        for key in normalised.keys():  # noqa: SIM118 - it is not a mapping
+        candidates: dict[str, NormalisedSpelling] = {}
+        for key in normalised.iter_index_keys():
             candidates.update(self._by_key.get(key, [])[-MAX_CANDIDATES_PER_KEY:])
         scored_holders = {
             (compare_spellings(normalised, candidate), self.records[record].holder)
             for record, candidate in candidates.items()
         }
-        best_score = max((score for score, _ in scored_holders), default=Likeness.NONE)
-        if best_score > Likeness.NAME_ONLY:
+        best_score = max((score for score, _ in scored_holders), default=NameSimilarity.NONE)
+        if best_score > NameSimilarity.NAME_ONLY:
             return min(holder for score, holder in scored_holders if score == best_score)
 
         # A match by name alone counts only if it fits a single holder and there is no namesake.
-        holders_with_same_name = [holder for score, holder in scored_holders if score != Likeness.NONE]
-        if best_score == Likeness.NAME_ONLY and len(holders_with_same_name) == 1:
+        holders_with_same_name = [holder for score, holder in scored_holders if score != NameSimilarity.NONE]
+        if best_score == NameSimilarity.NAME_ONLY and len(holders_with_same_name) == 1:
             return holders_with_same_name[0]
         return 0
 
-    def _merge(self, office: OfficeId, act: Merge) -> HolderActResult:
+    def _merge(self, office: OfficeId, act: MergeHolders) -> HolderActResult:
         if act.first not in self.records or act.second not in self.records:
             return "record-unknown"
         older_holder, newer_holder = sorted((self.records[act.first].holder, self.records[act.second].holder))
@@ -143,7 +149,7 @@ class Holders:
             self._former_identifiers.setdefault(record, []).append(newer_holder)
         return self._move(moved_records, newer_holder, older_holder)
 
-    def _split(self, office: OfficeId, act: Split) -> HolderActResult:
+    def _split(self, office: OfficeId, act: SplitHolder) -> HolderActResult:
         records = sorted(set(act.records))
         if not records or any(record not in self.records for record in records):
             return "record-unknown"

@@ -32,7 +32,7 @@ class RotateKey(Struct, frozen=True):
 
     purpose = ROTATE_PURPOSE
 
-    def statement(self) -> bytes:
+    def encode_statement(self) -> bytes:
         """Return the bytes to sign."""
         return encode((self.office, self.role.value, self.old, self.new))
 
@@ -48,7 +48,7 @@ class RevokeKey(Struct, frozen=True):
 
     purpose = REVOKE_PURPOSE
 
-    def statement(self) -> bytes:
+    def encode_statement(self) -> bytes:
         """Return the bytes to sign."""
         return encode((self.office, self.role.value, self.old, self.contested_after))
 
@@ -57,7 +57,7 @@ KeyChange = RotateKey | RevokeKey
 
 
 @replaceable
-class SignedChange(Struct, frozen=True):
+class SignedKeyChange(Struct, frozen=True):
     """A change with signatures by the office's own keys, and by other offices with their event keys."""
 
     change: KeyChange
@@ -69,7 +69,7 @@ class SignedChange(Struct, frozen=True):
 
 def sign_key_change(change: KeyChange, network: str, signer: OfficeId, secret: Secret) -> bytes:
     """Sign a change with a key of the office `signer`."""
-    return Ed25519Signer(signer, network, secret.expose()).sign(change.purpose, change.statement())
+    return Ed25519Signer(signer, network, secret.expose()).sign(change.purpose, change.encode_statement())
 
 
 class KeyRotation(Struct, frozen=True, array_like=True, tag=258):
@@ -121,7 +121,7 @@ def decode_key_act(kind: str, payload: bytes) -> KeyAct:
     return act
 
 
-def to_key_act(signed: SignedChange) -> KeyAct:
+def to_key_act(signed: SignedKeyChange) -> KeyAct:
     """Convert a signed change to its ledger form."""
     change = signed.change
     if isinstance(change, RotateKey):
@@ -134,11 +134,11 @@ def to_key_act(signed: SignedChange) -> KeyAct:
     )
 
 
-def to_signed_change(act: KeyAct) -> SignedChange:
+def to_signed_change(act: KeyAct) -> SignedKeyChange:
     """Convert a ledger entry back to a signed change."""
     role = KeyRole(act.role)
     if isinstance(act, KeyRotation):
         rotation = RotateKey(act.office, role, act.old, act.new)
-        return SignedChange(rotation, act.by_old, act.by_new, act.by_recovery)
+        return SignedKeyChange(rotation, act.by_old, act.by_new, act.by_recovery)
     revocation = RevokeKey(act.office, role, act.old, act.contested_after)
-    return SignedChange(revocation, by_recovery=act.by_recovery, by_others=dict(act.by_others))
+    return SignedKeyChange(revocation, by_recovery=act.by_recovery, by_others=dict(act.by_others))

@@ -17,7 +17,7 @@ from typing import Final, Literal, assert_never
 from msgspec import Struct
 
 from ipchain.errors import invariant
-from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedChange
+from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedKeyChange
 from ipchain.identity.keys import is_signed_with_key
 from ipchain.identity.office_signer import MembersVerifier, PublicKeys
 from ipchain.identity.purposes import KeyRole
@@ -90,21 +90,21 @@ REASONS: Final[Mapping[Reason, str]] = MappingProxyType(
 
 
 @replaceable
-class Tenure(Struct, frozen=True):
+class KeyTenure(Struct, frozen=True):
     """A key's validity in one role, from `from_height` up to but excluding `until_height` (None: no end yet).
 
-    `succeeds` means that the previous key signed the rotation to this one, so the office keeps its store.
-    Signatures of a revoked key after the block `contested_after` can be contested.
+    `is_signed_by_predecessor` means that the previous key signed the rotation to this one, so the office keeps its
+    store. Signatures of a revoked key after the block `contested_after` can be contested.
     """
 
     key: bytes
     from_height: Height
     until_height: Height | None = None
-    succeeds: bool = False
-    revoked: bool = False
+    is_signed_by_predecessor: bool = False
+    is_revoked: bool = False
     contested_after: Height | None = None
 
-    def holds_at(self, height: Height) -> bool:
+    def is_valid_at(self, height: Height) -> bool:
         """Return whether the key is valid at this height."""
         return self.from_height <= height and (self.until_height is None or height < self.until_height)
 
@@ -114,12 +114,12 @@ class KeyHistory(Struct, frozen=True):
     """Every key that any office ever had, by office and role, oldest first."""
 
     network: str
-    tenures: Mapping[tuple[OfficeId, KeyRole], tuple[Tenure, ...]]
+    tenures: Mapping[tuple[OfficeId, KeyRole], tuple[KeyTenure, ...]]
 
     def key_at(self, office: OfficeId, role: KeyRole, height: Height) -> bytes | None:
         """Return the office's key at this height; None for an unknown office or a revoked key."""
         tenures = self.tenures.get((office, role), ())
-        return next((tenure.key for tenure in tenures if tenure.holds_at(height)), None)
+        return next((tenure.key for tenure in tenures if tenure.is_valid_at(height)), None)
 
     def keys_at(self, role: KeyRole, height: Height) -> Mapping[OfficeId, bytes]:
         """Return each office's key in this role at this height. Offices without one are omitted."""
@@ -129,7 +129,7 @@ class KeyHistory(Struct, frozen=True):
     def has_revoked_key(self, office: OfficeId, role: KeyRole) -> bool:
         """Return whether the office's newest key in this role is revoked."""
         tenures = self.tenures.get((office, role), ())
-        return bool(tenures) and tenures[-1].revoked
+        return bool(tenures) and tenures[-1].is_revoked
 
     def verifier_at(self, height: Height) -> HistoricalVerifier:
         """Return the verifier for this height. Its `about` verifies proofs of earlier blocks."""
@@ -145,32 +145,33 @@ class KeyHistory(Struct, frozen=True):
     def is_contestable_at(self, office: OfficeId, height: Height) -> bool:
         """Return whether the office's entry at this height may be a thief's. It stays, but can be contested."""
         return any(
-            tenure.holds_at(height) and tenure.contested_after is not None and height > tenure.contested_after
+            tenure.is_valid_at(height) and tenure.contested_after is not None and height > tenure.contested_after
             for tenure in self.tenures.get((office, KeyRole.EVENT), ())
         )
 
 
 @replaceable
-class Renewal(Struct, frozen=True):
-    """A key change from a consortium file. `after` is the last block before it applies.
+class KeyRenewal(Struct, frozen=True):
+    """A key change from a consortium file. `after_height` is the last block before it applies.
 
     With `begins_epoch`, the protocol drops what was signed above that block (`Model.renewal_begins_epoch`).
     """
 
-    after: Height
-    signed: SignedChange
+    after_height: Height
+    signed_change: SignedKeyChange
     begins_epoch: bool = False
 
 
 def build_initial_key_history(network: str, members: Mapping[OfficeId, PublicKeys]) -> KeyHistory:
     """Build the history of a new network, in which every key is valid from height 0."""
     return KeyHistory(
-        network, {(office, role): (Tenure(keys.of(role), 0),) for office, keys in members.items() for role in KeyRole}
+        network,
+        {(office, role): (KeyTenure(keys.get_key(role), 0),) for office, keys in members.items() for role in KeyRole},
     )
 
 
 def apply_key_change(
-    history: KeyHistory, signed: SignedChange, height: Height, next_epoch: Height
+    history: KeyHistory, signed: SignedKeyChange, height: Height, next_epoch: Height
 ) -> tuple[KeyHistory, Reason]:
     """Apply a change entered in the block at `height`. Return the new history, or the old one and the reason.
 
@@ -189,7 +190,10 @@ def apply_key_change(
         for tenure in history.tenures[office_and_role]
     )
     if isinstance(change, RotateKey):
-        tenures = (*tenures, Tenure(change.new, since, succeeds=_is_signed_by_old_key(history, signed)))
+        tenures = (
+            *tenures,
+            KeyTenure(change.new, since, is_signed_by_predecessor=_is_signed_by_old_key(history, signed)),
+        )
     return replace(history, tenures={**history.tenures, office_and_role: tenures}), ""
 
 
@@ -209,7 +213,7 @@ def apply_key_notice(
         revocation = RevokeKey(office, KeyRole.EVENT, revoked)
         changes.append(revocation)
         if all(tenure.key != revoked for tenure in tenures):  # the notice that introduced this key has not arrived
-            tenures.insert(0, Tenure(revoked, since))
+            tenures.insert(0, KeyTenure(revoked, since))
         tenures = [_end_tenure(tenure, revocation, since) if tenure.key == revoked else tenure for tenure in tenures]
 
     newest = tenures[-1]
@@ -218,21 +222,21 @@ def apply_key_notice(
         changes.append(rotation)
         tenures[-1] = _end_tenure(newest, rotation, since)
         if valid:
-            tenures.append(Tenure(valid, since))
+            tenures.append(KeyTenure(valid, since))
     return replace(history, tenures={**history.tenures, office_and_role: tuple(tenures)}), changes
 
 
-def _end_tenure(tenure: Tenure, change: KeyChange, since: Height) -> Tenure:
+def _end_tenure(tenure: KeyTenure, change: KeyChange, since: Height) -> KeyTenure:
     """End a tenure. One that has already ended is never extended."""
     until = since if tenure.until_height is None else min(since, tenure.until_height)
     # A key that is replaced before it becomes valid gets an empty tenure.
     ended = replace(tenure, until_height=max(until, tenure.from_height))
     if isinstance(change, RevokeKey):
-        return replace(ended, revoked=True, contested_after=change.contested_after)
+        return replace(ended, is_revoked=True, contested_after=change.contested_after)
     return ended
 
 
-def _check_change(history: KeyHistory, signed: SignedChange, height: Height) -> Reason:
+def _check_change(history: KeyHistory, signed: SignedKeyChange, height: Height) -> Reason:
     """Return the reason for refusing the change, or an empty string if it is valid."""
     change = signed.change
     tenures = history.tenures.get((change.office, change.role), ())
@@ -253,7 +257,7 @@ def _check_change(history: KeyHistory, signed: SignedChange, height: Height) -> 
                 return ""
             return "" if _is_signed_by_recovery_key(history, signed, height) else "not-authorised"
         case RevokeKey():
-            if old_tenure.revoked:
+            if old_tenure.is_revoked:
                 return "key-revoked-before"
             if change.contested_after is not None and change.contested_after > height:
                 return "contested-in-future"
@@ -264,21 +268,21 @@ def _check_change(history: KeyHistory, signed: SignedChange, height: Height) -> 
             assert_never(change)
 
 
-def _is_signed_by_old_key(history: KeyHistory, signed: SignedChange) -> bool:
+def _is_signed_by_old_key(history: KeyHistory, signed: SignedKeyChange) -> bool:
     """Return whether the old key signed the change and is not revoked."""
     change = signed.change
     is_revoked = any(
-        tenure.revoked for tenure in history.tenures[change.office, change.role] if tenure.key == change.old
+        tenure.is_revoked for tenure in history.tenures[change.office, change.role] if tenure.key == change.old
     )
     return not is_revoked and _is_signed_with(history, signed, change.office, change.old, signed.by_old)
 
 
-def _is_signed_by_recovery_key(history: KeyHistory, signed: SignedChange, height: Height) -> bool:
+def _is_signed_by_recovery_key(history: KeyHistory, signed: SignedKeyChange, height: Height) -> bool:
     key = history.key_at(signed.change.office, KeyRole.RECOVERY, height)
     return key is not None and _is_signed_with(history, signed, signed.change.office, key, signed.by_recovery)
 
 
-def _is_signed_by_other_offices(history: KeyHistory, signed: SignedChange, height: Height) -> bool:
+def _is_signed_by_other_offices(history: KeyHistory, signed: SignedKeyChange, height: Height) -> bool:
     """Return whether two thirds of all other offices signed. An office without a key counts as not signing."""
     other_offices = {office for office, _ in history.tenures} - {signed.change.office}
     keys = history.keys_at(KeyRole.EVENT, height)
@@ -289,5 +293,9 @@ def _is_signed_by_other_offices(history: KeyHistory, signed: SignedChange, heigh
     return bool(other_offices) and 3 * signer_count >= 2 * len(other_offices)
 
 
-def _is_signed_with(history: KeyHistory, signed: SignedChange, office: OfficeId, key: bytes, signature: bytes) -> bool:
-    return is_signed_with_key(key, history.network, office, signed.change.purpose, signed.change.statement(), signature)
+def _is_signed_with(
+    history: KeyHistory, signed: SignedKeyChange, office: OfficeId, key: bytes, signature: bytes
+) -> bool:
+    return is_signed_with_key(
+        key, history.network, office, signed.change.purpose, signed.change.encode_statement(), signature
+    )

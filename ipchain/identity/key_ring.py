@@ -24,7 +24,7 @@ class KeyRing:
         self._fallback = fallback
         self._wrap: Callable[[Signer], Signer] | None = None
 
-    def signer_for(self, key: bytes | None) -> Signer | None:
+    def get_signer(self, key: bytes | None) -> Signer | None:
         """Return the signer of this key, or None if the office does not hold it or `key` is empty."""
         if key == b"":
             return None
@@ -33,14 +33,14 @@ class KeyRing:
             return signer
         return self._wrap(signer)
 
-    def watched(self, wrap: Callable[[Signer], Signer]) -> "KeyRing":
+    def with_wrapper(self, wrap: Callable[[Signer], Signer]) -> "KeyRing":
         """Return a live view of this ring that passes each signer through `wrap`."""
         view = KeyRing(None, self._fallback)
         view._signers = self._signers
         view._wrap = wrap
         return view
 
-    def put(self, key: bytes, signer: Signer) -> None:
+    def add_key(self, key: bytes, signer: Signer) -> None:
         """Add a key."""
         self._signers[key] = signer
 
@@ -51,6 +51,6 @@ class KeyRing:
                 return signer
         return None
 
-    def lose(self) -> None:
+    def remove_all_keys(self) -> None:
         """Remove all keys, as after a loss or theft."""
         self._signers.clear()

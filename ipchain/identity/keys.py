@@ -75,7 +75,7 @@ def forged_one_by_one(
     )
 
 
-def domain(network: str, purpose: str) -> bytes:
+def build_signing_domain(network: str, purpose: str) -> bytes:
     """Return the prefix of every signed statement. The encoding includes lengths, so it is unambiguous."""
     return encode(("ipchain", 1, purpose, network))
 
@@ -88,7 +88,7 @@ class _Domains(dict[str, bytes]):
         self._network = network
 
     def __missing__(self, purpose: str) -> bytes:
-        prefix = self[purpose] = domain(self._network, purpose)
+        prefix = self[purpose] = build_signing_domain(self._network, purpose)
         return prefix
 
 
@@ -187,7 +187,7 @@ class IdealSignatures:
         self._by_purpose: SignaturesByPurpose = {}
         self._entries: defaultdict[OfficeId, dict[bytes, Signature]] = defaultdict(dict)
 
-    def signer(self, office: OfficeId) -> "IdealSigner":
+    def create_signer(self, office: OfficeId) -> "IdealSigner":
         """Return the signer of this office."""
         return IdealSigner(office, self._network, self._by_purpose, self._entries[office], self._size_bytes)
 
@@ -288,6 +288,6 @@ class IdealSigner:
         return self
 
 
-def simulated_seed(seed: int, office: OfficeId) -> bytes:
+def derive_simulated_seed(seed: int, office: OfficeId) -> bytes:
     """Derive an office's 32-byte key seed for a simulation. The prefix separates it from the keys of real networks."""
     return hashlib.sha256(f"ipchain/simulated-key/{seed}/{office}".encode()).digest()

@@ -25,10 +25,10 @@ class PublicKeys(Struct, frozen=True):
     reading: bytes
 
     def __post_init__(self) -> None:
-        keys = {self.of(role) for role in KeyRole}
+        keys = {self.get_key(role) for role in KeyRole}
         invariant(len(keys) == len(KeyRole), "keys.one-key-one-role", event=self.event)
 
-    def of(self, role: KeyRole) -> bytes:
+    def get_key(self, role: KeyRole) -> bytes:
         """Return the key with this role."""
         match role:
             case KeyRole.CONSENSUS:
@@ -54,7 +54,7 @@ class OfficeSigner:
             KeyRole.EVENT: Ed25519Signer(office, network, event.expose()),
         }
 
-    def public_key(self, role: KeyRole) -> bytes:
+    def get_public_key(self, role: KeyRole) -> bytes:
         """Return the public key of the consensus or the event role."""
         return self._signers[role].public_key
 

@@ -29,9 +29,9 @@ class Member(Struct, frozen=True):
 
 
 class Membership:
-    """The members at one height, sorted by office code. A member's seat is its index in that order.
+    """The members at one height, sorted by office code. `index_by_office` has each one's position in that order.
 
-    `observers` are sorted in the same way and have no seats.
+    `observers` are sorted in the same way and have no index.
     """
 
     __slots__ = ("everyone", "members", "observers", "offices", "seat_of", "weights")
@@ -55,14 +55,14 @@ class Membership:
         return office in self.seat_of
 
     def are_distinct(self, offices: Sequence[OfficeId]) -> bool:
-        """Return whether these offices are all members, in seat order and without duplicates."""
+        """Return whether these offices are all members, sorted by code and without duplicates."""
         return _is_sorted_subset(self.offices, tuple(offices))
 
     def peers_of(self, me: OfficeId) -> tuple[OfficeId, ...]:
-        """Return all other members, in seat order."""
+        """Return all other members, sorted by code."""
         return tuple(office for office in self.offices if office != me)
 
-    def seating(self, offices: Collection[OfficeId]) -> "Membership":
+    def with_members(self, offices: Collection[OfficeId]) -> "Membership":
         """Return a membership in which these offices are the members and all others are observers."""
         everyone = (*self.members, *self.observers)
         return Membership(
@@ -123,7 +123,7 @@ class Roster:
         next_index = bisect_right(self._from_heights, height)
         return self._from_heights[next_index] if next_index < len(self._from_heights) else None
 
-    def change(self, from_height: Height, membership: Membership) -> None:
+    def change_membership(self, from_height: Height, membership: Membership) -> None:
         """Set the membership from this height on. The height must be at least 1 and not precede the latest change."""
         invariant(from_height >= max(1, self._from_heights[-1]), "roster.changes-in-order", from_height=from_height)
         self.newest = membership

@@ -25,8 +25,8 @@ from ipchain.governance.council import Council
 from ipchain.governance.link_changes import parse_link_change
 from ipchain.identity.holders import HolderAct, HolderRecord
 from ipchain.identity.key_changes import KeyChange
-from ipchain.interop.exchange import CARGO_BY_PACKET_KIND, CopyResult, Exchange
-from ipchain.interop.following import Following
+from ipchain.interop.exchange import CARGO_BY_PACKET_KIND, CopyResult, RecordExchange
+from ipchain.interop.following import DecisionFollower
 from ipchain.interop.hash_lock import HashLocks
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.link import Link, format_release_version, parse_signers_version
@@ -41,26 +41,26 @@ from ipchain.interop.packets import (
     Handover,
     HolderNotice,
     KeyNotice,
-    Lock,
+    LockTitle,
     News,
-    Open,
+    OpenLock,
     Packet,
     PacketKind,
-    Release,
+    ReleasePacket,
     Reply,
-    Send,
-    Settle,
+    SendPacket,
+    SettlePacket,
     SharingPacket,
     Signers,
-    Take,
+    TakePacket,
     decode_border_act,
-    get_news,
+    get_record_update,
     get_request_reference,
 )
 from ipchain.interop.proofs import Proof
 from ipchain.interop.publishing import PIECE_BYTES
-from ipchain.interop.registry import Identities, split_into_notices
-from ipchain.interop.sharing import Sharing
+from ipchain.interop.registry import IdentityReplica, split_into_notices
+from ipchain.interop.sharing import RecordSharing
 from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId, RightId
@@ -90,7 +90,7 @@ __all__ = [
     "ExecutionEvent",
     "ExecutionResult",
     "LinkEnd",
-    "is_late",
+    "is_packet_expired",
 ]
 
 MAX_PACKET_BYTES: Final = 16 * 1024
@@ -103,20 +103,27 @@ ExecutionResult = tuple[Receipt, tuple[ExecutionEvent, ...]]
 
 
 class _Entry(Struct, frozen=True):
-    """An entry being executed: its position on the ledger (`place`), its link, and its block's ledger time (`at`)."""
+    """An entry being executed: its position on the ledger, its link, and its block's ledger time."""
 
     signed: SignedTransaction
-    place: EntryAt
+    position: EntryAt
     link: str
-    at: Micros
+    ledger_time: Micros
 
     @property
     def stamp(self) -> Stamp:
         """The leading fields of every trace event about this entry."""
-        return NO_OFFICE, self.place.height, self.link, self.at, self.signed.name, self.signed.content.reference
+        return (
+            NO_OFFICE,
+            self.position.height,
+            self.link,
+            self.ledger_time,
+            self.signed.name,
+            self.signed.content.reference,
+        )
 
 
-def is_late(packet: Packet, at: Micros) -> bool:
+def is_packet_expired(packet: Packet, at: Micros) -> bool:
     """Return whether the packet has expired at this ledger time of its receiver."""
     return at >= packet.expires_at
 
@@ -125,41 +132,41 @@ class Border:
     """One office's replica of all links of its ledger."""
 
     __slots__ = (
-        "_adopted",
+        "_adopted_versions",
+        "_current_and_former_members",
         "_ends",
         "_exchange",
         "_keys",
         "_registers",
         "_reviews",
-        "_seated",
         "_sharing",
-        "following",
+        "decision_follower",
         "has_links",
         "identities",
     )
 
     def __init__(self, links: Sequence[Link], registers: Registers, keys: KeyRegistry, council: Council) -> None:
         validators = council.constitution.validators
-        self.following: Final = Following(council)
-        self.identities: Final = Identities(links, keys)
+        self.decision_follower: Final = DecisionFollower(council)
+        self.identities: Final = IdentityReplica(links, keys)
         self._registers = registers
         self._keys = keys
-        self._seated = set(council.constitution.members)
+        self._current_and_former_members = set(council.constitution.members)
         """The offices that are or were members."""
-        self._exchange = Exchange(registers)
-        self._reviews: list[Open] = []
-        """The entries that will end the reviews begun since the last `take_reviews`."""
-        self._adopted: set[str] = set()
+        self._exchange = RecordExchange(registers)
+        self._reviews: list[OpenLock] = []
+        """The entries that will end the reviews begun since the last `drain_review_entries`."""
+        self._adopted_versions: set[str] = set()
         """The version strings that `upgrade` motions have adopted."""
         self._ends: dict[str, LinkEnd] = {}
         for link in links:
             initial_signers = Signers(0, tuple(sorted(link.notaries or validators)))
             self._ends[link.id] = LinkEnd(link, Outbox(link, initial_signers), Inbox(link), HashLocks(link))
         invariant(len(self._ends) == len(links), "border.links-distinct", links=[link.id for link in links])
-        self._sharing = Sharing(self._ends, registers, self._exchange)
+        self._sharing = RecordSharing(self._ends, registers, self._exchange)
         self.has_links: Final = bool(links)
 
-    def end(self, link: str) -> LinkEnd | None:
+    def get_link_end(self, link: str) -> LinkEnd | None:
         """Return the state of the named link, which must not be modified, or None if there is no such link."""
         return self._ends.get(link)
 
@@ -167,7 +174,7 @@ class Border:
         """Execute an entry that has one of the border's verbs, in a block with the ledger time `at`."""
         refusal = self._registers.open_entry(signed)
         if refusal == "repeated":
-            return self._registers.repeated(signed), ()
+            return self._registers.build_repeat_receipt(signed), ()
 
         act = _decode_act(signed)
         position = EntryAt(height, index, signed.digest, signed.content.office)
@@ -179,30 +186,32 @@ class Border:
             return self._enter_holder(entry, act)
 
         end = self._ends.get(act.link)
-        if isinstance(act, Take | Settle):
+        if isinstance(act, TakePacket | SettlePacket):
             if end is None:
                 return self._refuse_proof(entry, "unknown-link")
             return self._receive(entry, end, act)
         if end is None:
-            right_id = act.right if isinstance(act, Send) else NO_RIGHT
+            right_id = act.right if isinstance(act, SendPacket) else NO_RIGHT
             return self._close(entry, Refused("unknown-link"), right_id), ()
         match act:
-            case Send():
+            case SendPacket():
                 return self._send(entry, end, act)
-            case Lock():
+            case LockTitle():
                 return self._lock(entry, end, act.packet), ()
-            case Open() if not act.packet.hashlock and act.packet.number in end.in_review:
+            case OpenLock() if not act.packet.hashlock and act.packet.number in end.in_review:
                 return self._end_review(entry, end, act)
-            case Open():
+            case OpenLock():
                 return self._open(entry, end, act.packet, act.secret)
-            case Release():
+            case ReleasePacket():
                 return self._release(entry, end, act.number)
 
-    def list_members(self, height: Height, at: Micros, constitution: Constitution) -> list[BorderEvent]:
+    def announce_signers(self, height: Height, at: Micros, constitution: Constitution) -> list[BorderEvent]:
         """Append a `Handover` to the outbox of each link whose signers, or their event keys, have changed."""
         members = constitution.members
-        self._seated.update(members)
-        expelled = self._seated.difference(members) if self._registers.has(clauses.SHARED_RECORDS) else ()
+        self._current_and_former_members.update(members)
+        expelled = (
+            self._current_and_former_members.difference(members) if self._registers.has(clauses.SHARED_RECORDS) else ()
+        )
 
         events: list[BorderEvent] = []
         for end in self._ends.values():
@@ -222,14 +231,14 @@ class Border:
     def _list_rotated_keys(self, offices: tuple[OfficeId, ...]) -> tuple[tuple[OfficeId, bytes], ...]:
         keys = []
         for office in offices:
-            key = self._keys.rotated_event_key(office)
+            key = self._keys.get_rotated_event_key(office)
             if key is not None:
                 keys.append((office, key))
         return tuple(keys)
 
-    def adopt(self, height: Height, at: Micros, version: str) -> list[BorderEvent]:
+    def apply_upgrade(self, height: Height, at: Micros, version: str) -> list[BorderEvent]:
         """Apply an adopted `upgrade` motion. If its version string names the signers of a link, reopen that link."""
-        self._adopted.add(version)
+        self._adopted_versions.add(version)
         if self._registers.has(clauses.SHARED_RECORDS):
             self._apply_link_change(version)
         if announcements := self._sharing.announce_edition(height, at):
@@ -243,10 +252,10 @@ class Border:
         events: list[BorderEvent] = [
             MembersBelieved(NO_OFFICE, height, link_id, at, signers.epoch, signers.offices, ())
         ]
-        if link_id in self._registers.neighbours.shares:
+        if link_id in self._registers.neighbours.shared_groups_by_link:
             # Ask the peer to resend its record items, and resend ours.
             stamp = (NO_OFFICE, height, link_id, at, "", "")
-            events.append(end.post(self._registers, stamp, end.next_packet("again")))
+            events.append(end.send_packet(self._registers, stamp, end.build_next_packet("again")))
             events += self._sharing.resend_all(end, stamp)
         return events
 
@@ -259,13 +268,13 @@ class Border:
         if change.notaries and end.link.notaries:
             end.outbox.notaries = change.notaries
         if change.signatures:
-            end.inbox.need(change.signatures)
+            end.inbox.require_signatures(change.signatures)
 
     def announce_key(
         self, height: Height, index: int, at: Micros, signed: SignedTransaction, change: KeyChange
     ) -> list[BorderEvent]:
         """If this ledger is the identity registry, notify the other ledgers of the key change that this entry made."""
-        notice = self.identities.notice_of(change)
+        notice = self.identities.build_key_notice(change)
         entry = _Entry(signed, EntryAt(height, index, signed.digest, signed.content.office), "", at)
         return [] if notice is None else self._announce(entry, "key", notice)
 
@@ -275,9 +284,9 @@ class Border:
 
     # ---- send, take and settle -------------------------------------------------------------------
 
-    def _send(self, entry: _Entry, end: LinkEnd, act: Send) -> ExecutionResult:
+    def _send(self, entry: _Entry, end: LinkEnd, act: SendPacket) -> ExecutionResult:
         link = end.link
-        if reason := end.inbox.refusal(entry.at):
+        if reason := end.inbox.find_refusal(entry.ledger_time):
             return self._close(entry, Refused(reason), act.right), ()
         needs_hashlock = link.hash_lock and act.kind == "title"
         if bool(act.hashlock) != needs_hashlock:
@@ -286,12 +295,12 @@ class Border:
         request: OutgoingRequest | None = None
         notice: Decision | None = None
         if act.kind == "decision":
-            decision = self.following.decision(act.entry)
+            decision = self.decision_follower.build_notice(act.entry)
             if isinstance(decision, str):
                 return self._close(entry, Refused(decision)), ()
             notice = decision
         elif act.kind in CARGO_BY_PACKET_KIND:
-            result = self._exchange.send(act, CARGO_BY_PACKET_KIND[act.kind], entry.place)
+            result = self._exchange.judge_outgoing(act, CARGO_BY_PACKET_KIND[act.kind], entry.position)
             if isinstance(result, Refused):
                 return self._close(entry, result, act.right), ()
             request = result
@@ -301,23 +310,23 @@ class Border:
         packet = Packet(
             number=len(end.outbox.items),
             link=link.id,
-            sender=link.here,
+            sender=link.local_ledger,
             kind=act.kind,
-            from_office=entry.place.office,
+            from_office=entry.position.office,
             to_office=act.to_office,
-            expires_at=entry.at + link.expires_us,
+            expires_at=entry.ledger_time + link.expires_us,
             dossier=request.dossier if request else None,
             hashlock=act.hashlock,
             notice=notice,
         )
         if request is not None:
             is_title_or_licence = act.kind == "title" or request.licence is not None
-            if is_title_or_licence and link.id in self._registers.neighbours.shares:
+            if is_title_or_licence and link.id in self._registers.neighbours.shared_groups_by_link:
                 return self._send_with_items(entry, end, packet, request)
         if size_bytes(packet) > MAX_PACKET_BYTES:
             return self._close(entry, Refused("packet-too-long"), act.right), ()
 
-        event = end.post(self._registers, entry.stamp, packet)
+        event = end.send_packet(self._registers, entry.stamp, packet)
         self._sharing.note_dossier(packet)
         return self._close(entry, request.ruling if request else None, packet.right), (event,)
 
@@ -333,27 +342,29 @@ class Border:
         if size_bytes((packet, reference, request.licence)) > MAX_PACKET_BYTES - PIECE_BYTES:
             return self._close(entry, Refused("packet-too-long"), right_id), ()
 
-        receipt = self._exchange.close(
-            entry.place, entry.signed, right_id, NO_OFFICE, RequestDecision(request.ruling), None, reference
+        receipt = self._exchange.close_entry(
+            entry.position, entry.signed, right_id, NO_OFFICE, RequestDecision(request.ruling), None, reference
         )
         if packet.hashlock:
-            packet_event = end.post(self._registers, entry.stamp, packet)
+            packet_event = end.send_packet(self._registers, entry.stamp, packet)
             item_events = self._sharing.send_updates(end, strip_entry_from_stamp(entry.stamp), right_id)
             return receipt, (packet_event, *item_events)
-        return receipt, tuple(self._sharing.request(end, entry.stamp, right_id, packet, reference, request.licence))
+        return receipt, tuple(
+            self._sharing.send_request(end, entry.stamp, right_id, packet, reference, request.licence)
+        )
 
-    def _receive(self, entry: _Entry, end: LinkEnd, act: Take | Settle) -> ExecutionResult:
+    def _receive(self, entry: _Entry, end: LinkEnd, act: TakePacket | SettlePacket) -> ExecutionResult:
         """Verify a submitted proof, and process the packet, reply or handover that it proves."""
         try:
             proof = decode(act.proof, Proof)
         except EncodingError:
             return self._refuse_proof(entry, "proof-unreadable")
         item = proof.item
-        if isinstance(item, Reply) != isinstance(act, Settle):
+        if isinstance(item, Reply) != isinstance(act, SettlePacket):
             return self._refuse_proof(entry, "proof-unreadable")
-        if self._sharing.is_too_early(end.link.id, get_news(item)):
+        if self._sharing.is_too_early(end.link.id, get_record_update(item)):
             return self._refuse_proof(entry, "out-of-order")
-        if reason := end.inbox.admit(proof, entry.at):
+        if reason := end.inbox.admit(proof, entry.ledger_time):
             return self._refuse_proof(entry, reason)
 
         match item:
@@ -363,19 +374,19 @@ class Border:
                 return self._settle(entry, end, item, proof)
             case Handover(_, signers):
                 receipt = self._close(entry, None)
-                if not end.inbox.follow(signers):
+                if not end.inbox.accept_handover(signers):
                     return receipt, ()
                 return receipt, (MembersBelieved(*entry.stamp[:4], signers.epoch, signers.offices, proof.signers),)
 
     def _take(self, entry: _Entry, end: LinkEnd, packet: Packet, proof: Proof) -> ExecutionResult:
         """Copy the packet's record items, then answer the packet or hold it for a clerk's review."""
-        copied, copy_events = self._sharing.copy(entry.stamp, entry.place, packet)
+        copied, copy_events = self._sharing.store_update(entry.stamp, entry.position, packet)
         needs_review = packet.kind == "extension" and packet.to_office in end.link.reviewers
         has_valid_items = copied is not None and not copied.reason
-        if needs_review and has_valid_items and not is_late(packet, entry.at):
+        if needs_review and has_valid_items and not is_packet_expired(packet, entry.ledger_time):
             end.in_review[packet.number] = packet
             self._reviews.append(_build_review_entry(packet))
-            receipt = self._exchange.close(entry.place, entry.signed, packet.right, NO_OFFICE, None, copied)
+            receipt = self._exchange.close_entry(entry.position, entry.signed, packet.right, NO_OFFICE, None, copied)
             event = PacketHeld(
                 *entry.stamp, *get_packet_event_fields(packet), packet.to_office, proof.head.epoch, proof.signers
             )
@@ -384,17 +395,17 @@ class Border:
         receipt, events = self._answer(entry, end, packet, copied, proof)
         return receipt, (*copy_events, *events)
 
-    def take_reviews(self) -> list[Open]:
+    def drain_review_entries(self) -> list[OpenLock]:
         """Return, for each extension held since the last call, the entry that its office submits after the review."""
         reviews = self._reviews
         self._reviews = []
         return reviews
 
-    def _end_review(self, entry: _Entry, end: LinkEnd, act: Open) -> ExecutionResult:
+    def _end_review(self, entry: _Entry, end: LinkEnd, act: OpenLock) -> ExecutionResult:
         packet = end.in_review[act.packet.number]
         if act != _build_review_entry(packet):
             return self._close(entry, Refused("unknown-packet")), ()
-        if entry.place.office != packet.to_office:
+        if entry.position.office != packet.to_office:
             return self._close(entry, Refused("not-designated"), packet.right), ()
         return self._answer(entry, end, end.in_review.pop(packet.number), CopyResult(), None)
 
@@ -405,7 +416,7 @@ class Border:
         further_events: Sequence[ExecutionEvent] = ()
         decision: RequestDecision | None
         if proof is None:
-            decision = self._exchange.judge(packet, entry.place)
+            decision = self._exchange.judge_incoming(packet, entry.position)
         elif packet.notice is not None:
             refusal, further_events = self._take_notice(entry, end.link, packet)
             decision = RequestDecision(refusal) if refusal else None
@@ -415,19 +426,19 @@ class Border:
             decision = self._judge(entry, packet, copied)
         reason = decision.ruling.reason if decision else ""
         right_id = packet.right
-        self._registers.shown_by_others.add(right_id)
+        self._registers.rights_known_elsewhere.add(right_id)
 
         # A plain reply is appended before the entry is recorded. One that may carry record items is appended after.
         reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)
         border_stamp = strip_entry_from_stamp(entry.stamp)
-        is_plain_reply = copied is None or bool(copied.reason) or right_id not in self._registers.records
+        is_plain_reply = copied is None or bool(copied.reason) or right_id not in self._registers.shared_records
         if is_plain_reply:
-            end.put(self._registers, entry.stamp, reply)
-        receipt = self._exchange.close(
-            entry.place, entry.signed, right_id, packet.to_office, decision, copied, get_request_reference(packet)
+            end.append_item(self._registers, entry.stamp, reply)
+        receipt = self._exchange.close_entry(
+            entry.position, entry.signed, right_id, packet.to_office, decision, copied, get_request_reference(packet)
         )
         if not is_plain_reply:
-            reply, further_events = self._sharing.reply(end, border_stamp, right_id, reply)
+            reply, further_events = self._sharing.send_reply(end, border_stamp, right_id, reply)
 
         if packet.kind == "edition" and not reason:
             self._sharing.note_edition(end.link.id)
@@ -443,16 +454,16 @@ class Border:
 
     def _judge(self, entry: _Entry, packet: Packet, copied: CopyResult | None = None) -> RequestDecision | None:
         """Decide on the packet's request. Return None for a valid packet that carries no request."""
-        if is_late(packet, entry.at):
+        if is_packet_expired(packet, entry.ledger_time):
             return RequestDecision(Refused("too-late"))
         if copied is not None and copied.reason:
             return RequestDecision(Refused(copied.reason))
-        if packet.kind in {"items", "again"} and packet.link not in self._registers.neighbours.shares:
+        if packet.kind in {"items", "again"} and packet.link not in self._registers.neighbours.shared_groups_by_link:
             return RequestDecision(Refused("other-mechanism"))
         if packet.kind in {"heartbeat", *AUTOMATIC_PACKET_KINDS}:
             return None if packet.dossier is None else RequestDecision(Refused("unreadable"))
 
-        decision = self._exchange.judge(packet, entry.place)
+        decision = self._exchange.judge_incoming(packet, entry.position)
         if not isinstance(decision.ruling, Refused):
             self._sharing.note_dossier(packet)
         return decision
@@ -460,11 +471,11 @@ class Border:
     def _settle(self, entry: _Entry, end: LinkEnd, reply: Reply, proof: Proof) -> ExecutionResult:
         """Process the reply to a packet of this ledger. Its record items count even if the packet was released."""
         packet = end.unsettled.get(reply.answers)
-        copied, copy_events = self._sharing.copy(entry.stamp, entry.place, reply)
+        copied, copy_events = self._sharing.store_update(entry.stamp, entry.position, reply)
         if packet is None or packet.digest != reply.packet:
             right_id = RightId(copy_events[0].right) if copy_events else NO_RIGHT
             decision = RequestDecision(Refused("unknown-packet"))
-            receipt = self._exchange.close(entry.place, entry.signed, right_id, NO_OFFICE, decision, copied)
+            receipt = self._exchange.close_entry(entry.position, entry.signed, right_id, NO_OFFICE, decision, copied)
             return receipt, (*copy_events, ProofRefused(*entry.stamp, "unknown-packet"))
 
         del end.unsettled[reply.answers]
@@ -479,9 +490,9 @@ class Border:
         if number not in end.unsettled:
             return self._close(entry, Refused("unknown-packet")), ()
         packet = end.unsettled[number]
-        if format_release_version(end.link.id, number) not in self._adopted:
+        if format_release_version(end.link.id, number) not in self._adopted_versions:
             return self._close(entry, Refused("not-released"), packet.right), ()
-        if self._registers.has(clauses.SHARED_RECORDS) and not is_late(packet, entry.at):
+        if self._registers.has(clauses.SHARED_RECORDS) and not is_packet_expired(packet, entry.ledger_time):
             return self._close(entry, Refused("not-expired"), packet.right), ()
 
         del end.unsettled[number]
@@ -497,10 +508,16 @@ class Border:
         copied: CopyResult | None = None,
     ) -> ExecutionResult:
         """Record the outcome of a packet that this ledger sent. `reason` is empty if the peer accepted it."""
-        decision = self._exchange.answered(packet, packet.right, reason, entry.place)
+        decision = self._exchange.judge_reply(packet, packet.right, reason, entry.position)
         event = PacketSettled(*entry.stamp, *get_packet_event_fields(packet), packet.to_office, reason, epoch, signers)
-        receipt = self._exchange.close(
-            entry.place, entry.signed, packet.right, packet.from_office, decision, copied, get_request_reference(packet)
+        receipt = self._exchange.close_entry(
+            entry.position,
+            entry.signed,
+            packet.right,
+            packet.from_office,
+            decision,
+            copied,
+            get_request_reference(packet),
         )
         return receipt, (event,)
 
@@ -510,19 +527,21 @@ class Border:
         self, entry: _Entry, link: Link, packet: Packet
     ) -> tuple[Refused | None, Sequence[ExecutionEvent]]:
         """Apply the peer's notice of a decision, a key or a holder. Return the refusal, if any, and the events."""
-        if is_late(packet, entry.at):
+        if is_packet_expired(packet, entry.ledger_time):
             return Refused("too-late"), ()
         match packet.notice:
             case Decision() as decision if packet.kind == "decision":
-                if reason := self.following.follow(link, decision, entry.place.height):
+                if reason := self.decision_follower.follow(link, decision, entry.position.height):
                     return Refused(reason), ()
                 return None, ()
-            case KeyNotice() | HolderNotice() if link.registry != link.peer:
+            case KeyNotice() | HolderNotice() if link.registry != link.peer_ledger:
                 return Refused("not-the-registry"), ()
             case KeyNotice() as notice if packet.kind == "key":
-                return None, self.identities.take_key(notice, entry.place.height)
+                return None, self.identities.apply_key_notice(notice, entry.position.height)
             case HolderNotice() as notice if packet.kind == "holder":
-                return None, [_build_holder_event(entry, record) for record in self.identities.take_holders(notice)]
+                return None, [
+                    _build_holder_event(entry, record) for record in self.identities.apply_holder_notice(notice)
+                ]
             case _:
                 return Refused("unreadable"), ()
 
@@ -530,7 +549,7 @@ class Border:
         """Enrol, merge or split holders on the identity registry, and notify the other ledgers."""
         if not self.identities.is_registry:
             return self._close(entry, Refused("not-the-registry")), ()
-        result = self.identities.holders.enter(entry.place.office, act)
+        result = self.identities.holders.execute(entry.position.office, act)
         if isinstance(result, str):
             return self._close(entry, Refused(result)), ()
         if not result:
@@ -546,10 +565,10 @@ class Border:
         """Append a notice to the outbox of every link. On a link that is asleep or stopped, it waits there."""
         events: list[BorderEvent] = []
         for end in self._ends.values():
-            if isinstance(notice, KeyNotice) and notice.office not in end.link.registered:
+            if isinstance(notice, KeyNotice) and notice.office not in end.link.common_members:
                 continue
-            packet = replace(end.next_packet(kind), from_office=entry.place.office, notice=notice)
-            events.append(end.post(self._registers, replace(entry, link=end.link.id).stamp, packet))
+            packet = replace(end.build_next_packet(kind), from_office=entry.position.office, notice=notice)
+            events.append(end.send_packet(self._registers, replace(entry, link=end.link.id).stamp, packet))
         return events
 
     # ---- hash locks ------------------------------------------------------------------------------
@@ -557,7 +576,7 @@ class Border:
     def _lock(self, entry: _Entry, end: LinkEnd, packet: Packet) -> Receipt:
         """Lock an incoming title. The law is checked now, so that the owner need not reveal the secret in vain."""
         reason = end.locks.check_lock(packet)
-        if not reason and entry.place.office != packet.to_office:
+        if not reason and entry.position.office != packet.to_office:
             reason = "not-designated"
         if not reason:
             decision = self._judge(entry, packet)
@@ -572,9 +591,9 @@ class Border:
 
     def _open(self, entry: _Entry, end: LinkEnd, packet: Packet, secret: bytes) -> ExecutionResult:
         """Open a hash lock. The sender then settles the packet; the receiver takes it."""
-        if reason := end.locks.open(packet, secret, entry.at):
+        if reason := end.locks.open(packet, secret, entry.ledger_time):
             return self._close(entry, Refused(reason), packet.right), ()
-        if packet.sender == end.link.here:
+        if packet.sender == end.link.local_ledger:
             return self._record_answer(entry, packet, "" if secret else "too-late")
 
         decision = self._judge(entry, packet)
@@ -583,7 +602,9 @@ class Border:
         event = PacketTaken(
             *entry.stamp, *get_packet_event_fields(packet), packet.to_office, packet.expires_at, reason, -1, 0, ()
         )
-        return self._exchange.close(entry.place, entry.signed, packet.right, packet.to_office, decision), (event,)
+        return self._exchange.close_entry(entry.position, entry.signed, packet.right, packet.to_office, decision), (
+            event,
+        )
 
     # ---- results ---------------------------------------------------------------------------------
 
@@ -592,13 +613,13 @@ class Border:
 
     def _close(self, entry: _Entry, ruling: Ruling | None, right: RightId = NO_RIGHT) -> Receipt:
         """Record the entry's result in the registers and return its receipt."""
-        return self._registers.close_entry(entry.place, entry.signed, right, entry.place.office, ruling)
+        return self._registers.close_entry(entry.position, entry.signed, right, entry.position.office, ruling)
 
 
-def _build_review_entry(packet: Packet) -> Open:
+def _build_review_entry(packet: Packet) -> OpenLock:
     """Build the entry that ends a packet's review. It omits the record items, which were copied on arrival."""
     assert isinstance(packet, SharingPacket), packet
-    return Open(packet.link, replace(packet, news=News(packet.right, -1, 0, 1, encode_items([]))))
+    return OpenLock(packet.link, replace(packet, news=News(packet.right, -1, 0, 1, encode_items([]))))
 
 
 def _decode_act(signed: SignedTransaction) -> BorderAct | None:

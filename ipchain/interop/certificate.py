@@ -25,10 +25,10 @@ from ipchain.encoding import encode, size_bytes
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.roster import Membership
-from ipchain.ledger.block import Block, Header, batch_digest
+from ipchain.ledger.block import Block, Header, compute_batch_digest
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.key_registry import KeyRegistry
-from ipchain.ledger.merkle import compute_audit_path, is_member
+from ipchain.ledger.merkle import compute_audit_path, verify_audit_path
 from ipchain.ledger.transaction import SignedTransaction, is_signed_by_its_office
 from ipchain.names import Digest, Height, Micros, OfficeId
 
@@ -78,7 +78,7 @@ class Certificate(Struct, frozen=True, array_like=True, tag=6):
         return replace(self, vouchers=tuple(sorted({**dict(self.vouchers), office: signature}.items())))
 
 
-def vouch(block: Digest, index: int, signer: Signer) -> bytes:
+def sign_voucher(block: Digest, index: int, signer: Signer) -> bytes:
     """Sign a member's statement that the entry at `index` of the block with this hash took effect."""
     return signer.sign(VOUCHER_PURPOSE, encode((block, index)))
 
@@ -98,7 +98,7 @@ def issue_certificate(
         path=compute_audit_path(bodies, index),
         proof=proof,
         signature=signer.sign(PURPOSE, block.header.digest),
-        vouchers=((signer.office, vouch(block.header.digest, index, signer)),) if vouches else (),
+        vouchers=((signer.office, sign_voucher(block.header.digest, index, signer)),) if vouches else (),
     )
 
 
@@ -128,7 +128,7 @@ def check_certificate(
     current_members = issuers or members
     if certificate.issuer not in current_members and certificate.issuer not in other_issuers:
         return ISSUER_UNKNOWN
-    verify_with_current_key = verifier.verify if keys is None else partial(keys.vouches, verifier)
+    verify_with_current_key = verifier.verify if keys is None else partial(keys.verify_with_current_key, verifier)
     if not verify_with_current_key(certificate.issuer, PURPOSE, header.digest, certificate.signature):
         return ISSUER_NOT_SIGNED
 
@@ -137,16 +137,16 @@ def check_certificate(
     try:
         if not is_signed_by_its_office(certificate.entry, block_verifier):
             return ENTRY_NOT_SIGNED
-        if keys is not None and keys.fault(certificate.entry.content, header.height):
+        if keys is not None and keys.find_key_fault(certificate.entry.content, header.height):
             return ENTRY_NOT_SIGNED
     except EncodingError:
         return ENTRY_NOT_SIGNED
 
-    if not is_member(
+    if not verify_audit_path(
         certificate.entry.body, certificate.index, header.entry_count, certificate.path, header.entries_root
     ):
         return NOT_IN_BLOCK
-    if batch_digest(certificate.proposer, certificate.proposed_at, header.entries_root) != header.batch:
+    if compute_batch_digest(certificate.proposer, certificate.proposed_at, header.entries_root) != header.batch:
         return BATCH_NOT_IN_HEADER
 
     tolerates_byzantine = needs_quorum and not trusts_members
@@ -155,7 +155,7 @@ def check_certificate(
         return NOT_DECIDED
     if tolerates_byzantine and type(certificate.proof) in _NON_BYZANTINE_PROOFS:
         return NOT_DECIDED
-    if header.height <= own_chain.height and own_chain.at(header.height).header.digest != header.digest:
+    if header.height <= own_chain.height and own_chain.get_block(header.height).header.digest != header.digest:
         return OTHER_LEDGER
 
     vouching_offices = [office for office, _ in certificate.vouchers]

@@ -37,10 +37,10 @@ MAX_FILE_BYTES: Final = 1024 * 1024
 """The size limit of a certificate file or a keys file."""
 
 NO_CERTIFICATE: Final = "no-certificate"
-SEVERAL: Final = "several-certificates"
+SEVERAL_CERTIFICATES: Final = "several-certificates"
 TOO_LARGE: Final = "too-large"
 OTHER_VERSION: Final = "other-version"
-CUT_SHORT: Final = "cut-short"
+FILE_TRUNCATED: Final = "cut-short"
 DAMAGED: Final = "damaged"
 
 _BEGIN: Final = "-----BEGIN IPCHAIN CERTIFICATE-----"
@@ -51,7 +51,7 @@ _LINE_END: Final = re.compile(r"[\r\n]+")
 _MARGIN_CHARACTERS: Final = "> \t\xa0"
 
 
-class NotRead(IpchainError):
+class UnreadableCertificate(IpchainError):
     """The bytes cannot be read as a certificate. `reason` is the reason code."""
 
     def __init__(self, reason: str) -> None:
@@ -59,7 +59,7 @@ class NotRead(IpchainError):
         self.reason = reason
 
 
-class Extract(Struct, frozen=True, array_like=True, tag=470, forbid_unknown_fields=True):
+class CertificateExtract(Struct, frozen=True, array_like=True, tag=470, forbid_unknown_fields=True):
     """A register extract: the state of a right in the issuer's ledger at `height`, on the legal date `day`.
 
     `day` is a date's ordinal. `interests` are pledges, seizures and insolvencies, each as kind and holder.
@@ -83,7 +83,7 @@ class CertificateFile(Struct, frozen=True):
 
     network: str
     certificate: Certificate
-    extract: Extract
+    extract: CertificateExtract
     signature: bytes
 
     @property
@@ -96,13 +96,13 @@ class CertificateFile(Struct, frozen=True):
         return replace(self, certificate=self.certificate.with_voucher(office, signature))
 
 
-class _Written(Struct, frozen=True, array_like=True, tag=471, forbid_unknown_fields=True):
+class _FileBody(Struct, frozen=True, array_like=True, tag=471, forbid_unknown_fields=True):
     """The encoded body of the file. `proof` names the consensus model of the certificate's proof, or is empty."""
 
     network: str
     proof: str
     certificate: bytes
-    extract: Extract
+    extract: CertificateExtract
     signature: bytes
 
 
@@ -116,7 +116,7 @@ def attach_extract(
 ) -> CertificateFile:
     """Combine the certificate with an extract from this view of the right, and sign both as the issuer."""
     interests = tuple((interest.sort, interest.holder) for interest, _ in view.interests)
-    extract = Extract(
+    extract = CertificateExtract(
         height=height,
         day=on.toordinal(),
         right=view.right,
@@ -136,28 +136,28 @@ def attach_extract(
 def format_certificate(file: CertificateFile) -> bytes:
     """Return the bytes of the file: ASCII in short lines."""
     model = next(name for name, proof_type in _PROOF_TYPES.items() if type(file.certificate.proof) is proof_type)
-    body = _Written(file.network, model, encode(file.certificate), file.extract, file.signature)
+    body = _FileBody(file.network, model, encode(file.certificate), file.extract, file.signature)
     text = base64.b64encode(encode(body)).decode()
     lines = (text[start : start + _LINE_LENGTH] for start in range(0, len(text), _LINE_LENGTH))
     return "\n".join((_BEGIN, _VERSION, *lines, _END, "")).encode()
 
 
 def read_certificate(raw: bytes) -> CertificateFile:
-    """Parse the single certificate in these bytes. Raises NotRead."""
+    """Parse the single certificate in these bytes. Raises UnreadableCertificate."""
     if len(raw) > MAX_FILE_BYTES:
-        raise NotRead(TOO_LARGE)
+        raise UnreadableCertificate(TOO_LARGE)
     text = _extract_base64(decode_text(raw))
 
     try:
         body_bytes = base64.b64decode(text, validate=True)
-        body = decode(body_bytes, _Written)
+        body = decode(body_bytes, _FileBody)
         typed_certificate = decode(body.certificate, _define_certificate_type(body.proof))
         certificate = Certificate(*astuple(typed_certificate))
     except (ValueError, KeyError, EncodingError, MemoryError) as error:  # an array may claim any length
-        raise NotRead(DAMAGED) from error
+        raise UnreadableCertificate(DAMAGED) from error
     is_canonical = base64.b64encode(body_bytes).decode() == text
     if not is_canonical or certificate.header.height < 1:
-        raise NotRead(DAMAGED)
+        raise UnreadableCertificate(DAMAGED)
     return CertificateFile(body.network, certificate, body.extract, body.signature)
 
 
@@ -166,13 +166,13 @@ def _extract_base64(text: str) -> str:
     stripped_lines = (line.strip(_MARGIN_CHARACTERS) for line in _LINE_END.split(text))
     lines = [line for line in stripped_lines if line]
     if lines.count(_BEGIN) != 1:
-        raise NotRead(SEVERAL if _BEGIN in lines else NO_CERTIFICATE)
+        raise UnreadableCertificate(SEVERAL_CERTIFICATES if _BEGIN in lines else NO_CERTIFICATE)
 
     lines = lines[lines.index(_BEGIN) + 1 :]
     if _END not in lines:
-        raise NotRead(CUT_SHORT)
+        raise UnreadableCertificate(FILE_TRUNCATED)
     if lines[0] != _VERSION:
-        raise NotRead(OTHER_VERSION if re.fullmatch(r"Version: [0-9]+", lines[0]) else DAMAGED)
+        raise UnreadableCertificate(OTHER_VERSION if re.fullmatch(r"Version: [0-9]+", lines[0]) else DAMAGED)
     return "".join(lines[1 : lines.index(_END)]).replace(" ", "")
 
 

@@ -20,7 +20,7 @@ from msgspec import Meta, Struct
 from ipchain.consensus.catalogue import MODELS, certified_by
 from ipchain.consensus.quorum import weak_certificate
 from ipchain.encoding import encode
-from ipchain.identity.key_history import KeyHistory, Tenure
+from ipchain.identity.key_history import KeyHistory, KeyTenure
 from ipchain.identity.keys import forged_one_by_one, is_signed_with_key
 from ipchain.identity.purposes import KeyRole, get_key_role
 from ipchain.identity.roster import Member, Membership, Roster
@@ -44,7 +44,7 @@ _Block = Annotated[int, Meta(ge=0, lt=1 << 62)]
 _Code = Annotated[OfficeId, Meta(pattern=r"^[A-Z]{2}\Z")]
 
 
-class Seats(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+class ValidatorSet(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     """The members who decide from this block on, with their voting weights. Only the model `hub` has a hub."""
 
     from_block: _Block
@@ -52,8 +52,8 @@ class Seats(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True)
     hub: _Code | None = None
 
 
-class Key(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """A public key in hexadecimal, with the fields of its `Tenure`.
+class PublicKeyRecord(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    """A public key in hexadecimal, with the fields of its `KeyTenure`.
 
     `retired` marks an event key that was replaced as planned, if every later replacement by its office was planned too.
     """
@@ -80,11 +80,11 @@ class ConsortiumKeys(Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     network: str
     model: Literal["raft", "pbft", "hotstuff", "tendermint", "authority", "hub"]
     height: _Block | None = None
-    members: tuple[Seats, ...]
+    members: tuple[ValidatorSet, ...]
     other_members: tuple[_Code, ...] = ()
     former_other_members: tuple[_Code, ...] = ()
     refounded_after: tuple[_Block, ...] = ()
-    keys: tuple[Key, ...]
+    keys: tuple[PublicKeyRecord, ...]
 
     def __post_init__(self) -> None:
         first_blocks = [seats.from_block for seats in self.members]
@@ -92,63 +92,63 @@ class ConsortiumKeys(Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
             raise ValueError("'members' must begin with block 1 and rise")
 
     @property
-    def is_of_a_run(self) -> bool:
+    def is_simulated(self) -> bool:
         """True for a simulated network, whose secret keys derive from a seed, so that anybody can sign with them."""
         return self.network.startswith(SIMULATED)
 
-    def seats_at(self, height: Height) -> Seats:
+    def get_validator_set(self, height: Height) -> ValidatorSet:
         """Return the members who decide the block at this height (>= 1)."""
         return next(seats for seats in reversed(self.members) if seats.from_block <= height)
 
-    def history(self) -> KeyHistory:
+    def build_history(self) -> KeyHistory:
         """Build the history of the keys by office and role."""
-        tenures = defaultdict[tuple[OfficeId, KeyRole], list[Tenure]](list)
+        tenures = defaultdict[tuple[OfficeId, KeyRole], list[KeyTenure]](list)
         for key in self.keys:
-            tenure = Tenure(
+            tenure = KeyTenure(
                 key=bytes.fromhex(key.key),
                 from_height=key.from_block,
                 until_height=key.until_block,
-                revoked=key.revoked,
+                is_revoked=key.revoked,
                 contested_after=key.contested_after,
             )
             tenures[key.office, key.role].append(tenure)
         return KeyHistory(self.network, {owner: tuple(periods) for owner, periods in tenures.items()})
 
 
-def list_seats(roster: Roster) -> Iterator[Seats]:
+def iter_validator_sets(roster: Roster) -> Iterator[ValidatorSet]:
     """Yield each successive membership of the roster."""
     height: Height | None = 0
     while height is not None:
-        yield Seats(height + 1, {member.office: member.weight for member in roster.at(height).members})
+        yield ValidatorSet(height + 1, {member.office: member.weight for member in roster.at(height).members})
         height = roster.until(height)
 
 
-def list_public_keys(history: KeyHistory) -> Iterator[Key]:
+def list_public_keys(history: KeyHistory) -> Iterator[PublicKeyRecord]:
     """Yield the keys in the history that sign votes and certificates."""
     for office in sorted({office for office, _ in history.tenures}):
         for role in (KeyRole.CONSENSUS, KeyRole.EVENT):
             tenures = history.tenures[office, role]
             for index, tenure in enumerate(tenures):
-                yield Key(
+                yield PublicKeyRecord(
                     office=office,
                     role=role,
                     key=tenure.key.hex(),
                     from_block=tenure.from_height,
                     until_block=tenure.until_height,
-                    revoked=tenure.revoked,
+                    revoked=tenure.is_revoked,
                     contested_after=tenure.contested_after,
                     retired=role is KeyRole.EVENT and _is_retired(tenure, tenures[index + 1 :]),
                 )
 
 
-def _is_retired(tenure: Tenure, later_tenures: Sequence[Tenure]) -> bool:
+def _is_retired(tenure: KeyTenure, later_tenures: Sequence[KeyTenure]) -> bool:
     """Return whether this key was replaced as planned, and no later key was lost or revoked.
 
     A later theft matters because the thief may have found the old keys beside the new one.
     """
-    if not later_tenures or tenure.revoked:
+    if not later_tenures or tenure.is_revoked:
         return False
-    return all(later.succeeds and not later.revoked for later in later_tenures)
+    return all(later.is_signed_by_predecessor and not later.is_revoked for later in later_tenures)
 
 
 def format_keys_file(keys: ConsortiumKeys) -> bytes:
@@ -156,7 +156,7 @@ def format_keys_file(keys: ConsortiumKeys) -> bytes:
     return msgspec.json.format(msgspec.json.encode(keys), indent=2) + b"\n"
 
 
-def read_keys(raw: bytes) -> ConsortiumKeys:
+def parse_keys_file(raw: bytes) -> ConsortiumKeys:
     """Parse a keys file. Raises msgspec.DecodeError."""
     return msgspec.json.decode(decode_text(raw), type=ConsortiumKeys)
 
@@ -167,12 +167,12 @@ def check_certificate_file(file: CertificateFile, keys: ConsortiumKeys) -> str:
         return OTHER_NETWORK
     if reason := _check_with_any_key(file, keys):
         return reason
-    if reason := find_contradiction(file, of_a_run=keys.is_of_a_run):
+    if reason := find_contradiction(file, of_a_run=keys.is_simulated):
         return reason
 
     cert = file.certificate
     current_weights = keys.members[-1].weights
-    current_keys = _FilteredVerifier(keys.history(), lambda tenure: tenure.until_height is None)
+    current_keys = _FilteredVerifier(keys.build_history(), lambda tenure: tenure.until_height is None)
     if cert.issuer not in current_weights and cert.issuer not in keys.other_members:
         return SIGNER_CHANGED
     if not current_keys.verify(cert.issuer, certificate.PURPOSE, cert.header.digest, cert.signature):
@@ -194,7 +194,7 @@ def list_valid_vouchers(file: CertificateFile, keys: ConsortiumKeys) -> tuple[Of
     accepted_keys = tuple(
         key for key in keys.keys if key.until_block is None or (key.retired and key.until_block > header.height)
     )
-    accepted_history = msgspec.structs.replace(keys, keys=accepted_keys).history()
+    accepted_history = msgspec.structs.replace(keys, keys=accepted_keys).build_history()
     verifier = _FilteredVerifier(accepted_history, lambda _: True)
 
     statement = encode((header.digest, file.certificate.index))
@@ -211,10 +211,10 @@ def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
     cert = file.certificate
     model = MODELS[keys.model]
     height = cert.header.height
-    any_key = _FilteredVerifier(keys.history(), lambda _: True)
+    any_key = _FilteredVerifier(keys.build_history(), lambda _: True)
     reason = certificate.check_certificate(
         cert,
-        _build_membership(keys.seats_at(height).weights),
+        _build_membership(keys.get_validator_set(height).weights),
         any_key,
         Chain(),
         needs_quorum=model.proves,
@@ -234,7 +234,7 @@ def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
     expected_proof_type = model.certificate.struct if model.certificate else type(None)
     if type(cert.proof) is not expected_proof_type:
         return certificate.NOT_DECIDED
-    if keys.model == "hub" and certified_by(cert.proof) != (keys.seats_at(height).hub,):
+    if keys.model == "hub" and certified_by(cert.proof) != (keys.get_validator_set(height).hub,):
         return certificate.NOT_DECIDED
     if not any_key.verify(cert.issuer, certificate_file.PURPOSE, file.statement, file.signature):
         return EXTRACT_NOT_SIGNED
@@ -246,16 +246,16 @@ def _build_membership(weights: dict[OfficeId, int]) -> Membership:
 
 
 class _FilteredVerifier(Struct, frozen=True):
-    """A `keys.Verifier` that accepts those keys of a history for which `counts` returns True."""
+    """A `keys.Verifier` that accepts those keys of a history for which `is_accepted` returns True."""
 
     history: KeyHistory
-    counts: Callable[[Tenure], bool]
+    is_accepted: Callable[[KeyTenure], bool]
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         return any(
             is_signed_with_key(tenure.key, self.history.network, office, purpose, statement, signature)
             for tenure in self.history.tenures.get((office, get_key_role(purpose)), ())
-            if self.counts(tenure)
+            if self.is_accepted(tenure)
         )
 
     def forged(
@@ -266,5 +266,6 @@ class _FilteredVerifier(Struct, frozen=True):
     def about(self, height: Height) -> "_FilteredVerifier":
         """Accept the keys valid at this height, and later ones unless revoked. See `key_history.HistoricalVerifier`."""
         return _FilteredVerifier(
-            self.history, lambda tenure: tenure.holds_at(height) or (tenure.from_height > height and not tenure.revoked)
+            self.history,
+            lambda tenure: tenure.is_valid_at(height) or (tenure.from_height > height and not tenure.is_revoked),
         )

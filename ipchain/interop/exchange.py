@@ -14,7 +14,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import EncodingError
-from ipchain.interop.packets import NO_OFFICE, News, Packet, PacketKind, Send, SharingPacket
+from ipchain.interop.packets import NO_OFFICE, News, Packet, PacketKind, SendPacket, SharingPacket
 from ipchain.interop.publishing import PieceAssembler
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId, RightId
@@ -27,7 +27,14 @@ from ipchain.rights.requests import OutgoingRequest, RequestDecision
 from ipchain.rights.ruling import Entered, Refused
 from ipchain.rights.view import EntryAt
 
-NOT_JUDGED: Final = {"too-late", "unreadable", "unknown-office", "office-suspended", "other-mechanism", "right-exists"}
+FORMAL_REFUSALS: Final = {
+    "too-late",
+    "unreadable",
+    "unknown-office",
+    "office-suspended",
+    "other-mechanism",
+    "right-exists",
+}
 """The reasons for refusing a packet before any law is applied to it."""
 
 CARGO_BY_PACKET_KIND: Final[dict[PacketKind, Cargo]] = {
@@ -45,14 +52,14 @@ It still accepts the `send` of an extension, and of a licence that was entered u
 
 
 class CopyResult(Struct, frozen=True):
-    """The record `items` received, and the `newer` ones that were stored; or the `reason` for storing none."""
+    """The record `items` received and the `newer_items` that were stored, or the `reason` for storing none."""
 
     items: tuple[RecordItem, ...] = ()
-    newer: tuple[RecordItem, ...] = ()
+    newer_items: tuple[RecordItem, ...] = ()
     reason: str = ""
 
 
-class Exchange:
+class RecordExchange:
     """Applies the traffic of all links to one office's replica of the registers."""
 
     __slots__ = ("_pieces", "_registers", "_source_links")
@@ -63,20 +70,20 @@ class Exchange:
         self._source_links: dict[tuple[RightId, Key], str] = {}
         """The link over which each stored item arrived."""
 
-    def send(self, act: Send, cargo: Cargo, at: EntryAt) -> OutgoingRequest | Refused:
+    def judge_outgoing(self, act: SendPacket, cargo: Cargo, at: EntryAt) -> OutgoingRequest | Refused:
         """Decide whether an outgoing request may be sent."""
         registers = self._registers
-        case = registers.case(at.office, at)
-        shares = registers.neighbours.shares.get(act.link)
+        case = registers.build_rule_context(at.office, at)
+        shares = registers.neighbours.shared_groups_by_link.get(act.link)
         if shares is not None:
-            request = requests.send(cargo, act.right, act.to_office, act.entry, case, registers, shares)
-            if registers.neighbours.later is None or request not in _DOSSIER_FALLBACK_REFUSALS:
+            request = requests.judge_send(cargo, act.right, act.to_office, act.entry, case, registers, shares)
+            if registers.neighbours.after_upgrade is None or request not in _DOSSIER_FALLBACK_REFUSALS:
                 return request
 
         result = crossing.send(cargo, act.right, act.to_office, act.entry, case)
         return result if isinstance(result, Refused) else OutgoingRequest(*result)
 
-    def copy(self, link: str, news: News, at: EntryAt) -> CopyResult | None:
+    def store_update(self, link: str, news: News, at: EntryAt) -> CopyResult | None:
         """Store the items of a record update that are newer than ours. Return None while pieces of it are missing."""
         registers = self._registers
         right_id = news.right
@@ -87,20 +94,20 @@ class Exchange:
             items = decode_items(encoded_items)
         except EncodingError:
             return CopyResult(reason="unreadable")
-        if link not in registers.neighbours.shares:
+        if link not in registers.neighbours.shared_groups_by_link:
             return CopyResult(reason="other-mechanism")
         if reason := registers.check_items(right_id, items):
             return CopyResult(reason=reason)
 
-        record = registers.records.get(right_id)
+        record = registers.shared_records.get(right_id)
         right = registers.right(right_id)
 
         def is_newer(item: RecordItem) -> bool:
-            if record is None or record.is_news(item, right):
+            if record is None or record.should_accept(item, right):
                 return True
             # What arrived over a link before it was reopened may have been forged, so a resent item replaces it.
             is_suspect = news.again and self._source_links.get((right_id, item.key)) == link and item.key != FILING
-            return is_suspect and not record.keeps(item.key, right) and item != record.items[item.key]
+            return is_suspect and not record.may_write(item.key, right) and item != record.items[item.key]
 
         newer_items = tuple(filter(is_newer, items))
         self._source_links.update(((right_id, item.key), link) for item in newer_items)
@@ -108,38 +115,42 @@ class Exchange:
             registers.merge_foreign_items(right_id, newer_items, replace(at, office=NO_OFFICE))
         return CopyResult(items, newer_items)
 
-    def judge(self, packet: Packet, at: EntryAt) -> RequestDecision:
+    def judge_incoming(self, packet: Packet, at: EntryAt) -> RequestDecision:
         """Decide on an incoming request that has not expired. This changes no state."""
         registers = self._registers
         cargo = CARGO_BY_PACKET_KIND.get(packet.kind)
         dossier = packet.dossier
-        uses_shared_record = packet.link in registers.neighbours.shares
-        if uses_shared_record and registers.neighbours.later is not None and not isinstance(packet, SharingPacket):
-            uses_shared_record = bool(packet.hashlock) and packet.right in registers.records
+        uses_shared_record = packet.link in registers.neighbours.shared_groups_by_link
+        if (
+            uses_shared_record
+            and registers.neighbours.after_upgrade is not None
+            and not isinstance(packet, SharingPacket)
+        ):
+            uses_shared_record = bool(packet.hashlock) and packet.right in registers.shared_records
         if cargo is None or (dossier is None and not uses_shared_record):
             return RequestDecision(Refused("unreadable"))
         if reason := registers.check_office(packet.to_office):
             return RequestDecision(Refused(reason))
 
-        case = registers.case(packet.to_office, at)
+        case = registers.build_rule_context(packet.to_office, at)
         if uses_shared_record:
             right = registers.right(packet.right)
             if right is None:
                 return RequestDecision(Refused("unknown-right"))
-            if right.id not in registers.records:
+            if right.id not in registers.shared_records:
                 return RequestDecision(Refused("right-exists"))
             licence = packet.licence if isinstance(packet, SharingPacket) else None
             return requests.judge_request(cargo, right, dossier, licence, case, registers)
 
         assert dossier is not None, packet
         ruling = crossing.judge_dossier(cargo, dossier, case)
-        if dossier.licence is None or ruling.reason in NOT_JUDGED:
+        if dossier.licence is None or ruling.reason in FORMAL_REFUSALS:
             return RequestDecision(ruling)
         return RequestDecision(
             ruling, crossing.build_licence_request(packet.right, dossier.licence, case.office, case.today)
         )
 
-    def answered(self, packet: Packet, right_id: RightId, reason: str, at: EntryAt) -> RequestDecision | None:
+    def judge_reply(self, packet: Packet, right_id: RightId, reason: str, at: EntryAt) -> RequestDecision | None:
         """Decide what the sender records of the reply to its packet. Return None if there is nothing to record.
 
         `reason` is the peer's reason for refusing, and empty if it accepted.
@@ -149,8 +160,8 @@ class Exchange:
         if cargo is None:
             return None
 
-        case = registers.case(packet.from_office, at)
-        shares = registers.neighbours.shares.get(packet.link)
+        case = registers.build_rule_context(packet.from_office, at)
+        shares = registers.neighbours.shared_groups_by_link.get(packet.link)
         if shares is None or cargo == "title" or (cargo == "extension" and packet.dossier is not None):
             assert packet.dossier is not None, packet
             if shares is not None:
@@ -158,12 +169,12 @@ class Exchange:
             return RequestDecision(crossing.settle(cargo, packet.dossier, packet.to_office, case, taken=not reason))
 
         right = registers.right(right_id)
-        reply_carries_part = "parts" in shares and reason not in {*NOT_JUDGED, "released", "unknown-right"}
+        reply_carries_part = "parts" in shares and reason not in {*FORMAL_REFUSALS, "released", "unknown-right"}
         if cargo != "extension" or reply_carries_part or right is None:
             return None
-        return RequestDecision(requests.withdraw(right, packet.to_office, case, taken=not reason))
+        return RequestDecision(requests.withdraw_designation(right, packet.to_office, case, taken=not reason))
 
-    def close(
+    def close_entry(
         self,
         at: EntryAt,
         signed: SignedTransaction,
@@ -182,7 +193,7 @@ class Exchange:
         ruling = decision.ruling if decision else None
         right_before = registers.right(right_id)
         reference = reference or signed.content.reference
-        newer_items = copied.newer if copied else ()
+        newer_items = copied.newer_items if copied else ()
         if isinstance(ruling, Refused) and newer_items and right_before is not None:
             ruling = Entered(right_before, reason=ruling.reason)
 
@@ -191,12 +202,14 @@ class Exchange:
             refusal = decision.ruling.reason if isinstance(decision.ruling, Refused) else ""
             registers.index_request(reference, office, at.entry, decision.act, refusal, right_before)
         if any(map(_is_inherited_designation, newer_items)):
-            return replace(receipt, divided=right_id)  # the offices on this ledger must now answer the designation
+            return replace(
+                receipt, divided_right=right_id
+            )  # the offices on this ledger must now answer the designation
         return receipt
 
 
 def _is_inherited_designation(item: RecordItem) -> bool:
-    if item.sort != "designation":
+    if item.item_type != "designation":
         return False
     content = item.content
     return bool(content and content.designation.inherits)

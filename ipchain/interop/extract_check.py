@@ -11,7 +11,7 @@ import re
 from typing import Final
 
 from ipchain.errors import EncodingError
-from ipchain.interop.certificate_file import CertificateFile, Extract
+from ipchain.interop.certificate_file import CertificateExtract, CertificateFile
 from ipchain.interop.packets import VERBS as LINK_VERBS
 from ipchain.ledger.transaction import Transaction
 from ipchain.names import OfficeId
@@ -88,7 +88,7 @@ def _may_divide(action: Action) -> bool:
     return isinstance(action, actions.Assign) and bool(action.part_of or action.territory)
 
 
-def _is_consistent(extract: Extract, act: Action | Holding, office: OfficeId) -> bool:
+def _is_consistent(extract: CertificateExtract, act: Action | Holding, office: OfficeId) -> bool:
     """Return whether the extract is possible while this act, entered by `office`, is the newest on the right."""
     owners = {party for party, _, _ in extract.owners}
     protected_at = {register for register, state in extract.statuses if state in _PROTECTED_STATES}

@@ -23,7 +23,7 @@ A decision about an office that is not a member here, or already is one, is foll
 """
 
 
-class Following:
+class DecisionFollower:
     """Tracks the decisions that a ledger can send and those that it has followed, over all its links."""
 
     __slots__ = ("_council", "_followed", "_newest_by_subject", "_positions")
@@ -37,7 +37,7 @@ class Following:
         self._followed: dict[tuple[str, ...], int] = {}
         """By link and subject: the position of the newest decision of the peer that this ledger followed."""
 
-    def enacted(self, decision: Enacted) -> None:
+    def record_enacted(self, decision: Enacted) -> None:
         """Record a decision that took effect. One that this ledger merely followed is not passed on."""
         if decision.obstacle or decision.is_followed:
             return
@@ -45,9 +45,9 @@ class Following:
         self._positions[decision.motion] = position
         self._newest_by_subject[_get_subject(decision.content)] = position
 
-    def decision(self, motion: str) -> Decision | str:
+    def build_notice(self, motion: str) -> Decision | str:
         """Build the notice of an adopted motion with its ballots so far, or return why it cannot be sent."""
-        poll = self._council.poll(motion)
+        poll = self._council.get_poll(motion)
         position = self._positions.get(motion)
         if poll is None or position is None:
             return "not-adopted"
@@ -60,18 +60,18 @@ class Following:
 
     def follow(self, link: Link, decision: Decision, height: Height) -> str:
         """Adopt the peer's decision in the block at this height. Return the reason for refusing, or an empty string."""
-        if reason := self.refusal(link, decision):
+        if reason := self.find_refusal(link, decision):
             return reason
         self._followed[link.id, *_get_subject(decision.content)] = decision.place
-        self._council.follow(decision.motion, decision.content, height)
+        self._council.adopt_followed_decision(decision.motion, decision.content, height)
         return ""
 
-    def refusal(self, link: Link, decision: Decision) -> str:
+    def find_refusal(self, link: Link, decision: Decision) -> str:
         """Return why this ledger does not follow the decision, or an empty string if it does."""
         content = decision.content
         constitution = self._council.constitution
         kind = KIND_OF[type(content)]
-        test = dict(link.follows).get(kind)
+        test = dict(link.following_tests).get(kind)
         if test is None:
             return "not-followed-here"
         if isinstance(content, Upgrade) and is_about_a_link(content.version):
@@ -96,7 +96,7 @@ def _get_subject(content: Content) -> tuple[str, ...]:
         case ChangeRules():
             return "rule", content.decision
         case Upgrade() if change := parse_settings_change(content.version):
-            return "setting", *(act for act, _ in change.endorse)
+            return "setting", *(act for act, _ in change.endorsement_policy)
         case Upgrade():
             return "version", content.version if is_about_a_link(content.version) else ""
         case RevokeEntry():

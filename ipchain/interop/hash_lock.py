@@ -29,7 +29,7 @@ class HashLocks:
         link = self._link
         if not (link.hash_lock and packet.kind == "title" and packet.hashlock):
             return "other-mechanism"
-        if (packet.link, packet.sender) != (link.id, link.peer):
+        if (packet.link, packet.sender) != (link.id, link.peer_ledger):
             return "other-link"
         return "taken-before" if packet.digest in self._locked else ""
 
@@ -47,7 +47,7 @@ class HashLocks:
         if packet.digest in self._opened:
             return "taken-before"
 
-        is_sender = packet.sender == self._link.here
+        is_sender = packet.sender == self._link.local_ledger
         extra_time_us = self._link.expires_us if is_sender else 0
         has_lapsed = at >= packet.expires_at + extra_time_us
         if secret:

@@ -10,7 +10,7 @@ from typing import Final
 from ipchain.encoding import digest_of
 from ipchain.interop import proofs
 from ipchain.interop.link import Link, LinkState
-from ipchain.interop.packets import Item, Reply, Signers, get_news
+from ipchain.interop.packets import Item, Reply, Signers, get_record_update
 from ipchain.interop.proofs import Proof
 from ipchain.names import Digest, Micros
 
@@ -20,81 +20,90 @@ MAX_LATEST_ITEMS: Final = 64
 class Inbox:
     """One office's replica of the receiving side of a link. The public attributes are read-only.
 
-    - `believed`: the peer's signers that this ledger trusts.
-    - `missing`: the number of the first item of the peer that has not been received.
-    - `entered`: the numbers of the later items that have been received.
-    - `latest`: the number and digest of the most recently received items.
+    - `trusted_signers`: the peer's signers that this ledger trusts.
+    - `first_missing_number`: the number of the first item of the peer that has not been received.
+    - `later_received_numbers`: the numbers of the later items that have been received.
+    - `latest_items`: the number and digest of the most recently received items.
     """
 
-    __slots__ = ("_is_stopped", "_last_heard_at", "_link", "_signed_claims", "believed", "entered", "latest", "missing")
+    __slots__ = (
+        "_is_stopped",
+        "_last_heard_at",
+        "_link",
+        "_signed_claims",
+        "first_missing_number",
+        "later_received_numbers",
+        "latest_items",
+        "trusted_signers",
+    )
 
     def __init__(self, link: Link) -> None:
         self._link = link
-        self.believed = Signers(0, tuple(sorted(link.members)))
-        self.missing = 0
-        self.entered: set[int] = set()
-        self.latest: tuple[tuple[int, Digest], ...] = ()
+        self.trusted_signers = Signers(0, tuple(sorted(link.peer_signers)))
+        self.first_missing_number = 0
+        self.later_received_numbers: set[int] = set()
+        self.latest_items: tuple[tuple[int, Digest], ...] = ()
         self._last_heard_at = link.since_us
         self._is_stopped = False
         self._signed_claims: dict[tuple[str, int], Digest] = {}
         """The digests that the peer has signed: the root at each size, each item, and the reply to each packet."""
 
     @property
-    def needed(self) -> int:
+    def required_signatures(self) -> int:
         """How many of the trusted offices must sign."""
-        return self._link.needed_of(self.believed)
+        return self._link.count_required_signatures(self.trusted_signers)
 
-    def need(self, signatures: int) -> None:
+    def require_signatures(self, signatures: int) -> None:
         """Require this many signatures from now on."""
-        self._link = self._link.needing(signatures)
+        self._link = self._link.with_required_signatures(signatures)
 
-    def state(self, at: Micros) -> LinkState:
+    def get_state(self, at: Micros) -> LinkState:
         """Return the state of the link at this ledger time."""
         if self._is_stopped:
             return "stopped"
-        timeout_us = self._link.heard_within_us
+        timeout_us = self._link.max_proof_age_us
         if timeout_us and at - self._last_heard_at > timeout_us:
             return "asleep"
         return "open"
 
-    def refusal(self, at: Micros) -> str:
+    def find_refusal(self, at: Micros) -> str:
         """Return why nothing can cross the link at this ledger time, or an empty string if it is open."""
-        state = self.state(at)
+        state = self.get_state(at)
         return "" if state == "open" else f"link-{state}"
 
     def admit(self, proof: Proof, at: Micros) -> str:
         """Verify a proof and mark its item as received. Return the reason for refusing it, or an empty string."""
-        if reason := self.refusal(at):
+        if reason := self.find_refusal(at):
             return reason
-        if reason := proofs.find_proof_fault(proof, self._link, self.believed):
+        if reason := proofs.find_proof_fault(proof, self._link, self.trusted_signers):
             return reason
-        if self.contradicts(proof):
+        if self.detect_equivocation(proof):
             self._is_stopped = True
             return "two-stories"
 
         self._last_heard_at = max(self._last_heard_at, min(proof.head.time, at))
-        if self.was_entered(proof.item.number):
+        if self.was_received(proof.item.number):
             return "taken-before"
-        if self.is_early(proof.item):
+        if self.is_out_of_order(proof.item):
             return "out-of-order"
 
-        self.entered.add(proof.item.number)
-        self.latest = (*self.latest[1 - MAX_LATEST_ITEMS :], (proof.item.number, digest_of(proof.item)))
-        while self.missing in self.entered:
-            self.entered.remove(self.missing)
-            self.missing += 1
+        self.later_received_numbers.add(proof.item.number)
+        self.latest_items = (*self.latest_items[1 - MAX_LATEST_ITEMS :], (proof.item.number, digest_of(proof.item)))
+        while self.first_missing_number in self.later_received_numbers:
+            self.later_received_numbers.remove(self.first_missing_number)
+            self.first_missing_number += 1
         return ""
 
-    def is_early(self, item: Item) -> bool:
+    def is_out_of_order(self, item: Item) -> bool:
         """Return whether the item depends on an earlier one about the same right that has not arrived."""
-        news = get_news(item)
-        return news is not None and not self.was_entered(news.after)
+        news = get_record_update(item)
+        return news is not None and not self.was_received(news.after)
 
-    def was_entered(self, number: int) -> bool:
+    def was_received(self, number: int) -> bool:
         """Return whether the peer's item with this number was already received."""
-        return number < self.missing or number in self.entered
+        return number < self.first_missing_number or number in self.later_received_numbers
 
-    def contradicts(self, proof: Proof) -> bool:
+    def detect_equivocation(self, proof: Proof) -> bool:
         """Record the claims of a valid proof, and return whether an earlier proof contradicts one of them."""
         item = proof.item
         item_digest = digest_of(item)
@@ -103,20 +112,20 @@ class Inbox:
             claims["reply", item.answers] = item_digest
         return any(self._signed_claims.setdefault(subject, digest) != digest for subject, digest in claims.items())
 
-    def follow(self, signers: Signers) -> bool:
+    def accept_handover(self, signers: Signers) -> bool:
         """Trust the signers of a handover if their epoch is the next one, and return whether it is.
 
         It may not be, because a motion can have named the signers of a later epoch.
         """
-        if signers.epoch != self.believed.epoch + 1:
+        if signers.epoch != self.trusted_signers.epoch + 1:
             return False
-        self.believed = signers
+        self.trusted_signers = signers
         return True
 
     def reopen(self, signers: Signers, at: Micros) -> None:
         """Reopen the link and trust these signers from now on. Received items stay received."""
-        self.believed = signers
+        self.trusted_signers = signers
         self._last_heard_at = at
         self._is_stopped = False
         self._signed_claims.clear()
-        self.latest = ()
+        self.latest_items = ()

@@ -55,9 +55,9 @@ class ReasonFamily(Enum):
 
 NOT_DELIVERED: Final = "not-delivered"
 DELIVERED_LATE: Final = "delivered-late"
-NO_PLACE: Final = "no-place-for-it"
-NO_CODE: Final = "no-code-for-status"
-READ_OTHERWISE: Final = "status-read-otherwise"
+NO_FIELD_IN_FORM: Final = "no-place-for-it"
+NO_STATUS_CODE: Final = "no-code-for-status"
+STATUS_MISREAD: Final = "status-read-otherwise"
 ANSWERED_LATE: Final = "answered-late"
 NOT_ANSWERED: Final = "not-answered"
 
@@ -152,7 +152,7 @@ _CODES_BY_LAYER: Final[Mapping[ReasonFamily, Mapping[Layer, tuple[str, ...]]]] =
     ReasonFamily.NETWORK: {Layer.TECHNICAL: ("lost", "partition", "stopped")},
     ReasonFamily.MEASURED: {
         Layer.TECHNICAL: (NOT_DELIVERED, DELIVERED_LATE),
-        Layer.SEMANTIC: (NO_PLACE, NO_CODE, READ_OTHERWISE),
+        Layer.SEMANTIC: (NO_FIELD_IN_FORM, NO_STATUS_CODE, STATUS_MISREAD),
         Layer.ORGANISATIONAL: (ANSWERED_LATE, NOT_ANSWERED),
     },
 }  # fmt: skip
@@ -165,7 +165,7 @@ LAYER_OF: Final[Mapping[ReasonFamily, Mapping[str, Layer]]] = MappingProxyType(
 )
 """The layer of every reason code, by family."""
 
-HARMLESS: Final = frozenset(
+HARMLESS_REASONS: Final = frozenset(
     {
         "known",
         *raft.ORDINARY,
@@ -195,13 +195,13 @@ def get_layer(code: str, *families: ReasonFamily) -> Layer:
 
 
 class ExchangeOutcome(Struct, frozen=True):
-    """The outcome of one exchange. `stopped` is the layer that refused it, or None if it got through.
+    """The outcome of one exchange. `stopping_layer` refused it; None if it passed all layers.
 
-    `unjudged` are the layers whose result is unknown. They let it through, and leave it out of their rate.
+    The result at the `unjudged_layers` is unknown. They let it through, and leave it out of their rate.
     """
 
-    stopped: Layer | None
-    unjudged: frozenset[Layer] = frozenset()
+    stopping_layer: Layer | None
+    unjudged_layers: frozenset[Layer] = frozenset()
 
 
 class LayerCounts(Struct, frozen=True):
@@ -213,7 +213,7 @@ class LayerCounts(Struct, frozen=True):
     unjudged: int = 0
 
     @property
-    def rate(self) -> Fraction | None:
+    def pass_rate(self) -> Fraction | None:
         """The share of the exchanges reaching this layer that passed it; None if none reached it."""
         return Fraction(self.passed, self.reached) if self.reached else None
 
@@ -223,28 +223,28 @@ def count_passes_by_layer(outcomes: Sequence[ExchangeOutcome]) -> tuple[LayerCou
     counts = []
     reached = list(outcomes)
     for layer in Layer:
-        judged = [outcome for outcome in reached if layer not in outcome.unjudged]
-        passed_count = sum(outcome.stopped is not layer for outcome in judged)
+        judged = [outcome for outcome in reached if layer not in outcome.unjudged_layers]
+        passed_count = sum(outcome.stopping_layer is not layer for outcome in judged)
         counts.append(LayerCounts(layer, len(judged), passed_count, len(reached) - len(judged)))
-        reached = [outcome for outcome in reached if outcome.stopped is not layer]
+        reached = [outcome for outcome in reached if outcome.stopping_layer is not layer]
     return tuple(counts)
 
 
 class InteroperabilityScore(Struct, frozen=True):
     """The interoperability score. It is never a mean of the rates.
 
-    `strict` is the product of the four rates, `weakest` the smallest rate, and `link` the layer that has it. All are
-    None if a layer has no rate, because the overall result is then unknown.
+    `strict` is the product of the four rates, and `weakest_layer` has the `lowest_rate`. All are None if a layer has no
+    rate, because the overall result is then unknown.
     """
 
     strict: Fraction | None
-    weakest: Fraction | None
-    link: Layer | None
+    lowest_rate: Fraction | None
+    weakest_layer: Layer | None
 
 
 def compute_interoperability_score(rates: Sequence[LayerCounts]) -> InteroperabilityScore:
     """Compute the score from the rates of all layers."""
-    known_rates = [(counts.rate, counts.layer) for counts in rates if counts.rate is not None]
+    known_rates = [(counts.pass_rate, counts.layer) for counts in rates if counts.pass_rate is not None]
     if len(known_rates) < len(Layer):
         return InteroperabilityScore(None, None, None)
     weakest_rate, weakest_layer = min(known_rates, key=lambda rate_and_layer: rate_and_layer[0])

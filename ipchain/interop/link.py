@@ -20,47 +20,47 @@ LinkState = Literal["open", "asleep", "stopped"]
 
 @replaceable
 class Link(Struct, frozen=True):
-    """The configuration of a link on the ledger `here`. All offices of that ledger have the same values.
+    """The configuration of a link on the ledger `local_ledger`. All offices of that ledger have the same values.
 
-    - `members`: the offices that sign for `peer` at the ledger time `since_us`.
-    - `needed`: maps the number of signing offices to the number of signatures required.
+    - `peer_signers`: the offices that sign for `peer_ledger` at the ledger time `since_us`.
+    - `signature_threshold`: maps the number of signing offices to the number of signatures required.
     - `verifier` knows their initial keys. `network` is the name that their signatures cover.
     - `expires_us`: how long a packet from here may take, in the peer's ledger time.
-    - `heard_within_us`: the link falls asleep once its newest proof is older than this; 0 means never.
+    - `max_proof_age_us`: the link falls asleep once its newest proof is older than this; 0 means never.
     - `notaries`: the offices that sign for this ledger instead of its members.
     - `hash_lock`: titles move by hashed time locks instead of proofs.
-    - `follows`: the peer's kinds of decision that this ledger follows, each with the test that it must pass.
+    - `following_tests`: the peer's kinds of decision that this ledger follows, each with the test that it must pass.
     - `reviewers`: the offices on this ledger whose clerks take time to review an extension.
     - `registry`: the ledger that is the identity registry, if either is.
-    - `registered`: the offices that are members of both ledgers.
-    - `neighbours`: the other ledgers, and what is shared with them. It is the same on all links of `here`.
+    - `common_members`: the offices that are members of both ledgers.
+    - `neighbours`: the other ledgers, and what is shared with them. It is the same on all links of `local_ledger`.
     """
 
     id: str
-    here: str
-    peer: str
-    members: tuple[OfficeId, ...]
-    needed: Callable[[int], int]
+    local_ledger: str
+    peer_ledger: str
+    peer_signers: tuple[OfficeId, ...]
+    signature_threshold: Callable[[int], int]
     verifier: Verifier
     network: str
     expires_us: Micros
-    heard_within_us: Micros = 0
+    max_proof_age_us: Micros = 0
     notaries: tuple[OfficeId, ...] = ()
     since_us: Micros = 0
     hash_lock: bool = False
-    follows: tuple[tuple[DecisionKind, FollowingTest], ...] = ()
+    following_tests: tuple[tuple[DecisionKind, FollowingTest], ...] = ()
     registry: str = ""
-    registered: tuple[OfficeId, ...] = ()
+    common_members: tuple[OfficeId, ...] = ()
     neighbours: Neighbours = NO_NEIGHBOURS
     reviewers: tuple[OfficeId, ...] = ()
 
-    def needed_of(self, signers: Signers) -> int:
+    def count_required_signatures(self, signers: Signers) -> int:
         """Return how many of these offices must sign."""
-        return max(1, self.needed(len(signers.offices)))
+        return max(1, self.signature_threshold(len(signers.offices)))
 
-    def needing(self, signatures: int) -> "Link":
+    def with_required_signatures(self, signatures: int) -> "Link":
         """Return a copy that requires this fixed number of signatures, however many signers there are."""
-        return replace(self, needed=lambda _: signatures)
+        return replace(self, signature_threshold=lambda _: signatures)
 
 
 class LinkView(Struct, frozen=True, array_like=True):

@@ -48,7 +48,7 @@ class LinkEnd(Struct, frozen=True):
     unsettled: dict[int, Packet] = {}
     in_review: dict[int, Packet] = {}
 
-    def view(self, start: int, at: Micros) -> LinkView:
+    def build_view(self, start: int, at: Micros) -> LinkView:
         """Build the public view at the ledger time `at`, with a page of outbox items from the number `start`."""
         items = self.outbox.items
         inbox = self.inbox
@@ -56,31 +56,33 @@ class LinkEnd(Struct, frozen=True):
         return LinkView(
             size=len(items),
             items=tuple(items[start : start + MAX_ITEMS_PER_VIEW]),
-            believed=inbox.believed,
-            needed=inbox.needed,
-            state=inbox.state(at),
-            missing=inbox.missing,
-            entered=tuple(sorted(inbox.entered)),
-            latest=inbox.latest,
+            believed=inbox.trusted_signers,
+            needed=inbox.required_signatures,
+            state=inbox.get_state(at),
+            missing=inbox.first_missing_number,
+            entered=tuple(sorted(inbox.later_received_numbers)),
+            latest=inbox.latest_items,
         )
 
-    def next_packet(self, kind: PacketKind) -> Packet:
+    def build_next_packet(self, kind: PacketKind) -> Packet:
         """Build a packet with the next outbox number, no sending or receiving office, and no expiry."""
         link = self.link
-        return Packet(len(self.outbox.items), link.id, link.here, kind, NO_OFFICE, NO_OFFICE, NEVER_EXPIRES, None)
+        return Packet(
+            len(self.outbox.items), link.id, link.local_ledger, kind, NO_OFFICE, NO_OFFICE, NEVER_EXPIRES, None
+        )
 
-    def post(self, registers: Registers, stamp: Stamp, packet: Packet) -> PacketSent:
+    def send_packet(self, registers: Registers, stamp: Stamp, packet: Packet) -> PacketSent:
         """Append a packet to the outbox. It then awaits its reply or, under a hash lock, its secret."""
         if packet.hashlock:
             self.locks.lock(packet)
         else:
             self.unsettled[packet.number] = packet
-        self.put(registers, stamp, packet)
+        self.append_item(registers, stamp, packet)
         return PacketSent(
             *stamp, *get_packet_event_fields(packet), packet.from_office, packet.to_office, packet.expires_at
         )
 
-    def put(self, registers: Registers, stamp: Stamp, item: Item) -> None:
+    def append_item(self, registers: Registers, stamp: Stamp, item: Item) -> None:
         """Append an item to the outbox, and mix the outbox's new root into the state root of the registers."""
         _, height, _, ledger_time, _, _ = stamp
         root = self.outbox.append(item, height, ledger_time)

@@ -12,13 +12,13 @@ from itertools import permutations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.interop.record import Record, build_specimen
+from ipchain.interop.record import OfficeRecord, build_specimen
 from ipchain.interop.record_form import CommonModel, build_office_form
 from ipchain.interop.round_trip import ExchangeSide, RoundTrip, build_exchange_side, measure_round_trip, sum_round_trips
 from ipchain.interop.status import (
-    Basis,
-    Coverage,
     Kappa,
+    MappingBasis,
+    MappingCoverage,
     StatusCodes,
     StatusTable,
     build_status_codes,
@@ -33,53 +33,53 @@ from ipchain.rights.lifecycle import LifeCycle, State
 
 
 class CodeAgreement(Struct, frozen=True):
-    """How well two offices' status codes agree, on one `Basis`."""
+    """How well two offices' status codes agree, on one `MappingBasis`."""
 
-    coverage: Coverage
+    coverage: MappingCoverage
     kappa: Kappa
 
 
 class OfficePair(Struct, frozen=True):
-    """The metrics from `sender` to `receiver`: agreement of status codes on each `Basis`, and round-trip loss."""
+    """The metrics from `sender` to `receiver`: status agreement on each `MappingBasis`, and round-trip loss."""
 
     sender: OfficeId
     receiver: OfficeId
-    sources: CodeAgreement
-    model: CodeAgreement
-    trip: RoundTrip
+    sourced_agreement: CodeAgreement
+    model_agreement: CodeAgreement
+    round_trip: RoundTrip
 
 
-class Partner(Struct, frozen=True):
-    """An office as a party to an exchange of records. `sources` are its status codes on `Basis.SOURCES`."""
+class ExchangePartner(Struct, frozen=True):
+    """An office as a party to an exchange of records. `sourced_codes` rest on `MappingBasis.SOURCES`."""
 
     office: OfficeId
-    cycle: LifeCycle | None
-    sources: StatusCodes
+    life_cycle: LifeCycle | None
+    sourced_codes: StatusCodes
     side: ExchangeSide
 
-    def states(self) -> tuple[State, ...]:
+    def list_states(self) -> tuple[State, ...]:
         """Return the states that a right can rest in at this office, in the order of its life-cycle table."""
-        return list_resting_states(self.cycle) if self.cycle is not None else ()
+        return list_resting_states(self.life_cycle) if self.life_cycle is not None else ()
 
 
-def build_partner(profile: LegalProfile, kind: Kind, model: CommonModel, table: StatusTable) -> Partner:
-    """Build the office's `Partner` for rights of this kind."""
+def build_partner(profile: LegalProfile, kind: Kind, model: CommonModel, table: StatusTable) -> ExchangePartner:
+    """Build the office's `ExchangePartner` for rights of this kind."""
     form = build_office_form(profile, kind, model)
-    cycle = build_office_law(profile).kinds[kind].cycle if form.kept else None
-    model_codes = build_status_codes(table, profile.office, kind, cycle, Basis.MODEL)
-    source_codes = build_status_codes(table, profile.office, kind, cycle, Basis.SOURCES)
-    return Partner(profile.office, cycle, source_codes, build_exchange_side(form, model_codes, table))
+    cycle = build_office_law(profile).kinds[kind].life_cycle if form.is_kind_registered else None
+    model_codes = build_status_codes(table, profile.office, kind, cycle, MappingBasis.MODEL)
+    source_codes = build_status_codes(table, profile.office, kind, cycle, MappingBasis.SOURCES)
+    return ExchangePartner(profile.office, cycle, source_codes, build_exchange_side(form, model_codes, table))
 
 
-def measure_pair(sender: Partner, receiver: Partner, model: CommonModel) -> OfficePair:
+def measure_pair(sender: ExchangePartner, receiver: ExchangePartner, model: CommonModel) -> OfficePair:
     """Compute the metrics of one ordered pair."""
     trips = (measure_round_trip(record, sender.side, model, receiver.side) for record in build_specimens(sender))
     return OfficePair(
         sender.office,
         receiver.office,
         CodeAgreement(
-            compute_mapping_coverage(sender.sources, receiver.sources),
-            compute_status_kappa(sender.sources, receiver.sources),
+            compute_mapping_coverage(sender.sourced_codes, receiver.sourced_codes),
+            compute_status_kappa(sender.sourced_codes, receiver.sourced_codes),
         ),
         CodeAgreement(
             compute_mapping_coverage(sender.side.codes, receiver.side.codes),
@@ -108,15 +108,15 @@ def measure_all_pairs(
     return tuple(pairs)
 
 
-def anonymise_partner(original: Partner) -> Partner:
+def anonymise_partner(original: ExchangePartner) -> ExchangePartner:
     """Return the partner without its office code, so that two partners with the same law are equal."""
     no_office = OfficeId("")
     form = replace(original.side.form, office=no_office)
     codes = replace(original.side.codes, office=no_office)
     side = replace(original.side, form=form, codes=codes)
-    return Partner(no_office, original.cycle, replace(original.sources, office=no_office), side)
+    return ExchangePartner(no_office, original.life_cycle, replace(original.sourced_codes, office=no_office), side)
 
 
-def build_specimens(sender: Partner) -> list[Record]:
+def build_specimens(sender: ExchangePartner) -> list[OfficeRecord]:
     """Build one record of the office for each state of its life cycle."""
-    return [build_specimen(sender.side.form, state) for state in sender.states()]
+    return [build_specimen(sender.side.form, state) for state in sender.list_states()]

@@ -42,7 +42,7 @@ class Outbox:
         self._log.append(encode(item))
         if isinstance(item, Handover):
             self._epochs.append((len(self.items), item.signers))
-        return self._log.root(len(self.items))
+        return self._log.compute_root(len(self.items))
 
     def prove(self, number: int, epoch: int, office: OfficeId, ring: KeyRing) -> Proof | str:
         """Return the proof of an item with only this office's signature, or the reason why the office gives none."""
@@ -53,13 +53,15 @@ class Outbox:
         size_at_epoch_start, signers = self._epochs[epoch]
         if office not in signers.offices:
             return "not-a-signer"
-        signer = ring.signer_for(dict(signers.keys).get(office))
+        signer = ring.get_signer(dict(signers.keys).get(office))
         if signer is None:
             return "no-key"
 
         link = self._link
         size = max(number + 1, size_at_epoch_start)
         height, ledger_time = self._appended_at[size - 1]
-        head = Head(link.id, link.here, link.peer, epoch, size, self._log.root(size), height, ledger_time)
+        head = Head(
+            link.id, link.local_ledger, link.peer_ledger, epoch, size, self._log.compute_root(size), height, ledger_time
+        )
         signature = signer.sign(PURPOSE, encode(head))
-        return Proof(head, self.items[number], self._log.path(number, size), ((office, signature),))
+        return Proof(head, self.items[number], self._log.compute_audit_path(number, size), ((office, signature),))

@@ -12,7 +12,7 @@ from msgspec import Struct
 
 from ipchain.encoding import decode_by_verb, digest_of, encode
 from ipchain.governance.motions import Content
-from ipchain.identity.holders import Enrol, HolderAct, HolderRecord, Merge, Split
+from ipchain.identity.holders import EnrolHolder, HolderAct, HolderRecord, MergeHolders, SplitHolder
 from ipchain.names import Digest, Micros, OfficeId, RightId
 from ipchain.rights.actions import License
 from ipchain.rights.crossing import Dossier
@@ -190,12 +190,12 @@ def get_request_reference(packet: Packet) -> str:
     return packet.reference if isinstance(packet, SharingPacket) else ""
 
 
-def get_news(item: Item) -> News | None:
+def get_record_update(item: Item) -> News | None:
     """Return the record update that an outbox item carries, if any."""
     return item.news if isinstance(item, SharingPacket | SharingReply) else None
 
 
-class Send(Struct, frozen=True, array_like=True, tag=273):
+class SendPacket(Struct, frozen=True, array_like=True, tag=273):
     """Append a packet to the outbox.
 
     For a licence, `entry` is the hexadecimal digest of the licence's entry. For a decision, it is the motion's name.
@@ -209,28 +209,28 @@ class Send(Struct, frozen=True, array_like=True, tag=273):
     hashlock: bytes = b""
 
 
-class Take(Struct, frozen=True, array_like=True, tag=274):
+class TakePacket(Struct, frozen=True, array_like=True, tag=274):
     """Submit the encoded proof of a packet or a handover."""
 
     link: str
     proof: bytes
 
 
-class Settle(Struct, frozen=True, array_like=True, tag=275):
+class SettlePacket(Struct, frozen=True, array_like=True, tag=275):
     """Submit the encoded proof of a reply."""
 
     link: str
     proof: bytes
 
 
-class Lock(Struct, frozen=True, array_like=True, tag=278):
+class LockTitle(Struct, frozen=True, array_like=True, tag=278):
     """The addressed office states that the other ledger has locked this title."""
 
     link: str
     packet: Packet
 
 
-class Open(Struct, frozen=True, array_like=True, tag=279):
+class OpenLock(Struct, frozen=True, array_like=True, tag=279):
     """Open the lock on a title with its secret. Without a secret, the sender takes back a title whose lock has lapsed.
 
     The addressed office also submits this entry to end the review of an extension and have it decided.
@@ -241,25 +241,25 @@ class Open(Struct, frozen=True, array_like=True, tag=279):
     secret: bytes = b""
 
 
-class Release(Struct, frozen=True, array_like=True, tag=280):
+class ReleasePacket(Struct, frozen=True, array_like=True, tag=280):
     """Stop waiting for the reply to a packet, as a motion has allowed. The other ledger may still have taken it."""
 
     link: str
     number: int
 
 
-BorderAct = Send | Take | Settle | Lock | Open | Release | HolderAct
+BorderAct = SendPacket | TakePacket | SettlePacket | LockTitle | OpenLock | ReleasePacket | HolderAct
 
 VERBS: Final[dict[str, type[BorderAct]]] = {
-    "send": Send,
-    "take": Take,
-    "settle": Settle,
-    "lock": Lock,
-    "open": Open,
-    "release": Release,
-    "enrol": Enrol,
-    "merge": Merge,
-    "split": Split,
+    "send": SendPacket,
+    "take": TakePacket,
+    "settle": SettlePacket,
+    "lock": LockTitle,
+    "open": OpenLock,
+    "release": ReleasePacket,
+    "enrol": EnrolHolder,
+    "merge": MergeHolders,
+    "split": SplitHolder,
 }
 """The act of each verb (`Transaction.kind`)."""
 

@@ -16,8 +16,8 @@ from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import is_signed_with_key
 from ipchain.interop.link import Link
-from ipchain.interop.packets import Item, Notice, Packet, Reply, Settle, Signers, Take
-from ipchain.ledger.merkle import is_member
+from ipchain.interop.packets import Item, Notice, Packet, Reply, SettlePacket, Signers, TakePacket
+from ipchain.ledger.merkle import verify_audit_path
 from ipchain.names import Digest, Height, Micros, OfficeId
 
 PURPOSE = "border"
@@ -50,17 +50,17 @@ class Proof(Struct, frozen=True, array_like=True, tag=277):
         return tuple(office for office, _ in self.signatures)
 
 
-def build_submission(proof: Proof) -> Take | Settle:
+def build_submission(proof: Proof) -> TakePacket | SettlePacket:
     """Build the entry that submits a proof to the receiving ledger."""
     if isinstance(proof.item, Reply):
-        return Settle(proof.head.link, encode(proof))
-    return Take(proof.head.link, encode(proof))
+        return SettlePacket(proof.head.link, encode(proof))
+    return TakePacket(proof.head.link, encode(proof))
 
 
 def extract_notice(payload: bytes) -> Notice | None:
     """Return the notice that a `take` with this payload submits, if any. The proof is not verified."""
     try:
-        item = decode(decode(payload, Take).proof, Proof).item
+        item = decode(decode(payload, TakePacket).proof, Proof).item
     except EncodingError:
         return None
     return item.notice if isinstance(item, Packet) else None
@@ -69,32 +69,36 @@ def extract_notice(payload: bytes) -> Notice | None:
 def find_proof_fault(proof: Proof, link: Link, trusted: Signers) -> str:
     """Return why the receiving end of a link rejects a proof, or an empty string if it is valid."""
     return (
-        fault_of_link(proof.head, link)
-        or fault_of_epoch(proof.head, trusted)
-        or fault_of_count(proof, link, trusted)
-        or fault_of_signatures(proof, link, trusted)
-        or fault_of_path(proof)
+        find_link_fault(proof.head, link)
+        or find_epoch_fault(proof.head, trusted)
+        or find_signer_count_fault(proof, link, trusted)
+        or find_signature_fault(proof, link, trusted)
+        or find_merkle_path_fault(proof)
     )
 
 
-def fault_of_link(head: Head, link: Link) -> str:
+def find_link_fault(head: Head, link: Link) -> str:
     """Check that the head was made for this link and this direction."""
-    return "" if (head.link, head.sender, head.receiver) == (link.id, link.peer, link.here) else "other-link"
+    return (
+        ""
+        if (head.link, head.sender, head.receiver) == (link.id, link.peer_ledger, link.local_ledger)
+        else "other-link"
+    )
 
 
-def fault_of_epoch(head: Head, trusted: Signers) -> str:
+def find_epoch_fault(head: Head, trusted: Signers) -> str:
     """Check that the head is of the trusted epoch. Only the newest known signers count, even for old items."""
     if head.epoch == trusted.epoch:
         return ""
     return "old-members" if head.epoch < trusted.epoch else "members-unknown"
 
 
-def fault_of_count(proof: Proof, link: Link, trusted: Signers) -> str:
+def find_signer_count_fault(proof: Proof, link: Link, trusted: Signers) -> str:
     """Check that the proof names enough distinct offices."""
-    return "" if len(set(proof.signers)) >= link.needed_of(trusted) else "too-few-signatures"
+    return "" if len(set(proof.signers)) >= link.count_required_signatures(trusted) else "too-few-signatures"
 
 
-def fault_of_signatures(proof: Proof, link: Link, trusted: Signers) -> str:
+def find_signature_fault(proof: Proof, link: Link, trusted: Signers) -> str:
     """Check that every signature is a trusted signer's, including those beyond the required number."""
     signers = proof.signers
     if not set(signers) <= set(trusted.offices):
@@ -114,9 +118,9 @@ def fault_of_signatures(proof: Proof, link: Link, trusted: Signers) -> str:
     return ""
 
 
-def fault_of_path(proof: Proof) -> str:
+def find_merkle_path_fault(proof: Proof) -> str:
     """Check that the Merkle path puts the item at its number under the signed root."""
-    is_included = is_member(encode(proof.item), proof.item.number, proof.head.size, proof.path, proof.head.root)
+    is_included = verify_audit_path(encode(proof.item), proof.item.number, proof.head.size, proof.path, proof.head.root)
     return "" if is_included else "not-on-the-list"
 
 
@@ -133,14 +137,14 @@ class SignatureCollector:
     def add(self, proof: Proof) -> Proof | None:
         """Add a member's proof, ignoring an invalid one. Return the combined proof once enough have signed a head."""
         if (
-            fault_of_link(proof.head, self._link)
-            or fault_of_epoch(proof.head, self._trusted)
-            or fault_of_signatures(proof, self._link, self._trusted)
-            or fault_of_path(proof)
+            find_link_fault(proof.head, self._link)
+            or find_epoch_fault(proof.head, self._trusted)
+            or find_signature_fault(proof, self._link, self._trusted)
+            or find_merkle_path_fault(proof)
         ):
             return None
 
         signatures = self._signatures.setdefault(proof.head, {})
         signatures.update(proof.signatures)
         combined_proof = replace(proof, signatures=tuple(sorted(signatures.items())))
-        return None if fault_of_count(combined_proof, self._link, self._trusted) else combined_proof
+        return None if find_signer_count_fault(combined_proof, self._link, self._trusted) else combined_proof

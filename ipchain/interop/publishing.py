@@ -27,34 +27,34 @@ class Publisher:
 
     def __init__(self, registers: Registers) -> None:
         self._registers = registers
-        links = (registers.neighbours.later or registers.neighbours).shares
+        links = (registers.neighbours.after_upgrade or registers.neighbours).shared_groups_by_link
         self._peer_ranks: dict[str, dict[RightId, dict[Key, tuple[int, str]]]] = {link: {} for link in links}
         """By link and right: the rank of each item that the peer has, or that has been sent to it."""
         self._last_numbers: dict[tuple[str, str], int] = {}
         """By link and undivided right: the outbox number of the latest update about it."""
 
-    def follow(self, link: str, right_id: RightId) -> list[RightId]:
+    def start_publishing(self, link: str, right_id: RightId) -> list[RightId]:
         """Publish a right on this link from now on. Return the related rights that are newly published with it."""
         published = self._peer_ranks[link]
         published.setdefault(right_id, {})
         queue = [right_id]
         for current_id in queue:  # breadth-first: the queue grows during the loop
             for relative in self._registers.list_relatives(current_id):
-                if relative not in published and relative in self._registers.records:
+                if relative not in published and relative in self._registers.shared_records:
                     published[relative] = {}
                     queue.append(relative)
         return queue[1:]
 
-    def links_of(self, right_id: RightId) -> Iterator[str]:
+    def iter_links(self, right_id: RightId) -> Iterator[str]:
         """Yield the links on which a right's record is published.
 
         They include the link to the office that renews it and, if it has deposits, the links that carry deposits.
         """
-        record = self._registers.records[right_id]
+        record = self._registers.shared_records[right_id]
         right = self._registers.right(right_id)
         neighbours = self._registers.neighbours
         international = record.value(INTERNATIONAL)
-        renewal_link = neighbours.link_to.get(international.keeper) if international else None
+        renewal_link = neighbours.link_by_office.get(international.renewing_office) if international else None
         deposit_links = neighbours.deposit_links if right is None or right.items.deposits else ()
 
         for link, published in self._peer_ranks.items():
@@ -65,52 +65,52 @@ class Publisher:
     def list_foreign_designations(self, kept_items: WrittenItems) -> Iterator[tuple[str, OfficeId]]:
         """Yield the link and office of each designation in these items that an office on another ledger must answer."""
         right = self._registers.right(kept_items.right)
-        link_to = self._registers.neighbours.link_to
+        link_to = self._registers.neighbours.link_by_office
         for item in kept_items.items:
-            if item.sort != "designation" or not item.value:
+            if item.item_type != "designation" or not item.value:
                 continue
             designation = item.content.designation
             if not designation or right is None:
                 continue
-            if designation.office in link_to and designation in right.awaiting and not designation.inherits:
+            if designation.office in link_to and designation in right.pending_designations and not designation.inherits:
                 yield link_to[designation.office], designation.office
 
-    def heard(self, link: str, right_id: RightId, items: Iterable[RecordItem]) -> None:
+    def mark_known_to_peer(self, link: str, right_id: RightId, items: Iterable[RecordItem]) -> None:
         """Record that the peer has these items."""
         ranks = self._peer_ranks[link].setdefault(right_id, {})
-        ranks.update({item.key: max(item.rank, ranks.get(item.key, item.rank)) for item in items})
+        ranks.update({item.key: max(item.precedence, ranks.get(item.key, item.precedence)) for item in items})
 
-    def forget(self, link: str) -> list[RightId]:
+    def reset_peer_state(self, link: str) -> list[RightId]:
         """Assume that the peer has lost all items. Return the rights that are published on the link."""
         for ranks in self._peer_ranks[link].values():
             ranks.clear()
         return list(self._peer_ranks[link])
 
-    def lacking(self, link: str, right_id: RightId, addressee: OfficeId | None = None) -> list[RecordItem]:
+    def list_missing_items(self, link: str, right_id: RightId, addressee: OfficeId | None = None) -> list[RecordItem]:
         """List the items that the link shares and the peer lacks.
 
         A request to the office `addressee` also carries the title and that office's designation.
         """
         ranks = self._peer_ranks[link][right_id]
-        shares = self._registers.neighbours.shares[link]
+        shares = self._registers.neighbours.shared_groups_by_link[link]
 
         def should_send(item: RecordItem) -> bool:
-            if is_shared(item.sort, shares):
+            if is_shared(item.item_type, shares):
                 return True
             if item.key == TITLE and (addressee is not None or TITLE not in ranks):
                 return True
-            if item.sort != "designation":
+            if item.item_type != "designation":
                 return False
             return item.key in ranks or (bool(item.value) and item.content.designation.office == addressee)
 
-        items = self._registers.records[right_id].items.values()
-        return [item for item in items if item.rank > ranks.get(item.key, (0, "")) and should_send(item)]
+        items = self._registers.shared_records[right_id].items.values()
+        return [item for item in items if item.precedence > ranks.get(item.key, (0, "")) and should_send(item)]
 
-    def pieces(
+    def split_into_updates(
         self, link: str, right_id: RightId, items: list[RecordItem], first_number: int, *, again: bool
     ) -> list[News]:
         """Split these items into one or more updates, which must get the outbox numbers from `first_number` on."""
-        self.heard(link, right_id, items)
+        self.mark_known_to_peer(link, right_id, items)
         encoded = encode_items(items)
         chunks = [encoded[start : start + PIECE_BYTES] for start in range(0, len(encoded), PIECE_BYTES)] or [b""]
 

@@ -24,13 +24,13 @@ EXCLUSIVE = "licence_exclusive"
 
 
 class FieldKey(Struct, frozen=True, order=True):
-    """A field of a record; `licence` is the number of the licence it belongs to, 0 for the right itself."""
+    """A field of a record. `licence_number` is that of the licence it belongs to, or 0 for the right itself."""
 
     field: str
-    licence: int = 0
+    licence_number: int = 0
 
 
-class Record(Struct, frozen=True):
+class OfficeRecord(Struct, frozen=True):
     """The field values that one office has on record for one right."""
 
     office: OfficeId
@@ -38,13 +38,13 @@ class Record(Struct, frozen=True):
     values: Mapping[FieldKey, str]
 
 
-def build_record(right: Right, office: OfficeId, on: date) -> Record | None:
+def build_record(right: Right, office: OfficeId, on: date) -> OfficeRecord | None:
     """Build the office's record of the right on a legal date. Return None if the right is not in that register."""
-    part = right.part(office, on)
+    part = right.find_part(office, on)
     if part is None:
         return None
 
-    owners = right.title.owners()
+    owners = right.title.list_owners()
     owner_shares = ""
     if len(owners) > 1:
         owner_shares = "; ".join(f"{numerator}/{denominator}" for _, numerator, denominator in owners)
@@ -55,15 +55,15 @@ def build_record(right: Right, office: OfficeId, on: date) -> Record | None:
         "number": part.number,
         "filed_on": part.filed_on.isoformat(),
         "words": right.words,
-        "nice_classes": " ".join(str(number) for number in right.scope),
+        "nice_classes": " ".join(str(number) for number in right.nice_classes),
         "ipc": " ".join(right.ipc),
         "owner": "; ".join(owner for owner, _, _ in owners),
         "owner_shares": owner_shares,
         "priority": right.priority_of,
         STATUS: part.state.value,
-        "opposition_until": _format_day(part.stated(part.opposable_until)),
-        "expires_on": _format_day(part.stated(part.expires_on)),
-        "grace_until": _format_day(part.stated(part.grace_until)),
+        "opposition_until": _format_day(part.to_stated_expiry(part.opposable_until)),
+        "expires_on": _format_day(part.to_stated_expiry(part.expires_on)),
+        "grace_until": _format_day(part.to_stated_expiry(part.grace_until)),
         "divided_from": right.divided_from,
         "restriction": part.frozen_by,
     }
@@ -74,27 +74,27 @@ def build_record(right: Right, office: OfficeId, on: date) -> Record | None:
             fields.update(
                 (FieldKey(name, licence.number), value) for name, value in _list_licence_fields(licence) if value
             )
-    return Record(office, right.kind, fields)
+    return OfficeRecord(office, right.kind, fields)
 
 
-def build_specimen(form: OfficeForm, state: State) -> Record:
+def build_specimen(form: OfficeForm, state: State) -> OfficeRecord:
     """Build a record in this state, with every field that the form holds or may hold, and one recordable licence."""
     values: dict[FieldKey, str] = {}
-    for name, place in form.places.items():
-        if place.held is FieldSupport.NO:
+    for name, place in form.fields.items():
+        if place.support is FieldSupport.NO:
             continue
         key = FieldKey(name, 1 if name.startswith(LICENCE) else 0)
         values[key] = f"{name} of a specimen"
     values[FieldKey(STATUS)] = state.value
     if FieldKey(EXCLUSIVE, 1) in values:
         values[FieldKey(EXCLUSIVE, 1)] = NO if form.refuses_exclusive else YES
-    return Record(form.office, form.kind, values)
+    return OfficeRecord(form.office, form.kind, values)
 
 
 def _list_licence_fields(licence: Licence) -> Iterator[tuple[str, str]]:
     yield "licence_licensor", licence.licensor
     yield "licence_licensee", licence.licensee
-    yield "licence_begins", licence.begins.isoformat()
+    yield "licence_begins", licence.begins_on.isoformat()
     yield "licence_until", _format_day(licence.until)
     yield EXCLUSIVE, YES if licence.exclusive else NO
     yield "licence_territory", " ".join(licence.territory)

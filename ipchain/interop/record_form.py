@@ -50,25 +50,25 @@ CommonModel = Mapping[str, CommonField]
 
 
 class FieldSupport(Enum):
-    """Whether a form has a place for a field."""
+    """Whether an office's form can hold a field."""
 
     YES = "yes"
     NO = "no"
     UNKNOWN = "unknown"
 
 
-class FieldPlace(Struct, frozen=True):
+class FormField(Struct, frozen=True):
     """Whether a form holds one field, and the legal fact behind that answer.
 
     `fact` is None if the answer follows from the kind of right alone, or is unknown.
     """
 
-    held: FieldSupport
+    support: FieldSupport
     fact: Fact[object] | None = None
 
 
 class OfficeForm(Struct, frozen=True):
-    """One office's form for one kind of right. `places` is empty if the office does not register that kind.
+    """One office's form for one kind of right. `fields` is empty if the office does not register that kind.
 
     `refuses_exclusive` is True if the register does not record exclusive licences, False if it does not record
     non-exclusive ones, and None if it makes no such distinction.
@@ -76,16 +76,16 @@ class OfficeForm(Struct, frozen=True):
 
     office: OfficeId
     kind: Kind
-    places: Mapping[str, FieldPlace]
+    fields: Mapping[str, FormField]
     refuses_exclusive: bool | None = None
 
     @property
-    def kept(self) -> bool:
+    def is_kind_registered(self) -> bool:
         """True if the office registers this kind of right."""
-        return bool(self.places)
+        return bool(self.fields)
 
 
-FieldRule = Callable[[LegalProfile, Kind], FieldPlace | None]
+FieldRule = Callable[[LegalProfile, Kind], FormField | None]
 """Maps an office's law and a kind of right to the place of a field, or to None if such rights lack the field."""
 
 
@@ -94,14 +94,14 @@ def build_office_form(profile: LegalProfile, kind: Kind, model: CommonModel) -> 
     if profile.is_known and (kind not in profile.protection or kind not in profile.opposition):
         return OfficeForm(profile.office, kind, {})
 
-    places: dict[str, FieldPlace] = {}
+    places: dict[str, FormField] = {}
     for name, rule in RULES.items():
         can_apply_rule = profile.is_known or name not in _LAW_DEPENDENT_FIELDS
-        place = rule(profile, kind) if can_apply_rule else FieldPlace(FieldSupport.UNKNOWN)
+        place = rule(profile, kind) if can_apply_rule else FormField(FieldSupport.UNKNOWN)
         if place is None:
             continue
         sourced_fact = model[name].held_by.get(profile.office) if name in model else None
-        if place.held is FieldSupport.UNKNOWN and sourced_fact is not None:
+        if place.support is FieldSupport.UNKNOWN and sourced_fact is not None:
             place = _place_from_fact(sourced_fact)
         places[name] = place
 
@@ -110,86 +110,86 @@ def build_office_form(profile: LegalProfile, kind: Kind, model: CommonModel) -> 
     return OfficeForm(profile.office, kind, places, refuses_exclusive)
 
 
-def _place_from_fact(fact: Fact[bool] | None) -> FieldPlace:
+def _place_from_fact(fact: Fact[bool] | None) -> FormField:
     if fact is None:
-        return FieldPlace(FieldSupport.UNKNOWN)
-    return FieldPlace(FieldSupport.YES if fact.value else FieldSupport.NO, fact)
+        return FormField(FieldSupport.UNKNOWN)
+    return FormField(FieldSupport.YES if fact.value else FieldSupport.NO, fact)
 
 
-def _always_held(_profile: LegalProfile, _kind: Kind) -> FieldPlace:
-    return FieldPlace(FieldSupport.YES)
+def _always_held(_profile: LegalProfile, _kind: Kind) -> FormField:
+    return FormField(FieldSupport.YES)
 
 
-def _always_unknown(_profile: LegalProfile, _kind: Kind) -> FieldPlace:
-    return FieldPlace(FieldSupport.UNKNOWN)
+def _always_unknown(_profile: LegalProfile, _kind: Kind) -> FormField:
+    return FormField(FieldSupport.UNKNOWN)
 
 
 def _held_for_kinds(*kinds: Kind) -> FieldRule:
-    return lambda _profile, kind: FieldPlace(FieldSupport.YES) if kind in kinds else None
+    return lambda _profile, kind: FormField(FieldSupport.YES) if kind in kinds else None
 
 
-def _check_opposition(profile: LegalProfile, kind: Kind) -> FieldPlace:
+def _check_opposition(profile: LegalProfile, kind: Kind) -> FormField:
     opposition = profile.opposition[kind]
     if opposition.mode.value is OppositionMode.NONE:
-        return FieldPlace(FieldSupport.NO, opposition.mode)
+        return FormField(FieldSupport.NO, opposition.mode)
     return (
-        FieldPlace(FieldSupport.YES, opposition.window)
+        FormField(FieldSupport.YES, opposition.window)
         if opposition.window is not None
-        else FieldPlace(FieldSupport.UNKNOWN)
+        else FormField(FieldSupport.UNKNOWN)
     )
 
 
-def _check_term(profile: LegalProfile, kind: Kind) -> FieldPlace:
-    return FieldPlace(FieldSupport.YES, profile.protection[kind].term)
+def _check_term(profile: LegalProfile, kind: Kind) -> FormField:
+    return FormField(FieldSupport.YES, profile.protection[kind].term)
 
 
-def _check_grace_period(profile: LegalProfile, kind: Kind) -> FieldPlace:
+def _check_grace_period(profile: LegalProfile, kind: Kind) -> FormField:
     protection = profile.protection[kind]
     if not protection.renewable.value:
-        return FieldPlace(FieldSupport.NO, protection.renewable)
+        return FormField(FieldSupport.NO, protection.renewable)
     return (
-        FieldPlace(FieldSupport.YES, protection.grace)
+        FormField(FieldSupport.YES, protection.grace)
         if protection.grace is not None
-        else FieldPlace(FieldSupport.UNKNOWN)
+        else FormField(FieldSupport.UNKNOWN)
     )
 
 
-def _check_division(profile: LegalProfile, kind: Kind) -> FieldPlace:
+def _check_division(profile: LegalProfile, kind: Kind) -> FormField:
     return _place_from_fact(profile.fact("transfer.partial_goods", kind))
 
 
-def _check_licence(profile: LegalProfile, kind: Kind) -> FieldPlace:
+def _check_licence(profile: LegalProfile, kind: Kind) -> FormField:
     return _place_from_fact(profile.fact("licence.recordable", kind))
 
 
 def _if_licences_recordable(rule: FieldRule) -> FieldRule:
     """Apply the rule only if the register records licences. Otherwise it has no place for any of their details."""
 
-    def find_place(profile: LegalProfile, kind: Kind) -> FieldPlace | None:
+    def find_place(profile: LegalProfile, kind: Kind) -> FormField | None:
         licence_place = _check_licence(profile, kind)
-        return rule(profile, kind) if licence_place.held is FieldSupport.YES else licence_place
+        return rule(profile, kind) if licence_place.support is FieldSupport.YES else licence_place
 
     return find_place
 
 
-def _check_exclusivity(profile: LegalProfile, kind: Kind) -> FieldPlace:
+def _check_exclusivity(profile: LegalProfile, kind: Kind) -> FormField:
     """Treat the field as held if the law distinguishes exclusive licences, since the register must then mark them."""
     for unrecordable in profile.licence.unrecordable:
         if unrecordable.value.kind is kind:
-            return FieldPlace(FieldSupport.YES, unrecordable)
+            return FormField(FieldSupport.YES, unrecordable)
     exclusivity_blocks = profile.fact("licence.exclusivity_blocks", kind)
     return (
-        FieldPlace(FieldSupport.YES, exclusivity_blocks)
+        FormField(FieldSupport.YES, exclusivity_blocks)
         if exclusivity_blocks and exclusivity_blocks.value
-        else FieldPlace(FieldSupport.UNKNOWN)
+        else FormField(FieldSupport.UNKNOWN)
     )
 
 
-def _check_licence_territory(profile: LegalProfile, kind: Kind) -> FieldPlace:
+def _check_licence_territory(profile: LegalProfile, kind: Kind) -> FormField:
     return _place_from_fact(profile.fact("licence.partial_territory", kind))
 
 
-def _check_sublicence(profile: LegalProfile, kind: Kind) -> FieldPlace:
+def _check_sublicence(profile: LegalProfile, kind: Kind) -> FormField:
     return _place_from_fact(profile.fact("licence.sublicence", kind))
 
 

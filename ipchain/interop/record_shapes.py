@@ -7,7 +7,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.interop.record import EXCLUSIVE, FieldKey, Record, build_record
+from ipchain.interop.record import EXCLUSIVE, FieldKey, OfficeRecord, build_record
 from ipchain.interop.record_form import STATUS
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
@@ -27,18 +27,18 @@ class Shape(Struct, frozen=True):
     kind: Kind
     fields: tuple[tuple[str, int, str], ...]
 
-    def record(self) -> Record:
+    def build_record(self) -> OfficeRecord:
         """Build a record of this shape."""
         values = {FieldKey(name, licence): value or f"a {name}" for name, licence, value in self.fields}
-        return Record(self.office, self.kind, values)
+        return OfficeRecord(self.office, self.kind, values)
 
 
-def get_record_shape(record: Record) -> Shape:
+def get_record_shape(record: OfficeRecord) -> Shape:
     """Return the shape of a record."""
     fields = []
     for key, value in record.values.items():
         relevant_value = value if key.field in _VALUE_DEPENDENT else ""
-        fields.append((key.field, key.licence, relevant_value))
+        fields.append((key.field, key.licence_number, relevant_value))
     return Shape(record.office, record.kind, tuple(sorted(fields)))
 
 
@@ -46,11 +46,11 @@ def count_record_shapes(registers: Registers, offices: Sequence[OfficeId], on: d
     """Count the records of each shape that these offices have on a legal date."""
     counts: Counter[Shape] = Counter()
     selected_offices = set(offices)
-    for right_id in registers.rights():
+    for right_id in registers.list_right_ids():
         right = registers.right(right_id)
         assert right is not None, right_id
         records = (
-            build_record(right, part.office, on) for part in right.parts_on(on) if part.office in selected_offices
+            build_record(right, part.office, on) for part in right.list_parts_on(on) if part.office in selected_offices
         )
         counts.update(get_record_shape(record) for record in records if record is not None)
     return counts

@@ -18,18 +18,18 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.interop.record import EXCLUSIVE, NO, YES, FieldKey, Record
+from ipchain.interop.record import EXCLUSIVE, NO, YES, FieldKey, OfficeRecord
 from ipchain.interop.record_form import STATUS, CommonModel, FieldSupport, OfficeForm
-from ipchain.interop.status import StatusCodes, StatusTable, StatusWord
+from ipchain.interop.status import CommonStatus, StatusCodes, StatusTable
 
 
 class UnknownValue(Enum):
     """An unknown value."""
 
-    UNSAID = "unsaid"
+    UNKNOWN = "unsaid"
 
 
-UNKNOWN_VALUE: Final = UnknownValue.UNSAID
+UNKNOWN_VALUE: Final = UnknownValue.UNKNOWN
 
 Values = Mapping[FieldKey, str | UnknownValue]
 """A record during conversion; some values may be unknown."""
@@ -40,55 +40,57 @@ class ExchangeSide(Struct, frozen=True):
 
     form: OfficeForm
     codes: StatusCodes
-    word_codes: Mapping[StatusWord, str]
+    code_by_status: Mapping[CommonStatus, str]
     """The code that this office uses for each common status word, where it has one."""
 
 
 def build_exchange_side(form: OfficeForm, codes: StatusCodes, table: StatusTable) -> ExchangeSide:
-    """Build the office's side, choosing one code for each common status word."""
-    code_by_word: dict[StatusWord, str] = {}
+    """Build the office's side, choosing one code for each common status."""
+    code_by_word: dict[CommonStatus, str] = {}
     # Codes that have their default word take precedence, so they get the first pass.
     for wants_default in (True, False):
         for code in codes.codes:
-            word = codes.word(code)
+            word = codes.get_common_status(code)
             if word is not None and _is_default_word(code, word, table) is wants_default:
                 code_by_word.setdefault(word, code)
     return ExchangeSide(form, codes, code_by_word)
 
 
 class RoundTrip(Struct, frozen=True):
-    """The result of a round trip: how many fields came back `equal`, were `lost`, or became unknown (`unsaid`).
+    """The result of a round trip: how many fields came back equal, were lost, or became unknown.
 
-    `gone` names the lost fields, each once and in order.
+    `lost_fields` names the lost fields, each once and in order.
     """
 
-    equal: int
-    lost: int
-    unsaid: int
-    gone: tuple[str, ...] = ()
+    equal_count: int
+    lost_count: int
+    unknown_count: int
+    lost_fields: tuple[str, ...] = ()
 
     @property
-    def fields(self) -> int:
+    def field_count(self) -> int:
         """The number of fields that were sent."""
-        return self.equal + self.lost + self.unsaid
+        return self.equal_count + self.lost_count + self.unknown_count
 
     @property
     def loss(self) -> Fraction | None:
-        """1 - equal / fields, from 0 to 1; None if no field was sent."""
-        return 1 - Fraction(self.equal, self.fields) if self.fields else None
+        """The share of fields that did not come back equal, from 0 to 1; None if no field was sent."""
+        return 1 - Fraction(self.equal_count, self.field_count) if self.field_count else None
 
-    def times(self, count: int) -> "RoundTrip":
+    def multiply(self, count: int) -> "RoundTrip":
         """Return the sum of `count` round trips like this one."""
-        return RoundTrip(self.equal * count, self.lost * count, self.unsaid * count, self.gone)
+        return RoundTrip(
+            self.equal_count * count, self.lost_count * count, self.unknown_count * count, self.lost_fields
+        )
 
     @property
-    def least(self) -> Fraction | None:
-        """The certain part of the loss, lost / fields; None if no field was sent."""
-        return Fraction(self.lost, self.fields) if self.fields else None
+    def certain_loss(self) -> Fraction | None:
+        """The share of fields that were certainly lost; None if no field was sent."""
+        return Fraction(self.lost_count, self.field_count) if self.field_count else None
 
 
 def measure_round_trip(
-    record: Record, home: ExchangeSide, model: CommonModel, via: ExchangeSide | None = None
+    record: OfficeRecord, home: ExchangeSide, model: CommonModel, via: ExchangeSide | None = None
 ) -> RoundTrip:
     """Convert a record of `home` to the common model and back. With `via`, pass it through that office's form too."""
     original = restrict_to_form(record.values, home)
@@ -108,22 +110,22 @@ def sum_round_trips(trips: Iterable[RoundTrip]) -> RoundTrip:
     equal = lost = unknown = 0
     lost_fields: dict[str, None] = {}
     for trip in trips:
-        equal += trip.equal
-        lost += trip.lost
-        unknown += trip.unsaid
-        lost_fields.update(dict.fromkeys(trip.gone))
+        equal += trip.equal_count
+        lost += trip.lost_count
+        unknown += trip.unknown_count
+        lost_fields.update(dict.fromkeys(trip.lost_fields))
     return RoundTrip(equal, lost, unknown, tuple(lost_fields))
 
 
 def restrict_to_form(values: Values, side: ExchangeSide) -> Values:
-    """Keep the values that the office's form holds. Where that is unknown, the value becomes `UNSAID`."""
+    """Keep the values that the office's form holds. Where that is unknown, the value becomes `UNKNOWN_VALUE`."""
     unrecordable_licences = _list_unrecordable_licences(values, side)
     form_values: dict[FieldKey, str | UnknownValue] = {}
     for key, value in values.items():
-        place = side.form.places.get(key.field)
-        if place is None or place.held is FieldSupport.NO or key.licence in unrecordable_licences:
+        place = side.form.fields.get(key.field)
+        if place is None or place.support is FieldSupport.NO or key.licence_number in unrecordable_licences:
             continue
-        form_values[key] = value if place.held is FieldSupport.YES else UNKNOWN_VALUE
+        form_values[key] = value if place.support is FieldSupport.YES else UNKNOWN_VALUE
     return form_values
 
 
@@ -132,7 +134,7 @@ def to_common(office_values: Values, side: ExchangeSide, model: CommonModel) -> 
     common_values = {key: value for key, value in office_values.items() if key.field in model}
     status = common_values.get(FieldKey(STATUS))
     if isinstance(status, str):
-        word = side.codes.word(status)
+        word = side.codes.get_common_status(status)
         common_values[FieldKey(STATUS)] = UNKNOWN_VALUE if word is None else word.value
     return common_values
 
@@ -142,7 +144,7 @@ def from_common(common: Values, side: ExchangeSide) -> Values:
     office_values = dict(restrict_to_form(common, side))
     status = office_values.get(FieldKey(STATUS))
     if isinstance(status, str):
-        code = side.word_codes.get(StatusWord(status))
+        code = side.code_by_status.get(CommonStatus(status))
         if code is None:
             del office_values[FieldKey(STATUS)]
         else:
@@ -156,9 +158,11 @@ def _list_unrecordable_licences(values: Values, side: ExchangeSide) -> frozenset
     if refuses_exclusive is None:
         return frozenset()
     refused_value = YES if refuses_exclusive else NO
-    return frozenset(key.licence for key, value in values.items() if key.field == EXCLUSIVE and value == refused_value)
+    return frozenset(
+        key.licence_number for key, value in values.items() if key.field == EXCLUSIVE and value == refused_value
+    )
 
 
-def _is_default_word(code: str, word: StatusWord, table: StatusTable) -> bool:
+def _is_default_word(code: str, word: CommonStatus, table: StatusTable) -> bool:
     """Return whether the model's default rule gives this word to the state that the code names."""
     return any(state.value == code and rule.value is word for state, rule in table.states.items())

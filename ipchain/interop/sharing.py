@@ -11,7 +11,7 @@ from collections.abc import Mapping
 
 from msgspec.structs import asdict, replace
 
-from ipchain.interop.exchange import CopyResult, Exchange
+from ipchain.interop.exchange import CopyResult, RecordExchange
 from ipchain.interop.link_end import LinkEnd, Stamp, strip_entry_from_stamp
 from ipchain.interop.packets import (
     NO_OFFICE,
@@ -21,7 +21,7 @@ from ipchain.interop.packets import (
     Reply,
     SharingPacket,
     SharingReply,
-    get_news,
+    get_record_update,
 )
 from ipchain.interop.publishing import Publisher
 from ipchain.names import Height, Micros, RightId
@@ -39,7 +39,7 @@ from ipchain.trace import (
 )
 
 
-class Sharing:
+class RecordSharing:
     """One office's replica of the state of record sharing, for all links of its ledger."""
 
     __slots__ = (
@@ -53,7 +53,7 @@ class Sharing:
         "_upgraded_links",
     )
 
-    def __init__(self, ends: Mapping[str, LinkEnd], registers: Registers, exchange: Exchange) -> None:
+    def __init__(self, ends: Mapping[str, LinkEnd], registers: Registers, exchange: RecordExchange) -> None:
         self._ends = ends
         self._registers = registers
         self._exchange = exchange
@@ -68,7 +68,7 @@ class Sharing:
 
     def announce_edition(self, height: Height, at: Micros) -> list[BorderEvent]:
         """Announce on each link that this ledger has adopted the edition 2027-01, if it has just done so."""
-        if self._has_announced or not self._registers.neighbours.later:
+        if self._has_announced or not self._registers.neighbours.after_upgrade:
             return []
         if not self._registers.has(clauses.SHARED_RECORDS):
             return []
@@ -77,7 +77,7 @@ class Sharing:
         events: list[BorderEvent] = []
         for link, end in self._ends.items():
             stamp = (NO_OFFICE, height, link, at, "", "")
-            events.append(end.post(self._registers, stamp, end.next_packet("edition")))
+            events.append(end.send_packet(self._registers, stamp, end.build_next_packet("edition")))
         return events
 
     def note_edition(self, link: str) -> None:
@@ -96,23 +96,27 @@ class Sharing:
                 end = self._ends[link]
                 stamp = (NO_OFFICE, height, link, at, "", f"{change.reference}/to/{office}")
                 packet = replace(
-                    end.next_packet("extension"),
+                    end.build_next_packet("extension"),
                     from_office=change.at.office,
                     to_office=office,
                     expires_at=at + end.link.expires_us,
                 )
-                events += self.request(end, stamp, change.right, packet, change.reference)
+                events += self.send_request(end, stamp, change.right, packet, change.reference)
 
         changed_rights = self._changed
         self._changed = {}
         for right_id in changed_rights:
-            for link in self._publisher.links_of(right_id):
+            for link in self._publisher.iter_links(right_id):
                 events += self.send_updates(self._ends[link], (NO_OFFICE, height, link, at, "", ""), right_id)
         return events
 
     def note_dossier(self, packet: Packet) -> None:
         """Remember a right that crosses as a dossier, so that it is published once its link shares records."""
-        if packet.dossier is not None and self._registers.neighbours.later and packet.link in self._dossier_rights:
+        if (
+            packet.dossier is not None
+            and self._registers.neighbours.after_upgrade
+            and packet.link in self._dossier_rights
+        ):
             self._dossier_rights[packet.link][packet.right] = None
 
     def is_too_early(self, link: str, news: News | None) -> bool:
@@ -120,9 +124,9 @@ class Sharing:
         if news is None or not self._has_announced:
             return False
         is_dossier = news.right in self._dossier_rights[link] and self._registers.right(news.right) is not None
-        if link not in self._registers.neighbours.shares:
+        if link not in self._registers.neighbours.shared_groups_by_link:
             return True
-        return is_dossier and news.right not in self._registers.records
+        return is_dossier and news.right not in self._registers.shared_records
 
     def _begin_sharing(self, height: Height, at: Micros) -> list[BorderEvent]:
         """On each link with both ends under the edition 2027-01, publish the rights that crossed as dossiers."""
@@ -131,63 +135,63 @@ class Sharing:
         for link in sorted(self._upgraded_links):
             dossier_rights = self._dossier_rights[link]
             right_ids = tuple(filter(self._is_also_abroad, dossier_rights))
-            is_new_link = link not in registers.neighbours.shares
+            is_new_link = link not in registers.neighbours.shared_groups_by_link
             if right_ids or is_new_link:
                 registers.begin_sharing(link, right_ids)
                 events.append(SharingBegan(NO_OFFICE, height, link, at, right_ids))
 
             for right_id in right_ids:
                 del dossier_rights[right_id]
-                relatives = self._publisher.follow(link, right_id)
+                relatives = self._publisher.start_publishing(link, right_id)
                 self._changed.update(dict.fromkeys((right_id, *relatives)))
             if is_new_link:
                 for deposit in registers.deposits.values():
-                    if deposit.record in registers.records:
+                    if deposit.record in registers.shared_records:
                         self._changed[deposit.record] = None
         return events
 
     def _is_also_abroad(self, right_id: RightId) -> bool:
         right = self._registers.right(right_id)
-        return right is not None and bool(right.abroad)
+        return right is not None and bool(right.cross_ledger)
 
-    def copy(self, stamp: Stamp, at: EntryAt, item: Item) -> tuple[CopyResult | None, list[ItemsCopied]]:
+    def store_update(self, stamp: Stamp, at: EntryAt, item: Item) -> tuple[CopyResult | None, list[ItemsCopied]]:
         """Store the record items that a packet or reply carries. The newer ones are forwarded after the block.
 
         The result is None if it carries no update, or pieces of the update are still missing.
         """
-        news = get_news(item)
+        news = get_record_update(item)
         if news is None:
             return None, []
         _, _, link, _, _, _ = stamp
-        copied = self._exchange.copy(link, news, at)
+        copied = self._exchange.store_update(link, news, at)
         if copied is None:
             return None, []
 
         if not copied.reason:
-            self._publisher.heard(link, news.right, copied.items)
+            self._publisher.mark_known_to_peer(link, news.right, copied.items)
             self._changed[news.right] = None
-        new_versions = tuple((record_item.key, record_item.version) for record_item in copied.newer)
+        new_versions = tuple((record_item.key, record_item.version) for record_item in copied.newer_items)
         return copied, [ItemsCopied(*stamp[:4], news.right, item.number, new_versions)]
 
     def send_updates(self, end: LinkEnd, stamp: Stamp, right_id: RightId, *, again: bool = False) -> list[BorderEvent]:
         """Send the items of a right and its related rights that the peer lacks."""
         events = self._send_relatives(end, stamp, right_id)
-        if items := self._publisher.lacking(end.link.id, right_id):
+        if items := self._publisher.list_missing_items(end.link.id, right_id):
             last_piece = self._send_all_but_last(end, stamp, right_id, items, events, again=again)
-            events.append(end.post(self._registers, stamp, self._build_items_packet(end, last_piece)))
+            events.append(end.send_packet(self._registers, stamp, self._build_items_packet(end, last_piece)))
             events.append(_build_listed_event(end, stamp, right_id))
         return events
 
     def _send_relatives(self, end: LinkEnd, stamp: Stamp, right_id: RightId) -> list[BorderEvent]:
-        relatives = self._publisher.follow(end.link.id, right_id)
+        relatives = self._publisher.start_publishing(end.link.id, right_id)
         return [event for relative in relatives for event in self.send_updates(end, stamp, relative)]
 
     def resend_all(self, end: LinkEnd, stamp: Stamp) -> list[BorderEvent]:
         """Resend every record item of the link, after it was reopened."""
-        right_ids = self._publisher.forget(end.link.id)
+        right_ids = self._publisher.reset_peer_state(end.link.id)
         return [event for right_id in right_ids for event in self.send_updates(end, stamp, right_id, again=True)]
 
-    def request(
+    def send_request(
         self,
         end: LinkEnd,
         stamp: Stamp,
@@ -198,26 +202,28 @@ class Sharing:
     ) -> list[BorderEvent]:
         """Send the items that the peer lacks and then a request, which carries the last piece of them."""
         events = self._send_relatives(end, strip_entry_from_stamp(stamp), right_id)
-        items = self._publisher.lacking(end.link.id, right_id, packet.to_office)
+        items = self._publisher.list_missing_items(end.link.id, right_id, packet.to_office)
         last_piece = self._send_all_but_last(end, strip_entry_from_stamp(stamp), right_id, items, events)
 
         fields = asdict(replace(packet, number=len(end.outbox.items)))
         request = SharingPacket(**fields, news=last_piece, reference=reference, licence=licence)
-        events.append(end.post(self._registers, stamp, request))
+        events.append(end.send_packet(self._registers, stamp, request))
         events.append(_build_listed_event(end, stamp, right_id))
         return events
 
-    def reply(self, end: LinkEnd, stamp: Stamp, right_id: RightId, reply: Reply) -> tuple[Reply, list[BorderEvent]]:
+    def send_reply(
+        self, end: LinkEnd, stamp: Stamp, right_id: RightId, reply: Reply
+    ) -> tuple[Reply, list[BorderEvent]]:
         """Send the items that the peer lacks and then a reply with their last piece. Return the reply as sent."""
         events: list[BorderEvent] = []
-        items = self._publisher.lacking(end.link.id, right_id)
+        items = self._publisher.list_missing_items(end.link.id, right_id)
         if not items:
-            end.put(self._registers, stamp, reply)
+            end.append_item(self._registers, stamp, reply)
             return reply, events
 
         last_piece = self._send_all_but_last(end, stamp, right_id, items, events)
         reply = SharingReply(len(end.outbox.items), reply.answers, reply.packet, reply.reason, last_piece)
-        end.put(self._registers, stamp, reply)
+        end.append_item(self._registers, stamp, reply)
         events.append(_build_listed_event(end, stamp, right_id))
         return reply, events
 
@@ -232,12 +238,14 @@ class Sharing:
         again: bool = False,
     ) -> News:
         """Send all pieces of an update but the last, and add to `events`. The caller must send the last one next."""
-        *pieces, last_piece = self._publisher.pieces(end.link.id, right_id, items, len(end.outbox.items), again=again)
-        events.extend(end.post(self._registers, stamp, self._build_items_packet(end, piece)) for piece in pieces)
+        *pieces, last_piece = self._publisher.split_into_updates(
+            end.link.id, right_id, items, len(end.outbox.items), again=again
+        )
+        events.extend(end.send_packet(self._registers, stamp, self._build_items_packet(end, piece)) for piece in pieces)
         return last_piece
 
     def _build_items_packet(self, end: LinkEnd, news: News) -> Packet:
-        return SharingPacket(**asdict(end.next_packet("items")), news=news)
+        return SharingPacket(**asdict(end.build_next_packet("items")), news=news)
 
 
 def _build_listed_event(end: LinkEnd, stamp: Stamp, right_id: RightId) -> ItemsListed:

@@ -26,7 +26,7 @@ class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
     @cached_field
     def digest(self) -> Digest:
         """SHA-256 over proposer, time and the Merkle root of the entries. It does not cover signatures."""
-        return batch_digest(self.proposer, self.proposed_at, self.entries_root)
+        return compute_batch_digest(self.proposer, self.proposed_at, self.entries_root)
 
     @cached_field
     def entries_root(self) -> Digest:
@@ -88,7 +88,7 @@ class Block(Struct, frozen=True, array_like=True, tag=5, gc=False):
             drop_cached(struct)
 
 
-def batch_digest(proposer: OfficeId, proposed_at: Micros, entries_root: Digest) -> Digest:
+def compute_batch_digest(proposer: OfficeId, proposed_at: Micros, entries_root: Digest) -> Digest:
     """Compute a batch's digest from the Merkle root alone, as the verifier of a certificate must."""
     return digest_of((proposer, proposed_at, entries_root))
 

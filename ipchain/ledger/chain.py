@@ -26,7 +26,7 @@ class StateMachine(Protocol[Receipt_co]):
         ...
 
 
-BuiltBlocks = dict[tuple[Digest, Digest, Digest], Block]
+BlockCache = dict[tuple[Digest, Digest, Digest], Block]
 """A cache of blocks by (previous hash, batch digest, state root), which determine a block."""
 
 
@@ -45,7 +45,7 @@ class Chain:
     def __init__(
         self,
         blocks: Iterable[Block] = (),
-        built: BuiltBlocks | None = None,
+        built: BlockCache | None = None,
         older: Callable[[Height], Block] = _no_archive,
     ) -> None:
         self._blocks: list[Block] = []
@@ -96,7 +96,7 @@ class Chain:
         """Add the next block, or ignore a known one. Raises ForkDetected if it conflicts with this chain."""
         header = block.header
         if header.height <= self.height:
-            stored_digest = self.at(header.height).header.digest
+            stored_digest = self.get_block(header.height).header.digest
             if stored_digest != header.digest:
                 raise ForkDetected(header.height, stored_digest.hex(), header.digest.hex())
             return
@@ -114,7 +114,7 @@ class Chain:
         self._blocks.append(block)
         self.head = header.digest
 
-    def at(self, height: Height) -> Block:
+    def get_block(self, height: Height) -> Block:
         """Return the block at this height; 1 <= height <= self.height."""
         if height < self._first_in_memory:
             return self._read_evicted(height)
@@ -128,7 +128,7 @@ class Chain:
             self._first_in_memory = up_to + 1
 
     def __iter__(self) -> Iterator[Block]:
-        return map(self.at, range(1, self.height + 1))
+        return map(self.get_block, range(1, self.height + 1))
 
 
 def replay(blocks: Iterable[Block], machine: StateMachine[object]) -> None:

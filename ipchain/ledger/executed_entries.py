@@ -49,6 +49,6 @@ class ExecutedEntries:
                 self.add(digest)
 
     @property
-    def shared(self) -> int | None:
+    def shared_prefix_length(self) -> int | None:
         """The length of this office's prefix of the shared order; None if it has diverged."""
         return None if self._diverged else self._prefix_length

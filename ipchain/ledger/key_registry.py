@@ -4,7 +4,7 @@ A change of an event key is an entry; in block h, it applies from block h + 1. E
 entry under the old key is refused, and its office signs it again. A change of a consensus key applies from the next
 epoch on (`consensus_signer`).
 
-A consortium file can also change keys while the offices are stopped (`Renewal`). Such a change is applied after its
+A consortium file can also change keys while the offices are stopped (`KeyRenewal`). Such a change is applied after its
 block unless the ledger already has it, so a replay gives the same history.
 
 Not here: authorising a change (`ipchain.identity.key_history`).
@@ -15,9 +15,9 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.identity.counting import count_check
-from ipchain.identity.key_changes import KeyChange, RotateKey, SignedChange
-from ipchain.identity.key_history import KeyHistory, Renewal, Tenure, apply_key_change, apply_key_notice
+from ipchain.identity.counting import count_verification
+from ipchain.identity.key_changes import KeyChange, RotateKey, SignedKeyChange
+from ipchain.identity.key_history import KeyHistory, KeyRenewal, KeyTenure, apply_key_change, apply_key_notice
 from ipchain.identity.keys import Verifier, is_signed_with_key
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, Transaction
@@ -32,7 +32,7 @@ KEY_REVOKED: Final = "key-revoked"
 KEY_FAULTS: Final = frozenset({KEY_UNKNOWN, KEY_TOO_EARLY, KEY_REPLACED, KEY_REVOKED})
 """The reasons for which an entry's key is invalid."""
 
-BY_FILE: Final = "key-by-file"
+KEY_CHANGES_BY_FILE_ONLY: Final = "key-by-file"
 """The refusal if the consensus model has no epochs: a consensus key can then change only in the consortium file."""
 
 NextEpoch = Callable[[Height], Height]
@@ -66,7 +66,7 @@ class KeyRegistry:
     )
 
     def __init__(
-        self, first: KeyHistory, renewals: Sequence[Renewal] = (), next_epoch: NextEpoch | None = None
+        self, first: KeyHistory, renewals: Sequence[KeyRenewal] = (), next_epoch: NextEpoch | None = None
     ) -> None:
         self.history = first
         """All keys and their periods of validity."""
@@ -82,7 +82,7 @@ class KeyRegistry:
         self._reading_key_changed: set[OfficeId] = set()
         """The offices whose reading key has changed."""
 
-    def fault(self, content: Transaction, height: Height) -> str:
+    def find_key_fault(self, content: Transaction, height: Height) -> str:
         """Return why the entry's key is invalid at this height; empty if valid. Does not verify the signature."""
         names_key = isinstance(content, KeyedTransaction)
         since = self._event_key_changed_at.get(content.office)
@@ -97,20 +97,20 @@ class KeyRegistry:
             return KEY_UNKNOWN
         if height < tenure.from_height:
             return KEY_TOO_EARLY
-        if tenure.holds_at(height):
+        if tenure.is_valid_at(height):
             return ""
-        return KEY_REVOKED if tenure.revoked else KEY_REPLACED
+        return KEY_REVOKED if tenure.is_revoked else KEY_REPLACED
 
-    def history_now(self) -> KeyHistory:
+    def get_current_history(self) -> KeyHistory:
         """Return `history`, including the changes in the consortium file that apply to the next block."""
         self._apply_renewals(self.height + 1)
         return self.history
 
-    def fault_now(self, content: Transaction) -> str:
-        """Return `fault` for the next block."""
-        return self.fault(content, self.height + 1)
+    def find_current_key_fault(self, content: Transaction) -> str:
+        """Return why the entry's key is invalid for the next block; empty if valid."""
+        return self.find_key_fault(content, self.height + 1)
 
-    def rotated_event_key(self, office: OfficeId) -> bytes | None:
+    def get_rotated_event_key(self, office: OfficeId) -> bytes | None:
         """Return the key for the office's next entry: None means the initial key, empty bytes mean no key."""
         return self._event_key_at(office, self.height + 1) if office in self._event_key_changed_at else None
 
@@ -120,26 +120,26 @@ class KeyRegistry:
         self._apply_renewals(height)
         return self.history.key_at(office, KeyRole.EVENT, height) or b""
 
-    def judge(self, signed: SignedChange, height: Height) -> tuple[KeyHistory, str]:
+    def judge_change(self, signed: SignedKeyChange, height: Height) -> tuple[KeyHistory, str]:
         """Return the history after this change in the block at `height`, or the reason for refusing it."""
         self._apply_renewals(height)
-        from_height = self.begins(signed.change.role, height)
+        from_height = self.find_effective_height(signed.change.role, height)
         if from_height is None:
-            return self.history, BY_FILE
+            return self.history, KEY_CHANGES_BY_FILE_ONLY
         return apply_key_change(self.history, signed, height, from_height)
 
-    def begins(self, role: KeyRole, height: Height) -> Height | None:
+    def find_effective_height(self, role: KeyRole, height: Height) -> Height | None:
         """Return the first height at which a change entered at `height` applies; None if it cannot be entered."""
         if role is KeyRole.CONSENSUS:
             return None if self._next_epoch is None else self._next_epoch(height)
         return height + 1
 
-    def take(self, history: KeyHistory, signed: SignedChange, height: Height) -> Height:
-        """Adopt the history that `judge` returned. Returns the first height at which the change applies."""
+    def apply_change(self, history: KeyHistory, signed: SignedKeyChange, height: Height) -> Height:
+        """Adopt the history that `judge_change` returned. Returns the first height at which the change applies."""
         self.history = history
         office = signed.change.office
         role = signed.change.role
-        from_height = self.begins(role, height)
+        from_height = self.find_effective_height(role, height)
         assert from_height is not None, signed
         if role is KeyRole.EVENT:
             self._event_key_changed_at.setdefault(office, from_height)
@@ -150,7 +150,9 @@ class KeyRegistry:
             self._reading_key_changed.add(office)
         return from_height
 
-    def follow(self, office: OfficeId, valid: bytes | None, revoked: bytes, height: Height) -> list[KeyChangeApplied]:
+    def apply_notice(
+        self, office: OfficeId, valid: bytes | None, revoked: bytes, height: Height
+    ) -> list[KeyChangeApplied]:
         """Apply the identity registry's notice about an event key, entered at `height`.
 
         `valid` is the office's key from the next block on: empty if it has none, None if unchanged. `revoked` is the
@@ -162,18 +164,20 @@ class KeyRegistry:
             self.event_keys_unchanged = False
         return [KeyChangeApplied(change, height + 1) for change in changes]
 
-    def vouches(self, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
+    def verify_with_current_key(
+        self, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes
+    ) -> bool:
         """Return whether the office signed this with its current event key."""
-        return self.signed_at(self.height + 1, verifier, office, purpose, statement, signature)
+        return self.verify_at_height(self.height + 1, verifier, office, purpose, statement, signature)
 
-    def signed_at(
+    def verify_at_height(
         self, height: Height, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes
     ) -> bool:
         """Return whether the office signed this with its event key for the block at this height."""
         key = self._event_key_at(office, height)
         if key is None:
             return verifier.verify(office, purpose, statement, signature)
-        count_check(verifier)
+        count_verification(verifier)
         return is_signed_with_key(key, self.history.network, office, purpose, statement, signature)
 
     def is_signed_with(self, key: bytes, content: Transaction) -> bool:
@@ -182,7 +186,7 @@ class KeyRegistry:
         tenure = None if since is None else self._find_signing_tenure(content, since)
         return tenure is not None and tenure.key == key
 
-    def readers(self, initial_keys: Mapping[OfficeId, bytes]) -> Mapping[OfficeId, bytes]:
+    def get_reading_keys(self, initial_keys: Mapping[OfficeId, bytes]) -> Mapping[OfficeId, bytes]:
         """Return the current reading key of each office that has one."""
         if not self._reading_key_changed:
             return initial_keys
@@ -197,7 +201,7 @@ class KeyRegistry:
 
     # ---- consensus keys --------------------------------------------------------------------------
 
-    def consensus_key(self, office: OfficeId, height: Height) -> bytes | None:
+    def get_consensus_key(self, office: OfficeId, height: Height) -> bytes | None:
         """Return the consensus key for the block at this height: None means the initial key, empty bytes no key."""
         since = self.consensus_key_changed_at.get(office)
         if since is None or height < since:
@@ -205,29 +209,31 @@ class KeyRegistry:
         self._apply_renewals(self.height + 1)
         return self.history.key_at(office, KeyRole.CONSENSUS, height) or b""
 
-    def all_consensus_keys(self, office: OfficeId) -> tuple[bytes, ...]:
+    def list_consensus_keys(self, office: OfficeId) -> tuple[bytes, ...]:
         """Return every consensus key that this office ever had."""
         self._apply_renewals(self.height + 1)
         return tuple(tenure.key for tenure in self.history.tenures.get((office, KeyRole.CONSENSUS), ()))
 
-    def _find_signing_tenure(self, content: Transaction, since: Height) -> Tenure | None:
+    def _find_signing_tenure(self, content: Transaction, since: Height) -> KeyTenure | None:
         """Return the tenure of the entry's key. An entry that names none uses the last key before `since`."""
         tenures = self.history.tenures[content.office, KeyRole.EVENT]
         if isinstance(content, KeyedTransaction):
             if content.network != self.history.network:
                 return None
             return next((tenure for tenure in tenures if tenure.key == content.key), None)
-        return next((tenure for tenure in tenures if tenure.holds_at(since - 1)), None)
+        return next((tenure for tenure in tenures if tenure.is_valid_at(since - 1)), None)
 
     def _apply_renewals(self, height: Height) -> None:
         """Apply the consortium file's key changes that take effect at or before this height."""
-        while self._renewals and self._renewals[0].after < height:
+        while self._renewals and self._renewals[0].after_height < height:
             renewal = self._renewals.pop(0)
             # A file may repeat a change that the ledger already has; it is then refused, which is harmless.
-            self.history, _ = apply_key_change(self.history, renewal.signed, renewal.after, renewal.after + 1)
+            self.history, _ = apply_key_change(
+                self.history, renewal.signed_change, renewal.after_height, renewal.after_height + 1
+            )
 
 
-def is_signed_with_its_new_key(content: Transaction, signed: SignedChange) -> bool:
+def is_signed_with_its_new_key(content: Transaction, signed: SignedKeyChange) -> bool:
     """Return whether a rotation is signed with its own new key. That is allowed: the office may have no other."""
     change = signed.change
     return (

@@ -43,7 +43,7 @@ def compute_audit_path(leaves: Sequence[bytes], index: int) -> tuple[Digest, ...
     return tuple(path)
 
 
-def is_member(leaf: bytes, index: int, count: int, path: Sequence[bytes], head: bytes) -> bool:
+def verify_audit_path(leaf: bytes, index: int, count: int, path: Sequence[bytes], head: bytes) -> bool:
     """Return whether the path proves that `leaf` is at `index` among the `count` leaves under `head`."""
     if not 0 <= index < count:
         return False
@@ -80,11 +80,11 @@ class MerkleLog:
             node = _hash_node(row[-2], row[-1])
         self._rows.append([node])
 
-    def root(self, size: int) -> Digest:
+    def compute_root(self, size: int) -> Digest:
         """Return the head of the first `size` leaves; size >= 1."""
         return self._compute_subtree_head(0, size)
 
-    def path(self, index: int, size: int) -> tuple[Digest, ...]:
+    def compute_audit_path(self, index: int, size: int) -> tuple[Digest, ...]:
         """Return the audit path of leaf `index` among the first `size` leaves, lowest sibling first."""
         assert 0 <= index < size <= len(self._rows[0]), (index, size)
         path: list[Digest] = []

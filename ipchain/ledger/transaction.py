@@ -13,7 +13,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.encoding import decode, digest, encode
-from ipchain.identity.counting import count_check
+from ipchain.identity.counting import count_verification
 from ipchain.identity.keys import Signer, Verifier, is_signed_with_key
 from ipchain.ledger.cached_field import cached_field, with_cached
 from ipchain.names import Digest, OfficeId
@@ -136,6 +136,6 @@ def is_signed_by_its_office(entry: SignedTransaction, verifier: Verifier) -> boo
     """
     content = entry.content
     if isinstance(content, KeyedTransaction):
-        count_check(verifier)
+        count_verification(verifier)
         return entry.is_signed_with_named_key
     return verifier.verify(content.office, PURPOSE, entry.body, entry.signature)

@@ -13,7 +13,7 @@ from ipchain.names import MILLISECOND, Micros
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.trace.lateness import Lateness
 
-LEAST_ALLOWED_US: Final = 100 * MILLISECOND
+MIN_ALLOWED_LATENESS_US: Final = 100 * MILLISECOND
 """The allowed lateness if all links are fast. Timeouts for a silent peer are at least ten times as long."""
 
 
@@ -38,5 +38,5 @@ class LatenessMeter:
 
 
 def compute_allowed_lateness_us(links: Iterable[DirectedLink]) -> Micros:
-    """Return the delay of the slowest open link, but at least `LEAST_ALLOWED_US`."""
-    return max(LEAST_ALLOWED_US, *(link.delay_us for link in links if link.is_open), 0)
+    """Return the delay of the slowest open link, but at least `MIN_ALLOWED_LATENESS_US`."""
+    return max(MIN_ALLOWED_LATENESS_US, *(link.delay_us for link in links if link.is_open), 0)

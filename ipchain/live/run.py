@@ -23,11 +23,14 @@ class RealTimeRun:
     def __init__(self, scenario: Scenario, speed: Fraction) -> None:
         self.scenario: Final = scenario
         self.speed: Final = speed
-        self.meter: Final = LatenessMeter(
-            min(compute_allowed_lateness_us(build_topology(part).links()) for part in split_by_ledger(scenario))
+        self.lateness_meter: Final = LatenessMeter(
+            min(
+                compute_allowed_lateness_us(build_topology(part).build_all_links())
+                for part in split_by_ledger(scenario)
+            )
         )
-        self.schedule: Final = RunSchedule(self.meter)
-        self.at: Final = self.schedule.put
+        self.schedule: Final = RunSchedule(self.lateness_meter)
+        self.at: Final = self.schedule.add
         self.clock = RunClock.starting_now(speed)
         """Replaced by a new clock when all offices are ready."""
 
@@ -46,8 +49,8 @@ class RealTimeRun:
         loop = asyncio.get_running_loop()
         self._end_reason: asyncio.Future[str] = loop.create_future()
         loop.set_exception_handler(lambda _loop, context: self.fail(_extract_error(context)))
-        schedule_end(self.scenario, self.schedule, self.meter, self.end)
-        watch_progress(self, progress, events=lambda: self.schedule.serial, stop=self.end)
+        schedule_end(self.scenario, self.schedule, self.lateness_meter, self.end)
+        watch_progress(self, progress, events=lambda: self.schedule.added_count, stop=self.end)
 
     async def _run_until_end(self) -> str:
         """Run the schedule until the end, an interrupt or a failure, and return why it ended."""

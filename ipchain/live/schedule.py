@@ -29,10 +29,10 @@ _LONGEST_SLEEP_S: Final = 3600.0
 class RunSchedule:
     """The schedule of one run. `lateness` gets the delay of each entry.
 
-    Entries can be added at any time, but none runs before `begin`. `serial` counts the entries added so far.
+    Entries can be added at any time, but none runs before `begin`. `added_count` counts the entries added so far.
     """
 
-    __slots__ = ("_clock", "_fires_at", "_heap", "_lateness", "_timer", "serial")
+    __slots__ = ("_clock", "_fires_at", "_heap", "_lateness", "_timer", "added_count")
 
     def __init__(self, lateness: LatenessMeter) -> None:
         self._clock: RunClock | None = None
@@ -41,22 +41,22 @@ class RunSchedule:
         """Entries of moment, serial number and task."""
         self._timer: asyncio.TimerHandle | None = None
         self._fires_at: Micros = 0
-        self.serial = 0
+        self.added_count = 0
 
     def begin(self, clock: RunClock) -> None:
         """Start running entries by this clock."""
         self._clock = clock
         self._set_timer(clock)
 
-    def put(self, moment: Micros, task: Action | InFlight) -> None:
+    def add(self, moment: Micros, task: Action | InFlight) -> None:
         """Schedule an action or a message. A moment in the past counts as now."""
-        self.serial += 1
+        self.added_count += 1
         clock = self._clock
         if clock is None:
-            heappush(self._heap, (moment, self.serial, task))
+            heappush(self._heap, (moment, self.added_count, task))
             return
         moment = max(moment, clock.now())
-        heappush(self._heap, (moment, self.serial, task))
+        heappush(self._heap, (moment, self.added_count, task))
         if self._timer is None or moment < self._fires_at:
             self._set_timer(clock)
 
@@ -109,6 +109,6 @@ def schedule_end(
     """Schedule the end. The run is extended by its worst lateness, so that late steps get their full time."""
 
     def extend(_now: Micros) -> None:
-        schedule.put(scenario.duration_us + lateness.worst_us, lambda _now: end("completed"))
+        schedule.add(scenario.duration_us + lateness.worst_us, lambda _now: end("completed"))
 
-    schedule.put(scenario.duration_us, extend)
+    schedule.add(scenario.duration_us, extend)

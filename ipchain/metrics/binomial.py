@@ -23,29 +23,31 @@ _BITS = 32
 
 
 @dataclass(frozen=True, slots=True)
-class Count:
-    """An event `happened` in this many of the `runs`; 0 <= happened <= runs."""
+class BinomialCount:
+    """In how many of the `runs` an event occurred; 0 <= occurrences <= runs."""
 
-    happened: int
+    occurrences: int
     runs: int
 
     def __post_init__(self) -> None:
         """Raise InvariantViolation for an impossible count."""
-        invariant(0 <= self.happened <= self.runs, "count-within-runs", happened=self.happened, runs=self.runs)
+        invariant(0 <= self.occurrences <= self.runs, "count-within-runs", happened=self.occurrences, runs=self.runs)
 
 
 @dataclass(frozen=True, slots=True)
-class Bounds:
+class BinomialBounds:
     """The confidence interval of a proportion, both ends included."""
 
-    count: Count
+    count: BinomialCount
     low: Fraction
     high: Fraction
     sides: Sides
     confidence: Fraction
 
 
-def compute_bounds(count: Count, sides: Sides = "at most", confidence: Fraction = CONFIDENCE) -> Bounds | None:
+def compute_bounds(
+    count: BinomialCount, sides: Sides = "at most", confidence: Fraction = CONFIDENCE
+) -> BinomialBounds | None:
     """Compute exact bounds of the proportion behind a count; None if there were no runs. 0 < confidence < 1.
 
     "at most" has the low bound 0, "at least" the high bound 1. "both" gives each side half of the error probability,
@@ -58,9 +60,9 @@ def compute_bounds(count: Count, sides: Sides = "at most", confidence: Fraction 
     alpha = (1 - confidence) / 2 if sides == "both" else 1 - confidence
     low = Fraction(0) if sides == "at most" else _compute_lower_bound(count, alpha)
     # The upper bound for k of n is 1 minus the lower bound for n - k of n.
-    complement = Count(count.runs - count.happened, count.runs)
+    complement = BinomialCount(count.runs - count.occurrences, count.runs)
     high = Fraction(1) if sides == "at least" else 1 - _compute_lower_bound(complement, alpha)
-    return Bounds(count, low, high, sides, confidence)
+    return BinomialBounds(count, low, high, sides, confidence)
 
 
 def compute_upper_tail(happened: int, runs: int, share: Fraction) -> Fraction:
@@ -70,13 +72,13 @@ def compute_upper_tail(happened: int, runs: int, share: Fraction) -> Fraction:
     return Fraction(_sum_upper_tail(happened, runs, success_weight, failure_weight), share.denominator**runs)
 
 
-def _compute_lower_bound(count: Count, alpha: Fraction) -> Fraction:
+def _compute_lower_bound(count: BinomialCount, alpha: Fraction) -> Fraction:
     """Find the greatest multiple of 2**-32 at which this count or more has a probability of at most `alpha`."""
-    if not count.happened:
+    if not count.occurrences:
         return Fraction(0)
 
     def is_too_high(numerator: int, bits: int) -> bool:
-        tail = _sum_upper_tail(count.happened, count.runs, numerator, (1 << bits) - numerator)
+        tail = _sum_upper_tail(count.occurrences, count.runs, numerator, (1 << bits) - numerator)
         return tail * alpha.denominator > alpha.numerator << (bits * count.runs)
 
     return _bisect(is_too_high)
@@ -113,9 +115,9 @@ def _sum_lower_tail(max_count: int, runs: int, p: int, q: int) -> int:
     return total * common_factor
 
 
-def describe_bounds(interval: Bounds) -> str:
+def describe_bounds(interval: BinomialBounds) -> str:
     """Describe the count and its bound, as in "0 of 30: at most 9.5 %". The confidence level is not mentioned."""
-    count_text = f"{interval.count.happened} of {interval.count.runs}"
+    count_text = f"{interval.count.occurrences} of {interval.count.runs}"
     if interval.sides == "both":
         return f"{count_text}: {format_share_as_percent(interval.low)} to {format_share_as_percent(interval.high)}"
     bound = interval.high if interval.sides == "at most" else interval.low

@@ -46,12 +46,12 @@ _WORD_RANGE = 1 << 16
 class Statistic:
     """A statistic to estimate. `score` is an integer that orders samples of equal size as the statistic does.
 
-    If `per_value` is set, the score is the statistic times the sample size.
+    If `is_scaled_by_size` is set, the score is the statistic times the sample size.
     """
 
     name: str
     score: Callable[[Sequence[int]], int]
-    per_value: bool
+    is_scaled_by_size: bool
 
 
 def _find_median(values: Sequence[int]) -> int:
@@ -59,8 +59,8 @@ def _find_median(values: Sequence[int]) -> int:
     return sorted(values)[(len(values) - 1) // 2]
 
 
-MEAN: Final = Statistic("mean", sum, per_value=True)
-MEDIAN: Final = Statistic("median", _find_median, per_value=False)
+MEAN: Final = Statistic("mean", sum, is_scaled_by_size=True)
+MEDIAN: Final = Statistic("median", _find_median, is_scaled_by_size=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,7 +164,7 @@ def _build_estimate(
     size = len(values)
     if not size:
         return Estimate(statistic.name, 0, None, NoAnswer(Why.TOO_FEW, 0))
-    divisor = scale * size if statistic.per_value else scale
+    divisor = scale * size if statistic.is_scaled_by_size else scale
     value = Fraction(statistic.score(values), divisor)
     if not _can_resample(values):
         reason = Why.TOO_FEW if size < MIN_BOOTSTRAP_RUNS else Why.ALL_EQUAL
@@ -238,11 +238,13 @@ def compute_percentile_levels(confidence: Fraction, widened_for: int | None = No
     tail = float((1 - confidence) / 2)
     if widened_for is not None:
         degrees_of_freedom = widened_for - 1
-        tail = normal_probability(sqrt(widened_for / degrees_of_freedom) * student_quantile(tail, degrees_of_freedom))
+        tail = normal_probability(
+            sqrt(widened_for / degrees_of_freedom) * compute_student_quantile(tail, degrees_of_freedom)
+        )
     return tail, 1.0 - tail
 
 
-def student_quantile(p: float, degrees_of_freedom: int) -> float:
+def compute_student_quantile(p: float, degrees_of_freedom: int) -> float:
     """Approximate a quantile of Student's t by the expansion of Fisher and Cornish 1960.
 
     At 95 % it is accurate to 1 part in 10**4 from 8 degrees of freedom on.

@@ -51,7 +51,7 @@ def find_coexisting_marks(scenario: Scenario, records: Sequence[tuple[Micros, Ev
 
     for _ in run:  # execute all entries
         pass
-    last_day = build_legal_calendar(scenario.calendar, records).on(records[-1][0])
+    last_day = build_legal_calendar(scenario.calendar, records).date_at(records[-1][0])
     today = max(run.registers.today, last_day)
     return tuple(pair for office in profiles for pair in _find_pairs(office, run.registers, today, new_words))
 
@@ -75,10 +75,12 @@ def _read_words(entry: EntryExecuted) -> str:
 def _find_pairs(office: OfficeId, registers: Registers, today: date, words: set[str]) -> Iterator[CoexistingMarks]:
     """Yield each mark with one of these words that conflicts with an earlier mark in the office's register."""
     index = MarkIndex({office}, registers.right)
-    registered = (right for right in map(registers.right, registers.rights()) if right and right.part(office, today))
+    registered = (
+        right for right in map(registers.right, registers.list_right_ids()) if right and right.find_part(office, today)
+    )
     candidates = (right for right in registered if normalise_mark(right.words) in words)
-    for right in sorted(candidates, key=lambda right: index.rank(right, office, today) or date.max):
-        if earlier := index.earlier(right, office, today):
+    for right in sorted(candidates, key=lambda right: index.find_rank_date(right, office, today) or date.max):
+        if earlier := index.find_earlier_mark(right, office, today):
             later_classes = _list_classes(right, office, today)
             earlier_classes = _list_classes(earlier, office, today)
             common_classes = tuple(number for number in later_classes if number in earlier_classes)
@@ -88,5 +90,5 @@ def _find_pairs(office: OfficeId, registers: Registers, today: date, words: set[
 
 def _list_classes(right: Right, office: OfficeId, today: date) -> Sequence[int]:
     """List the right's Nice classes in this register, or all its classes if it has no part there."""
-    part = right.part(office, today)
-    return right.classes_in(part) if part else right.scope
+    part = right.find_part(office, today)
+    return right.list_remaining_classes(part) if part else right.nice_classes

@@ -36,7 +36,7 @@ class ShareConcentration(Struct, frozen=True):
     amounts: tuple[tuple[str, int], ...]
     nakamoto_half: int
     nakamoto_third: int
-    largest: Fraction
+    largest_share: Fraction
     gini: Fraction
     hhi: Fraction
     effective_number: Fraction
@@ -53,7 +53,7 @@ def measure_share_concentration(amounts: Sequence[tuple[str, int]]) -> ShareConc
         amounts=tuple(amounts),
         nakamoto_half=nakamoto_coefficient(counts, HALF),
         nakamoto_third=nakamoto_coefficient(counts, THIRD),
-        largest=max_share(counts),
+        largest_share=max_share(counts),
         gini=gini(counts),
         hhi=hhi(counts),
         effective_number=effective_number(counts),
@@ -82,7 +82,7 @@ def count_blocks_proposed(
 def sum_time_led_us(offices: Sequence[OfficeId], leadership: Leadership, end: Micros) -> tuple[tuple[str, int], ...]:
     """Sum the microseconds for which each office was leader, in a run that ended at `end`."""
     totals_us = dict.fromkeys(offices, 0)
-    for reign in leadership.reigns:
+    for reign in leadership.tenures:
         until = end if reign.until is None else reign.until
         totals_us[reign.office] = totals_us.get(reign.office, 0) + until - reign.since
     return tuple(totals_us.items())

@@ -15,7 +15,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.interop.exchange import NOT_JUDGED
+from ipchain.interop.exchange import FORMAL_REFUSALS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.legal_calendar import build_legal_calendar
 from ipchain.metrics.news import ChangePropagation
@@ -29,7 +29,7 @@ from ipchain.rights.reasons import LINK_REASONS
 from ipchain.rights.record_items import decode_items, list_deposits_in
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Designation, Right
-from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
+from ipchain.rights.ruling import AcceptedWithoutRight, Entered, Refused, RuleContext, Ruling
 from ipchain.rights.shared_record import SharedRecord
 from ipchain.rights.view import EntryAt, Owners
 from ipchain.scenario.checking.step_dates import find_latest_start_date
@@ -49,34 +49,37 @@ from ipchain.trace import (
     StepDecided,
 )
 
-_NON_LEGAL_REASONS: Final = frozenset({*LINK_REASONS, *NOT_JUDGED, *BARRING_REASONS, "number-taken"}) - {
+_NON_LEGAL_REASONS: Final = frozenset({*LINK_REASONS, *FORMAL_REFUSALS, *BARRING_REASONS, "number-taken"}) - {
     "order-of-court"
 }
 
 _MISSING_DATA_REASONS: Final = frozenset({"unknown-right", "entry-unknown", "unknown-deposit"})
 """Refusals that only show what the reference ledger lacks: data from the load or an import, or an entry it refused."""
 
-WATCHED: Final = (OnLedger, CalendarJumped, StepDecided, ProofCarried)
-"""The events that `NewsWindow` reads."""
+PROPAGATION_EVENTS: Final = (OnLedger, CalendarJumped, StepDecided, ProofCarried)
+"""The events that `PropagationEffects` reads."""
 
-_Judge = Callable[[], Ruling | Imported]
+_Judge = Callable[[], Ruling | AcceptedWithoutRight]
 
 
-class Outcome(Struct, frozen=True):
-    """The outcome of a request. `word` is `final`, `pending` or `refused`; `reason` codes a refusal or a failed claim.
+class JudgedOutcome(Struct, frozen=True):
+    """The outcome of a request.
+
+    `status` is `final`, `pending` or `refused`; `reason` codes a refusal or a failed claim.
 
     A recorded assignment also has the resulting `owners`, because it may transfer the whole right or split off a part.
     """
 
-    word: str
+    status: str
     reason: str = ""
     owners: Owners = ()
 
 
 class CrossedEntry(Struct, frozen=True):
-    """The request `reference` was judged at `office` before the request `news` of another ledger was known there.
+    """A request that was judged at `office` before an update from another ledger was known there.
 
-    `on_one_ledger` is its outcome on the reference ledger. `arrived_at` is when the news came; None if it never did.
+    `reference` identifies the request, and `update_reference` the one that caused the update. `reference_outcome` is
+    the outcome on the reference ledger. `arrived_at` is when the update came; None if it never did.
     """
 
     reference: str
@@ -84,33 +87,32 @@ class CrossedEntry(Struct, frozen=True):
     ledger: str
     office: OfficeId
     at: Micros
-    outcome: Outcome
-    on_one_ledger: Outcome
-    news: str
-    news_ledger: str
+    outcome: JudgedOutcome
+    reference_outcome: JudgedOutcome
+    update_reference: str
+    update_ledger: str
     arrived_at: Micros | None = None
 
 
 class _AppliedRequest(Struct, frozen=True):
-    """A request that changed the right `name` on `ledger`, and that right `before` the change."""
+    """A request that changed a right on `ledger`, and that right before the change."""
 
     ledger: str
     reference: str
-    name: RightId
-    before: Right | None
+    right_id: RightId
+    right_before: Right | None
 
 
-class NewsWindow:
-    """The effects of the delay between ledgers.
+class PropagationEffects:
+    """The effects of the delay with which updates travel between the ledgers of a run.
 
-    `crossed` has the crossed entries of a run, `judged` the time and office of every entry that was compared, and
-    `spread` the propagation of changes between the ledgers.
+    `compared_entries` has the time and office of every entry that was compared with the reference ledger.
     """
 
     def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> None:
-        records = [record for record in records if isinstance(record[1], WATCHED)]
-        self.spread: Final = ChangePropagation(scenario)
-        self.judged: Final[list[tuple[Micros, OfficeId]]] = []
+        records = [record for record in records if isinstance(record[1], PROPAGATION_EVENTS)]
+        self.propagation: Final = ChangePropagation(scenario)
+        self.compared_entries: Final[list[tuple[Micros, OfficeId]]] = []
         self._scenario = scenario
         self._start = find_latest_start_date(scenario)
         self._profiles = {office.code: office.legal for office in scenario.offices}
@@ -134,7 +136,7 @@ class NewsWindow:
         self._crossed_entries: list[tuple[CrossedEntry, RightId]] = []
 
         for now, event in records:
-            self.spread.observe(now, event)
+            self.propagation.observe(now, event)
             if type(event) is OnLedger and getattr(event.seen, "right", "") not in self._ambiguous_ids:
                 self._observe(now, event.ledger, event.seen)
             elif type(event) is ProofCarried:
@@ -144,8 +146,11 @@ class NewsWindow:
                 if step is not None:
                     self._check_refused_move(now, step, event.reason)
 
-        self.crossed: Final = tuple(
-            replace(entry, arrived_at=self._find_arrival(entry.news_ledger, right_id, entry.news, entry.ledger))
+        self.crossed_entries: Final = tuple(
+            replace(
+                entry,
+                arrived_at=self._find_arrival(entry.update_ledger, right_id, entry.update_reference, entry.ledger),
+            )
             for entry, right_id in self._crossed_entries
         )
 
@@ -174,7 +179,7 @@ class NewsWindow:
 
     def _find_date_before(self, moment: Micros, ledger: str) -> date:
         """Return the ledger's date after an entry that was signed just before this moment."""
-        return max(self._ledger_dates.get(ledger, date.min), self._calendar.on(max(0, moment - 1)))
+        return max(self._ledger_dates.get(ledger, date.min), self._calendar.date_at(max(0, moment - 1)))
 
     def _apply_items(self, event: ItemsKept) -> None:
         """Give the reference ledger the items that their keeper wrote, whatever it would have written itself."""
@@ -187,10 +192,10 @@ class NewsWindow:
                 return
 
         record = self._shared_records.setdefault(right_id, SharedRecord(""))
-        newer_items = [item for item in items if record.is_later(item)]
+        newer_items = [item for item in items if record.is_newer_version(item)]
         right = record.merge(right_id, newer_items, current_right)
         history = right.history or (_build_position(event.height, "", ""),)
-        self._reference.put(replace(right, abroad=None, history=history))
+        self._reference.put_right(replace(right, cross_ledger=None, history=history))
 
     # ---- entries and packets ---------------------------------------------------------------------
 
@@ -216,7 +221,7 @@ class NewsWindow:
         names = (parsed.right, getattr(parsed.action, "transforms", ""), getattr(parsed.action, "priority_of", ""))
         right_ids = [RightId(name) for name in names if name]
         is_assignment = event.verb == "assign" and is_final
-        outcome = Outcome(event.outcome, event.reason, event.owners if is_assignment else ())
+        outcome = JudgedOutcome(event.outcome, event.reason, event.owners if is_assignment else ())
         self._compare(now, ledger, event.reference, event.signer, outcome, judge, right_ids)
 
         if isinstance(parsed.action, License) and is_final and right_before is not None:
@@ -232,7 +237,7 @@ class NewsWindow:
         self._reference.begin_day(self._ledger_dates[ledger])
         position = _build_position(taken.height, taken.entry, taken.to_office)
         judge = partial(self._judge_packet, right_id, reference, sent, position)
-        outcome = Outcome("refused" if taken.reason else "final", taken.reason)
+        outcome = JudgedOutcome("refused" if taken.reason else "final", taken.reason)
         self._compare(now, ledger, reference, taken.to_office, outcome, judge, [right_id])
 
     def _check_refused_move(self, now: Micros, step: Step, reason: str) -> None:
@@ -242,19 +247,19 @@ class NewsWindow:
 
         def judge() -> Ruling:
             right = self._reference.right(move.right)
-            case = self._reference.case(move.at_office, _build_position(Height(0), "", ""))
+            case = self._reference.build_rule_context(move.at_office, _build_position(Height(0), "", ""))
             if right is None:
                 return Refused("unknown-right")
             refusal = requests.check_title_departure(right, move.to_office, case)
             return Refused(refusal) if refusal else Entered(right)
 
         self._reference.begin_day(self._find_date_before(now, step.ledger))
-        self._compare(now, step.ledger, step.id, move.at_office, Outcome("refused", reason), judge, [move.right])
+        self._compare(now, step.ledger, step.id, move.at_office, JudgedOutcome("refused", reason), judge, [move.right])
 
     def _judge_packet(self, right_id: RightId, reference: str, sent: PacketSent, position: EntryAt) -> Ruling:
         """Judge a packet as the answer, licence or assignment that it would be on a single ledger."""
         right = self._reference.right(right_id)
-        case = self._reference.case(sent.to_office, position)
+        case = self._reference.build_rule_context(sent.to_office, position)
         assert right is not None, right_id
 
         if sent.kind == "licence":
@@ -263,8 +268,10 @@ class NewsWindow:
         elif sent.kind == "title":
             ruling = requests.judge_title_arrival(right, case, self._reference).ruling
         else:
-            if not right.designation(sent.to_office):  # an older edition of the law records no designation
-                right = replace(right, awaiting=(*right.awaiting, Designation(sent.to_office, case.today)))
+            if not right.find_designation(sent.to_office):  # an older edition of the law records no designation
+                right = replace(
+                    right, pending_designations=(*right.pending_designations, Designation(sent.to_office, case.today))
+                )
             ruling = requests.judge_request("extension", right, None, None, case, self._reference).ruling
         return Refused(ruling.reason) if ruling.reason else ruling
 
@@ -274,7 +281,7 @@ class NewsWindow:
         ledger: str,
         reference: str,
         office: OfficeId,
-        outcome: Outcome,
+        outcome: JudgedOutcome,
         judge: _Judge,
         right_ids: list[RightId],
     ) -> None:
@@ -286,7 +293,7 @@ class NewsWindow:
         ruling = judge()
         right_before = self._reference.right(right_id)
         expected = _build_outcome(ruling, outcome)
-        self.judged.append((now, office))
+        self.compared_entries.append((now, office))
 
         if _differs_in_law(outcome, expected):
             news = self._cause(ledger, judge, expected, right_ids)
@@ -294,10 +301,10 @@ class NewsWindow:
                 entry = CrossedEntry(
                     reference, right_id, ledger, office, now, outcome, expected, news.reference, news.ledger
                 )
-                self._crossed_entries.append((entry, news.name))
+                self._crossed_entries.append((entry, news.right_id))
 
-        is_accepted = outcome.word != "refused"
-        if is_accepted or (right_before is not None and right_before.designation(office)):
+        is_accepted = outcome.status != "refused"
+        if is_accepted or (right_before is not None and right_before.find_designation(office)):
             undivided_id = right_id.partition("/")[0]
             request = _AppliedRequest(ledger, reference, right_id, right_before)
             self._applied_requests.setdefault(undivided_id, []).append(request)
@@ -307,10 +314,12 @@ class NewsWindow:
         if not isinstance(ruling, Refused) and ruling.deposit:
             self._reference.deposits.put(ruling.deposit)
         if isinstance(ruling, Entered):
-            for right in filter(None, (ruling.right, ruling.divided)):
-                self._reference.put(replace(right, abroad=None))
+            for right in filter(None, (ruling.right, ruling.divided_right)):
+                self._reference.put_right(replace(right, cross_ledger=None))
 
-    def _cause(self, ledger: str, judge: _Judge, expected: Outcome, right_ids: list[RightId]) -> _AppliedRequest | None:
+    def _cause(
+        self, ledger: str, judge: _Judge, expected: JudgedOutcome, right_ids: list[RightId]
+    ) -> _AppliedRequest | None:
         """Find the request of another ledger that explains the difference, among those this ledger has not received.
 
         That is the last one without which the outcome changes, or else the first. None if all have been received.
@@ -320,34 +329,34 @@ class NewsWindow:
             for request in self._applied_requests.get(right_id.partition("/")[0], ()):
                 if request.ledger == ledger:
                     continue
-                if self._find_arrival(request.ledger, request.name, request.reference, ledger) is None:
+                if self._find_arrival(request.ledger, request.right_id, request.reference, ledger) is None:
                     unreceived.append(request)
 
         for request in reversed(unreceived):
-            if request.before is None:
+            if request.right_before is None:
                 continue
-            current_right = self._reference.right(request.name)
+            current_right = self._reference.right(request.right_id)
             if current_right is None:
                 continue
-            self._reference.put(request.before)
+            self._reference.put_right(request.right_before)
             outcome_without = _build_outcome(judge(), expected)
-            self._reference.put(current_right)
+            self._reference.put_right(current_right)
             if outcome_without != expected:
                 return request
         return unreceived[0] if unreceived else None
 
     def _find_arrival(self, sender: str, right_id: str, reference: str, ledger: str) -> Micros | None:
         """Return when `ledger` received what a request wrote on the ledger `sender`; None if it has not."""
-        changes = self.spread.changes
+        changes = self.propagation.changes
         change = changes.get((sender, right_id, reference))
         if change is None:
             # What a request wrote before its right was shared travels with the first items of the right.
             of_right = (change for change in changes.values() if (change.ledger, change.right) == (sender, right_id))
             change = next(of_right, None)
-        return None if change is None else self.spread.arrival(change, ledger)
+        return None if change is None else self.propagation.find_arrival_time(change, ledger)
 
 
-def _differs_in_law(outcome: Outcome, expected: Outcome) -> bool:
+def _differs_in_law(outcome: JudgedOutcome, expected: JudgedOutcome) -> bool:
     """Return whether an outcome differs from that on the reference ledger for a reason of law."""
     if outcome == expected:
         return False
@@ -365,18 +374,20 @@ def _judge_recognition(
     recorded_licence = next((licence for licence in right.licences if licence.entry == entry), None)
     if recorded_licence is None:
         return Refused("entry-unknown")
-    return requests.recognise(
+    return requests.judge_recognition(
         original, crossing.build_licence_terms(recorded_licence), original_right.title, right, case
     ).ruling
 
 
-def _build_outcome(ruling: Ruling | Imported, compared_with: Outcome) -> Outcome:
+def _build_outcome(ruling: Ruling | AcceptedWithoutRight, compared_with: JudgedOutcome) -> JudgedOutcome:
     """Turn a ruling into an outcome. It includes the owners if the outcome to compare it with has any."""
     if isinstance(ruling, Refused):
-        return Outcome("refused", ruling.reason)
-    if isinstance(ruling, Imported):
-        return Outcome("final")
-    return Outcome(ruling.outcome, ruling.reason, ruling.right.title.owners() if compared_with.owners else ())
+        return JudgedOutcome("refused", ruling.reason)
+    if isinstance(ruling, AcceptedWithoutRight):
+        return JudgedOutcome("final")
+    return JudgedOutcome(
+        ruling.outcome, ruling.reason, ruling.right.title.list_owners() if compared_with.owners else ()
+    )
 
 
 def _build_position(height: Height, entry: str, office: str) -> EntryAt:

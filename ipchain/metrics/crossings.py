@@ -24,12 +24,12 @@ from msgspec import Struct, field
 from ipchain.errors import EncodingError
 from ipchain.governance.motions import VERBS as GOVERNANCE_VERBS
 from ipchain.interop import layers
-from ipchain.interop.layers import HARMLESS, ExchangeOutcome, Layer, ReasonFamily, get_layer
-from ipchain.interop.office_pairs import Partner, build_partner
+from ipchain.interop.layers import HARMLESS_REASONS, ExchangeOutcome, Layer, ReasonFamily, get_layer
+from ipchain.interop.office_pairs import ExchangePartner, build_partner
 from ipchain.interop.record_form import FieldSupport
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.metrics.requests import IN_TIME_US, TAKES_EFFECT
+from ipchain.metrics.requests import AVAILABILITY_LIMIT_US, EFFECTIVE_OUTCOMES
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.obligations import format_answer_reference
 from ipchain.rights.actions import VERBS, Answer, Extend, decode_action
@@ -58,43 +58,43 @@ _KINDS: Final = {kind.value: kind for kind in Kind}
 
 
 class Crossing(Struct, frozen=True):
-    """One exchange with `receiver`. `handed` is its result by layer; `why` is the code that stopped it, or empty.
+    """One exchange with `receiver`. `outcome` is its result by layer; `reason` is the code that stopped it, or empty.
 
     `request` is the reference of the request or entry. `sender` is the sending office, or the receiver itself for a
     party's request.
     """
 
-    sort: CrossingKind
+    kind: CrossingKind
     request: str
     verb: str
     sender: OfficeId
     receiver: OfficeId
-    handed: ExchangeOutcome
-    why: str = ""
+    outcome: ExchangeOutcome
+    reason: str = ""
 
 
 class _Extension(Struct):
-    """An extension that took effect. `to` are the designated offices; `known` is when each office executed it."""
+    """An extension that took effect, with the time at which each office executed it."""
 
     event: EntryExecuted
-    to: tuple[OfficeId, ...]
-    known: dict[OfficeId, Micros] = field(default_factory=dict)
+    designated_offices: tuple[OfficeId, ...]
+    executed_at: dict[OfficeId, Micros] = field(default_factory=dict)
 
 
 class _TraceIndex:
     """The requests, extensions, answers, certificates and motions in a trace."""
 
     def __init__(self, records: Iterable[tuple[Micros, Event]]) -> None:
-        self.asked: dict[tuple[OfficeId, str], Requested] = {}
+        self.requests: dict[tuple[OfficeId, str], Requested] = {}
         """By office and reference: each request."""
-        self.decided: dict[tuple[OfficeId, str], tuple[Micros, EntryExecuted]] = {}
+        self.executions: dict[tuple[OfficeId, str], tuple[Micros, EntryExecuted]] = {}
         """By office and reference: when that office executed its own entry."""
         self.steps: dict[str, tuple[Micros, StepDecided]] = {}
         self.extensions: dict[str, _Extension] = {}
         self.motions: list[EntryExecuted] = []
         self.statuses: dict[tuple[str, OfficeId], tuple[str, str]] = {}
         """By right and register: the kind of the right, and its status there so far."""
-        self.at_check: dict[str, Mapping[tuple[str, OfficeId], tuple[str, str]]] = {}
+        self.statuses_at_check: dict[str, Mapping[tuple[str, OfficeId], tuple[str, str]]] = {}
         """By step that checked a certificate: the `statuses` of its right at that moment."""
         self.end: Micros = 0
 
@@ -103,33 +103,33 @@ class _TraceIndex:
             if type(event) is EntryExecuted:
                 self._add_entry(now, event)
             elif type(event) is Requested:
-                self.asked.setdefault((event.office, event.request), event)
+                self.requests.setdefault((event.office, event.request), event)
             elif type(event) is StepDecided:
                 self.steps[event.step] = (now, event)
             elif type(event) is CertificateChecked:
-                self.at_check[event.step] = {
+                self.statuses_at_check[event.step] = {
                     key: status for key, status in self.statuses.items() if key[0] == event.right
                 }
 
     def _add_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.outcome == "repeated" or event.reason in KEY_FAULTS:
             return  # an entry under a key that has ended is signed again
-        if event.verb == "extend" and event.outcome in TAKES_EFFECT:
+        if event.verb == "extend" and event.outcome in EFFECTIVE_OUTCOMES:
             extension = self.extensions.get(event.entry)
             if extension is None:
                 extension = self.extensions[event.entry] = _Extension(event, _read_designated_offices(event))
-            extension.known.setdefault(event.office, now)
+            extension.executed_at.setdefault(event.office, now)
         if event.office != event.signer:
             return
         if event.verb in GOVERNANCE_VERBS:
             self.motions.append(event)
             return
-        self.decided.setdefault((event.signer, event.reference), (now, event))
-        if event.outcome in TAKES_EFFECT:
+        self.executions.setdefault((event.signer, event.reference), (now, event))
+        if event.outcome in EFFECTIVE_OUTCOMES:
             self.statuses[event.right, event.register] = (event.kind, event.status_after)
 
 
-def crossings(
+def list_crossings(
     scenario: Scenario, records: Iterable[tuple[Micros, Event]], standards: Standards
 ) -> tuple[Crossing, ...]:
     """List all crossings of a run: requests in order, then designations, certificates and motions."""
@@ -147,9 +147,9 @@ def crossings(
 
 
 def _list_requests(trace: _TraceIndex) -> Iterator[Crossing]:
-    for (office, reference), request in trace.asked.items():
+    for (office, reference), request in trace.requests.items():
         if request.verb in VERBS:
-            execution = trace.decided.get((office, reference))
+            execution = trace.executions.get((office, reference))
             answer = None if execution is None else (execution[0], execution[1].reason)
         elif request.verb in {"certify", "query"}:
             decision = trace.steps.get(reference)
@@ -170,11 +170,11 @@ def _judge_answer(
 ) -> _Stop | None:
     """Judge a crossing that began at `since` by the time and reason of its answer; None if it is too early to tell."""
     if answer is None:
-        if end - since < IN_TIME_US:
+        if end - since < AVAILABILITY_LIMIT_US:
             return None
         return Layer.TECHNICAL, layers.NOT_DELIVERED
     answered_at, reason = answer
-    if answered_at - since > IN_TIME_US:
+    if answered_at - since > AVAILABILITY_LIMIT_US:
         return Layer.TECHNICAL, layers.DELIVERED_LATE
     return (get_layer(reason, *families), reason) if reason else (None, "")
 
@@ -186,7 +186,7 @@ def _list_designations(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
     review_us = {office.code: office.review_us for office in scenario.offices}
     for entry, extension in trace.extensions.items():
         event = extension.event
-        for office in extension.to:
+        for office in extension.designated_offices:
             reference = format_answer_reference(Digest(bytes.fromhex(entry)), office)
             stop = _judge_designation(trace, extension, office, reference, review_us.get(office, 0))
             if stop is None:
@@ -195,9 +195,9 @@ def _list_designations(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
             unjudged: frozenset[Layer] = frozenset()
             stopped_at, _ = stop
             if stopped_at not in {Layer.TECHNICAL, Layer.SEMANTIC} and len(event.owners) > 1:
-                records_shares = partners.get(office, event.kind).side.form.places["owner_shares"].held
+                records_shares = partners.get(office, event.kind).side.form.fields["owner_shares"].support
                 if records_shares is FieldSupport.NO:
-                    stop = (Layer.SEMANTIC, layers.NO_PLACE)
+                    stop = (Layer.SEMANTIC, layers.NO_FIELD_IN_FORM)
                 elif records_shares is FieldSupport.UNKNOWN:
                     unjudged = frozenset({Layer.SEMANTIC})
             yield _build_crossing("designation", reference, "answer", event.signer, office, stop, unjudged)
@@ -207,15 +207,15 @@ def _judge_designation(
     trace: _TraceIndex, extension: _Extension, office: OfficeId, reference: str, review_us: Micros
 ) -> _Stop | None:
     """Judge the delivery of a designation to the office, then its answer; None if it is too early to tell."""
-    sent_at = min(extension.known.values())
-    delivered_at = extension.known.get(office)
+    sent_at = min(extension.executed_at.values())
+    delivered_at = extension.executed_at.get(office)
     if delivered_at is None:
-        return None if trace.end - sent_at < IN_TIME_US else (Layer.TECHNICAL, layers.NOT_DELIVERED)
-    if delivered_at - sent_at > IN_TIME_US:
+        return None if trace.end - sent_at < AVAILABILITY_LIMIT_US else (Layer.TECHNICAL, layers.NOT_DELIVERED)
+    if delivered_at - sent_at > AVAILABILITY_LIMIT_US:
         return Layer.TECHNICAL, layers.DELIVERED_LATE
 
-    allowed_us = review_us + IN_TIME_US
-    answer = trace.decided.get((office, reference))
+    allowed_us = review_us + AVAILABILITY_LIMIT_US
+    answer = trace.executions.get((office, reference))
     if answer is None:
         return None if trace.end - delivered_at < allowed_us else (Layer.ORGANISATIONAL, layers.NOT_ANSWERED)
 
@@ -257,7 +257,7 @@ def _list_certificates(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
             continue
         issuer = issuers.get(step.act.certificate_of)
         checker = step.act.at_office
-        request = trace.asked.get((checker, step.id))
+        request = trace.requests.get((checker, step.id))
         if issuer is None or issuer == checker or request is None:
             continue
 
@@ -271,7 +271,7 @@ def _list_certificates(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
             continue
 
         unjudged: frozenset[Layer] = frozenset()
-        kind_and_status = trace.at_check.get(step.id, {}).get((request.right, issuer))
+        kind_and_status = trace.statuses_at_check.get(step.id, {}).get((request.right, issuer))
         if kind_and_status is not None and stop[0] is not Layer.TECHNICAL:
             misreading = partners.find_misreading(issuer, checker, *kind_and_status)
             if misreading is None:
@@ -287,9 +287,9 @@ class _Partners:
     def __init__(self, scenario: Scenario, standards: Standards) -> None:
         self._profiles = {office.code: office.legal for office in scenario.offices}
         self._standards = standards
-        self._cache: dict[tuple[OfficeId, str], Partner] = {}
+        self._cache: dict[tuple[OfficeId, str], ExchangePartner] = {}
 
-    def get(self, office: OfficeId, kind: str) -> Partner:
+    def get(self, office: OfficeId, kind: str) -> ExchangePartner:
         cached = self._cache.get((office, kind))
         if cached is None:
             cached = build_partner(self._profiles[office], _KINDS[kind], self._standards.model, self._standards.table)
@@ -298,16 +298,16 @@ class _Partners:
 
     def find_misreading(self, issuer: OfficeId, checker: OfficeId, kind: str, status: str) -> str | None:
         """Return why the checking office misreads this status; empty if it reads it correctly, None if unknown."""
-        issuer_meaning = self.get(issuer, kind).side.codes.word(status)
+        issuer_meaning = self.get(issuer, kind).side.codes.get_common_status(status)
         if issuer_meaning is None:
             return None
         checker_codes = self.get(checker, kind).side.codes
         if status not in checker_codes.codes:
-            return layers.NO_CODE
-        checker_meaning = checker_codes.word(status)
+            return layers.NO_STATUS_CODE
+        checker_meaning = checker_codes.get_common_status(status)
         if checker_meaning is None:
             return None
-        return "" if checker_meaning is issuer_meaning else layers.READ_OTHERWISE
+        return "" if checker_meaning is issuer_meaning else layers.STATUS_MISREAD
 
 
 # ---- motions ------------------------------------------------------------------------------------
@@ -376,5 +376,5 @@ def count_deliveries(records: Iterable[tuple[Micros, Event]]) -> Deliveries:
         elif type(event) is Lost:
             lost += 1
         elif type(event) is Rejected or type(event) is AdmissionRefused:
-            refused += event.reason not in HARMLESS
+            refused += event.reason not in HARMLESS_REASONS
     return Deliveries(sent, lost, min(refused, sent - lost))

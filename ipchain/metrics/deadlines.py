@@ -21,8 +21,8 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 
 from ipchain.metrics.legal_calendar import LegalCalendar
-from ipchain.metrics.replayed_registers import Replay
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.replayed_registers import RegisterReplay
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.rights.actions import Action, Answer, Oppose, Register, Renew
 from ipchain.rights.calendar import add_term, is_ordinal
@@ -58,47 +58,49 @@ _LATENESS_REASONS: Final[Mapping[ClaimKind, frozenset[str]]] = {
 """The refusals that mean that a time limit was missed. A late renewal finds a right that has already ended."""
 
 
-class Claim(Struct, frozen=True):
-    """One claim. `last` is the last day on which it is in time; `final_on` is None if it was open at the end."""
+class DeadlineClaim(Struct, frozen=True):
+    """One claim. It is in time until `last_day`, inclusive. `final_on` is None if it was open at the end."""
 
-    sort: ClaimKind
+    kind: ClaimKind
     office: OfficeId
     right: str
     due_on: date
     final_on: date | None
-    last: date
+    last_day: date
 
     @property
-    def in_time_without_delay(self) -> bool:
+    def is_in_time_without_delay(self) -> bool:
         """True when it met the limit on the day it was due."""
-        return self.due_on <= self.last
+        return self.due_on <= self.last_day
 
     @property
-    def in_time(self) -> bool:
+    def is_in_time(self) -> bool:
         """True when it met the limit on the day it became final."""
-        return self.final_on is not None and self.final_on <= self.last
+        return self.final_on is not None and self.final_on <= self.last_day
 
 
-class Survival(Struct, frozen=True):
-    """`without` claims would be in time without delay, and `met` of them are in time with it."""
+class DeadlineSurvival(Struct, frozen=True):
+    """How many claims would be in time without delay, and how many of those are in time with it."""
 
-    met: int
-    without: int
+    in_time_count: int
+    in_time_without_delay_count: int
 
     @property
     def share(self) -> Fraction | None:
-        """`met` divided by `without`; None if there was no such claim."""
-        return Fraction(self.met, self.without) if self.without else None
+        """The share of those claims that are still in time; None if there was no such claim."""
+        return (
+            Fraction(self.in_time_count, self.in_time_without_delay_count) if self.in_time_without_delay_count else None
+        )
 
 
-def count_survival(claims: Sequence[Claim]) -> Survival:
+def count_survival(claims: Sequence[DeadlineClaim]) -> DeadlineSurvival:
     """Count the claims that were in time when due, and those of them that were still in time when final."""
-    timely_claims = [claim for claim in claims if claim.in_time_without_delay]
-    return Survival(sum(claim.in_time for claim in timely_claims), len(timely_claims))
+    timely_claims = [claim for claim in claims if claim.is_in_time_without_delay]
+    return DeadlineSurvival(sum(claim.is_in_time for claim in timely_claims), len(timely_claims))
 
 
 class _Deadline(NamedTuple):
-    sort: ClaimKind
+    kind: ClaimKind
     last_day: date
 
 
@@ -114,19 +116,19 @@ class _RequestDates(NamedTuple):
 
 
 def find_claims(
-    run: Replay,
+    run: RegisterReplay,
     records: Iterable[tuple[Micros, Event]],
     steps: Iterable[Step],
     calendar: LegalCalendar,
     profiles: Mapping[OfficeId, LegalProfile],
-) -> tuple[Claim, ...]:
+) -> tuple[DeadlineClaim, ...]:
     """Find every claim with a time limit: those on the ledger in its order, then those still open at the end.
 
     This replays the run to its end.
     """
     dates = _read_request_dates(records, calendar)
     laws = build_office_laws(profiles)
-    claims: list[Claim] = []
+    claims: list[DeadlineClaim] = []
 
     on_ledger: set[tuple[OfficeId, str]] = set()
     for entry in run:
@@ -148,14 +150,14 @@ def _read_request_dates(records: Iterable[tuple[Micros, Event]], calendar: Legal
             due_at.setdefault((event.office, event.request), event.due)
         elif type(event) is EntryExecuted and event.office == event.signer:
             final_at.setdefault(event.entry, now)
-    return _RequestDates(due_at, final_at, calendar, end_of_run=calendar.on(now))
+    return _RequestDates(due_at, final_at, calendar, end_of_run=calendar.date_at(now))
 
 
 def _find_ledger_claim(
-    entry: EntryExecuted, run: Replay, laws: Mapping[OfficeId, OfficeLaw], dates: _RequestDates
-) -> Claim | None:
+    entry: EntryExecuted, run: RegisterReplay, laws: Mapping[OfficeId, OfficeLaw], dates: _RequestDates
+) -> DeadlineClaim | None:
     """Return the claim that the replay's current entry makes; None if it makes none that counts."""
-    reading = run.reading
+    reading = run.parsed_entry
     if entry.outcome == "repeated" or not is_ordinal(reading.legal_date) or reading.action is None:
         return None
     deadline = _find_deadline(reading.action, entry.signer, run.registers, laws)
@@ -164,12 +166,12 @@ def _find_ledger_claim(
     sort, last_day = deadline
 
     # An entry that no client requested has only its office's date, bounded by its block.
-    entry_date = date.fromordinal(min(reading.legal_date, run.registers.latest_day))
+    entry_date = date.fromordinal(min(reading.legal_date, run.registers.max_legal_date))
     due_at = dates.due_at.get((entry.signer, entry.reference))
-    due_on = entry_date if due_at is None else dates.calendar.on(due_at)
+    due_on = entry_date if due_at is None else dates.calendar.date_at(due_at)
 
     final_at = dates.final_at.get(entry.entry)
-    final_on = None if final_at is None else dates.calendar.on(final_at)
+    final_on = None if final_at is None else dates.calendar.date_at(final_at)
     law = laws[entry.signer]
     is_dated_by_receipt = law.dated_by.model == "receipt" and sort is not ClaimKind.REFUSAL
     if final_on is not None and (is_dated_by_receipt or law.has(LEDGER_DAY)):
@@ -178,22 +180,22 @@ def _find_ledger_claim(
             final_on = date_or_refusal
 
     is_past_deadline = (final_on or dates.end_of_run) > last_day
-    takes_effect = entry.outcome in TAKES_EFFECT and not entry.reason
+    takes_effect = entry.outcome in EFFECTIVE_OUTCOMES and not entry.reason
     is_refused_as_late = entry.reason in _LATENESS_REASONS[sort] or entry.reason == "receipt-too-old"
     if not takes_effect and not (is_refused_as_late and is_past_deadline):
         return None
     if final_on is None and not is_past_deadline:
         return None
-    return Claim(sort, entry.signer, entry.right, due_on, final_on, last_day)
+    return DeadlineClaim(sort, entry.signer, entry.right, due_on, final_on, last_day)
 
 
 def _find_open_claim(
     step: Step,
     on_ledger: set[tuple[OfficeId, str]],
-    run: Replay,
+    run: RegisterReplay,
     laws: Mapping[OfficeId, OfficeLaw],
     dates: _RequestDates,
-) -> Claim | None:
+) -> DeadlineClaim | None:
     """Return the claim of a step that never reached the ledger, if it can no longer be in time."""
     act = step.act
     if not isinstance(act, acts.Register | acts.Simple) or (act.at_office, step.id) in on_ledger:
@@ -207,14 +209,14 @@ def _find_open_claim(
         return None
 
     # An office that dates by receipt can still enter the claim with its original date for some time.
-    due_on = dates.calendar.on(due_at)
+    due_on = dates.calendar.date_at(due_at)
     backdating_limit = (law.dated_by.at_most or DEFAULT_RECEIPT_LIMIT) if law.dated_by.model == "receipt" else Term()
     if dates.end_of_run <= max(deadline.last_day, add_term(due_on, backdating_limit)):
         return None
-    return Claim(deadline.sort, act.at_office, act.right, due_on, None, deadline.last_day)
+    return DeadlineClaim(deadline.kind, act.at_office, act.right, due_on, None, deadline.last_day)
 
 
-def keep_entries_for_claims(run: Replay, steps: Iterable[Step]) -> None:
+def keep_entries_for_claims(run: RegisterReplay, steps: Iterable[Step]) -> None:
     """Drop from the replay the entries that `find_claims` does not need, which are all if there is no claim."""
     right_ids: set[str] = set()
     for step in steps:
@@ -251,7 +253,7 @@ def _find_deadline(
 
 def _find_refusal_deadline(answer: Answer, office: OfficeId, registers: Registers, law: OfficeLaw) -> _Deadline | None:
     right = registers.right(RightId(answer.right))
-    designation = right.designation(office) if right is not None else None
+    designation = right.find_designation(office) if right is not None else None
     months = law.value("madrid.refusal_months")
     if designation is None:
         return None
@@ -276,7 +278,7 @@ def _find_priority_deadline(
 def _find_part_deadline(action: Oppose | Renew, office: OfficeId, registers: Registers) -> _Deadline | None:
     """Find the last day to oppose or renew the right's part in this office's register."""
     right = registers.right(RightId(action.right))
-    part = right.part(office, date.min) if right is not None else None
+    part = right.find_part(office, date.min) if right is not None else None
     if part is None:
         return None
     if isinstance(action, Oppose):

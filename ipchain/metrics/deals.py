@@ -30,7 +30,7 @@ class DealStatus(Struct, frozen=True):
     decided_at: Micros | None
 
 
-class Deals:
+class DealTracker:
     """Collects the deals of a run and the decisions on their steps."""
 
     __slots__ = ("_deals", "_decisions")
@@ -52,7 +52,7 @@ class Deals:
         """The first decision of every step, with its moment."""
         return self._decisions
 
-    def seen(self, deal: str) -> DealStatus | None:
+    def get_status(self, deal: str) -> DealStatus | None:
         """Return the state of the deal; None if it was not announced."""
         steps = self._deals.get(deal)
         if steps is None:
@@ -71,9 +71,9 @@ class Deals:
         ending = _classify_ending([outcome for _, outcome, _ in step_results])
         return DealStatus(deal, ending, tuple(step_results), max(decision_times, default=None))
 
-    def all(self) -> tuple[DealStatus, ...]:
+    def list_statuses(self) -> tuple[DealStatus, ...]:
         """Return the state of every deal, in the order of the scenario file."""
-        statuses = map(self.seen, self._deals)
+        statuses = map(self.get_status, self._deals)
         return tuple(status for status in statuses if status is not None)
 
 

@@ -18,11 +18,11 @@ from ipchain.metrics.entries import (
     Traffic,
     TrafficWeights,
     bind_traffic_ratio,
-    count_inside,
+    count_per_window,
 )
 from ipchain.metrics.metric import (
     BulkFold,
-    MakeRule,
+    RuleFactory,
     Sample,
     SampleFilter,
     ValueAndCount,
@@ -31,23 +31,23 @@ from ipchain.metrics.metric import (
     select_sample_values,
 )
 from ipchain.names import Micros, OfficeId
-from ipchain.scenario.sections.faults import FAULT_WORDS
+from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
 from ipchain.trace import BlockCommitted, Event, FaultBegan, RunStarted
 
-_TIME_FALSIFYING_FAULTS: Final = frozenset(kind for kind, word in FAULT_WORDS.items() if word.falsifies_times)
+_TIME_FALSIFYING_FAULTS: Final = frozenset(kind for kind, word in FAULT_DECLARATIONS.items() if word.falsifies_times)
 
 
 class _PendingDecision(Struct):
-    """A block that the offices in `waiting` have not committed yet."""
+    """A block that the `pending_offices` have not committed yet."""
 
     proposed_at: Micros
-    waiting: set[OfficeId]
+    pending_offices: set[OfficeId]
 
 
-class Decisions(BulkFold):
-    """Collects the latency of each block with entries: `to_first` commit, and `to_last` office's commit."""
+class DecisionLatencies(BulkFold):
+    """Collects the latency of each block with entries, until the first and until the last office commits it."""
 
-    __slots__ = ("_blocks", "_has_reliable_times", "_offices", "to_first", "to_last")
+    __slots__ = ("_blocks", "_has_reliable_times", "_offices", "to_first_commit", "to_last_commit")
     watches: Final[tuple[type[Event], ...]] = (RunStarted, FaultBegan, BlockCommitted)
 
     def __init__(self) -> None:
@@ -55,8 +55,8 @@ class Decisions(BulkFold):
         self._blocks: dict[str, _PendingDecision | None] = {}
         """By the block's digest; None once all offices have committed it, or if its time is unreliable."""
         self._has_reliable_times = True
-        self.to_first: list[Sample] = []
-        self.to_last: list[Sample] = []
+        self.to_first_commit: list[Sample] = []
+        self.to_last_commit: list[Sample] = []
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         """Note commits, the offices, and faults that make ledger times unreliable."""
@@ -75,38 +75,42 @@ class Decisions(BulkFold):
             proposed_at = min(event.ledger_time, now)
             if self._has_reliable_times:
                 self._blocks[event.block] = _PendingDecision(proposed_at, set(self._offices))
-                self.to_first.append(Sample(proposed_at, now, now - proposed_at))
+                self.to_first_commit.append(Sample(proposed_at, now, now - proposed_at))
             else:
                 self._blocks[event.block] = None
         decision = self._blocks[event.block]
         if decision is not None:
-            decision.waiting.discard(event.office)
-            if not decision.waiting:
-                self.to_last.append(Sample(decision.proposed_at, now, now - decision.proposed_at))
+            decision.pending_offices.discard(event.office)
+            if not decision.pending_offices:
+                self.to_last_commit.append(Sample(decision.proposed_at, now, now - decision.proposed_at))
                 self._blocks[event.block] = None
 
 
-def proposal_to_first_commit(decisions: Decisions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_proposal_to_first_commit(
+    decisions: DecisionLatencies, stat: str, sample_filter: SampleFilter
+) -> ValueAndCount:
     """Measure the microseconds from a proposal until the first office commits it."""
-    return compute_sample_statistic(stat, select_sample_values(decisions.to_first, sample_filter))
+    return compute_sample_statistic(stat, select_sample_values(decisions.to_first_commit, sample_filter))
 
 
-def proposal_to_last_commit(decisions: Decisions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_proposal_to_last_commit(
+    decisions: DecisionLatencies, stat: str, sample_filter: SampleFilter
+) -> ValueAndCount:
     """Measure the microseconds from a proposal until all offices have committed it.
 
     A block that some office never commits is left out.
     """
-    return compute_sample_statistic(stat, select_sample_values(decisions.to_last, sample_filter))
+    return compute_sample_statistic(stat, select_sample_values(decisions.to_last_commit, sample_filter))
 
 
 class FirstCommits(BulkFold):
-    """Collects in `at` when each block with entries was first committed."""
+    """Collects when each block with entries was first committed."""
 
-    __slots__ = ("_height", "at")
+    __slots__ = ("_height", "commit_times")
     watches: Final[tuple[type[Event], ...]] = (BlockCommitted,)
 
     def __init__(self) -> None:
-        self.at: list[Micros] = []
+        self.commit_times: list[Micros] = []
         self._height = 0
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
@@ -115,22 +119,22 @@ class FirstCommits(BulkFold):
             if type(event) is BlockCommitted and event.height > self._height:
                 self._height = event.height
                 if event.entries:
-                    self.at.append(now)
+                    self.commit_times.append(now)
 
 
 def measure_traffic_per_decision(
     traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: TrafficWeights
 ) -> ValueAndCount:
     """Measure the mean number of messages or bytes per decision inside the windows."""
-    return traffic.per(commits.at, sample_filter, weight)
+    return traffic.compute_mean_per_event(commits.commit_times, sample_filter, weight)
 
 
 def split_traffic_per_decision(
     traffic: Traffic, commits: FirstCommits, sample_filter: SampleFilter, weight: TrafficWeights
 ) -> dict[str, Fraction]:
     """Measure the mean traffic per decision for each kind of message, sorted by name."""
-    decision_count = sum(count_inside(commits.at, sample_filter.windows))
-    sent = traffic.sent_by_kind(sample_filter.windows, weight) if decision_count else {}
+    decision_count = sum(count_per_window(commits.commit_times, sample_filter.windows))
+    sent = traffic.sum_by_kind(sample_filter.windows, weight) if decision_count else {}
     return {kind: Fraction(sent[kind], decision_count) for kind in sorted(sent) if sent[kind]}
 
 
@@ -140,9 +144,9 @@ WEIGHTS: Final = {
     "wire_bytes_per_decision": WIRE_BYTES,
 }
 
-RULES: Final[Mapping[str, MakeRule]] = {
-    "proposal_to_first_commit": bind_to_fold(Decisions, proposal_to_first_commit),
-    "proposal_to_last_commit": bind_to_fold(Decisions, proposal_to_last_commit),
+RULES: Final[Mapping[str, RuleFactory]] = {
+    "proposal_to_first_commit": bind_to_fold(DecisionLatencies, measure_proposal_to_first_commit),
+    "proposal_to_last_commit": bind_to_fold(DecisionLatencies, measure_proposal_to_last_commit),
     **{
         name: bind_traffic_ratio(FirstCommits, partial(measure_traffic_per_decision, weight=weight))
         for name, weight in WEIGHTS.items()

@@ -14,9 +14,9 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.metrics.legal_calendar import build_legal_calendar
-from ipchain.metrics.metric import BulkFold, Folds, MakeRule, SampleFilter, ValueAndCount, bind_to_fold
+from ipchain.metrics.metric import BulkFold, Folds, RuleFactory, SampleFilter, ValueAndCount, bind_to_fold
 from ipchain.metrics.replayed_registers import REPLAY_EVENT_TYPES, prepare_replay
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Digest, Height, Micros, OfficeId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, Renew
@@ -64,13 +64,15 @@ class MaintenanceRequests(BulkFold):
                 self._outcomes.setdefault((event.signer, event.reference), event.outcome)
 
     @cached_property
-    def parts(self) -> Mapping[tuple[OfficeId, str], tuple[Micros, bool]]:
+    def lapses_by_part(self) -> Mapping[tuple[OfficeId, str], tuple[Micros, bool]]:
         """By office and right: when a request for it was due, and whether it lapsed by delay."""
         assert self.scenario is not None
         steps = {step.id: step for step in self.scenario.steps}
         requests = [request for request in self._requests.values() if _maintains_right(steps.get(request.request))]
         failed = [
-            request for request in requests if self._outcomes.get((request.office, request.request)) not in TAKES_EFFECT
+            request
+            for request in requests
+            if self._outcomes.get((request.office, request.request)) not in EFFECTIVE_OUTCOMES
         ]
 
         parts = {(request.office, request.right): (request.due, False) for request in requests}
@@ -91,12 +93,12 @@ class MaintenanceRequests(BulkFold):
         for _ in run:  # execute all entries
             pass
         calendar = build_legal_calendar(scenario.calendar, self._records)
-        last_day = max(calendar.on(self._records[-1][0]), run.registers.today)
+        last_day = max(calendar.date_at(self._records[-1][0]), run.registers.today)
 
         for request in failed:
             step = steps.get(request.request)
             profile = profiles[request.office]
-            received_on = (step.received_on if step else None) or calendar.on(request.due)
+            received_on = (step.received_on if step else None) or calendar.date_at(request.due)
 
             is_pending = (request.office, request.request) not in self._outcomes
             if is_pending and profile.has(clauses.DUTIES) and profile.dated_by.model == "receipt":
@@ -104,7 +106,7 @@ class MaintenanceRequests(BulkFold):
                 if can_count_until >= last_day:
                     continue
 
-            build_action = STEP_VERBS[step.verb].action if step else None
+            build_action = STEP_VERBS[step.verb].build_action if step else None
             action = build_action(step.act) if step and build_action else Renew(RightId(request.right))
             if not _has_lapsed(run.registers, request, last_day):
                 continue
@@ -126,9 +128,9 @@ def _has_lapsed(registers: Registers, request: Requested, day: date) -> bool:
     if right is None:
         return False
 
-    is_keeper = right.international is not None and right.international.keeper == request.office
-    for part in right.parts_on(day):
-        is_renewed_here = part.office == request.office or (is_keeper and part.shares_term)
+    is_keeper = right.international is not None and right.international.renewing_office == request.office
+    for part in right.list_parts_on(day):
+        is_renewed_here = part.office == request.office or (is_keeper and part.has_international_term)
         if not is_renewed_here:
             continue
         if part.has_lapsed:
@@ -142,16 +144,16 @@ def _was_in_time(registers: Registers, office: OfficeId, action: Action, day: da
     """Return whether the register would have accepted the action on this day. This rewinds the right in `registers`."""
     right = registers.right(action.right)
     assert right is not None, action
-    registers.put(right.before(day))
-    case = replace(registers.case(office, EntryAt(Height(0), 0, Digest(b""), office)), today=day)
+    registers.put_right(right.before(day))
+    case = replace(registers.build_rule_context(office, EntryAt(Height(0), 0, Digest(b""), office)), today=day)
     return isinstance(judge(action, case), Entered)
 
 
-def lapsed_by_delay(maintenance: MaintenanceRequests, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def count_lapsed_by_delay(maintenance: MaintenanceRequests, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Count the rights that lapsed by delay, among those for which a renewal or a fee was submitted."""
     lapsed = [
         is_lapsed
-        for (office, _), (due, is_lapsed) in maintenance.parts.items()
+        for (office, _), (due, is_lapsed) in maintenance.lapses_by_part.items()
         if sample_filter.office in {None, office} and sample_filter.covers(due)
     ]
     return Fraction(sum(lapsed)) if lapsed else None, len(lapsed)
@@ -163,9 +165,9 @@ def _bind_lapsed_by_delay(folds: Folds) -> Callable[[str, SampleFilter], ValueAn
     # Callers of `measure` may pass something less than a full scenario.
     if not isinstance(scenario, Scenario) or not _has_maintenance(scenario):
         return lambda _stat, _sample_filter: (None, 0)
-    maintenance = folds.of(MaintenanceRequests)
+    maintenance = folds.get_or_create(MaintenanceRequests)
     maintenance.scenario = scenario
-    return partial(lapsed_by_delay, maintenance)
+    return partial(count_lapsed_by_delay, maintenance)
 
 
 def _has_maintenance(scenario: Scenario) -> bool:
@@ -173,27 +175,27 @@ def _has_maintenance(scenario: Scenario) -> bool:
 
 
 class Royalties(BulkFold):
-    """Collects in `shown` the royalty accounts that offices report at the end of the run."""
+    """Collects the royalty accounts that offices report at the end of the run."""
 
-    __slots__ = ("shown",)
+    __slots__ = ("accounts",)
     watches: Final[tuple[type[Event], ...]] = (DutyShown,)
 
     def __init__(self) -> None:
-        self.shown: list[DutyShown] = []
+        self.accounts: list[DutyShown] = []
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         """Keep each royalty."""
-        self.shown += (event for _, event in records if type(event) is DutyShown and event.duty == ROYALTY)
+        self.accounts += (event for _, event in records if type(event) is DutyShown and event.duty == ROYALTY)
 
 
-def charged_after_end(royalties: Royalties, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def count_charged_after_end(royalties: Royalties, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Count the royalty instalments for the time after the right has ended. A partial instalment counts as one."""
-    accounts = [account for account in royalties.shown if sample_filter.office in {None, account.office}]
+    accounts = [account for account in royalties.accounts if sample_filter.office in {None, account.office}]
     counts = [-(-account.after_end // (account.amount or 1)) for account in accounts]
     return Fraction(sum(counts)) if counts else None, len(counts)
 
 
-RULES: Final[Mapping[str, MakeRule]] = {
+RULES: Final[Mapping[str, RuleFactory]] = {
     "lapsed_by_delay": _bind_lapsed_by_delay,
-    "charged_after_end": bind_to_fold(Royalties, charged_after_end),
+    "charged_after_end": bind_to_fold(Royalties, count_charged_after_end),
 }

@@ -20,7 +20,7 @@ from ipchain.metrics.metric import (
     BulkFold,
     Folds,
     FoldT,
-    MakeRule,
+    RuleFactory,
     SampleFilter,
     ValueAndCount,
     Window,
@@ -30,12 +30,12 @@ from ipchain.metrics.metric import (
     measure_overlap,
     sum_window_lengths,
 )
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
 from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, QuietSkipped, Sent
 from ipchain.trace.copies import Copies
-from ipchain.trace.packed_messages import PackedMessages, by_office
+from ipchain.trace.packed_messages import PackedMessages, count_traffic_by_office
 
 _MOMENT: Final = itemgetter(0)
 
@@ -47,62 +47,71 @@ PAYLOADS: Final[TrafficWeights] = (0, 1, 0)
 WIRE_BYTES: Final[TrafficWeights] = (0, 1, 1)
 
 
-class Entries(BulkFold):
-    """Collects when entries became final `at` each office and `anywhere`, and when each office was `up`."""
+class FinalEntries(BulkFold):
+    """Collects when entries became final, at each office and first anywhere, and when each office was up."""
 
-    __slots__ = ("_counted", "_heights", "_heights_with_ineffective", "_lag_cache", "_up_since", "anywhere", "at", "up")
+    __slots__ = (
+        "_counted",
+        "_heights",
+        "_heights_with_ineffective",
+        "_lag_cache",
+        "_up_since",
+        "final_times_by_office",
+        "first_final_times",
+        "uptime_by_office",
+    )
     watches: Final[tuple[type[Event], ...]] = (Copies, EntryExecuted, OfficeHalted, OfficeStarted, OfficeStopped)
 
     def __init__(self) -> None:
         self._counted: set[str] = set()
         self._heights: list[Height] = []
-        """Heights of the entries in `anywhere`, in the same order."""
+        """Heights of the entries in `first_final_times`, in the same order."""
         self._lag_cache: dict[tuple[OfficeId, Micros], tuple[list[Micros], list[int]]] = {}
         """Cleared by every event. Tables ask for many statistics of the same lags."""
         self._up_since: dict[OfficeId, Micros] = {}
         self._heights_with_ineffective: set[Height] = set()
         """The heights at which some entry took no effect."""
-        self.anywhere: list[Micros] = []
-        self.at: dict[OfficeId, list[Micros]] = {}
-        self.up: dict[OfficeId, list[Window]] = {}
+        self.first_final_times: list[Micros] = []
+        self.final_times_by_office: dict[OfficeId, list[Micros]] = {}
+        self.uptime_by_office: dict[OfficeId, list[Window]] = {}
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         """Note executed entries, and the starts and stops of offices."""
         self._lag_cache.clear()
         for now, event in records:
             if type(event) is EntryExecuted:
-                if event.outcome in TAKES_EFFECT:
-                    self.at.setdefault(event.office, []).append(now)
+                if event.outcome in EFFECTIVE_OUTCOMES:
+                    self.final_times_by_office.setdefault(event.office, []).append(now)
                     if event.entry not in self._counted:
                         self._counted.add(event.entry)
-                        self.anywhere.append(now)
+                        self.first_final_times.append(now)
                         self._heights.append(event.height)
                 else:
                     self._heights_with_ineffective.add(event.height)
             elif type(event) is Copies:
                 effective = event.originals
                 if effective[0].height in self._heights_with_ineffective:
-                    effective = [entry for entry in effective if entry.outcome in TAKES_EFFECT]
-                self.at.setdefault(event.office, []).extend([now] * len(effective))
+                    effective = [entry for entry in effective if entry.outcome in EFFECTIVE_OUTCOMES]
+                self.final_times_by_office.setdefault(event.office, []).extend([now] * len(effective))
             elif type(event) is OfficeStarted:
                 self._up_since.setdefault(event.office, now)
-                office_moments = self.at.setdefault(event.office, [])
+                office_moments = self.final_times_by_office.setdefault(event.office, [])
                 # Count the entries that it had stored but not reported before its crash.
                 office_moments += [now] * (bisect_right(self._heights, event.height) - len(office_moments))
             elif isinstance(event, OfficeStopped | OfficeHalted):
                 since = self._up_since.pop(event.office, None)
                 if since is not None:
-                    self.up.setdefault(event.office, []).append((since, now))
+                    self.uptime_by_office.setdefault(event.office, []).append((since, now))
 
-    def moments(self, office: OfficeId | None) -> list[Micros]:
+    def get_final_times(self, office: OfficeId | None) -> list[Micros]:
         """Return in order when entries became final at the office, or for the first time anywhere if it is None."""
-        return self.anywhere if office is None else self.at.get(office, [])
+        return self.first_final_times if office is None else self.final_times_by_office.get(office, [])
 
-    def lags(self, office: OfficeId, end: Micros) -> tuple[list[Micros], list[int]]:
+    def compute_lags(self, office: OfficeId, end: Micros) -> tuple[list[Micros], list[int]]:
         """Return moments from 0 to after the end, and how many entries the office was behind from each to the next."""
         if (office, end) not in self._lag_cache:
-            final_anywhere = self.anywhere
-            final_here = self.moments(office)
+            final_anywhere = self.first_final_times
+            final_here = self.get_final_times(office)
             moments = sorted({0, *final_anywhere, *final_here, end + 1})
             lags = [
                 max(bisect_left(final_anywhere, until) - bisect_left(final_here, until), 0) for until in moments[1:]
@@ -112,44 +121,44 @@ class Entries(BulkFold):
 
     def was_up(self, sample_filter: SampleFilter) -> bool:
         """Return whether the filter's office, or any office, was up for some time inside the windows."""
-        offices = self.at if sample_filter.office is None else (sample_filter.office,)
-        spans = [span for office in offices for span in self.up_spans(office, sample_filter.end)]
+        offices = self.final_times_by_office if sample_filter.office is None else (sample_filter.office,)
+        spans = [span for office in offices for span in self.list_uptime_spans(office, sample_filter.end)]
         return any(measure_overlap(first, last, sample_filter.windows) for first, last in spans)
 
-    def up_spans(self, office: OfficeId, end: Micros) -> list[Window]:
+    def list_uptime_spans(self, office: OfficeId, end: Micros) -> list[Window]:
         """Return the periods in which the office was up, in order."""
-        spans = list(self.up.get(office, ()))
+        spans = list(self.uptime_by_office.get(office, ()))
         since = self._up_since.get(office)
         if since is not None:
             spans.append((since, end + 1))
         return spans
 
 
-def final_entries(entries: Entries, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def count_final_entries(entries: FinalEntries, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Count the entries that became final inside the windows, at one office or anywhere.
 
     The result is None, not 0, if the office was never up inside the windows. Each window counts as a sample.
     """
     if not entries.was_up(sample_filter):
         return None, 0
-    return Fraction(sum(count_inside(entries.moments(sample_filter.office), sample_filter.windows))), len(
+    return Fraction(sum(count_per_window(entries.get_final_times(sample_filter.office), sample_filter.windows))), len(
         sample_filter.windows
     )
 
 
-def throughput(entries: Entries, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_throughput(entries: FinalEntries, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the entries that become final per second.
 
     The mean is the exact quotient of entries and time. The other statistics are over whole seconds, counted from the
     beginning of each window.
     """
-    spans = sample_filter.spans
+    spans = sample_filter.clipped_windows
     if not spans or not entries.was_up(sample_filter):
         return None, 0
-    moments = entries.moments(sample_filter.office)
+    moments = entries.get_final_times(sample_filter.office)
     seconds = sum((last - first) // SECOND for first, last in spans)
     if stat == "mean":
-        return Fraction(sum(count_inside(moments, spans)) * SECOND, sum_window_lengths(spans)), max(1, seconds)
+        return Fraction(sum(count_per_window(moments, spans)) * SECOND, sum_window_lengths(spans)), max(1, seconds)
 
     busy_seconds = [(count, 1) for span in spans for count in count_per_second(moments, span).values()]
     idle_seconds = seconds - len(busy_seconds)
@@ -164,16 +173,18 @@ def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
     return Counter((moment - first) // SECOND for moment in inside)
 
 
-def office_lag(entries: Entries, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_office_lag(entries: FinalEntries, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure how many final entries an office is behind the most advanced one, weighting each lag by its duration.
 
     `max` is the largest lag that lasted any time. Without an office, the lags of all offices are pooled.
     """
-    offices = tuple(sorted(entries.at)) if sample_filter.office is None else (sample_filter.office,)
+    offices = tuple(sorted(entries.final_times_by_office)) if sample_filter.office is None else (sample_filter.office,)
     lags: list[int] = []
     durations: list[Micros] = []
     for office in offices:
-        for more_lags, more_durations in _clip_lags(*entries.lags(office, sample_filter.end), sample_filter.windows):
+        for more_lags, more_durations in _clip_lags(
+            *entries.compute_lags(office, sample_filter.end), sample_filter.windows
+        ):
             lags += more_lags
             durations += more_durations
     return compute_weighted_statistic(stat, lags, durations), len(lags)
@@ -197,9 +208,9 @@ def _clip_lags(
             yield (lags[index],), (duration,)
 
 
-def find_longest_lag_us(entries: Entries, office: OfficeId, end: Micros) -> Micros:
+def find_longest_lag_us(entries: FinalEntries, office: OfficeId, end: Micros) -> Micros:
     """Find the longest unbroken time in which the office was behind."""
-    moments, lags = entries.lags(office, end)
+    moments, lags = entries.compute_lags(office, end)
     longest = since = 0
     for lag, until in zip(lags, moments[1:], strict=True):
         if not lag:
@@ -209,7 +220,7 @@ def find_longest_lag_us(entries: Entries, office: OfficeId, end: Micros) -> Micr
     return longest
 
 
-def count_inside(moments: Sequence[Micros], windows: Sequence[Window]) -> list[int]:
+def count_per_window(moments: Sequence[Micros], windows: Sequence[Window]) -> list[int]:
     """Count the sorted moments in each window."""
     return [bisect_left(moments, last) - bisect_left(moments, first) for first, last in windows]
 
@@ -228,7 +239,7 @@ class _Totals(Struct, frozen=True):
     """The traffic of one window: rows of kind, copies and bytes; and the bytes that each office sent or was sent."""
 
     by_kind: Sequence[tuple[str, int, int]]
-    at_offices: Counter[OfficeId]
+    bytes_by_office: Counter[OfficeId]
 
 
 class _SkippedPeriods:
@@ -270,21 +281,21 @@ class _SkippedPeriods:
 
 
 def _build_batch(sent: Sequence[tuple[Micros, Event]]) -> _MessageBatch:
-    return _MessageBatch(sent[0][0], sent[-1][0], _sum_by_kind(sent), by_office(sent), lambda: sent)
+    return _MessageBatch(sent[0][0], sent[-1][0], _sum_by_kind(sent), count_traffic_by_office(sent), lambda: sent)
 
 
 class Traffic(BulkFold):
     """Collects the messages sent. They may be observed after all other events.
 
-    A message counts once per receiver, even if it is lost. Its payload is its canonical encoding. `more_frame_bytes`
+    A message counts once per receiver, even if it is lost. Its payload is its canonical encoding. `extra_frame_bytes`
     is how much longer a frame is than with Ed25519 signatures.
     """
 
-    __slots__ = ("_batches", "_skips", "_totals", "more_frame_bytes")
+    __slots__ = ("_batches", "_skips", "_totals", "extra_frame_bytes")
     watches: Final[tuple[type[Event], ...]] = (Sent, PackedMessages, QuietSkipped)
 
     def __init__(self) -> None:
-        self.more_frame_bytes = 0
+        self.extra_frame_bytes = 0
         self._batches: list[_MessageBatch | PackedMessages] = []
         self._skips: list[_SkippedPeriods] = []
         self._totals: dict[Window, _Totals] = {}
@@ -309,22 +320,24 @@ class Traffic(BulkFold):
         """False if the run sent or kept none."""
         return bool(self._batches)
 
-    def at_office(self, office: OfficeId, windows: Sequence[Window]) -> int:
+    def sum_office_bytes(self, office: OfficeId, windows: Sequence[Window]) -> int:
         """Sum the bytes of the MQTT packets that the office sent, or that were sent to it, inside the windows."""
-        return sum(self._sum_window(window).at_offices[office] for window in windows)
+        return sum(self._sum_window(window).bytes_by_office[office] for window in windows)
 
-    def per(self, moments: Sequence[Micros], sample_filter: SampleFilter, weight: TrafficWeights) -> ValueAndCount:
+    def compute_mean_per_event(
+        self, moments: Sequence[Micros], sample_filter: SampleFilter, weight: TrafficWeights
+    ) -> ValueAndCount:
         """Divide the traffic by the number of moments inside the windows. None if the run sent or kept no message."""
-        count = sum(count_inside(moments, sample_filter.windows))
+        count = sum(count_per_window(moments, sample_filter.windows))
         if not count or not self._batches:
             return None, 0
-        return Fraction(self.sent_by_kind(sample_filter.windows, weight).total(), count), count
+        return Fraction(self.sum_by_kind(sample_filter.windows, weight).total(), count), count
 
-    def sent_by_kind(self, windows: Sequence[Window], weight: TrafficWeights) -> Counter[str]:
+    def sum_by_kind(self, windows: Sequence[Window], weight: TrafficWeights) -> Counter[str]:
         """Sum the messages or bytes sent inside the windows, for each kind of message."""
         total: Counter[str] = Counter()
         per_message, per_byte, per_frame_byte = weight
-        per_copy = per_message + per_frame_byte * (FRAME_BYTES + self.more_frame_bytes)
+        per_copy = per_message + per_frame_byte * (FRAME_BYTES + self.extra_frame_bytes)
         for window in windows:
             for kind, copies, size in self._sum_window(window).by_kind:
                 total[kind] += copies * per_copy + size * per_byte
@@ -337,7 +350,7 @@ class Traffic(BulkFold):
             at_offices: Counter[OfficeId] = Counter()
             for batch in batches:
                 for office, packets, size in batch.by_office:
-                    at_offices[office] += packets * (PACKET_BYTES + self.more_frame_bytes) + size
+                    at_offices[office] += packets * (PACKET_BYTES + self.extra_frame_bytes) + size
             self._totals[window] = _Totals([row for batch in batches for row in batch.by_kind], at_offices)
         return self._totals[window]
 
@@ -368,35 +381,35 @@ def _sum_by_kind(records: Iterable[tuple[Micros, Event]]) -> list[tuple[str, int
 
 
 def measure_traffic_per_entry(
-    traffic: Traffic, entries: Entries, sample_filter: SampleFilter, weight: TrafficWeights
+    traffic: Traffic, entries: FinalEntries, sample_filter: SampleFilter, weight: TrafficWeights
 ) -> ValueAndCount:
     """Measure the mean number of messages or bytes per entry that became final inside the windows."""
-    return traffic.per(entries.anywhere, sample_filter, weight)
+    return traffic.compute_mean_per_event(entries.first_final_times, sample_filter, weight)
 
 
 def get_traffic_fold(folds: Folds) -> Traffic:
     """Return the shared `Traffic` fold, set to the frame size of the scenario."""
-    traffic = folds.of(Traffic)
-    traffic.more_frame_bytes = folds.scenario.more_frame_bytes if folds.scenario else 0
+    traffic = folds.get_or_create(Traffic)
+    traffic.extra_frame_bytes = folds.scenario.more_frame_bytes if folds.scenario else 0
     return traffic
 
 
-def bind_traffic_ratio(kind: type[FoldT], rule: Callable[[Traffic, FoldT, SampleFilter], ValueAndCount]) -> MakeRule:
+def bind_traffic_ratio(kind: type[FoldT], rule: Callable[[Traffic, FoldT, SampleFilter], ValueAndCount]) -> RuleFactory:
     """Build a rule that divides the traffic by what a fold of this kind counts."""
 
     def bind(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
         traffic = get_traffic_fold(folds)
-        fold = folds.of(kind)
+        fold = folds.get_or_create(kind)
         return lambda _stat, sample_filter: rule(traffic, fold, sample_filter)
 
     return bind
 
 
-RULES: Final[Mapping[str, MakeRule]] = {
-    "throughput": bind_to_fold(Entries, throughput),
-    "office_lag": bind_to_fold(Entries, office_lag),
-    "final_entries": bind_to_fold(Entries, final_entries),
-    "messages_per_final": bind_traffic_ratio(Entries, partial(measure_traffic_per_entry, weight=MESSAGES)),
-    "bytes_per_final": bind_traffic_ratio(Entries, partial(measure_traffic_per_entry, weight=PAYLOADS)),
-    "wire_bytes_per_final": bind_traffic_ratio(Entries, partial(measure_traffic_per_entry, weight=WIRE_BYTES)),
+RULES: Final[Mapping[str, RuleFactory]] = {
+    "throughput": bind_to_fold(FinalEntries, measure_throughput),
+    "office_lag": bind_to_fold(FinalEntries, measure_office_lag),
+    "final_entries": bind_to_fold(FinalEntries, count_final_entries),
+    "messages_per_final": bind_traffic_ratio(FinalEntries, partial(measure_traffic_per_entry, weight=MESSAGES)),
+    "bytes_per_final": bind_traffic_ratio(FinalEntries, partial(measure_traffic_per_entry, weight=PAYLOADS)),
+    "wire_bytes_per_final": bind_traffic_ratio(FinalEntries, partial(measure_traffic_per_entry, weight=WIRE_BYTES)),
 }

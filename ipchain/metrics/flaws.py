@@ -6,21 +6,21 @@ An office cannot see all of this on its ledger. Only the scenario knows what was
 from collections.abc import Iterable, Mapping
 from typing import Final
 
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Micros
 from ipchain.rights.clauses import FORGED_SALE
 from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
 from ipchain.trace import DecisionEnacted, EntryExecuted, Event, KeyChanged
 
 
-class Flaws:
+class FlawedEntries:
     """Collects the flawed entries of one ledger. `law` is the edition of the law in force."""
 
     __slots__ = ("_decisions_settle_title", "_entries", "_flaw_by_entry", "_steps")
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, KeyChanged, DecisionEnacted)
 
     def __init__(self, steps: Iterable[Step], law: str = "") -> None:
-        self._decisions_settle_title = FORGED_SALE.is_in(law)
+        self._decisions_settle_title = FORGED_SALE.is_in_version(law)
         self._steps = {step.id: step for step in steps}
         self._entries: dict[str, EntryExecuted] = {}
         self._flaw_by_entry: dict[str, str] = {}
@@ -34,7 +34,7 @@ class Flaws:
         elif type(event) is DecisionEnacted and event.kind == "revoke-entry" and not event.obstacle:
             self._flaw_by_entry[event.concerns] = "entry-revoked"
 
-    def by_step(self, known: Mapping[str, str] | None = None) -> dict[str, str]:
+    def find_flaws_by_step(self, known: Mapping[str, str] | None = None) -> dict[str, str]:
         """Return the code (`legal_effect.FLAWS`) of each flawed step. `known` are flaws this ledger cannot see."""
         flaws = dict(known or {})
         doubtful_titles: set[tuple[str, str]] = set()  # pairs of right and party
@@ -54,7 +54,7 @@ class Flaws:
             if not flaw and (step.right, grantor) not in doubtful_titles:
                 continue
             flaws[step.id] = flaw or "title-contested"
-            if entry.outcome in TAKES_EFFECT and grantee:
+            if entry.outcome in EFFECTIVE_OUTCOMES and grantee:
                 # If the assignment is void, the assignor is still the owner.
                 parties = (grantor, grantee) if isinstance(step.act, Assign) else (grantee,)
                 doubtful_titles.update((step.right, party) for party in parties)

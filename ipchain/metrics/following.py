@@ -15,9 +15,9 @@ from msgspec import Struct
 from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import KINDS, Constitution, DecisionKind
 from ipchain.governance.errors import GameTooLarge, GovernanceError
-from ipchain.governance.fit import Fit, FollowingTest, Remedies, compute_fit, find_remedies
+from ipchain.governance.fit import ConstitutionFit, FollowingTest, QuotaRemedies, compute_fit, find_remedies
 from ipchain.governance.motions import KIND_OF
-from ipchain.metrics.packets import Journeys
+from ipchain.metrics.packets import PacketJourneys
 from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.following import DEFAULT_TEST
@@ -26,17 +26,19 @@ from ipchain.scenario.sections.steps import Propose
 from ipchain.trace import DecisionEnacted, Event, OnLedger
 
 
-class Constitutions:
+class ConstitutionTracker:
     """Tracks the constitution in force on each ledger, including the decisions that it followed.
 
-    `of` has the constitutions by ledger, and `contents` the content of each motion by its step.
+    `motion_contents` has the content of each motion by its step.
     """
 
     watches: Final[tuple[type[Event], ...]] = (OnLedger,)
 
     def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]] = ()) -> None:
-        self.of: Final = {ledger.name: ledger.governance.constitution for ledger in scenario.ledgers}
-        self.contents: Final = {step.id: step.act.content for step in scenario.steps if isinstance(step.act, Propose)}
+        self.by_ledger: Final = {ledger.name: ledger.governance.constitution for ledger in scenario.ledgers}
+        self.motion_contents: Final = {
+            step.id: step.act.content for step in scenario.steps if isinstance(step.act, Propose)
+        }
         self._enacted: set[tuple[str, str]] = set()
         for now, event in records:
             self.observe(now, event)
@@ -53,7 +55,9 @@ class Constitutions:
 
         self._enacted.add((event.ledger, decision.motion))
         with suppress(GovernanceError):  # only on a ledger that has forked, which its own checkers report
-            self.of[event.ledger] = amend_constitution(self.of[event.ledger], self.contents[decision.motion])
+            self.by_ledger[event.ledger] = amend_constitution(
+                self.by_ledger[event.ledger], self.motion_contents[decision.motion]
+            )
 
 
 def find_following_tests(scenario: Scenario, sender: str, receiver: str) -> dict[DecisionKind, FollowingTest]:
@@ -67,46 +71,46 @@ class FitCell(Struct, frozen=True):
 
     Without a `test` the receiver does not follow, and the fits are what its own quota would give. A fit is None if
     there are too many coalitions to count. `remedies` apply to the constitutions at the end. The receiver answered
-    `asked` decisions, and `followed` this many of them.
+    `received_count` decisions, and followed `followed_count` of them.
     """
 
     kind: DecisionKind
     sender: str
     receiver: str
     test: FollowingTest | None
-    at_start: Fit | None
-    at_end: Fit | None
-    remedies: Remedies | None
-    asked: int
-    followed: int
+    at_start: ConstitutionFit | None
+    at_end: ConstitutionFit | None
+    remedies: QuotaRemedies | None
+    received_count: int
+    followed_count: int
 
 
 def build_fit_matrix(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> Iterator[FitCell]:
     """Yield a cell for every pair of consortia and each kind of decision that any ledger follows or was sent."""
-    initial = Constitutions(scenario)
-    final = Constitutions(scenario, records)
+    initial = ConstitutionTracker(scenario)
+    final = ConstitutionTracker(scenario, records)
 
     counts: Counter[tuple[DecisionKind, str, str, bool]] = Counter()
     for (motion, sender, receiver), was_followed in _collect_answers(scenario, records).items():
-        kind = KIND_OF[type(final.contents[motion])]
+        kind = KIND_OF[type(final.motion_contents[motion])]
         counts[kind, sender, receiver, was_followed] += 1
 
     used_kinds = {kind for link in scenario.links for rule in link.follows for kind in rule.decisions}
     used_kinds |= {kind for kind, _, _, _ in counts}
     following_ledgers = {name for link in scenario.links if link.follows for name in link.between}
-    ledger_names = [name for name in initial.of if name != scenario.registry or name in following_ledgers]
+    ledger_names = [name for name in initial.by_ledger if name != scenario.registry or name in following_ledgers]
 
     for kind in KINDS:
         if kind not in used_kinds:
             continue
         for sender, receiver in permutations(ledger_names, 2):
             test = find_following_tests(scenario, sender, receiver).get(kind)
-            fit_at_start = _try_compute_fit(initial.of[sender], initial.of[receiver], kind, test)
-            fit_at_end = _try_compute_fit(final.of[sender], final.of[receiver], kind, test)
+            fit_at_start = _try_compute_fit(initial.by_ledger[sender], initial.by_ledger[receiver], kind, test)
+            fit_at_end = _try_compute_fit(final.by_ledger[sender], final.by_ledger[receiver], kind, test)
             remedies = None
             if test:
                 with suppress(GameTooLarge):
-                    remedies = find_remedies(final.of[sender], final.of[receiver], kind, test)
+                    remedies = find_remedies(final.by_ledger[sender], final.by_ledger[receiver], kind, test)
             followed = counts[kind, sender, receiver, True]
             refused = counts[kind, sender, receiver, False]
             yield FitCell(
@@ -118,8 +122,8 @@ def _collect_answers(scenario: Scenario, records: Sequence[tuple[Micros, Event]]
     """Return by motion, sender and receiver whether the receiver followed a decision that it answered."""
     links = {link.id: link for link in scenario.links}
     answers: dict[tuple[str, str, str], bool] = {}
-    for journey in Journeys(records):
-        if journey.sent.kind == "decision" and journey.taken_at is not None:
+    for journey in PacketJourneys(records):
+        if journey.sent.kind == "decision" and journey.received_at is not None:
             receiver = links[journey.sent.link].get_peer(journey.sender)
             key = (journey.sent.right, journey.sender, receiver)  # `right` names the motion here
             answers[key] = answers.get(key, False) or journey.has_effect
@@ -128,7 +132,7 @@ def _collect_answers(scenario: Scenario, records: Sequence[tuple[Micros, Event]]
 
 def _try_compute_fit(
     sender: Constitution, receiver: Constitution, kind: DecisionKind, test: FollowingTest | None
-) -> Fit | None:
+) -> ConstitutionFit | None:
     try:
         return compute_fit(sender, receiver, kind, test or DEFAULT_TEST)
     except GameTooLarge:

@@ -30,30 +30,30 @@ from ipchain.trace import Event, HolderNamed, KeyChanged, MembersBelieved, Membe
 
 
 class LinkagePairs(Struct, frozen=True):
-    """Counts of pairs of records: `joined` under one identifier, of one `true` holder, and both (`right`)."""
+    """Counts of pairs of records: joined under one identifier, truly of one holder, and both (`correct_count`)."""
 
-    joined: int
-    true: int
-    right: int
+    joined_count: int
+    true_count: int
+    correct_count: int
 
     @property
     def precision(self) -> Fraction | None:
         """The share of joined pairs that are correct; None if nothing was joined."""
-        return Fraction(self.right, self.joined) if self.joined else None
+        return Fraction(self.correct_count, self.joined_count) if self.joined_count else None
 
     @property
     def recall(self) -> Fraction | None:
         """The share of true pairs that were joined; None if no holder has two records."""
-        return Fraction(self.right, self.true) if self.true else None
+        return Fraction(self.correct_count, self.true_count) if self.true_count else None
 
 
 def count_linkage_pairs(records: Iterable[tuple[Hashable, Hashable]]) -> LinkagePairs:
     """Count the pairs in linear time, from the identifier and the true holder of each record."""
     labels = list(records)
     return LinkagePairs(
-        joined=_count_equal_pairs(identifier for identifier, _ in labels),
-        true=_count_equal_pairs(holder for _, holder in labels),
-        right=_count_equal_pairs(labels),
+        joined_count=_count_equal_pairs(identifier for identifier, _ in labels),
+        true_count=_count_equal_pairs(holder for _, holder in labels),
+        correct_count=_count_equal_pairs(labels),
     )
 
 
@@ -61,40 +61,40 @@ def _count_equal_pairs(values: Iterable[Hashable]) -> int:
     return sum(comb(size, 2) for size in Counter(values).values())
 
 
-class Revocation(Struct, frozen=True):
-    """An event key that the registry revoked at `at`, and when each ledger stopped accepting it (None: not yet).
+class RevocationProgress(Struct, frozen=True):
+    """An event key that the registry revoked, and when each ledger stopped accepting it (None: not yet).
 
-    `for_entries` has the ledgers of its office. `for_proofs` has their neighbours, which accept the key's signature on
-    a proof until they have the next list of signers.
+    `entry_cutoffs` has the ledgers of its office. `proof_cutoffs` has their neighbours, which accept the key's
+    signature on a proof until they have the next list of signers.
     """
 
     office: OfficeId
-    at: Micros
-    for_entries: Mapping[str, Micros | None]
-    for_proofs: Mapping[str, Micros | None]
+    revoked_at: Micros
+    entry_cutoffs: Mapping[str, Micros | None]
+    proof_cutoffs: Mapping[str, Micros | None]
 
     @property
-    def counts_on(self) -> tuple[str, ...]:
+    def accepting_ledgers(self) -> tuple[str, ...]:
         """The ledgers that still accept the key."""
-        endings = (*self.for_entries.items(), *self.for_proofs.items())
+        endings = (*self.entry_cutoffs.items(), *self.proof_cutoffs.items())
         return tuple(sorted({ledger for ledger, ended_at in endings if ended_at is None}))
 
     @property
-    def took_us(self) -> Micros | None:
+    def duration_us(self) -> Micros | None:
         """The time until no ledger accepted the key; None while one still does."""
-        if self.counts_on:
+        if self.accepting_ledgers:
             return None
-        moments = (*self.for_entries.values(), *self.for_proofs.values())
-        return max(moment or 0 for moment in moments) - self.at
+        moments = (*self.entry_cutoffs.values(), *self.proof_cutoffs.values())
+        return max(moment or 0 for moment in moments) - self.revoked_at
 
 
-class Identities:
-    """Collects key revocations, and in `named` the latest holder identifier of each record on each ledger."""
+class IdentityMetrics:
+    """Collects key revocations, and the latest holder identifier of each record on each ledger."""
 
     watches: Final[tuple[type[Event], ...]] = (OnLedger, RunEnded)
 
     def __init__(self, scenario: Scenario, records: Iterable[tuple[Micros, Event]] = ()) -> None:
-        self.named: dict[str, dict[str, HolderNamed]] = {ledger.name: {} for ledger in scenario.ledgers}
+        self.holder_identifiers: dict[str, dict[str, HolderNamed]] = {ledger.name: {} for ledger in scenario.ledgers}
         self.end: Micros = 0
         self._scenario = scenario
         self._links = {link.id: link for link in scenario.links}
@@ -119,7 +119,7 @@ class Identities:
         ledger_event = event.seen
         ledger = event.ledger
         if type(ledger_event) is HolderNamed:
-            self.named[ledger][ledger_event.record] = ledger_event
+            self.holder_identifiers[ledger][ledger_event.record] = ledger_event
         elif type(ledger_event) is KeyChanged and ledger_event.role == KeyRole.EVENT.value:
             old_key = ledger_event.old
             if ledger_event.revoked and ledger == self._scenario.registry:
@@ -137,13 +137,13 @@ class Identities:
             self._accepted_epochs.setdefault((ledger_event.link, ledger), []).append((ledger_event.epoch, now))
 
     @property
-    def revocations(self) -> dict[str, Revocation]:
+    def revocations(self) -> dict[str, RevocationProgress]:
         """The revocations in order, by the key in hexadecimal."""
         return {
             key: self._build_revocation(key, office, revoked_at) for key, (office, revoked_at) in self._revoked.items()
         }
 
-    def _build_revocation(self, key: str, office: OfficeId, revoked_at: Micros) -> Revocation:
+    def _build_revocation(self, key: str, office: OfficeId, revoked_at: Micros) -> RevocationProgress:
         def find_latest(moments: Sequence[Micros | None]) -> Micros | None:
             """Return the latest moment, but not one before the revocation; None if one is still missing."""
             if None in moments:
@@ -159,15 +159,15 @@ class Identities:
             accepted_at = next((moment for epoch, moment in accepted if epoch >= handover_epoch), None)
             handover_times.setdefault(receiver, []).append(accepted_at)
         for_proofs = {name: find_latest(moments) for name, moments in handover_times.items()}
-        return Revocation(office, revoked_at, for_entries, for_proofs)
+        return RevocationProgress(office, revoked_at, for_entries, for_proofs)
 
     @property
-    def pairs(self) -> LinkagePairs:
+    def linkage_pairs(self) -> LinkagePairs:
         """How the registry's current identifiers compare with the ground truth."""
-        enrolments = self.named.get(self._scenario.registry, {}).values()
+        enrolments = self.holder_identifiers.get(self._scenario.registry, {}).values()
         return count_linkage_pairs((enrolment.holder, enrolment.party) for enrolment in enrolments)
 
-    def figure(self, metric: str, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    def compute_statistic(self, metric: str, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         """Compute a statistic of one metric of the registry.
 
         A revocation that has not reached every ledger counts with the time until the end of the run.
@@ -175,29 +175,31 @@ class Identities:
         if metric == "revocation_time":
             samples = []
             for revocation in self.revocations.values():
-                took_us = revocation.took_us
+                took_us = revocation.duration_us
                 if took_us is None:
-                    took_us = sample_filter.end - revocation.at
-                samples.append(Sample(revocation.at, revocation.at + took_us, took_us, office=revocation.office))
+                    took_us = sample_filter.end - revocation.revoked_at
+                samples.append(
+                    Sample(revocation.revoked_at, revocation.revoked_at + took_us, took_us, office=revocation.office)
+                )
             return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
-        pairs = self.pairs
+        pairs = self.linkage_pairs
         if metric == "holder_precision":
-            return pairs.precision, pairs.joined
-        return pairs.recall, pairs.true
+            return pairs.precision, pairs.joined_count
+        return pairs.recall, pairs.true_count
 
-    def gauge(self, metric: str) -> MetricFold:
+    def build_metric_fold(self, metric: str) -> MetricFold:
         """Build the metric for the checker of a limit."""
-        return MetricFold(lambda stat, sample_filter: self.figure(metric, stat, sample_filter), self)
+        return MetricFold(lambda stat, sample_filter: self.compute_statistic(metric, stat, sample_filter), self)
 
 
 def measure_registry(scenario: Scenario, records: Iterable[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
     """Measure all metrics of the registry; empty if the scenario has none."""
     if not scenario.registry:
         return ()
-    fold = Identities(scenario, records)
+    fold = IdentityMetrics(scenario, records)
     sample_filter = SampleFilter(((scenario.warm_up_us, fold.end + 1),), fold.end)
     return tuple(
-        build_measurement(metric, partial(fold.figure, name, sample_filter=sample_filter), {})
+        build_measurement(metric, partial(fold.compute_statistic, name, sample_filter=sample_filter), {})
         for name, metric in REGISTRY_METRICS.items()
     )

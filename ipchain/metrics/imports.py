@@ -9,7 +9,7 @@ from msgspec import Struct, field
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.metrics.metric import (
     BulkFold,
-    MakeRule,
+    RuleFactory,
     SampleFilter,
     ValueAndCount,
     bind_to_fold,
@@ -24,29 +24,29 @@ from ipchain.trace.copies import Copies
 class OfficeImport(Struct):
     """The progress of one office's import, counted in records.
 
-    `waiting` has the size of each entry that no office has executed yet. `unreadable` records were left out when the
-    files were read; `refused` ones by the ledger, for these `reasons`. `height` is that of the last entry, and `done`
-    is when the office itself had executed it.
+    `pending_entries` has the size of each entry that no office has executed yet. Unreadable records were left out when
+    the files were read; refused ones by the ledger, for these `reasons`. `height` is that of the last entry, and
+    `finished_at` is when the office itself had executed it.
     """
 
     office: OfficeId
-    began: Micros
-    records: int
-    unreadable: int
-    waiting: dict[str, int]
-    entered: int = 0
-    refused: int = 0
+    began_at: Micros
+    record_count: int
+    unreadable_count: int
+    pending_entries: dict[str, int]
+    entered_count: int = 0
+    refused_count: int = 0
     reasons: dict[str, None] = field(default_factory=dict)
     height: Height = 0
-    done: Micros | None = None
+    finished_at: Micros | None = None
 
     @property
     def catch_up_us(self) -> Micros | None:
         """The duration of the import; None unless all readable records were entered."""
-        return None if self.done is None or self.refused else self.done - self.began
+        return None if self.finished_at is None or self.refused_count else self.finished_at - self.began_at
 
 
-class Imports(BulkFold):
+class ImportTracker(BulkFold):
     """Tracks the import of each office."""
 
     __slots__ = ("by_office",)
@@ -73,24 +73,24 @@ class Imports(BulkFold):
 
     def _note_end(self, now: Micros, event: EntryExecuted | OfficeStarted) -> None:
         progress = self.by_office.get(event.office)
-        if progress is None or progress.done is not None:
+        if progress is None or progress.finished_at is not None:
             return
-        if not progress.waiting and event.height >= progress.height:
-            progress.done = now
+        if not progress.pending_entries and event.height >= progress.height:
+            progress.finished_at = now
 
 
 def _count_records(progress: OfficeImport, event: EntryExecuted) -> None:
-    size = progress.waiting.pop(event.reference, 0)
+    size = progress.pending_entries.pop(event.reference, 0)
     if size:
         progress.height = max(progress.height, event.height)
     if size and event.outcome == "refused":
-        progress.refused += size
+        progress.refused_count += size
         progress.reasons[event.reason] = None
     else:
-        progress.entered += size
+        progress.entered_count += size
 
 
-def catch_up_time(imports: Imports, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_catch_up_time(imports: ImportTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the duration of the imports, one sample per office. None while any of them is incomplete."""
     durations_us = [progress.catch_up_us for progress in _select_imports(imports, sample_filter)]
     if None in durations_us:
@@ -98,17 +98,17 @@ def catch_up_time(imports: Imports, stat: str, sample_filter: SampleFilter) -> V
     return compute_sample_statistic(stat, [duration_us or 0 for duration_us in durations_us])
 
 
-def refused_records(imports: Imports, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_refused_records(imports: ImportTracker, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the share of records that were unreadable or refused. None while entries wait for the ledger."""
     selected = _select_imports(imports, sample_filter)
-    record_count = sum(progress.records for progress in selected)
-    if not record_count or any(progress.waiting for progress in selected):
+    record_count = sum(progress.record_count for progress in selected)
+    if not record_count or any(progress.pending_entries for progress in selected):
         return None, 0
-    omitted_count = sum(progress.unreadable + progress.refused for progress in selected)
+    omitted_count = sum(progress.unreadable_count + progress.refused_count for progress in selected)
     return Fraction(omitted_count, record_count), record_count
 
 
-def _select_imports(imports: Imports, sample_filter: SampleFilter) -> list[OfficeImport]:
+def _select_imports(imports: ImportTracker, sample_filter: SampleFilter) -> list[OfficeImport]:
     return [
         progress
         for progress in imports.by_office.values()
@@ -122,13 +122,13 @@ def _is_in_windows(progress: OfficeImport, sample_filter: SampleFilter) -> bool:
     A window that reaches the end of the run also includes earlier imports, so that a warm-up does not hide them.
     """
     for first, last in sample_filter.windows:
-        ended_before = progress.done is not None and progress.done < first
-        if progress.began < last and (last > sample_filter.end or not ended_before):
+        ended_before = progress.finished_at is not None and progress.finished_at < first
+        if progress.began_at < last and (last > sample_filter.end or not ended_before):
             return True
     return False
 
 
-RULES: Final[Mapping[str, MakeRule]] = {
-    "catch_up_time": bind_to_fold(Imports, catch_up_time),
-    "refused_records": bind_to_fold(Imports, refused_records),
+RULES: Final[Mapping[str, RuleFactory]] = {
+    "catch_up_time": bind_to_fold(ImportTracker, measure_catch_up_time),
+    "refused_records": bind_to_fold(ImportTracker, measure_refused_records),
 }

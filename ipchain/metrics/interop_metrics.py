@@ -15,7 +15,7 @@ from ipchain.interop.office_pairs import OfficePair
 from ipchain.interop.round_trip import RoundTrip, sum_round_trips
 from ipchain.metrics.deadlines import count_survival
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.metric import Folds, MakeRule, SampleFilter, ValueAndCount
+from ipchain.metrics.metric import Folds, RuleFactory, SampleFilter, ValueAndCount
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Limit
@@ -41,7 +41,7 @@ class InteropSource:
         """Do nothing: no event is watched."""
 
 
-def find_requested(scenario: Scenario, compared: Iterable[str] = ()) -> frozenset[str]:
+def find_requested_metrics(scenario: Scenario, compared: Iterable[str] = ()) -> frozenset[str]:
     """Find the metrics of this module that a limit or a question of the scenario names, or that are `compared`."""
     in_limits = (expectation.check.metric for expectation in scenario.expect if isinstance(expectation.check, Limit))
     in_questions = (question.name for question in scenario.ask if question.kind == "metric")
@@ -54,12 +54,12 @@ def _sum_round_trips(measures: Interoperability, office: OfficeId | None) -> Rou
 
 def _measure_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     trip = _sum_round_trips(measures, office)
-    return trip.loss, trip.fields
+    return trip.loss, trip.field_count
 
 
 def _measure_certain_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     trip = _sum_round_trips(measures, office)
-    return trip.least, trip.fields
+    return trip.certain_loss, trip.field_count
 
 
 def _get_pass_rates(measures: Interoperability, office: OfficeId | None) -> tuple[LayerCounts, ...]:
@@ -68,7 +68,7 @@ def _get_pass_rates(measures: Interoperability, office: OfficeId | None) -> tupl
 
 def _measure_pass_rate(layer: Layer, measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     counts = next(counts for counts in _get_pass_rates(measures, office) if counts.layer is layer)
-    return counts.rate, counts.reached
+    return counts.pass_rate, counts.reached
 
 
 def _measure_strict_score(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
@@ -79,14 +79,14 @@ def _measure_strict_score(measures: Interoperability, _stat: str, office: Office
 
 def _measure_weakest_link(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     rates = _get_pass_rates(measures, office)
-    weakest = compute_interoperability_score(rates).weakest
+    weakest = compute_interoperability_score(rates).lowest_rate
     return _NOT_MEASURED if weakest is None else (weakest, rates[0].reached)
 
 
 def _measure_divergence(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
     if len(measures.offices) < 2:
         return _NOT_MEASURED
-    return measures.divergence.share, measures.divergence.rights
+    return measures.divergence.share, measures.divergence.right_count
 
 
 def _measure_staleness(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
@@ -101,7 +101,7 @@ def _measure_staleness(measures: Interoperability, _stat: str, office: OfficeId 
 
 def _measure_deadlines_met(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
     claims = count_survival(measures.claims)
-    return claims.share, claims.without
+    return claims.share, claims.in_time_without_delay_count
 
 
 def _measure_over_pairs(
@@ -123,7 +123,7 @@ def _measure_status_contradictions(measures: Interoperability, _stat: str, _offi
 
 
 def _bind(rule: Rule, folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
-    source = folds.of(InteropSource)
+    source = folds.get_or_create(InteropSource)
     return lambda stat, sample_filter: (
         _NOT_MEASURED if source.measures is None else rule(source.measures, stat, sample_filter.office)
     )
@@ -138,11 +138,11 @@ _RULES: Final[Mapping[str, Rule]] = {
     "divergence": _measure_divergence,
     "staleness": _measure_staleness,
     "deadlines_met": _measure_deadlines_met,
-    "mapping_coverage": partial(_measure_over_pairs, attrgetter("model.coverage.share")),
-    "sourced_mapping_coverage": partial(_measure_over_pairs, attrgetter("sources.coverage.share")),
-    "status_agreement": partial(_measure_over_pairs, attrgetter("model.kappa.value")),
-    "sourced_status_agreement": partial(_measure_over_pairs, attrgetter("sources.kappa.value")),
+    "mapping_coverage": partial(_measure_over_pairs, attrgetter("model_agreement.coverage.share")),
+    "sourced_mapping_coverage": partial(_measure_over_pairs, attrgetter("sourced_agreement.coverage.share")),
+    "status_agreement": partial(_measure_over_pairs, attrgetter("model_agreement.kappa.value")),
+    "sourced_status_agreement": partial(_measure_over_pairs, attrgetter("sourced_agreement.kappa.value")),
     "status_contradictions": _measure_status_contradictions,
 }
 
-RULES: Final[Mapping[str, MakeRule]] = {name: partial(_bind, rule) for name, rule in _RULES.items()}
+RULES: Final[Mapping[str, RuleFactory]] = {name: partial(_bind, rule) for name, rule in _RULES.items()}

@@ -27,9 +27,9 @@ from ipchain.interop.office_pairs import OfficePair, anonymise_partner, build_pa
 from ipchain.interop.record_shapes import Shape, count_record_shapes
 from ipchain.interop.record_shapes import get_record_shape as get_record_shape  # noqa: PLC0414 - released here
 from ipchain.interop.round_trip import RoundTrip, measure_round_trip, sum_round_trips
-from ipchain.interop.status import Conflict, group_by_meaning
-from ipchain.metrics.crossings import Crossing, Deliveries, count_deliveries, crossings
-from ipchain.metrics.deadlines import Claim, find_claims, keep_entries_for_claims
+from ipchain.interop.status import SynonymGroup, group_by_meaning
+from ipchain.metrics.crossings import Crossing, Deliveries, count_deliveries, list_crossings
+from ipchain.metrics.deadlines import DeadlineClaim, find_claims, keep_entries_for_claims
 from ipchain.metrics.legal_calendar import build_legal_calendar
 from ipchain.metrics.replayed_registers import prepare_replay
 from ipchain.metrics.replicas import Divergence, Staleness, measure_divergence, measure_staleness
@@ -45,7 +45,7 @@ Route = tuple[OfficeId, OfficeId]
 """An ordered pair of offices: the one that owns a record, and the one through which it makes a round trip."""
 
 
-def losses(
+def measure_losses(
     on_record: Mapping[Shape, int], profiles: Mapping[OfficeId, LegalProfile], standards: Standards
 ) -> Mapping[Route, RoundTrip]:
     """Measure the data that records lose on a round trip between two offices. Routes without a record are left out.
@@ -65,7 +65,7 @@ def losses(
 
     trips: dict[Route, RoundTrip] = {}
     for home in profiles:
-        records = [(shape.record(), count) for shape, count in on_record.items() if shape.office == home]
+        records = [(shape.build_record(), count) for shape, count in on_record.items() if shape.office == home]
         if not records:
             continue
         trip_cache: dict[int, RoundTrip] = {}
@@ -77,25 +77,25 @@ def losses(
                 trip_cache[cache_key] = sum_round_trips(
                     measure_round_trip(
                         record, sides[home][record.kind], standards.model, sides[via][record.kind]
-                    ).times(count)
+                    ).multiply(count)
                     for record, count in records
                 )
             trips[home, via] = trip_cache[cache_key]
     return trips
 
 
-class LayerCounts(Struct, frozen=True):
-    """The results by layer. Of `exchanges` in a run, `through` passed all layers.
+class LayerSummary(Struct, frozen=True):
+    """The results by layer. Of `exchange_count` exchanges in a run, `passed_count` passed all layers.
 
     `rates` has the pass rate of each layer, lowest first, and `by_office` the same for what each office received.
-    `stops` counts the stopped exchanges by layer and reason code.
+    `stop_counts` counts the stopped exchanges by layer and reason code.
     """
 
-    exchanges: int
-    through: int
+    exchange_count: int
+    passed_count: int
     rates: tuple[Passed, ...]
     by_office: Mapping[OfficeId, tuple[Passed, ...]]
-    stops: Mapping[tuple[Layer, str], int]
+    stop_counts: Mapping[tuple[Layer, str], int]
 
     @property
     def score(self) -> InteroperabilityScore:
@@ -103,25 +103,25 @@ class LayerCounts(Struct, frozen=True):
         return compute_interoperability_score(self.rates)
 
 
-def count_layers(exchanges: Sequence[Crossing], offices: Iterable[OfficeId]) -> LayerCounts:
+def count_layers(exchanges: Sequence[Crossing], offices: Iterable[OfficeId]) -> LayerSummary:
     """Count what reached and passed each layer, in all and at each of these offices."""
     received: defaultdict[OfficeId, list[ExchangeOutcome]] = defaultdict(list)
     for exchange in exchanges:
-        received[exchange.receiver].append(exchange.handed)
+        received[exchange.receiver].append(exchange.outcome)
 
-    outcomes = Counter((exchange.handed.stopped, exchange.why) for exchange in exchanges)
+    outcomes = Counter((exchange.outcome.stopping_layer, exchange.reason) for exchange in exchanges)
     stops = {}
     for layer in Layer:
         reasons = sorted(reason for stopped_at, reason in outcomes if stopped_at is layer)
         for reason in reasons:
             stops[layer, reason] = outcomes[layer, reason]
 
-    return LayerCounts(
-        exchanges=len(exchanges),
-        through=sum(count for (stopped_at, _), count in outcomes.items() if stopped_at is None),
-        rates=count_passes_by_layer([exchange.handed for exchange in exchanges]),
+    return LayerSummary(
+        exchange_count=len(exchanges),
+        passed_count=sum(count for (stopped_at, _), count in outcomes.items() if stopped_at is None),
+        rates=count_passes_by_layer([exchange.outcome for exchange in exchanges]),
         by_office={office: count_passes_by_layer(received[office]) for office in offices},
-        stops=stops,
+        stop_counts=stops,
     )
 
 
@@ -142,10 +142,10 @@ class Interoperability:
 
     def find_crossings(self) -> tuple[Crossing, ...]:
         """List every exchange. The list is not kept, because a long run has many."""
-        return crossings(self._scenario, self._events, load_standards())
+        return list_crossings(self._scenario, self._events, load_standards())
 
     @cached_property
-    def layers(self) -> LayerCounts:
+    def layers(self) -> LayerSummary:
         """The pass rates of the four layers."""
         return count_layers(self.find_crossings(), self.offices)
 
@@ -161,7 +161,7 @@ class Interoperability:
         return measure_all_pairs(tuple(self._profiles.values()), standards.model, standards.table)
 
     @cached_property
-    def synonyms(self) -> tuple[Conflict, ...]:
+    def synonyms(self) -> tuple[SynonymGroup, ...]:
         """The status labels of the run's offices and of IPAS, grouped by meaning."""
         return group_by_meaning(load_standards().table, self._profiles)
 
@@ -176,7 +176,7 @@ class Interoperability:
         return measure_staleness(self._events, self.offices)
 
     @property
-    def claims(self) -> tuple[Claim, ...]:
+    def claims(self) -> tuple[DeadlineClaim, ...]:
         """The claims with a legal deadline."""
         return self._replayed[0]
 
@@ -188,7 +188,7 @@ class Interoperability:
     @cached_property
     def losses(self) -> Mapping[Route, RoundTrip]:
         """What the run's own records lose on each route."""
-        return losses(self._shapes, self._profiles, load_standards())
+        return measure_losses(self._shapes, self._profiles, load_standards())
 
     @cached_property
     def _events(self) -> Sequence[tuple[Micros, Event]]:
@@ -199,7 +199,7 @@ class Interoperability:
         return self._replayed[1] if self._on_record is None else self._on_record
 
     @cached_property
-    def _replayed(self) -> tuple[tuple[Claim, ...], Mapping[Shape, int]]:
+    def _replayed(self) -> tuple[tuple[DeadlineClaim, ...], Mapping[Shape, int]]:
         """The claims, and the records at the end. One replay gives both."""
         scenario = self._scenario
         events = self._events
@@ -213,5 +213,5 @@ class Interoperability:
 
         if self._on_record is not None:
             return claims, self._on_record
-        last_day = calendar.on(events[-1][0] if events else 0)
+        last_day = calendar.date_at(events[-1][0] if events else 0)
         return claims, count_record_shapes(run.registers, self.offices, last_day)

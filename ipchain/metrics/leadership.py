@@ -11,9 +11,9 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.metrics.entries import count_inside
+from ipchain.metrics.entries import count_per_window
 from ipchain.metrics.metric import (
-    MakeRule,
+    RuleFactory,
     SampleFilter,
     ValueAndCount,
     Window,
@@ -40,19 +40,19 @@ from ipchain.trace.events import ROUNDS_RESTART
 class LeaderTenure(Struct):
     """One office led one round from `since` to `until`, which is None while it still leads.
 
-    `is_over` is set if the tenure ended by regular rotation, and `follows` if it began right after such an end.
+    `ended_by_rotation` marks a regular rotation, and `began_by_rotation` a tenure that began right after one.
     """
 
     office: OfficeId
     round: int
     since: Micros
     until: Micros | None = None
-    is_over: bool = False
-    follows: bool = False
+    ended_by_rotation: bool = False
+    began_by_rotation: bool = False
 
 
 class Leadership:
-    """The leaders' tenures so far (`reigns`), in order. `elected_at` has when one began other than by rotation."""
+    """The leaders' tenures so far, in order. `elected_at` has when one began other than by rotation."""
 
     __slots__ = (
         "_highest_round",
@@ -61,7 +61,7 @@ class Leadership:
         "_rotation_rounds",
         "_rounds_restart",
         "elected_at",
-        "reigns",
+        "tenures",
     )
     watches: Final[tuple[type[Event], ...]] = (
         LeaderChosen,
@@ -75,7 +75,7 @@ class Leadership:
     )
 
     def __init__(self) -> None:
-        self.reigns: list[LeaderTenure] = []
+        self.tenures: list[LeaderTenure] = []
         self.elected_at: list[Micros] = []
         self._highest_round: int | None = None
         self._refoundings: set[str] = set()
@@ -86,7 +86,7 @@ class Leadership:
 
     def observe(self, now: Micros, event: Event) -> None:
         """Note that an office begins or ceases to lead."""
-        last_tenure = self.reigns[-1] if self.reigns else None
+        last_tenure = self.tenures[-1] if self.tenures else None
         if isinstance(event, LeaderChosen):
             self._begin_tenure(now, event)
         elif isinstance(event, Refounded) and event.step not in self._refoundings:
@@ -99,7 +99,7 @@ class Leadership:
                 self._rotation_rounds[event.office] = event.round
         elif isinstance(event, OfficeResumed):
             if self._paused_tenure is not None and self._paused_tenure.office == event.office:
-                self.reigns.append(LeaderTenure(event.office, self._paused_tenure.round, now))
+                self.tenures.append(LeaderTenure(event.office, self._paused_tenure.round, now))
                 self._paused_tenure = None
         elif isinstance(event, SteppedDown | OfficePaused | OfficeStopped | OfficeHalted):
             if last_tenure is None or last_tenure.office != event.office:
@@ -108,15 +108,15 @@ class Leadership:
                 self._paused_tenure = last_tenure if last_tenure.until is None else None
             else:
                 self._paused_tenure = None
-            last_tenure.is_over = isinstance(event, SteppedDown) and event.why == TURN_OVER
+            last_tenure.ended_by_rotation = isinstance(event, SteppedDown) and event.why == TURN_OVER
             self._end_tenure(now)
 
-    def vacancies(self, end: Micros) -> tuple[Window, ...]:
+    def list_vacancies(self, end: Micros) -> tuple[Window, ...]:
         """List the periods without a leader until `end`, including the time before the first election."""
         gaps: list[Window] = []
         vacant_since: Micros | None = 0
-        for tenure in self.reigns:
-            if vacant_since is not None and vacant_since < tenure.since and not tenure.follows:
+        for tenure in self.tenures:
+            if vacant_since is not None and vacant_since < tenure.since and not tenure.began_by_rotation:
                 gaps.append((vacant_since, tenure.since))
             vacant_since = tenure.until
         if vacant_since is not None:
@@ -133,39 +133,39 @@ class Leadership:
         self._highest_round = event.round
 
         is_routine = self._rotation_rounds.get(event.office) == event.round
-        follows = is_routine and bool(self.reigns) and self.reigns[-1].is_over
-        self.reigns.append(LeaderTenure(event.office, event.round, now, follows=follows))
+        follows = is_routine and bool(self.tenures) and self.tenures[-1].ended_by_rotation
+        self.tenures.append(LeaderTenure(event.office, event.round, now, began_by_rotation=follows))
         if not is_routine:
             self.elected_at.append(now)
 
     def _end_tenure(self, now: Micros) -> None:
-        if self.reigns and self.reigns[-1].until is None:
-            self.reigns[-1].until = now
+        if self.tenures and self.tenures[-1].until is None:
+            self.tenures[-1].until = now
 
 
-def leader_changes(leadership: Leadership, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def count_leader_changes(leadership: Leadership, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Count the leader changes inside the windows, without the first election and regular rotation.
 
     The result is None if the run never had a leader. Each window counts as a sample.
     """
     if not leadership.elected_at:
         return None, 0
-    return Fraction(sum(count_inside(leadership.elected_at[1:], sample_filter.windows))), len(sample_filter.windows)
+    return Fraction(sum(count_per_window(leadership.elected_at[1:], sample_filter.windows))), len(sample_filter.windows)
 
 
-def time_without_leader(leadership: Leadership, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_time_without_leader(leadership: Leadership, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the microseconds without a leader inside the windows. Each such period is a sample."""
-    spans = sample_filter.spans
+    spans = sample_filter.clipped_windows
     if not spans:
         return None, 0
-    overlaps_us = (measure_overlap(first, last, spans) for first, last in leadership.vacancies(sample_filter.end))
+    overlaps_us = (measure_overlap(first, last, spans) for first, last in leadership.list_vacancies(sample_filter.end))
     durations_us = [duration_us for duration_us in overlaps_us if duration_us]
     if not durations_us:
         return Fraction(0), 1
     return compute_statistic_of_pairs(stat, [(duration_us, 1) for duration_us in durations_us]), len(durations_us)
 
 
-RULES: Final[Mapping[str, MakeRule]] = {
-    "leader_changes": bind_to_fold(Leadership, leader_changes),
-    "time_without_leader": bind_to_fold(Leadership, time_without_leader),
+RULES: Final[Mapping[str, RuleFactory]] = {
+    "leader_changes": bind_to_fold(Leadership, count_leader_changes),
+    "time_without_leader": bind_to_fold(Leadership, measure_time_without_leader),
 }

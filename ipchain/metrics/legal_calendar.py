@@ -29,26 +29,26 @@ class EntryDates:
         if type(event) is BlockCommitted and self._start is not None:
             self._latest.setdefault(event.height, compute_latest_legal_date(self._start, event.ledger_time))
 
-    def latest(self, height: Height) -> int:
+    def get_latest_day(self, height: Height) -> int:
         """Return the latest date that an entry at this height can have, as an ordinal."""
         return self._latest.get(height, LAST_DAY.toordinal())
 
-    def counted(self, height: Height, legal_date: int) -> date | None:
+    def get_effective_date(self, height: Height, legal_date: int) -> date | None:
         """Return the effective date of an entry; None if its date is invalid."""
         if not is_ordinal(legal_date):
             return None
-        return date.fromordinal(min(legal_date, self.latest(height)))
+        return date.fromordinal(min(legal_date, self.get_latest_day(height)))
 
 
 class LegalCalendar(Struct, frozen=True):
-    """The legal dates of a run. `marks` has the moment and the date of its start and of each jump, in order."""
+    """The legal dates of a run. `anchors` has the moment and the date of its start and of each jump, in order."""
 
-    marks: tuple[tuple[Micros, date], ...]
+    anchors: tuple[tuple[Micros, date], ...]
 
-    def on(self, moment: Micros) -> date:
+    def date_at(self, moment: Micros) -> date:
         """Return the legal date at this moment of the run, but no later than `LAST_DAY`."""
-        index = bisect_right(self.marks, moment, key=lambda mark: mark[0]) - 1
-        since, day = self.marks[index]
+        index = bisect_right(self.anchors, moment, key=lambda mark: mark[0]) - 1
+        since, day = self.anchors[index]
         elapsed_days = moment // DAY - since // DAY
         if elapsed_days > (LAST_DAY - day).days:
             return LAST_DAY

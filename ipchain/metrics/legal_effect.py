@@ -21,34 +21,34 @@ from ipchain.trace import EffectShown, EntryExecuted, Event, Requested
 
 
 class ReportedEffect(Struct, frozen=True):
-    """One office's report (`shown`) on the effect of one act, with the gap if it has effect.
+    """One office's report on the effect of one act, with the gap if it has effect.
 
-    `gap_days` >= 0 is in days of the legal calendar; None without effect. `held_after_us` is the run time from when
+    `gap_days` >= 0 is in days of the legal calendar; None without effect. `executed_after_us` is the run time from when
     the request was due until this office executed the entry; None if it never did.
     """
 
-    shown: EffectShown
+    report: EffectShown
     gap_days: int | None
-    held_after_us: Micros | None
+    executed_after_us: Micros | None
 
 
-class Coverage(Struct, frozen=True):
+class EffectCoverage(Struct, frozen=True):
     """The offices at which an act has effect against third parties, has none, or whose profile does not say."""
 
     act: str
-    has: tuple[OfficeId, ...]
-    has_not: tuple[OfficeId, ...]
-    unknown: tuple[OfficeId, ...]
+    effective_offices: tuple[OfficeId, ...]
+    ineffective_offices: tuple[OfficeId, ...]
+    unknown_offices: tuple[OfficeId, ...]
 
     @property
-    def addressed(self) -> int:
+    def office_count(self) -> int:
         """How many offices answered; at least 1."""
-        return len(self.has) + len(self.has_not) + len(self.unknown)
+        return len(self.effective_offices) + len(self.ineffective_offices) + len(self.unknown_offices)
 
     @property
     def share(self) -> Fraction:
         """Offices with effect over offices addressed: 0 <= share <= 1."""
-        return Fraction(len(self.has), self.addressed)
+        return Fraction(len(self.effective_offices), self.office_count)
 
 
 class LegalEffects:
@@ -73,24 +73,24 @@ class LegalEffects:
         elif type(event) is EffectShown:
             self._reports.setdefault(event.act, {}).setdefault(event.office, event)
 
-    def acts(self) -> tuple[str, ...]:
+    def list_acts(self) -> tuple[str, ...]:
         """List the acts that any office reported, in order of due time."""
         return tuple(sorted(self._reports, key=lambda act: (self._due_at.get(act, 0), act)))
 
-    def of(self, act: str) -> tuple[ReportedEffect, ...]:
+    def list_reports(self, act: str) -> tuple[ReportedEffect, ...]:
         """List the offices' reports on the act, in the order of their codes."""
         return tuple(self._add_gap(report) for report in self._list_reports(act))
 
-    def coverage(self, act: str) -> Coverage | None:
+    def compute_coverage(self, act: str) -> EffectCoverage | None:
         """Return the coverage of an act; None if no office reported it."""
         answers = {report.office: report.has_effect for report in self._list_reports(act)}
         if not answers:
             return None
-        return Coverage(
+        return EffectCoverage(
             act,
-            has=tuple(office for office, answer in answers.items() if answer == "yes"),
-            has_not=tuple(office for office, answer in answers.items() if answer == "no"),
-            unknown=tuple(office for office, answer in answers.items() if answer == "unknown"),
+            effective_offices=tuple(office for office, answer in answers.items() if answer == "yes"),
+            ineffective_offices=tuple(office for office, answer in answers.items() if answer == "no"),
+            unknown_offices=tuple(office for office, answer in answers.items() if answer == "unknown"),
         )
 
     def _list_reports(self, act: str) -> list[EffectShown]:

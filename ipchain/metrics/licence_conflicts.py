@@ -47,14 +47,14 @@ class Asked(Struct, frozen=True):
 
 
 class LicenceConflicts(Struct, frozen=True):
-    """`true` has the pairs (later, earlier) that truly conflict, and `noticed` those that a register detected.
+    """The pairs of licences (later, earlier) that truly conflict, and those of them that a register detected.
 
-    `refused` has all requests that were refused for a conflict, and `false_rejections` those of them that had none.
+    `refused_requests` were refused for a conflict, and `false_rejections` are those of them that had none.
     """
 
-    true: tuple[tuple[str, str], ...]
-    noticed: tuple[tuple[str, str], ...]
-    refused: tuple[str, ...]
+    true_conflicts: tuple[tuple[str, str], ...]
+    detected_conflicts: tuple[tuple[str, str], ...]
+    refused_requests: tuple[str, ...]
     false_rejections: tuple[str, ...]
 
 
@@ -81,7 +81,7 @@ def find_licence_conflicts(records: Sequence[tuple[Micros, Event]], start: date 
         if event.body not in parsed_entries:
             parsed_entries[event.body] = _parse_entry(event)
         legal_date, action = parsed_entries[event.body]
-        entry_date = dates.counted(event.height, legal_date)
+        entry_date = dates.get_effective_date(event.height, legal_date)
         if entry_date is None:
             continue
 

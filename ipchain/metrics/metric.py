@@ -36,21 +36,21 @@ class SampleFilter(Struct, frozen=True):
     """Selects the samples of a metric, in a run that ended at `end`.
 
     `windows` are sorted and disjoint. `verb` and `office` narrow the selection to requests with this verb and to one
-    office. If `whole` is set, a sample must lie entirely inside a window, not only begin there.
+    office. If `requires_containment` is set, a sample must lie entirely inside a window, not only begin there.
     """
 
     windows: Sequence[Window]
     end: Micros
     verb: str | None = None
     office: OfficeId | None = None
-    whole: bool = False
+    requires_containment: bool = False
 
     def covers(self, moment: Micros) -> bool:
         """Return whether the moment lies inside a window."""
         return any(first <= moment < last for first, last in self.windows)
 
     @property
-    def spans(self) -> tuple[Window, ...]:
+    def clipped_windows(self) -> tuple[Window, ...]:
         """The windows clipped to the end of the run."""
         return tuple((first, min(last, self.end)) for first, last in self.windows if first < min(last, self.end))
 
@@ -170,7 +170,7 @@ def select_sample_values(samples: Sequence[Sample], sample_filter: SampleFilter)
         sample.value
         for first, last in sample_filter.windows  # windows are disjoint, so no sample counts twice
         for sample in samples
-        if first <= sample.since < last and (not sample_filter.whole or sample.until <= last)
+        if first <= sample.since < last and (not sample_filter.requires_containment or sample.until <= last)
     ]
 
 
@@ -237,7 +237,7 @@ class Folds:
     def __iter__(self) -> Iterator[Fold]:
         return iter(self._by_kind.values())
 
-    def of(self, kind: type[FoldT]) -> FoldT:
+    def get_or_create(self, kind: type[FoldT]) -> FoldT:
         """Return the fold of this kind, creating it if necessary."""
         existing = self._by_kind.get(kind)
         if isinstance(existing, kind):
@@ -252,20 +252,20 @@ class Folds:
         self._empty = []
         feed_readers(records, [*more, *map(build_fold_reader, empty_folds)])
 
-    def filled(self, kind: type[FoldT], records: Iterable[tuple[Micros, Event]]) -> FoldT:
+    def get_filled(self, kind: type[FoldT], records: Iterable[tuple[Micros, Event]]) -> FoldT:
         """Return the fold of this kind, after it has read the finished run."""
-        fold = self.of(kind)
+        fold = self.get_or_create(kind)
         self.show(records)
         return fold
 
 
-MakeRule = Callable[[Folds], Callable[[str, SampleFilter], ValueAndCount]]
+RuleFactory = Callable[[Folds], Callable[[str, SampleFilter], ValueAndCount]]
 """Binds the rule of a metric to folds that other metrics may share."""
 
 
-def bind_to_fold(kind: type[FoldT], rule: Callable[[FoldT, str, SampleFilter], ValueAndCount]) -> MakeRule:
+def bind_to_fold(kind: type[FoldT], rule: Callable[[FoldT, str, SampleFilter], ValueAndCount]) -> RuleFactory:
     """Bind a rule to the fold of this kind."""
-    return lambda folds: partial(rule, folds.of(kind))
+    return lambda folds: partial(rule, folds.get_or_create(kind))
 
 
 def _call_both(
@@ -297,7 +297,7 @@ class MetricFold:
         if type(event) in self.handlers:
             self.handlers[type(event)](now, event)
 
-    def figure(
+    def compute_statistic(
         self,
         stat: str,
         windows: Sequence[Window],

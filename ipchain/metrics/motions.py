@@ -16,7 +16,7 @@ from typing import Final
 from msgspec import Struct, field
 
 from ipchain.metrics.metric import (
-    MakeRule,
+    RuleFactory,
     Sample,
     SampleFilter,
     ValueAndCount,
@@ -29,28 +29,28 @@ from ipchain.trace import BallotTaken, Event, MotionDecided, MotionOpened, Offic
 
 
 class Motion(Struct):
-    """One motion. `outcome` is empty until an office reports it; `known` is when its proposer did.
+    """One motion. `outcome` is empty until an office reports it; `known_at` is when its proposer did.
 
-    `entitled` has each office's number of votes, `voted` its choice, and `decided_in` the height of the result.
+    `votes_by_office` has the number of votes to which each office is entitled.
     """
 
     proposer: OfficeId
-    due: Micros
-    refused: bool = False
-    entitled: dict[OfficeId, int] = field(default_factory=dict)
-    voted: dict[OfficeId, str] = field(default_factory=dict)
+    due_at: Micros
+    is_refused: bool = False
+    votes_by_office: dict[OfficeId, int] = field(default_factory=dict)
+    choice_by_office: dict[OfficeId, str] = field(default_factory=dict)
     outcome: str = ""
-    decided_in: Height = 0
-    known: Micros | None = None
+    decided_height: Height = 0
+    known_at: Micros | None = None
 
     @property
     def participation(self) -> Fraction:
         """Votes cast, abstentions too, as a share of all entitled votes over all chambers."""
-        cast = sum(votes for office, votes in self.entitled.items() if office in self.voted)
-        return Fraction(cast, sum(self.entitled.values()))
+        cast = sum(votes for office, votes in self.votes_by_office.items() if office in self.choice_by_office)
+        return Fraction(cast, sum(self.votes_by_office.values()))
 
 
-class Motions:
+class MotionTracker:
     """Collects the motions of a run."""
 
     __slots__ = ("_by_name",)
@@ -73,7 +73,7 @@ class Motions:
                 self._by_name[event.request] = Motion(event.office, event.due)
         elif type(event) is StepDecided:
             if event.step in self._by_name and event.outcome == "refused":
-                self._by_name[event.step].refused = True
+                self._by_name[event.step].is_refused = True
         elif type(event) is OfficeStarted:
             self._note_restart(now, event)
         elif isinstance(event, MotionOpened | BallotTaken | MotionDecided):
@@ -82,41 +82,45 @@ class Motions:
                 self._update_motion(now, motion, event)
 
     def __iter__(self) -> Iterator[Motion]:
-        return (motion for motion in self._by_name.values() if not motion.refused)
+        return (motion for motion in self._by_name.values() if not motion.is_refused)
 
     def _update_motion(self, now: Micros, motion: Motion, event: MotionOpened | BallotTaken | MotionDecided) -> None:
         if type(event) is MotionOpened:
-            motion.entitled = dict(event.entitled)
+            motion.votes_by_office = dict(event.entitled)
         elif type(event) is BallotTaken:
-            motion.voted[event.voter] = event.choice
+            motion.choice_by_office[event.voter] = event.choice
         elif type(event) is MotionDecided:
             motion.outcome = event.outcome
-            motion.decided_in = event.height
-            if event.office == motion.proposer and motion.known is None:
-                motion.known = now
+            motion.decided_height = event.height
+            if event.office == motion.proposer and motion.known_at is None:
+                motion.known_at = now
 
     def _note_restart(self, now: Micros, event: OfficeStarted) -> None:
         """At a restart, count the results that the office had stored but not reported."""
         for motion in self._by_name.values():
-            if motion.proposer == event.office and motion.known is None and 0 < motion.decided_in <= event.height:
-                motion.known = now
+            if (
+                motion.proposer == event.office
+                and motion.known_at is None
+                and 0 < motion.decided_height <= event.height
+            ):
+                motion.known_at = now
 
 
-def decision_time(motions: Motions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_decision_time(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the time from when a motion is due until its proposer knows the result."""
     samples = []
     for motion in motions:
-        until = sample_filter.end if motion.known is None else motion.known
-        samples.append(Sample(motion.due, until, until - motion.due))
+        until = sample_filter.end if motion.known_at is None else motion.known_at
+        samples.append(Sample(motion.due_at, until, until - motion.due_at))
     return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
 
 def _build_share_rule(
     compute_share: Callable[[Motion], Fraction],
-) -> Callable[[Motions, str, SampleFilter], ValueAndCount]:
+) -> Callable[[MotionTracker, str, SampleFilter], ValueAndCount]:
     """Build a rule over the motions that ended, from one share for each."""
 
-    def rule(motions: Motions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    def rule(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         ended = [motion for motion in motions if motion.outcome]
         shares = [compute_share(motion) for motion in ended]
 
@@ -124,8 +128,8 @@ def _build_share_rule(
         denominator = lcm(*(share.denominator for share in shares))
         samples = []
         for motion, share in zip(ended, shares, strict=True):
-            until = sample_filter.end if motion.known is None else motion.known
-            samples.append(Sample(motion.due, until, int(share * denominator)))
+            until = sample_filter.end if motion.known_at is None else motion.known_at
+            samples.append(Sample(motion.due_at, until, int(share * denominator)))
 
         value, count = compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
         if value is None:
@@ -145,7 +149,7 @@ motions_adopted: Final = _build_share_rule(lambda motion: Fraction(motion.outcom
 """Of the motions that ended, those that were adopted."""
 
 
-class VotingRecord(Struct):
+class OfficeVotingRecord(Struct):
     """Counts of the ended motions on which an office was `entitled`, `voted`, chose yes or no (`sided`), and `lost`."""
 
     entitled: int = 0
@@ -154,16 +158,16 @@ class VotingRecord(Struct):
     lost: int = 0
 
 
-def build_voting_records(motions: Iterable[Motion]) -> dict[OfficeId, VotingRecord]:
+def build_voting_records(motions: Iterable[Motion]) -> dict[OfficeId, OfficeVotingRecord]:
     """Build each office's voting record. A yes loses unless the motion is adopted, and a no loses if it is."""
-    records: dict[OfficeId, VotingRecord] = {}
+    records: dict[OfficeId, OfficeVotingRecord] = {}
     for motion in motions:
         if not motion.outcome:
             continue
         losing_choice = "no" if motion.outcome == "adopted" else "yes"
-        for office in motion.entitled:
-            choice = motion.voted.get(office)
-            record = records.setdefault(office, VotingRecord())
+        for office in motion.votes_by_office:
+            choice = motion.choice_by_office.get(office)
+            record = records.setdefault(office, OfficeVotingRecord())
             record.entitled += 1
             record.voted += choice is not None
             record.sided += choice in {"yes", "no"}
@@ -171,9 +175,9 @@ def build_voting_records(motions: Iterable[Motion]) -> dict[OfficeId, VotingReco
     return records
 
 
-def losing_share(motions: Motions, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_losing_share(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Measure the share of each office's yes and no ballots that lost. The statistic is over the offices."""
-    records = build_voting_records(motion for motion in motions if sample_filter.covers(motion.due))
+    records = build_voting_records(motion for motion in motions if sample_filter.covers(motion.due_at))
     selected = [record for office, record in records.items() if record.sided and sample_filter.office in {None, office}]
     if not selected:
         return None, 0
@@ -187,10 +191,10 @@ def losing_share(motions: Motions, stat: str, sample_filter: SampleFilter) -> Va
     return sum(shares, Fraction(0)) / len(shares), ballot_count
 
 
-RULES: Final[Mapping[str, MakeRule]] = {
-    "decision_time": bind_to_fold(Motions, decision_time),
-    "participation": bind_to_fold(Motions, participation),
-    "deadlock_rate": bind_to_fold(Motions, deadlock_rate),
-    "losing_share": bind_to_fold(Motions, losing_share),
-    "motions_adopted": bind_to_fold(Motions, motions_adopted),
+RULES: Final[Mapping[str, RuleFactory]] = {
+    "decision_time": bind_to_fold(MotionTracker, measure_decision_time),
+    "participation": bind_to_fold(MotionTracker, participation),
+    "deadlock_rate": bind_to_fold(MotionTracker, deadlock_rate),
+    "losing_share": bind_to_fold(MotionTracker, measure_losing_share),
+    "motions_adopted": bind_to_fold(MotionTracker, motions_adopted),
 }

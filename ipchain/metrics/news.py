@@ -31,16 +31,16 @@ class RecordChange(Struct):
 class ChangePropagation:
     """Collects the changes of shared records, and their copies on other ledgers.
 
-    `changes` are by ledger, right and reference. `held` has the version of each item, by ledger and right.
+    `changes` are by ledger, right and reference. `item_versions` has the version of each item, by ledger and right.
     """
 
-    __slots__ = ("_copies", "_first_seen_at", "_in_transit", "_links", "changes", "crossed_links", "held")
+    __slots__ = ("_copies", "_first_seen_at", "_in_transit", "_links", "changes", "item_versions", "published_links")
 
     def __init__(self, scenario: Scenario) -> None:
         self._links = {link.id: link for link in scenario.links}
         self.changes: dict[tuple[str, str, str], RecordChange] = {}
-        self.held: dict[tuple[str, str], dict[Key, int]] = {}
-        self.crossed_links: dict[tuple[str, str], None] = {}
+        self.item_versions: dict[tuple[str, str], dict[Key, int]] = {}
+        self.published_links: dict[tuple[str, str], None] = {}
         """The pairs of a right and a link on which it is published."""
         self._first_seen_at: dict[str, dict[str, Micros]] = {}
         """By right and ledger: when that ledger first had the right."""
@@ -60,7 +60,7 @@ class ChangePropagation:
         ledger = event.ledger
         right = update.right
         in_transit = self._in_transit.setdefault(right.partition("/")[0], {})
-        versions = self.held.setdefault((ledger, right), {})
+        versions = self.item_versions.setdefault((ledger, right), {})
         self._first_seen_at.setdefault(right, {}).setdefault(ledger, now)
 
         if isinstance(update, ItemsKept):
@@ -69,7 +69,7 @@ class ChangePropagation:
             change.versions |= written
             versions |= written
         elif isinstance(update, ItemsListed):
-            self.crossed_links[right, update.link] = None
+            self.published_links[right, update.link] = None
             receiver = self._links[update.link].get_peer(ledger)
             in_transit[update.link, receiver] = update.number
         else:
@@ -80,11 +80,11 @@ class ChangePropagation:
             if last_sent is not None and last_sent <= update.number:
                 del in_transit[update.link, ledger]
 
-    def is_on_its_way(self, right: str) -> bool:
+    def is_in_transit(self, right: str) -> bool:
         """Return whether an update of the right, or of its divisions, has left a ledger and not reached the next."""
         return bool(self._in_transit.get(right.partition("/")[0]))
 
-    def arrival(self, change: RecordChange, ledger: str) -> Micros | None:
+    def find_arrival_time(self, change: RecordChange, ledger: str) -> Micros | None:
         """Return when the ledger had all items of the change that rules read; None if it does not have them."""
         moments = [self._find_item_arrival(change, ledger, key) for key in change.relevant_versions]
         if None in moments:
@@ -95,7 +95,7 @@ class ChangePropagation:
         copies = self._copies.get((ledger, change.right, key), ())
         return next((copied_at for version, copied_at in copies if version >= change.versions[key]), None)
 
-    def last_copies(self, end: Micros) -> Iterator[tuple[RecordChange, Micros]]:
+    def iter_last_copies(self, end: Micros) -> Iterator[tuple[RecordChange, Micros]]:
         """Yield each published change, and when the last ledger that had the right copied it.
 
         A change that is still in transit gets the time `end`.
@@ -106,7 +106,7 @@ class ChangePropagation:
                 ledger for ledger, since in first_seen_at.items() if since <= change.at and ledger != change.ledger
             ]
             moments = [self._find_item_arrival(change, ledger, key) for ledger in receivers for key in change.versions]
-            if None in moments and self.is_on_its_way(change.right):
+            if None in moments and self.is_in_transit(change.right):
                 yield change, end
             elif any(moments):
                 yield change, max(filter(None, moments))

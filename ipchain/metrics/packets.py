@@ -11,7 +11,7 @@ from msgspec import Struct
 from ipchain.consensus.catalogue import MODELS
 from ipchain.interop.layers import ExchangeOutcome, Layer, LayerCounts, ReasonFamily, count_passes_by_layer, get_layer
 from ipchain.interop.packets import AUTOMATIC_PACKET_KINDS
-from ipchain.metrics.crossed import WATCHED, NewsWindow
+from ipchain.metrics.crossed import PROPAGATION_EVENTS, PropagationEffects
 from ipchain.metrics.identities import measure_registry
 from ipchain.metrics.metric import (
     Measurement,
@@ -39,19 +39,20 @@ from ipchain.trace import (
 )
 
 
-class Journey(Struct):
+class PacketJourney(Struct):
     """The round trip of one packet. Each time is that of the first office to execute the entry; None if none did.
 
-    The receiver executes the packet at `taken_at`, and the sender its answer at `settled_at`. `carried_at` and
-    `carried_back_at` are when relayers submitted the proofs that counted. `reason` is why the receiver refused it.
+    The receiver executes the packet at `received_at`, and the sender its reply at `settled_at`. `relayed_at` and
+    `reply_relayed_at` are when relayers submitted the proofs that were accepted. `reason` is why the receiver refused
+    it.
     """
 
     sender: str
     sent: PacketSent
     sent_at: Micros
-    carried_at: Micros | None = None
-    taken_at: Micros | None = None
-    carried_back_at: Micros | None = None
+    relayed_at: Micros | None = None
+    received_at: Micros | None = None
+    reply_relayed_at: Micros | None = None
     settled_at: Micros | None = None
     reason: str = ""
     signers: tuple[OfficeId, ...] = ()
@@ -61,19 +62,19 @@ class Journey(Struct):
     @property
     def arrived_at(self) -> Micros | None:
         """When a moved title was on a ledger again, the receiver's or the sender's; None while it is in transit."""
-        entered_at = self.taken_at if self.has_effect else None
+        entered_at = self.received_at if self.has_effect else None
         returned_at = self.settled_at if self.settled_as else None
         return min((moment for moment in (entered_at, returned_at) if moment is not None), default=None)
 
     @property
-    def step(self) -> str:
+    def step_id(self) -> str:
         """The id of the step that sent it."""
         return self.sent.reference.partition("/")[0]
 
     @property
     def has_effect(self) -> bool:
         """True if the receiver recorded it."""
-        return self.taken_at is not None and not self.reason
+        return self.received_at is not None and not self.reason
 
     @property
     def is_legal_gap(self) -> bool:
@@ -81,9 +82,9 @@ class Journey(Struct):
         return self.sent.kind == "licence" and self.reason not in {"", "already-recognised"}
 
     @property
-    def parts_us(self) -> tuple[Micros, ...] | None:
+    def stage_durations_us(self) -> tuple[Micros, ...] | None:
         """The durations of the stages in `JOURNEY_STAGES`, which sum to its crossing time; None until it is settled."""
-        moments = [self.sent_at, self.carried_at, self.taken_at, self.carried_back_at, self.settled_at]
+        moments = [self.sent_at, self.relayed_at, self.received_at, self.reply_relayed_at, self.settled_at]
         known_moments = [moment for moment in moments if moment is not None]
         if len(known_moments) < len(moments):
             return None
@@ -93,7 +94,7 @@ class Journey(Struct):
 JOURNEY_STAGES: Final = ("carrying", "ordering there", "way back", "ordering here")
 
 
-class Journeys:
+class PacketJourneys:
     """Collects the journeys of all packets, in the order of sending."""
 
     __slots__ = ("_carried_at", "by_packet", "end")
@@ -101,13 +102,13 @@ class Journeys:
     watches: Final[tuple[type[Event], ...]] = (OnLedger, ProofCarried, RunEnded)
 
     def __init__(self, records: Iterable[tuple[Micros, Event]] = ()) -> None:
-        self.by_packet: dict[str, Journey] = {}
+        self.by_packet: dict[str, PacketJourney] = {}
         self.end: Micros = 0
         self._carried_at: dict[tuple[str, str], Micros] = {}
         for now, event in records:
             self.observe(now, event)
 
-    def __iter__(self) -> Iterator[Journey]:
+    def __iter__(self) -> Iterator[PacketJourney]:
         return iter(self.by_packet.values())
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -119,7 +120,7 @@ class Journeys:
         elif type(event) is OnLedger:
             packet_event = event.seen
             if type(packet_event) is PacketSent and packet_event.kind not in {"heartbeat", *AUTOMATIC_PACKET_KINDS}:
-                self.by_packet.setdefault(packet_event.packet, Journey(event.ledger, packet_event, now))
+                self.by_packet.setdefault(packet_event.packet, PacketJourney(event.ledger, packet_event, now))
             elif isinstance(packet_event, PacketHeld | PacketTaken | PacketSettled):
                 journey = self.by_packet.get(packet_event.packet)
                 if journey is None:
@@ -127,38 +128,38 @@ class Journeys:
 
                 carried_at = self._carried_at.get((event.ledger, packet_event.reference))
                 if type(packet_event) is not PacketSettled and not journey.signers:
-                    journey.carried_at = carried_at
+                    journey.relayed_at = carried_at
                     journey.signers = packet_event.signers
-                if type(packet_event) is PacketTaken and journey.taken_at is None:
-                    journey.taken_at = now
+                if type(packet_event) is PacketTaken and journey.received_at is None:
+                    journey.received_at = now
                     journey.reason = packet_event.reason
                 elif type(packet_event) is PacketSettled and journey.settled_at is None:
-                    journey.carried_back_at = carried_at
+                    journey.reply_relayed_at = carried_at
                     journey.settled_at = now
                     journey.settled_as = packet_event.reason
 
 
-def _sample_recognised(journey: Journey, _end: Micros) -> int | None:
-    return None if journey.taken_at is None else int(journey.has_effect)
+def _sample_recognised(journey: PacketJourney, _end: Micros) -> int | None:
+    return None if journey.received_at is None else int(journey.has_effect)
 
 
-def _sample_crossing_time(journey: Journey, _end: Micros) -> int | None:
+def _sample_crossing_time(journey: PacketJourney, _end: Micros) -> int | None:
     return None if journey.settled_at is None else journey.settled_at - journey.sent_at
 
 
-def _sample_transit_time(journey: Journey, end: Micros) -> int | None:
+def _sample_transit_time(journey: PacketJourney, end: Micros) -> int | None:
     return (journey.arrived_at or end) - journey.sent_at if journey.sent.kind == "title" else None
 
 
-def _sample_legal_gap(journey: Journey, _end: Micros) -> int | None:
-    return None if journey.taken_at is None or journey.sent.kind != "licence" else int(journey.is_legal_gap)
+def _sample_legal_gap(journey: PacketJourney, _end: Micros) -> int | None:
+    return None if journey.received_at is None or journey.sent.kind != "licence" else int(journey.is_legal_gap)
 
 
-def _sample_followed(journey: Journey, end: Micros) -> int | None:
+def _sample_followed(journey: PacketJourney, end: Micros) -> int | None:
     return _sample_recognised(journey, end) if journey.sent.kind == "decision" else None
 
 
-RULES: Final[Mapping[str, Callable[[Journey, Micros], int | None]]] = {
+RULES: Final[Mapping[str, Callable[[PacketJourney, Micros], int | None]]] = {
     "recognised": _sample_recognised,
     "crossing_time": _sample_crossing_time,
     "followed": _sample_followed,
@@ -169,7 +170,7 @@ RULES: Final[Mapping[str, Callable[[Journey, Micros], int | None]]] = {
 
 
 def compute_packet_metric(
-    metric: str, journeys: Iterable[Journey], stat: str, sample_filter: SampleFilter
+    metric: str, journeys: Iterable[PacketJourney], stat: str, sample_filter: SampleFilter
 ) -> ValueAndCount:
     """Compute a statistic of a metric over these packets. A packet belongs to the window in which it was sent."""
     samples = []
@@ -181,33 +182,38 @@ def compute_packet_metric(
     return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
 
-def _list_crossed_samples(window: NewsWindow, _end: Micros) -> list[Sample]:
-    judged = [Sample(moment, moment, 0, office=office) for moment, office in window.judged]
-    crossed = [Sample(entry.at, entry.at, 1, office=entry.office) for entry in window.crossed]
+def _list_crossed_samples(window: PropagationEffects, _end: Micros) -> list[Sample]:
+    judged = [Sample(moment, moment, 0, office=office) for moment, office in window.compared_entries]
+    crossed = [Sample(entry.at, entry.at, 1, office=entry.office) for entry in window.crossed_entries]
     return judged + crossed
 
 
-def _list_news_time_samples(window: NewsWindow, end: Micros) -> list[Sample]:
-    return [Sample(change.at, copied_at, copied_at - change.at) for change, copied_at in window.spread.last_copies(end)]
+def _list_news_time_samples(window: PropagationEffects, end: Micros) -> list[Sample]:
+    return [
+        Sample(change.at, copied_at, copied_at - change.at)
+        for change, copied_at in window.propagation.iter_last_copies(end)
+    ]
 
 
-WINDOW_RULES: Final[Mapping[str, Callable[[NewsWindow, Micros], list[Sample]]]] = {
+PROPAGATION_RULES: Final[Mapping[str, Callable[[PropagationEffects, Micros], list[Sample]]]] = {
     "crossed": _list_crossed_samples,
     "news_time": _list_news_time_samples,
 }
 """The samples of the metrics on the period in which a change has not yet reached the other ledgers."""
 
 
-def _compute_window_metric(metric: str, window: NewsWindow, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def _compute_window_metric(
+    metric: str, window: PropagationEffects, stat: str, sample_filter: SampleFilter
+) -> ValueAndCount:
     return compute_sample_statistic(
-        stat, select_sample_values(WINDOW_RULES[metric](window, sample_filter.end), sample_filter)
+        stat, select_sample_values(PROPAGATION_RULES[metric](window, sample_filter.end), sample_filter)
     )
 
 
 class _EventCollector:
-    """The fold that keeps what a `NewsWindow` reads."""
+    """The fold that keeps the events that `PropagationEffects` reads."""
 
-    watches: Final[tuple[type[Event], ...]] = WATCHED
+    watches: Final[tuple[type[Event], ...]] = PROPAGATION_EVENTS
 
     def __init__(self) -> None:
         self.records: list[tuple[Micros, Event]] = []
@@ -219,14 +225,14 @@ class _EventCollector:
 
 def build_link_metric_fold(metric: str, scenario: Scenario) -> MetricFold:
     """Build the metric with its own fold, for the checker of a limit."""
-    if metric in WINDOW_RULES:
+    if metric in PROPAGATION_RULES:
         collector = _EventCollector()
 
         def rule(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-            return _compute_window_metric(metric, NewsWindow(scenario, collector.records), stat, sample_filter)
+            return _compute_window_metric(metric, PropagationEffects(scenario, collector.records), stat, sample_filter)
 
         return MetricFold(rule, collector)
-    journeys = Journeys()
+    journeys = PacketJourneys()
     return MetricFold(
         lambda stat, sample_filter: compute_packet_metric(metric, journeys, stat, sample_filter), journeys
     )
@@ -234,7 +240,7 @@ def build_link_metric_fold(metric: str, scenario: Scenario) -> MetricFold:
 
 def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
     """Measure all links together. `detail` has each metric's main statistic for each direction."""
-    journeys = Journeys(records)
+    journeys = PacketJourneys(records)
     sample_filter = SampleFilter(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
 
     packet_measurements = []
@@ -242,7 +248,7 @@ def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -
         metric = LINK_METRICS[name]
         detail = {}
         for direction in list_directions(scenario, journeys):
-            value, _ = compute_packet_metric(name, direction.journeys, metric.stat, sample_filter)
+            value, _ = compute_packet_metric(name, direction.journeys, metric.default_stat, sample_filter)
             if value is not None:
                 detail[f"{direction.sender.name} to {direction.receiver.name}"] = value
         packet_measurements.append(
@@ -251,43 +257,43 @@ def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -
             )
         )
 
-    window = NewsWindow(scenario, records)
+    window = PropagationEffects(scenario, records)
     window_measurements = (
         build_measurement(
             LINK_METRICS[name], partial(_compute_window_metric, name, window, sample_filter=sample_filter), {}
         )
-        for name in WINDOW_RULES
+        for name in PROPAGATION_RULES
     )
     return (*packet_measurements, *measure_registry(scenario, records), *window_measurements)
 
 
-class Direction(Struct, frozen=True):
+class LinkDirection(Struct, frozen=True):
     """One ordered pair of linked ledgers, with the packets that were sent this way after the warm-up."""
 
     link: LedgerLink
     sender: Ledger
     receiver: Ledger
-    journeys: Sequence[Journey] = ()
+    journeys: Sequence[PacketJourney] = ()
 
     @property
-    def layers(self) -> tuple[LayerCounts, ...]:
+    def layer_counts(self) -> tuple[LayerCounts, ...]:
         """How many packets passed each layer. One that never arrived stopped at the technical layer."""
         return count_passes_by_layer([ExchangeOutcome(_find_stopping_layer(journey)) for journey in self.journeys])
 
     @property
-    def mean_parts_us(self) -> tuple[Fraction, ...]:
+    def mean_stage_durations_us(self) -> tuple[Fraction, ...]:
         """The mean duration of each stage in `JOURNEY_STAGES` over the settled packets; empty if there is none."""
-        durations = (journey.parts_us for journey in self.journeys)
+        durations = (journey.stage_durations_us for journey in self.journeys)
         settled = [stages_us for stages_us in durations if stages_us]
         return tuple(Fraction(sum(stage_us), len(settled)) for stage_us in zip(*settled, strict=True))
 
     @property
-    def fewest_to_lie(self) -> int:
+    def min_offices_to_forge(self) -> int:
         """The fewest of the sender's initial members that can collude to make the receiver record a forgery."""
         return self.link.needed(self.sender.consensus.model, len(self.link.list_signers(self.sender)))
 
     @property
-    def fewest_to_stop(self) -> int:
+    def min_offices_to_halt(self) -> int:
         """The fewest offices of one ledger whose silence stops the link: it needs blocks and signatures of both."""
         counts = []
         for ledger in (self.sender, self.receiver):
@@ -300,21 +306,21 @@ class Direction(Struct, frozen=True):
         return min(counts)
 
 
-def list_directions(scenario: Scenario, journeys: Iterable[Journey] = ()) -> tuple[Direction, ...]:
+def list_directions(scenario: Scenario, journeys: Iterable[PacketJourney] = ()) -> tuple[LinkDirection, ...]:
     """List both directions of every link, in the order of the scenario file."""
     ledgers = {ledger.name: ledger for ledger in scenario.ledgers}
-    sent: dict[tuple[str, str], list[Journey]] = {}
+    sent: dict[tuple[str, str], list[PacketJourney]] = {}
     for journey in journeys:
         if journey.sent_at >= scenario.warm_up_us:
             sent.setdefault((journey.sent.link, journey.sender), []).append(journey)
     return tuple(
-        Direction(link, ledgers[name], ledgers[link.get_peer(name)], sent.get((link.id, name), ()))
+        LinkDirection(link, ledgers[name], ledgers[link.get_peer(name)], sent.get((link.id, name), ()))
         for link in scenario.links
         for name in link.between
     )
 
 
-def _find_stopping_layer(journey: Journey) -> Layer | None:
-    if journey.taken_at is None:
+def _find_stopping_layer(journey: PacketJourney) -> Layer | None:
+    if journey.received_at is None:
         return Layer.TECHNICAL
     return get_layer(journey.reason, ReasonFamily.RIGHTS) if journey.reason else None

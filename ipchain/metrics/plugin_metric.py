@@ -36,7 +36,7 @@ class PluginEventLog:
         """Record one event."""
         self._records.append((now, event))
 
-    def events(self) -> list[tuple[Micros, Event]]:
+    def list_events(self) -> list[tuple[Micros, Event]]:
         """Return the events in order of time. Among simultaneous events, messages come last."""
         wanted = frozenset(self._wanted)
         records = [record for record in self._unpack_records() if type(record[1]) in wanted]
@@ -55,7 +55,7 @@ def build_plugin_metric(plugin: Plugin, event_log: PluginEventLog | None = None)
 
     def rule(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         if not cached_samples:
-            cached_samples.append(_collect_samples(plugin, fold.events()))
+            cached_samples.append(_collect_samples(plugin, fold.list_events()))
         values = [
             value
             for time_us, value in cached_samples[0]

@@ -30,25 +30,25 @@ _KINDS: Final = {kind.value: kind for kind in Kind}
 
 
 class PriorityClaim(Struct, frozen=True):
-    """A claim that was accepted (`taken`) or rejected as too late.
+    """A priority claim that was accepted, or rejected as too late.
 
-    `asked_on` is the day it was submitted at its office. `earlier` is the right whose priority it claims.
+    `submitted_on` is the day it was submitted at its office. It claims the priority of `earlier_right`.
     """
 
     reference: str
     office: OfficeId
     right: RightId
-    earlier: RightId
+    earlier_right: RightId
     first_filed_on: date
     last_day: date
-    asked_on: date
+    submitted_on: date
     judged_on: date
-    taken: bool
+    is_accepted: bool
 
     @property
     def was_in_time(self) -> bool:
         """True when it was submitted within the period."""
-        return self.asked_on <= self.last_day
+        return self.submitted_on <= self.last_day
 
     @property
     def margin_days(self) -> int:
@@ -75,7 +75,7 @@ def list_priority_claims(
         if type(event) is not EntryExecuted or event.outcome == "repeated":
             continue
         parsed = parse_entry(SignedTransaction(event.body, event.signature))
-        submitted_on = dates.counted(event.height, parsed.legal_date)
+        submitted_on = dates.get_effective_date(event.height, parsed.legal_date)
         if submitted_on is None:
             continue
         day = current_day[event.office] = max(current_day.get(event.office, date.min), submitted_on)
@@ -115,12 +115,12 @@ def list_priority_claims(
             reference=event.reference,
             office=event.office,
             right=action.right,
-            earlier=action.priority_of,
+            earlier_right=action.priority_of,
             first_filed_on=first_filed_on,
             last_day=period.last_day,
-            asked_on=submitted_on,
+            submitted_on=submitted_on,
             judged_on=day,
-            taken=is_accepted,
+            is_accepted=is_accepted,
         )
         claims.append(claim)
     return tuple(claims)
@@ -129,4 +129,4 @@ def list_priority_claims(
 def count_surviving_claims(claims: Iterable[PriorityClaim]) -> tuple[int, int]:
     """Of the claims that were submitted in time, count the accepted ones and all of them."""
     in_time = [claim for claim in claims if claim.was_in_time]
-    return sum(claim.taken for claim in in_time), len(in_time)
+    return sum(claim.is_accepted for claim in in_time), len(in_time)

@@ -5,7 +5,7 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.metrics.metric import (
-    MakeRule,
+    RuleFactory,
     SampleFilter,
     ValueAndCount,
     Window,
@@ -34,7 +34,7 @@ class ProcessorReports:
         if type(event) is Worked and now > event.since:
             self.reports.setdefault(event.office, []).append((now, event))
 
-    def inside(self, office: OfficeId, windows: Sequence[Window]) -> tuple[Fraction, Micros]:
+    def measure_busy_time(self, office: OfficeId, windows: Sequence[Window]) -> tuple[Fraction, Micros]:
         """Return the office's busy time inside the windows, and how much of the windows its reports cover.
 
         A report that lies partly inside counts in proportion.
@@ -61,13 +61,15 @@ class ProcessorReports:
 def measure_busy_share(work: ProcessorReports, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
     """Compute a statistic of utilisation. Each office is one sample, rounded to millionths."""
     usage = (
-        work.inside(office, sample_filter.windows) for office in work.reports if sample_filter.office in {None, office}
+        work.measure_busy_time(office, sample_filter.windows)
+        for office in work.reports
+        if sample_filter.office in {None, office}
     )
     millionths = [round(busy_us / covered_us * _MILLION) for busy_us, covered_us in usage if covered_us]
     value, sample_count = compute_sample_statistic(stat, millionths)
     return None if value is None else value / _MILLION, sample_count
 
 
-RULES: Final[Mapping[str, MakeRule]] = {
+RULES: Final[Mapping[str, RuleFactory]] = {
     "busy_share": bind_to_fold(ProcessorReports, measure_busy_share),
 }

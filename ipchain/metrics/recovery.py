@@ -10,14 +10,14 @@ from typing import Final
 
 from ipchain.metrics.metric import (
     Folds,
-    MakeRule,
+    RuleFactory,
     Sample,
     SampleFilter,
     ValueAndCount,
     compute_sample_statistic,
     select_sample_values,
 )
-from ipchain.metrics.requests import Requests, collect_request_samples, sample_time_to_final
+from ipchain.metrics.requests import RequestTracker, collect_request_samples, sample_time_to_final
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, FaultBegan, FaultEnded, OfficeStarted, OfficeStopped
 
@@ -87,14 +87,14 @@ class Recoveries:
             self._close_sample(now)
             self._fault_starts.append(now)
 
-    def until(self, end: Micros) -> list[Sample]:
+    def list_samples(self, end: Micros) -> list[Sample]:
         """Return the samples of a run that ended at `end`, in order."""
         if self._recovering_since is None:
             return list(self._samples)
         until = end if self._behind else self._recovering_since
         return [*self._samples, Sample(self._recovering_since, until, until - self._recovering_since)]
 
-    def with_requests(self, sample: Sample, waits: Sequence[Sample], end: Micros) -> Sample:
+    def extend_by_requests(self, sample: Sample, waits: Sequence[Sample], end: Micros) -> Sample:
         """Extend a sample until the requests that were waiting at its start are final."""
         since = sample.since
         stopped = self._stopped_at_fault_end[since]
@@ -114,20 +114,21 @@ class Recoveries:
 
     def _close_sample(self, now: Micros) -> None:
         """Close the open sample, because another fault begins or ends."""
-        self._samples = self.until(now)
+        self._samples = self.list_samples(now)
         self._recovering_since = None
         self._behind = set()
 
 
 def build_recovery_time_rule(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     """Build the rule that computes a statistic over the faults that ended inside the windows."""
-    recoveries = folds.of(Recoveries)
-    requests = folds.of(Requests)
+    recoveries = folds.get_or_create(Recoveries)
+    requests = folds.get_or_create(RequestTracker)
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         waits = collect_request_samples(sample_time_to_final, requests, sample_filter.end)
         samples = [
-            recoveries.with_requests(sample, waits, sample_filter.end) for sample in recoveries.until(sample_filter.end)
+            recoveries.extend_by_requests(sample, waits, sample_filter.end)
+            for sample in recoveries.list_samples(sample_filter.end)
         ]
         return compute_sample_statistic(
             stat, select_sample_values(samples, SampleFilter(sample_filter.windows, sample_filter.end))
@@ -136,4 +137,4 @@ def build_recovery_time_rule(folds: Folds) -> Callable[[str, SampleFilter], Valu
     return compute
 
 
-RULES: Final[Mapping[str, MakeRule]] = {"recovery_time": build_recovery_time_rule}
+RULES: Final[Mapping[str, RuleFactory]] = {"recovery_time": build_recovery_time_rule}

@@ -7,19 +7,19 @@ from collections.abc import Mapping, Sequence
 from typing import cast
 
 from ipchain.encoding import decode
-from ipchain.interop.exchange import CARGO_BY_PACKET_KIND, NOT_JUDGED, Exchange
+from ipchain.interop.exchange import CARGO_BY_PACKET_KIND, FORMAL_REFUSALS, RecordExchange
 from ipchain.interop.packets import (
     NO_OFFICE,
     BorderAct,
     Item,
-    Open,
+    OpenLock,
     Packet,
     PacketKind,
-    Send,
-    Settle,
-    Take,
+    SendPacket,
+    SettlePacket,
+    TakePacket,
     decode_border_act,
-    get_news,
+    get_record_update,
     get_request_reference,
 )
 from ipchain.interop.proofs import Proof
@@ -41,7 +41,7 @@ class ReplayedBorder:
 
     def __init__(self, registers: Registers, events: Sequence[BorderEvent]) -> None:
         self._registers = registers
-        self._exchange = Exchange(registers)
+        self._exchange = RecordExchange(registers)
         self._event_by_entry: Mapping[str, BorderEvent] = {event.entry: event for event in reversed(events)}
         self._sent = {event.packet: event for event in events if isinstance(event, PacketSent)}
         self._dossiers: dict[str, Dossier] = {}
@@ -58,21 +58,21 @@ class ReplayedBorder:
         act = decode_border_act(signed.content.kind, signed.content.payload)
         position = EntryAt(entry.height, entry.index, signed.digest, entry.signer)
         item = extract_border_item(act)
-        news = get_news(item) if item is not None else None
-        copied = exchange.copy(event.link, news, position) if news is not None else None
+        news = get_record_update(item) if item is not None else None
+        copied = exchange.store_update(event.link, news, position) if news is not None else None
 
         if isinstance(event, PacketTaken) and isinstance(item, Packet) and item.kind in CARGO_BY_PACKET_KIND:
-            self._registers.shown_by_others.add(item.right)
-            is_judged = event.reason not in NOT_JUDGED
-            decision = exchange.judge(item, position) if is_judged else RequestDecision(Refused(event.reason))
-            return exchange.close(
+            self._registers.rights_known_elsewhere.add(item.right)
+            is_judged = event.reason not in FORMAL_REFUSALS
+            decision = exchange.judge_incoming(item, position) if is_judged else RequestDecision(Refused(event.reason))
+            return exchange.close_entry(
                 position, signed, item.right, item.to_office, decision, copied, get_request_reference(item)
             )
-        if isinstance(event, PacketSent) and isinstance(act, Send) and act.kind in CARGO_BY_PACKET_KIND:
-            sent = exchange.send(act, CARGO_BY_PACKET_KIND[act.kind], position)
+        if isinstance(event, PacketSent) and isinstance(act, SendPacket) and act.kind in CARGO_BY_PACKET_KIND:
+            sent = exchange.judge_outgoing(act, CARGO_BY_PACKET_KIND[act.kind], position)
             if not isinstance(sent, Refused):
                 self._dossiers[event.packet] = sent.dossier
-                exchange.close(position, signed, act.right, NO_OFFICE, RequestDecision(sent.ruling))
+                exchange.close_entry(position, signed, act.right, NO_OFFICE, RequestDecision(sent.ruling))
         elif isinstance(event, PacketSettled) and (sent_event := self._sent.get(event.packet)):
             self._settle(sent_event, event.reason, position, signed)
         return None
@@ -83,12 +83,12 @@ class ReplayedBorder:
         kind = cast("PacketKind", sent.kind)
         if dossier is not None or not sent.entry:
             packet = Packet(sent.number, sent.link, "", kind, sent.from_office, sent.to_office, 0, dossier)
-            if decision := self._exchange.answered(packet, right_id, reason, position):
-                self._exchange.close(position, signed, right_id, sent.from_office, decision)
+            if decision := self._exchange.judge_reply(packet, right_id, reason, position):
+                self._exchange.close_entry(position, signed, right_id, sent.from_office, decision)
 
 
 def extract_border_item(act: BorderAct) -> Item | None:
     """Extract the item that an accepted border entry delivers; None if it delivers none."""
-    if isinstance(act, Take | Settle):
+    if isinstance(act, TakePacket | SettlePacket):
         return decode(act.proof, Proof).item
-    return act.packet if isinstance(act, Open) else None
+    return act.packet if isinstance(act, OpenLock) else None

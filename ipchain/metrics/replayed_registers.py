@@ -44,7 +44,7 @@ BARRING_REASONS = frozenset({"office-suspended", "not-endorsed", "number-used", 
 
 
 @dataclass(slots=True)
-class Replay:
+class RegisterReplay:
     """The entries in the order of the ledger, and the registers as far as they were replayed."""
 
     entries: tuple[EntryExecuted, ...]
@@ -55,7 +55,7 @@ class Replay:
     _border: ReplayedBorder
     _sharing: list[SharingBegan]
     """The starts of sharing over a link that are not applied yet, the earliest last."""
-    judged_otherwise: set[str] = field(default_factory=set)
+    diverged_rights: set[str] = field(default_factory=set)
     """The rights with an entry whose outcome in the replay differs from that in the run."""
     receipt: Receipt | None = None
     """The receipt of the last executed entry, if it has one."""
@@ -63,7 +63,7 @@ class Replay:
     _signed: SignedTransaction = field(init=False)
 
     @property
-    def reading(self) -> ParsedEntry:
+    def parsed_entry(self) -> ParsedEntry:
         """The entry that was yielded last, parsed."""
         return parse_entry(self._signed)
 
@@ -93,7 +93,7 @@ class Replay:
             if parsed.legal_date > latest_day:
                 day_advancing_entries.add(entry.entry)
                 if entry.outcome == "final":
-                    latest_day = max(latest_day, min(parsed.legal_date, self._dates.latest(entry.height)))
+                    latest_day = max(latest_day, min(parsed.legal_date, self._dates.get_latest_day(entry.height)))
 
         if not wanted_rights:
             self.entries = ()
@@ -119,7 +119,7 @@ class Replay:
                 sharing = self._sharing.pop()
                 known_rights = (RightId(name) for name in sharing.rights if self.registers.right(RightId(name)))
                 self.registers.begin_sharing(sharing.link, tuple(known_rights))
-            self.registers.latest_day = self._dates.latest(entry.height)
+            self.registers.max_legal_date = self._dates.get_latest_day(entry.height)
             self._signed = SignedTransaction(entry.body, entry.signature)
             yield entry
 
@@ -129,9 +129,9 @@ class Replay:
             elif entry.verb in ALL_VERBS:
                 self.receipt = self.registers.execute(entry.height, entry.index, self._signed)
                 if self.receipt.outcome != entry.outcome:
-                    self.judged_otherwise.add(entry.right)
+                    self.diverged_rights.add(entry.right)
             elif entry.verb == NEW_DAY:
-                self.registers.note_day(entry.height, entry.index, self._signed)
+                self.registers.execute_date_entry(entry.height, entry.index, self._signed)
             elif entry.verb in BORDER_VERBS:
                 self.receipt = self._border.execute(entry, self._signed)
             self._next += 1
@@ -143,7 +143,7 @@ def prepare_replay(
     start: date | None,
     courts: Mapping[OfficeId, OfficeId] | None = None,
     neighbours: Neighbours = NO_NEIGHBOURS,
-) -> Replay:
+) -> RegisterReplay:
     """Collect the run's entries, ready to be executed again. `start` is `OfficeConfig.start`."""
     first_executions: dict[tuple[Height, int], EntryExecuted] = {}
     dates = EntryDates(start)
@@ -164,4 +164,4 @@ def prepare_replay(
     registers = Registers(profiles, courts=courts, neighbours=neighbours)
     entries = tuple(first_executions[position] for position in sorted(first_executions))
     pending_sharing = [sharing[key] for key in sorted(sharing, reverse=True)]
-    return Replay(entries, registers, dates, laws, ReplayedBorder(registers, border_events), pending_sharing)
+    return RegisterReplay(entries, registers, dates, laws, ReplayedBorder(registers, border_events), pending_sharing)

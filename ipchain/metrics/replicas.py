@@ -20,7 +20,7 @@ from typing import Final
 
 from msgspec import Struct, field
 
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.trace import (
     BlockCommitted,
@@ -45,16 +45,16 @@ Ramp = tuple[Micros, Micros]
 
 
 class Divergence(Struct, frozen=True):
-    """`rights` counts the rights with a status. `diverged` has those that differed too long, with who lagged."""
+    """How many rights have a status, and those that differed for too long, each with the offices that lagged."""
 
     bound_us: Micros
-    rights: int
-    diverged: Mapping[str, tuple[OfficeId, ...]]
+    right_count: int
+    lagging_offices_by_right: Mapping[str, tuple[OfficeId, ...]]
 
     @property
     def share(self) -> Fraction | None:
         """The share of rights that diverged; None if no right had a status."""
-        return Fraction(len(self.diverged), self.rights) if self.rights else None
+        return Fraction(len(self.lagging_offices_by_right), self.right_count) if self.right_count else None
 
 
 class Staleness(Struct, frozen=True):
@@ -77,7 +77,12 @@ def measure_divergence(
     tracker.close(end)
     rights = {right for right, _ in tracker.statuses}
     return Divergence(
-        bound_us, len(rights), {right: tuple(sorted(tracker.apart[right])) for right in sorted(tracker.apart)}
+        bound_us,
+        len(rights),
+        {
+            right: tuple(sorted(tracker.lagging_offices_by_right[right]))
+            for right in sorted(tracker.lagging_offices_by_right)
+        },
     )
 
 
@@ -153,28 +158,29 @@ def _compute_percentile(deltas: Mapping[Micros, int], per_cent: int) -> Fraction
 class _StatusHistory(Struct):
     """One status over the run: its `values` by ledger position.
 
-    `held` is the value at each office, and `behind` the time since which an office has had an outdated one.
+    `value_by_office` is the current value at each office, and `outdated_since` the time since which an office has had
+    an outdated one.
     """
 
     positions: list[tuple[Height, int]] = field(default_factory=list)
     values: list[str] = field(default_factory=list)
-    held: dict[OfficeId, str] = field(default_factory=dict)
-    behind: dict[OfficeId, Micros] = field(default_factory=dict)
+    value_by_office: dict[OfficeId, str] = field(default_factory=dict)
+    outdated_since: dict[OfficeId, Micros] = field(default_factory=dict)
 
 
 class _DivergenceTracker:
-    """Tracks every status at each office. `apart` maps a right to the offices that lagged beyond the bound."""
+    """Tracks every status at each office, and for each right the offices that lagged beyond the bound."""
 
     def __init__(self, offices: tuple[OfficeId, ...], bound_us: Micros) -> None:
         self._offices = offices
         self._bound_us = bound_us
         self._up: set[OfficeId] = set()
         self.statuses: dict[StatusKey, _StatusHistory] = {}
-        self.apart: dict[str, set[OfficeId]] = {}
+        self.lagging_offices_by_right: dict[str, set[OfficeId]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted:
-            if event.outcome in TAKES_EFFECT and event.status_after != event.status_before:
+            if event.outcome in EFFECTIVE_OUTCOMES and event.status_after != event.status_before:
                 self._record_change(now, event)
         elif getattr(event, "office", None) not in self._offices:
             return
@@ -183,7 +189,7 @@ class _DivergenceTracker:
             for status_key, status in self.statuses.items():
                 # Count the entries that it had stored but not reported before its crash.
                 applied_count = bisect_right(status.positions, event.height, key=lambda position: position[0])
-                status.held[event.office] = status.values[applied_count - 1] if applied_count else ""
+                status.value_by_office[event.office] = status.values[applied_count - 1] if applied_count else ""
                 self._compare(now, status_key, event.office)
         elif type(event) is OfficeResumed:
             self._up.add(event.office)
@@ -197,14 +203,14 @@ class _DivergenceTracker:
     def close(self, end: Micros) -> None:
         """Close the open intervals at the end of the run."""
         for status_key, status in self.statuses.items():
-            for office in tuple(status.behind):
+            for office in tuple(status.outdated_since):
                 self._end_lag(end, status_key, office)
 
     def _record_change(self, now: Micros, event: EntryExecuted) -> None:
         status_key = (event.right, event.register)
         status = self.statuses.get(status_key) or self.statuses.setdefault(status_key, _StatusHistory())
         position = (event.height, event.index)
-        status.held[event.office] = event.status_after
+        status.value_by_office[event.office] = event.status_after
         if not status.positions or position > status.positions[-1]:
             status.positions.append(position)
             status.values.append(event.status_after)
@@ -215,15 +221,15 @@ class _DivergenceTracker:
 
     def _compare(self, now: Micros, status_key: StatusKey, office: OfficeId) -> None:
         status = self.statuses[status_key]
-        if office not in self._up or status.held.get(office, "") == status.values[-1]:
+        if office not in self._up or status.value_by_office.get(office, "") == status.values[-1]:
             self._end_lag(now, status_key, office)
         else:
-            status.behind.setdefault(office, now)
+            status.outdated_since.setdefault(office, now)
 
     def _end_lag(self, now: Micros, status_key: StatusKey, office: OfficeId) -> None:
-        since = self.statuses[status_key].behind.pop(office, None)
+        since = self.statuses[status_key].outdated_since.pop(office, None)
         if since is not None and now - since > self._bound_us:
-            self.apart.setdefault(status_key[0], set()).add(office)
+            self.lagging_offices_by_right.setdefault(status_key[0], set()).add(office)
 
 
 class _StalenessTracker:
@@ -242,7 +248,7 @@ class _StalenessTracker:
 
     def observe(self, now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted:
-            if event.outcome in TAKES_EFFECT:
+            if event.outcome in EFFECTIVE_OUTCOMES:
                 final_at = self._final_since.get(event.entry)
                 if final_at is None:
                     final_at = self._final_since[event.entry] = now
@@ -253,7 +259,7 @@ class _StalenessTracker:
             final_times = {
                 original.signer: final_since[original.entry]
                 for original in event.originals
-                if original.outcome in TAKES_EFFECT
+                if original.outcome in EFFECTIVE_OUTCOMES
             }
             self._advance_ramps(now, event.office, final_times)
         elif type(event) is OfficeStarted:

@@ -98,24 +98,24 @@ def variance(values: Sequence[Number]) -> Fraction | None:
 
 
 @dataclass(frozen=True, slots=True)
-class Summary:
+class RunStatistics:
     """Summary statistics of one cell's runs, in the unit of the metric."""
 
-    samples: int
+    sample_count: int
     mean: Fraction | None
     median: Fraction | None
-    least: Fraction | None
-    greatest: Fraction | None
-    deviation: float | None
+    minimum: Fraction | None
+    maximum: Fraction | None
+    standard_deviation: float | None
 
 
-def summarise_runs(values: Sequence[Number]) -> Summary:
+def summarise_runs(values: Sequence[Number]) -> RunStatistics:
     """Summarise the runs of one cell. A statistic is None if there are too few runs for it."""
-    return Summary(
-        samples=len(values),
+    return RunStatistics(
+        sample_count=len(values),
         mean=mean(values),
         median=median(values),
-        least=min(to_fractions(values), default=None),
-        greatest=max(to_fractions(values), default=None),
-        deviation=standard_deviation(values),
+        minimum=min(to_fractions(values), default=None),
+        maximum=max(to_fractions(values), default=None),
+        standard_deviation=standard_deviation(values),
     )

@@ -24,26 +24,26 @@ from ipchain.metrics import (
     witness,
 )
 from ipchain.metrics.decisions import FirstCommits, split_traffic_per_decision
-from ipchain.metrics.entries import Entries, Traffic, find_longest_lag_us
+from ipchain.metrics.entries import FinalEntries, Traffic, find_longest_lag_us
 from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.metric import (
     Folds,
-    MakeRule,
     Measurement,
     MetricFold,
+    RuleFactory,
     SampleFilter,
     Window,
     build_fold_reader,
     build_measurement,
 )
 from ipchain.metrics.plugin_metric import PluginEventLog, build_plugin_metric
-from ipchain.metrics.requests import Requests
+from ipchain.metrics.requests import RequestTracker
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.trace import Event, FaultBegan, FaultEnded, RunEnded, RunStarted
 
-RULES: Final[Mapping[str, MakeRule]] = {
+RULES: Final[Mapping[str, RuleFactory]] = {
     **requests.RULES,
     **entries.RULES,
     **decisions.RULES,
@@ -56,7 +56,11 @@ RULES: Final[Mapping[str, MakeRule]] = {
     **duties.RULES,
     **witness.RULES,
     **interop_metrics.RULES,
-    **{name: lambda _folds: lambda _stat, _filter: (None, 0) for name, metric in METRICS.items() if metric.unavailable},
+    **{
+        name: lambda _folds: lambda _stat, _filter: (None, 0)
+        for name, metric in METRICS.items()
+        if metric.is_unavailable
+    },
 }
 """By name, the factory of the rule for each metric of one ledger."""
 
@@ -75,7 +79,7 @@ def build_metric(name: str, folds: Folds | None = None, scenario: Scenario | Non
 def create_all_folds(scenario: Scenario | None = None) -> Folds:
     """Create all folds that the metrics need, so that the pass that checks a run can also fill them."""
     folds = Folds(scenario)
-    folds.of(_Timeline)
+    folds.get_or_create(_Timeline)
     for make_rule in RULES.values():
         make_rule(folds)
     return folds
@@ -96,52 +100,58 @@ def measure_run(
     Message metrics need a trace that kept the messages. `folds` may have read the run already.
     """
     folds = folds or Folds(scenario)
-    source = folds.of(interop_metrics.InteropSource)
+    source = folds.get_or_create(interop_metrics.InteropSource)
     if source.measures is None and isinstance(scenario, Scenario):  # callers may pass less than a scenario
         records = list(records)
         source.measures = Interoperability(scenario, records)
 
-    timeline = folds.of(_Timeline)
+    timeline = folds.get_or_create(_Timeline)
     metrics = {name: build_metric(name, folds) for name in METRICS if name not in skipped}
     plugin_logs = {plugin: PluginEventLog(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
     metrics |= {plugin.name: build_plugin_metric(plugin, fold) for plugin, fold in plugin_logs.items()}
     folds.show(records, *map(build_fold_reader, plugin_logs.values()))
 
-    after_warm_up = SampleFilter(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
+    after_warm_up = SampleFilter(((scenario.warm_up_us, timeline.end_us + 1),), timeline.end_us)
     extra_details = {
-        name: split_traffic_per_decision(folds.of(Traffic), folds.of(FirstCommits), after_warm_up, weight)
+        name: split_traffic_per_decision(
+            folds.get_or_create(Traffic), folds.get_or_create(FirstCommits), after_warm_up, weight
+        )
         for name, weight in decisions.WEIGHTS.items()
     }
     if in_detail:
         extra_details["office_lag"] = {
-            f"{office} longest us": Fraction(find_longest_lag_us(folds.of(Entries), office, timeline.end))
+            f"{office} longest us": Fraction(
+                find_longest_lag_us(folds.get_or_create(FinalEntries), office, timeline.end_us)
+            )
             for office in timeline.offices
         }
 
     measurements = []
     for name, metric in metrics.items():
         detail = _compute_breakdown(name, metric, timeline, scenario.warm_up_us) if in_detail else {}
-        compute = partial(metric.figure, windows=after_warm_up.windows, end=after_warm_up.end)
+        compute = partial(metric.compute_statistic, windows=after_warm_up.windows, end=after_warm_up.end)
         measurements.append(build_measurement(METRICS[name], compute, detail | extra_details.get(name, {})))
-        folds.of(Requests).taken.clear()  # no other metric needs these samples, and a long run has many
+        folds.get_or_create(
+            RequestTracker
+        ).sample_cache.clear()  # no other metric needs these samples, and a long run has many
     return tuple(measurements)
 
 
 def _compute_breakdown(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> dict[str, Fraction]:
-    windows = ((warm_up_us, timeline.end + 1),)
+    windows = ((warm_up_us, timeline.end_us + 1),)
     detail: dict[str, Fraction] = {}
-    default_stat = METRICS[name].stat
-    if METRICS[name].by_office:
+    default_stat = METRICS[name].default_stat
+    if METRICS[name].has_office_filter:
         for office in timeline.offices:
-            value, _ = metric.figure(default_stat, windows, end=timeline.end, office=office)
+            value, _ = metric.compute_statistic(default_stat, windows, end=timeline.end_us, office=office)
             if value is not None:
                 detail[office] = value
-    if timeline.faults and name != "recovery_time" and name in METRICS and not METRICS[name].is_whole_run:
+    if timeline.fault_windows and name != "recovery_time" and name in METRICS and not METRICS[name].is_whole_run:
         for label, label_windows, is_contained in (
-            (DURING_FAULTS, timeline.during_faults(warm_up_us), False),
-            (OUTSIDE_FAULTS, timeline.outside_faults(warm_up_us), True),
+            (DURING_FAULTS, timeline.list_fault_windows(warm_up_us), False),
+            (OUTSIDE_FAULTS, timeline.list_fault_free_windows(warm_up_us), True),
         ):
-            value, _ = metric.figure(default_stat, label_windows, end=timeline.end, whole=is_contained)
+            value, _ = metric.compute_statistic(default_stat, label_windows, end=timeline.end_us, whole=is_contained)
             if value is not None:
                 detail[label] = value
     return detail
@@ -150,13 +160,13 @@ def _compute_breakdown(name: str, metric: MetricFold, timeline: "_Timeline", war
 class _Timeline:
     """Offices, end and fault windows of the run."""
 
-    __slots__ = ("_active_faults", "_window_start", "end", "faults", "offices")
+    __slots__ = ("_active_faults", "_window_start", "end_us", "fault_windows", "offices")
     watches: Final[tuple[type[Event], ...]] = (FaultBegan, FaultEnded, RunEnded, RunStarted)
 
     def __init__(self) -> None:
         self.offices: tuple[OfficeId, ...] = ()
-        self.end: Micros = 0
-        self.faults: list[Window] = []
+        self.end_us: Micros = 0
+        self.fault_windows: list[Window] = []
         """Parts of the run with at least one fault in force; the last may still be open, and ends with the run."""
         self._active_faults: set[str] = set()
         self._window_start: Micros = 0
@@ -172,17 +182,17 @@ class _Timeline:
         elif type(event) is FaultEnded:
             self._active_faults.discard(event.fault)
             if not self._active_faults:
-                self.faults.append((self._window_start, now))
+                self.fault_windows.append((self._window_start, now))
         elif type(event) is RunEnded:
-            self.end = now
+            self.end_us = now
             if self._active_faults:
-                self.faults.append((self._window_start, now + 1))
+                self.fault_windows.append((self._window_start, now + 1))
 
-    def during_faults(self, since: Micros) -> list[Window]:
+    def list_fault_windows(self, since: Micros) -> list[Window]:
         """Return the fault windows, clipped to begin no earlier than `since`."""
-        return [(max(start, since), end) for start, end in self.faults if end > since]
+        return [(max(start, since), end) for start, end in self.fault_windows if end > since]
 
-    def outside_faults(self, since: Micros) -> list[Window]:
+    def list_fault_free_windows(self, since: Micros) -> list[Window]:
         """Return the windows without a fault, from `since` to the end of the run."""
-        edges = [since, *(edge for window in self.during_faults(since) for edge in window), self.end + 1]
+        edges = [since, *(edge for window in self.list_fault_windows(since) for edge in window), self.end_us + 1]
         return [(start, end) for start, end in zip(edges[::2], edges[1::2], strict=True) if start < end]

@@ -15,7 +15,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.metrics.entries import Entries, count_per_second
+from ipchain.metrics.entries import FinalEntries, count_per_second
 from ipchain.metrics.metric import Folds
 from ipchain.metrics.statistics import Number, scale_to_integers
 from ipchain.names import SECOND, Micros
@@ -31,21 +31,21 @@ MIN_REMAINING_BATCHES: Final = 5
 """Every cut keeps this many batches, because fewer can have a small variance by accident."""
 
 
-class Settled(Struct, frozen=True):
-    """A steady state was reached after the first `cut` observations: a multiple of five, and at most half of them."""
+class SteadyState(Struct, frozen=True):
+    """A steady state was reached after `discarded_count` observations: a multiple of five, and at most half of all."""
 
-    cut: int
-    observations: int
-
-
-class NotSettled(Struct, frozen=True):
-    """No steady state was found. `too_short` means that the series is too short to tell, rather than unsteady."""
-
-    observations: int
-    too_short: bool
+    discarded_count: int
+    observation_count: int
 
 
-def find_warm_up(observations: Sequence[Number]) -> Settled | NotSettled:
+class NoSteadyState(Struct, frozen=True):
+    """No steady state was found. `is_too_short` means that the series is too short to tell, rather than unsteady."""
+
+    observation_count: int
+    is_too_short: bool
+
+
+def find_warm_up(observations: Sequence[Number]) -> SteadyState | NoSteadyState:
     """Find by MSER-5 how many initial observations to discard. Of equally good cuts, choose the earliest.
 
     An incomplete last batch is ignored. At least 50 observations are needed.
@@ -54,19 +54,19 @@ def find_warm_up(observations: Sequence[Number]) -> Settled | NotSettled:
     return _find_best_cut(dict(enumerate(integers)), len(observations))
 
 
-def _find_best_cut(values: Mapping[int, int], observations: int) -> Settled | NotSettled:
+def _find_best_cut(values: Mapping[int, int], observations: int) -> SteadyState | NoSteadyState:
     """Apply MSER-5 to observations indexed by position. A missing position is a zero."""
     batches = observations // BATCH_SIZE
     if batches < MIN_BATCHES:
-        return NotSettled(observations, too_short=True)
+        return NoSteadyState(observations, is_too_short=True)
     sums: Counter[int] = Counter()
     for position, value in values.items():
         sums[position // BATCH_SIZE] += value
     errors = compute_standard_errors(sums, batches)
     _, best_cut = min((error, cut) for cut, error in errors.items() if cut <= batches - MIN_REMAINING_BATCHES)
     if 2 * best_cut > batches:
-        return NotSettled(observations, too_short=False)
-    return Settled(best_cut * BATCH_SIZE, observations)
+        return NoSteadyState(observations, is_too_short=False)
+    return SteadyState(best_cut * BATCH_SIZE, observations)
 
 
 def compute_standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, Fraction]:
@@ -86,30 +86,34 @@ def compute_standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, 
     return errors
 
 
-class Settling(Struct, frozen=True):
+class WarmUpPeriod(Struct, frozen=True):
     """The warm-up of a run: metrics exclude everything before `warm_up_us`.
 
-    `settled` is True if the run reached a steady state there. It is False if none was found, and then nothing is
+    `is_steady` is True if the run reached a steady state there. It is False if none was found, and then nothing is
     excluded. It is None for a run without load.
     """
 
     warm_up_us: Micros
-    settled: bool | None
+    is_steady: bool | None
 
 
-NOTHING_TO_SETTLE: Final = Settling(0, None)
+NO_WARM_UP: Final = WarmUpPeriod(0, None)
 
 
-def find_settling(scenario: Scenario, trace: Trace, folds: Folds | None = None) -> Settling:
+def find_warm_up_period(scenario: Scenario, trace: Trace, folds: Folds | None = None) -> WarmUpPeriod:
     """Find the warm-up from the entries that became final in each second.
 
     Only the time under load and before the first fault counts, because the effect of a fault must not be cut away. A
     run without load has no steady state and no warm-up. `folds` may have read the run already.
     """
     if not scenario.load:
-        return NOTHING_TO_SETTLE
-    entries = (folds or Folds()).filled(Entries, trace.compact)
+        return NO_WARM_UP
+    entries = (folds or Folds()).get_filled(FinalEntries, trace.compact)
     first_fault_us = next((now for now, event in trace.compact if type(event) is FaultBegan), scenario.duration_us)
     until = min(scenario.duration_us, first_fault_us, max(load.until_us for load in scenario.load))
-    result = _find_best_cut(count_per_second(entries.moments(None), (0, until)), until // SECOND)
-    return Settling(result.cut * SECOND, settled=True) if isinstance(result, Settled) else Settling(0, settled=False)
+    result = _find_best_cut(count_per_second(entries.get_final_times(None), (0, until)), until // SECOND)
+    return (
+        WarmUpPeriod(result.discarded_count * SECOND, is_steady=True)
+        if isinstance(result, SteadyState)
+        else WarmUpPeriod(0, is_steady=False)
+    )

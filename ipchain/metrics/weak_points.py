@@ -21,20 +21,20 @@ from ipchain.names import OfficeId
 from ipchain.scenario.sections.network import Network
 
 
-class MinimumCounts(Struct, frozen=True):
-    """The fewest members that can decide (`quorum`), `halt` the protocol by silence, or fork it (`rewrite`).
+class MemberThresholds(Struct, frozen=True):
+    """The fewest members that can decide (`quorum_size`), halt the protocol by silence, or fork it.
 
     Two quorums of a Byzantine protocol share at least 2 quorum - n members, and if all of these are Byzantine, both can
     be complete (PBFT, section 3). One Byzantine member can break a protocol that tolerates only crashes, such as Raft.
     """
 
-    members: int
-    quorum: int
-    halt: int
-    rewrite: int
+    member_count: int
+    quorum_size: int
+    min_to_halt: int
+    min_to_fork: int
 
 
-def compute_minimum_counts(model: str, powers: Sequence[int]) -> MinimumCounts:
+def compute_minimum_counts(model: str, powers: Sequence[int]) -> MemberThresholds:
     """Compute the thresholds of a protocol (a key of `catalogue.MODELS`) for these voting powers (each >= 1)."""
     protocol = MODELS[model]
     member_count = len(powers)
@@ -47,7 +47,7 @@ def compute_minimum_counts(model: str, powers: Sequence[int]) -> MinimumCounts:
     )
     # A protocol that tolerates no stopped office halts with the loss of one: the hub.
     halt = _count_members_needed(total_power - quorum + 1, powers) if protocol.tolerated(member_count) else 1
-    return MinimumCounts(member_count, _count_members_needed(quorum, powers), halt, rewrite)
+    return MemberThresholds(member_count, _count_members_needed(quorum, powers), halt, rewrite)
 
 
 def _count_members_needed(power: int, powers: Sequence[int]) -> int:
@@ -71,17 +71,18 @@ MAX_OFFICES_FOR_LINK_SEARCH: Final = 12
 class WeakPoints(Struct, frozen=True):
     """The failures that can stop a network.
 
-    `articulation`: offices whose loss partitions the others; `bridges`: links whose loss partitions the network.
-    `alone`: offices whose loss stops consensus by itself. `offices` is a smallest set of offices whose loss stops
-    consensus, `lines` a smallest set of links. Each is the first of its size in the order of codes, empty if consensus
-    is impossible from the start, and None if the search would take too long.
+    `articulation_points` are the offices whose loss partitions the others, `bridges` the links whose loss partitions
+    the network. `single_points_of_failure` are the offices whose loss stops consensus by itself.
+    `min_office_cut` is a smallest set of offices whose loss stops consensus, `min_link_cut` a smallest set of links.
+    Each is the first of its size in the order of codes, empty if consensus is impossible from the start, and None if
+    the search would take too long.
     """
 
-    articulation: tuple[OfficeId, ...]
+    articulation_points: tuple[OfficeId, ...]
     bridges: tuple[OfficeLink, ...]
-    alone: tuple[OfficeId, ...]
-    offices: tuple[OfficeId, ...] | None
-    lines: tuple[OfficeLink, ...] | None
+    single_points_of_failure: tuple[OfficeId, ...]
+    min_office_cut: tuple[OfficeId, ...] | None
+    min_link_cut: tuple[OfficeLink, ...] | None
 
 
 def find_weak_points(
@@ -105,13 +106,15 @@ def find_weak_points(
         return any(len(group) >= quorum and (hub is None or hub in group) for group in groups)
 
     return WeakPoints(
-        articulation=tuple(sorted(nx.articulation_points(graph))),
+        articulation_points=tuple(sorted(nx.articulation_points(graph))),
         bridges=tuple(
             sorted(_normalise_link(OfficeId(first), OfficeId(second)) for first, second in nx.bridges(graph))
         ),
-        alone=tuple(office for office in sorted(offices) if not has_quorum(_copy_without(graph, (office,)))),
-        offices=_find_min_office_set(graph, quorum, has_quorum) if hub is None else (hub,),
-        lines=_find_min_link_cut(sorted(graph), links, quorum, partial(_partition_graph, graph)),
+        single_points_of_failure=tuple(
+            office for office in sorted(offices) if not has_quorum(_copy_without(graph, (office,)))
+        ),
+        min_office_cut=_find_min_office_set(graph, quorum, has_quorum) if hub is None else (hub,),
+        min_link_cut=_find_min_link_cut(sorted(graph), links, quorum, partial(_partition_graph, graph)),
     )
 
 
@@ -140,11 +143,11 @@ def _analyse_full_mesh(offices: Sequence[OfficeId], quorum: int, hub: OfficeId |
     """Use the closed form for a full mesh of sorted offices. It needs no graph library."""
     links = tuple(combinations(offices, 2))
     return WeakPoints(
-        articulation=(),
+        articulation_points=(),
         bridges=links if len(offices) == 2 else (),
-        alone=tuple(office for office in offices if office == hub or len(offices) <= quorum),
-        offices=tuple(offices[: max(0, len(offices) - quorum + 1)]) if hub is None else (hub,),
-        lines=_find_min_link_cut(offices, links, quorum, _partition_full_mesh),
+        single_points_of_failure=tuple(office for office in offices if office == hub or len(offices) <= quorum),
+        min_office_cut=tuple(offices[: max(0, len(offices) - quorum + 1)]) if hub is None else (hub,),
+        min_link_cut=_find_min_link_cut(offices, links, quorum, _partition_full_mesh),
     )
 
 

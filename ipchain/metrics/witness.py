@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from ipchain.metrics.metric import (
     Folds,
-    MakeRule,
+    RuleFactory,
     Sample,
     SampleFilter,
     ValueAndCount,
@@ -36,12 +36,12 @@ from ipchain.trace import (
 from ipchain.trace.events import NEW_STORE
 
 
-class WitnessMiss(NamedTuple):
-    """An alarm: in the poll at time `at`, the ledger of `office` lacked the witness's fingerprint block, `kept`."""
+class WitnessAlarm(NamedTuple):
+    """In the poll at time `at`, the ledger of `office` lacked the witness's `fingerprint_block`."""
 
     at: Micros
     office: OfficeId
-    kept: BlockCommitted
+    fingerprint_block: BlockCommitted
 
 
 class LedgerHistory:
@@ -56,24 +56,24 @@ class LedgerHistory:
         self.witness = witness
         self.blocks: dict[str, tuple[Micros, BlockCommitted]] = {}
         """Each block, with the time when it first became final."""
-        self.block_of: dict[str, str] = {}
+        self.block_by_entry: dict[str, str] = {}
         """The first block of each entry."""
-        self.taken_back: dict[str, Micros] = {}
+        self.rolled_back_at: dict[str, Micros] = {}
         """The rolled-back blocks, which no office has after a restart, with the time when the last holder stopped."""
-        self.seen: dict[str, Micros] = {}
+        self.witnessed_at: dict[str, Micros] = {}
         """By block, the time of the first poll whose fingerprint covered it."""
-        self.missed: dict[str, WitnessMiss] = {}
+        self.alarm_by_block: dict[str, WitnessAlarm] = {}
         """By block, the first poll that no longer found it."""
-        self.comparisons = 0
+        self.comparison_count = 0
         """The number of polls in which the witness had a fingerprint and an office answered."""
-        self.last_look: Micros = 0
+        self.last_poll_at: Micros = 0
         self._heads: dict[OfficeId, str] = {}
-        self._last_stop: Micros = 0
-        self._reporting_loss: set[OfficeId] = set()
+        self._last_stop_at: Micros = 0
+        self._offices_reporting_loss: set[OfficeId] = set()
         """The offices that report at their next start that their store has lost records."""
-        self._dropped: dict[OfficeId, set[str]] = {}
+        self._silently_dropped_blocks: dict[OfficeId, set[str]] = {}
         """By office, the blocks that it lost in a restart without reporting the loss."""
-        self._running: set[OfficeId] = set()
+        self._running_offices: set[OfficeId] = set()
         self._witnessed_chain: list[str] = []
         """The witness's chain of blocks, oldest first. The last is its fingerprint."""
 
@@ -84,22 +84,22 @@ class LedgerHistory:
             case BlockCommitted(office=office, block=block):
                 if block not in self.blocks:
                     self.blocks[block] = (now, event)
-                    self.block_of |= {entry: block for entry in event.entries if entry not in self.block_of}
+                    self.block_by_entry |= {entry: block for entry in event.entries if entry not in self.block_by_entry}
                 self._set_head(office, block)
             case OfficeStarted(office=office, height=height, head=head):
-                self._running.add(office)
+                self._running_offices.add(office)
                 if head in self.blocks or not height:  # else it has yet to report its newest blocks
                     self._restart(office, head)
             case StoreOpened(office=office, row=row, may_vote=may_vote) if not may_vote or row in {
                 LOST_UNHEARD,
                 NEW_STORE,
             }:
-                self._reporting_loss.add(office)
+                self._offices_reporting_loss.add(office)
             case OfficeResumed(office=office):
-                self._running.add(office)
+                self._running_offices.add(office)
             case OfficeHalted(office=office) | OfficePaused(office=office) | OfficeStopped(office=office):
-                self._running.discard(office)
-                self._last_stop = now
+                self._running_offices.discard(office)
+                self._last_stop_at = now
             case RunEnded():
                 self.close(now)
             case _:
@@ -109,49 +109,51 @@ class LedgerHistory:
         """Poll twice more after the run: once to take the fingerprint of the final ledgers, once to compare it."""
         self._poll_until(end + 2 * self.witness.every_us if self.witness else end)
 
-    def standing(self, records: Iterable[tuple[Micros, Event]], until: Micros) -> Iterator[tuple[Micros, Event]]:
+    def iter_surviving_records(
+        self, records: Iterable[tuple[Micros, Event]], until: Micros
+    ) -> Iterator[tuple[Micros, Event]]:
         """Yield the records before `until`, except those of blocks that were rolled back before it."""
         heads: dict[OfficeId | None, str] = {}
         for time_us, event in takewhile(lambda record: record[0] < until, records):
             if type(event) is BlockCommitted:
                 heads[event.office] = event.block
             head = heads.get(getattr(event, "office", None), "")
-            if self.taken_back.get(head, until) >= until:
+            if self.rolled_back_at.get(head, until) >= until:
                 yield time_us, event
 
     def _set_head(self, office: OfficeId, head: str) -> None:
         self._heads[office] = head
-        while self.taken_back.pop(head, None) is not None:
+        while self.rolled_back_at.pop(head, None) is not None:
             head = self.blocks[head][1].previous
 
     def _restart(self, office: OfficeId, head: str) -> None:
         previous_head = self._heads.get(office, head)
         self._set_head(office, head)
-        if office in self._reporting_loss:
-            self._dropped.pop(office, None)
+        if office in self._offices_reporting_loss:
+            self._silently_dropped_blocks.pop(office, None)
         if previous_head != head:
             dropped = self._collect_blocks([previous_head]) - self._collect_blocks([head])
             lost = dropped - self._collect_blocks(self._heads.values())
-            self.taken_back |= {block: self._last_stop for block in self.blocks if block in lost}
-            if office not in self._reporting_loss:
-                self._dropped[office] = dropped
-        self._reporting_loss.discard(office)
+            self.rolled_back_at |= {block: self._last_stop_at for block in self.blocks if block in lost}
+            if office not in self._offices_reporting_loss:
+                self._silently_dropped_blocks[office] = dropped
+        self._offices_reporting_loss.discard(office)
 
     def _poll_until(self, now: Micros) -> None:
         """Perform the polls due by now. No ledger changed since the last event, so the first stands for all."""
         if self.witness is None:
             return
-        poll_count = (now - self.last_look) // self.witness.every_us
+        poll_count = (now - self.last_poll_at) // self.witness.every_us
         if not poll_count:
             return
-        first_poll_at = self.last_look + self.witness.every_us
-        self.last_look += poll_count * self.witness.every_us
-        answering = [office for office in self.witness.reads if office in self._running]
+        first_poll_at = self.last_poll_at + self.witness.every_us
+        self.last_poll_at += poll_count * self.witness.every_us
+        answering = [office for office in self.witness.reads if office in self._running_offices]
         had_fingerprint = bool(self._witnessed_chain)
         for office in answering:
             self._poll_office(first_poll_at, office)
         if answering:
-            self.comparisons += had_fingerprint + (poll_count - 1) * bool(self._witnessed_chain)
+            self.comparison_count += had_fingerprint + (poll_count - 1) * bool(self._witnessed_chain)
 
     def _poll_office(self, now: Micros, office: OfficeId) -> None:
         witnessed = self._witnessed_chain
@@ -168,19 +170,19 @@ class LedgerHistory:
             missing = self._find_unavailable(office, missing)
         if missing:
             for block in missing:
-                self.missed.setdefault(block, WitnessMiss(now, office, self.blocks[witnessed[-1]][1]))
+                self.alarm_by_block.setdefault(block, WitnessAlarm(now, office, self.blocks[witnessed[-1]][1]))
             del witnessed[common_height:]
 
         for commit in reversed(new_commits):
             witnessed.append(commit.block)
-            self.seen.setdefault(commit.block, now)
+            self.witnessed_at.setdefault(commit.block, now)
 
     def _find_unavailable(self, office: OfficeId, blocks: list[str]) -> list[str]:
         """Find the blocks that no office has, or that this office dropped silently and only stopped offices have."""
-        dropped = self._dropped.get(office, set()).intersection(blocks)
+        dropped = self._silently_dropped_blocks.get(office, set()).intersection(blocks)
         if dropped:
-            dropped -= self._collect_blocks(head for peer, head in self._heads.items() if peer in self._running)
-        return [block for block in blocks if block in self.taken_back or block in dropped]
+            dropped -= self._collect_blocks(head for peer, head in self._heads.items() if peer in self._running_offices)
+        return [block for block in blocks if block in self.rolled_back_at or block in dropped]
 
     def _collect_blocks(self, heads: Iterable[str]) -> set[str]:
         return {commit.block for head in set(heads) for commit in self._walk_chain(head)}
@@ -200,18 +202,20 @@ def build_time_to_witnessed_rule(folds: Folds) -> Callable[[str, SampleFilter], 
     witness = folds.scenario.witness if folds.scenario else None
     if witness is None:
         return lambda _stat, _filter: (None, 0)
-    history = folds.of(LedgerHistory)
+    history = folds.get_or_create(LedgerHistory)
     history.witness = witness
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         samples = []
         for block_hash, (final_at, commit) in history.blocks.items():
-            if block_hash in history.seen or block_hash not in history.taken_back:
-                until = history.seen.get(block_hash, max(final_at, history.last_look)) + witness.settles_after_us
+            if block_hash in history.witnessed_at or block_hash not in history.rolled_back_at:
+                until = (
+                    history.witnessed_at.get(block_hash, max(final_at, history.last_poll_at)) + witness.settles_after_us
+                )
                 samples += [Sample(final_at, until, until - final_at)] * len(commit.entries)
         return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
     return compute
 
 
-RULES: Final[Mapping[str, MakeRule]] = {TIME_TO_WITNESSED: build_time_to_witnessed_rule}
+RULES: Final[Mapping[str, RuleFactory]] = {TIME_TO_WITNESSED: build_time_to_witnessed_rule}

@@ -22,7 +22,7 @@ from ipchain.interop.consortium_keys import (
     ConsortiumKeys,
     check_certificate_file,
     list_valid_vouchers,
-    read_keys,
+    parse_keys_file,
 )
 from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
@@ -51,7 +51,7 @@ async def request_certificate(data: Path, right: str, goods: str = "") -> tuple[
         attempts_left -= 1
         file, earlier_keys = await _issue_with_vouchers(data, right, goods)
         async with _connect_with_timeout(data) as issuer:
-            keys = read_keys(await issuer.keys_file())
+            keys = parse_keys_file(await issuer.keys_file())
         if keys == replace(earlier_keys, height=keys.height) or not attempts_left:
             return file, keys
 
@@ -59,7 +59,7 @@ async def request_certificate(data: Path, right: str, goods: str = "") -> tuple[
 async def _issue_with_vouchers(data: Path, right: str, goods: str) -> tuple[CertificateFile, ConsortiumKeys]:
     """Get a certificate with the local members' vouchers, and the keys from before its first signature."""
     async with _connect_with_timeout(data) as issuer:
-        keys = read_keys(await issuer.keys_file())
+        keys = parse_keys_file(await issuer.keys_file())
         text = await issuer.certificate_file(RightId(right), datetime.now(UTC).date(), goods)
     if not text:
         goods_clause = f"goods '{truncate(goods)}' under " if goods else ""

@@ -11,7 +11,7 @@ from ipchain.identity.keys import Signer, Verifier
 from ipchain.interop.link import Link
 from ipchain.names import MILLISECOND, Height, OfficeId
 from ipchain.node.failpoints import Failpoint
-from ipchain.node.instances import Instances
+from ipchain.node.instances import InstanceNumbers
 from ipchain.node.keys.event_keys import EventKeys, pack_event_keys
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.recording import Recorder, start_recording
@@ -20,7 +20,7 @@ from ipchain.node.wire.members import Consortium
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
 from ipchain.recovery.new_store import configure_for_new_store, decides_alone
-from ipchain.recovery.restart import Deployment, Restart
+from ipchain.recovery.restart import Deployment, RestartProtocol
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.office_setup import build_office_configs
 
@@ -29,13 +29,12 @@ from ipchain.scenario_driver.office_setup import build_office_configs
 class NodeConfig:
     """Everything a node needs besides its store, which is in `folder`.
 
-    With `waits` the node opens everything and then waits for `Begin` on its control socket. `status_port` is the local
-    port of the status page; 0 for any, None for none. `failpoint` kills the process in tests. Inputs are recorded in
-    the folder `recordings`, if given.
-
+    With `waits_for_begin` the node opens everything and then waits for `Begin` on its control socket. `status_port` is
+    the local port of the status page; 0 for any, None for none. `failpoint` kills the process in tests. Inputs are
+    recorded in `recordings_folder`, if given.
     `is_remembered` is False where a data folder cannot be rolled back or copied, as in a live run: the node then asks
-    its peers nothing. Without `keys` no key can change on the ledger. `start` counts the starts of an office in a live
-    run, so that it draws the same random numbers as in a simulation; otherwise they differ at every start.
+    its peers nothing. Without `keys` no key can change on the ledger. `start_number` counts the starts of an office in
+    a live run, so that it draws the same random numbers as in a simulation; otherwise they differ at every start.
     """
 
     consortium: Consortium
@@ -45,14 +44,14 @@ class NodeConfig:
     folder: Path
     broker: BrokerLogin
     cipher: TextCipher
-    waits: bool = False
+    waits_for_begin: bool = False
     status_port: int | None = None
     failpoint: Failpoint | None = None
-    recordings: Path | None = None
+    recordings_folder: Path | None = None
     is_remembered: bool = True
     keys: EventKeys | None = None
-    start: int | None = None
-    store_height: Height = 0
+    start_number: int | None = None
+    store_replaced_at_height: Height = 0
     """The height of the ledger when this store replaced a lost one."""
     links: tuple[Link, ...] = ()
     """The links of its ledger to others."""
@@ -66,10 +65,10 @@ class NodeConfig:
 
     def first_number(self, instance: int) -> int:
         """Return the first entry number. A deployed office starts at its instance number, a range of its own."""
-        return instance if self.start is None else 0
+        return instance if self.start_number is None else 0
 
 
-EXECUTES_AFTER_US: Final = 3 * MILLISECOND
+EXECUTION_DELAY_US: Final = 3 * MILLISECOND
 """About the duration of a sync, which an acknowledgement waits for."""
 
 
@@ -77,22 +76,22 @@ def create_recorder(
     config: NodeConfig, opened: OpenedStore, start: int, ended: Callable[[str], None]
 ) -> Recorder | None:
     """Create the recorder for this start; None if recording is off. Raises ComputerError."""
-    if config.recordings is None:
+    if config.recordings_folder is None:
         return None
     packed_keys = b"" if config.keys is None else pack_event_keys(config.keys)
-    votes = opened.found.may_promise
+    votes = opened.diagnosis.may_vote
     records = opened.records
     return start_recording(
-        config.recordings,
+        config.recordings_folder,
         config.scenario,
         config.me,
         start,
         records,
         votes=votes,
         keys=packed_keys,
-        executes_after_us=EXECUTES_AFTER_US,
+        executes_after_us=EXECUTION_DELAY_US,
         first_number=config.first_number(start),
-        store_height=config.store_height,
+        store_height=config.store_replaced_at_height,
         ended=ended,
     )
 
@@ -101,7 +100,7 @@ def build_office_config(config: NodeConfig, recorder: Recorder | None, start: in
     """Build the configuration of the office. An office that does not vote gets a learner as its consensus core."""
     signer, verifier = config.signer, config.verifier
     if recorder is not None:
-        signer, verifier = recorder.signer(signer), recorder.verifier(verifier)
+        signer, verifier = recorder.wrap_signer(signer), recorder.wrap_verifier(verifier)
     # `build_office_configs` needs a signer for every office, but only our own configuration is used.
     signers = dict.fromkeys((office.code for office in config.scenario.offices), signer)
     office_config = replace(
@@ -109,38 +108,42 @@ def build_office_config(config: NodeConfig, recorder: Recorder | None, start: in
     )
     model = MODELS[config.scenario.consensus.model]
     if config.keys is not None:
-        ring = config.keys.ring
+        ring = config.keys.event_ring
         consensus_ring = config.keys.consensus_ring if model.turns_keys else None
         if recorder is not None:
-            ring = ring.watched(recorder.signer)
-            consensus_ring = consensus_ring and consensus_ring.watched(recorder.signer)
+            ring = ring.with_wrapper(recorder.wrap_signer)
+            consensus_ring = consensus_ring and consensus_ring.with_wrapper(recorder.wrap_signer)
         office_config = replace(
             office_config,
-            keys=config.keys.began,
+            keys=config.keys.initial_keys,
             renewals=config.keys.renewals,
             ring=ring,
             consensus_ring=consensus_ring,
             schema=None,  # a deployed office runs no scenario step that would upgrade it
         )
-    office_config = configure_for_new_store(office_config, model, config.first_number(start), config.store_height)
+    office_config = configure_for_new_store(
+        office_config, model, config.first_number(start), config.store_replaced_at_height
+    )
     return office_config if votes else replace(office_config, make_core=model.learner)
 
 
-def build_restart(config: NodeConfig, opened: OpenedStore, instances: Instances, office: Office) -> Restart:
-    """Build the recovery for this start. It requests one damaged record at a time, to spare its peers' disks."""
+def build_restart(
+    config: NodeConfig, opened: OpenedStore, instances: InstanceNumbers, office: Office
+) -> RestartProtocol:
+    """Build the recovery state machine. It requests one damaged record at a time, to spare its peers' disks."""
     model = MODELS[config.consortium.protocol]
-    members = config.consortium.current.membership
+    members = config.consortium.current_members.membership
     deployment = Deployment(
-        instances.latest,
+        instances.recent_numbers,
         may_be_copy=instances.may_be_copy,
-        height=max(office.height, config.store_height),
+        known_height=max(office.height, config.store_replaced_at_height),
         decides_alone=decides_alone(model, len(members)) and office.status.leader == config.me,
     )
-    return Restart(
+    return RestartProtocol(
         members.peers_of(config.me),
         model,
-        opened.found,
-        opened.store.last,
+        opened.diagnosis,
+        opened.store.record_count,
         asks=config.is_remembered,
         records_at_once=1,
         deployment=deployment if config.is_remembered else None,

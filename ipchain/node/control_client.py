@@ -29,27 +29,32 @@ from ipchain.names import Height, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.control_messages import (
     MAX_REPLY_BYTES,
-    Answered,
+    BackUpStore,
     Begin,
-    BlocksTold,
-    Copy,
+    BlocksReply,
     Done,
-    EndShown,
-    FileTold,
-    FilingTold,
-    Follow,
+    EndStateReply,
+    FileReply,
+    FilingReply,
     FrameReader,
     FrameWriter,
-    HandIn,
+    GetCertificate,
+    GetCertificateFile,
+    GetContents,
+    GetEndState,
+    GetKeysFile,
+    GetProof,
+    GetPublicKey,
+    GetRight,
     Happened,
     Heard,
-    KeepContents,
     KeyTold,
     LawQuery,
     LawStatus,
     MembersQuery,
-    MembersTold,
+    MembersReply,
     NodeStatus,
+    QueryReply,
     ReadBlocks,
     ReadExtracts,
     ReadFiling,
@@ -60,26 +65,21 @@ from ipchain.node.control_messages import (
     RegisterPage,
     RelayEntry,
     RequestAccepted,
-    RightsTold,
+    RestoreDeposit,
+    RightsReply,
     RightTold,
     ServerMessage,
     SetClockErrors,
     SetKeys,
     SetSchema,
-    ShowCertificate,
-    ShowContents,
-    ShowEnd,
     Spoke,
     StatusQuery,
     Stop,
+    SubmitRequest,
+    Subscribe,
     TakeKey,
-    WantCertificate,
-    WantCertificateFile,
-    WantContents,
-    WantKey,
-    WantKeysFile,
-    WantProof,
-    WantRight,
+    VerifyCertificate,
+    VerifyDisclosure,
     decode_certificate,
     encode_frame,
     short_address,
@@ -164,14 +164,18 @@ async def _connect_with_retries(path: Path, client: "ControlClient", timeout_s: 
 
 
 class ControlClient(asyncio.Protocol):
-    """Created by `connect`. Calls may overlap."""
+    """A connection to an office's control socket, created by `connect`. Calls may overlap.
+
+    `hand_in` submits a request, `standing` returns the office's status, `misread` sets its clock errors, and `leave`
+    closes the connection.
+    """
 
     def __init__(self, told: Listener) -> None:
-        self._told = told
-        self._incoming = FrameReader(MAX_REPLY_BYTES)
+        self._listener = told
+        self._frame_reader = FrameReader(MAX_REPLY_BYTES)
         self._decoder: msgpack.Decoder[ServerMessage] = msgpack.Decoder(ServerMessage)
-        self._numbers = count(1)
-        self._open: dict[int, asyncio.Future[Any]] = {}
+        self._call_numbers = count(1)
+        self._pending_calls: dict[int, asyncio.Future[Any]] = {}
         self._refusal: RequestRefused | None = None
         """Why the connection ended, if the office is still running."""
         self.gone = asyncio.Event()
@@ -195,7 +199,9 @@ class ControlClient(asyncio.Protocol):
         The office encrypts the text of a `ConfidentialRequest` before it leaves the process.
         """
         verb, payload = encode_request(request)
-        return await self._ask(lambda call: HandIn(call, on.toordinal(), reference, verb, payload), RequestAccepted)
+        return await self._ask(
+            lambda call: SubmitRequest(call, on.toordinal(), reference, verb, payload), RequestAccepted
+        )
 
     async def ask(self, question: Question) -> Answer:
         """Query the office's own copy of the ledger."""
@@ -203,19 +209,19 @@ class ControlClient(asyncio.Protocol):
         def build_request(call: int) -> Struct:
             match question:
                 case CertificateQuery(right, on, goods):
-                    return WantCertificate(call, right, on.toordinal(), goods)
+                    return GetCertificate(call, right, on.toordinal(), goods)
                 case CertificateCheck(certificate, day, name):
-                    return ShowCertificate(call, encode(certificate), day.toordinal() if day else 0, name)
+                    return VerifyCertificate(call, encode(certificate), day.toordinal() if day else 0, name)
                 case RightQuery(right, on):
-                    return WantRight(call, right, on.toordinal())
+                    return GetRight(call, right, on.toordinal())
                 case ContentsQuery(entered_by, reference, code):
-                    return WantContents(call, entered_by, reference, code)
+                    return GetContents(call, entered_by, reference, code)
                 case ContentsCheck(disclosure, keep, code):
-                    return ShowContents(call, encode(disclosure), keep, code)
+                    return VerifyDisclosure(call, encode(disclosure), keep, code)
                 case _:
-                    return WantProof(call, question)
+                    return GetProof(call, question)
 
-        reply = await self._ask(build_request, Answered)
+        reply = await self._ask(build_request, QueryReply)
         return Answer(
             reply.reason,
             decode_certificate(reply.certificate) if reply.certificate else None,
@@ -229,11 +235,11 @@ class ControlClient(asyncio.Protocol):
 
     async def certificate_file(self, right: RightId, on: date, goods: str = "") -> bytes:
         """Fetch a certificate with the office's own voucher; empty if it has no such entry, or no key."""
-        return (await self._ask(lambda call: WantCertificateFile(call, right, on.toordinal(), goods), FileTold)).text
+        return (await self._ask(lambda call: GetCertificateFile(call, right, on.toordinal(), goods), FileReply)).text
 
     async def keys_file(self) -> bytes:
         """Fetch the members and public keys, according to the office's copy of the ledger."""
-        return (await self._ask(WantKeysFile, FileTold)).text
+        return (await self._ask(GetKeysFile, FileReply)).text
 
     async def read(self, right: RightId, on: date) -> RightTold:
         """Read the state of a right on a legal date from the office's copy of the ledger."""
@@ -245,23 +251,23 @@ class ControlClient(asyncio.Protocol):
 
     async def read_filing(self, reference: str, wait_s: int = 0) -> ListedEntry | None:
         """Read the office's own entry with this reference. Wait up to `wait_s` for a pending one to be decided."""
-        return (await self._ask(lambda call: ReadFiling(call, reference, 1000 * wait_s), FilingTold)).entry
+        return (await self._ask(lambda call: ReadFiling(call, reference, 1000 * wait_s), FilingReply)).entry
 
-    async def read_blocks(self, first: Height, count: int, wait_s: int = 0) -> BlocksTold:
+    async def read_blocks(self, first: Height, count: int, wait_s: int = 0) -> BlocksReply:
         """Read up to `count` blocks from the height `first` on. Wait up to `wait_s` for the first."""
-        return await self._ask(lambda call: ReadBlocks(call, first, count, 1000 * wait_s), BlocksTold)
+        return await self._ask(lambda call: ReadBlocks(call, first, count, 1000 * wait_s), BlocksReply)
 
-    async def read_rights(self, on: date, first: int, count: int, text: str = "") -> RightsTold:
+    async def read_rights(self, on: date, first: int, count: int, text: str = "") -> RightsReply:
         """Read up to `count` rights from a position on; with a `text`, those that a search finds nearby."""
-        return await self._ask(lambda call: ReadRights(call, on.toordinal(), first, count, text), RightsTold)
+        return await self._ask(lambda call: ReadRights(call, on.toordinal(), first, count, text), RightsReply)
 
     async def read_extracts(self, on: date, rights: Sequence[RightId]) -> RegisterPage:
         """Read the extracts of these rights from the office's own register."""
         return await self._ask(lambda call: ReadExtracts(call, on.toordinal(), tuple(rights)), RegisterPage)
 
-    async def members(self) -> MembersTold:
+    async def members(self) -> MembersReply:
         """Fetch the members, as the office sees them."""
-        return await self._ask(MembersQuery, MembersTold)
+        return await self._ask(MembersQuery, MembersReply)
 
     async def take_key(self, secret: Secret, role: KeyRole = KeyRole.EVENT) -> None:
         """Give the office an additional secret key."""
@@ -281,7 +287,7 @@ class ControlClient(asyncio.Protocol):
 
     async def key_of(self, office: OfficeId, role: KeyRole = KeyRole.EVENT) -> KeyTold:
         """Fetch the newest key of an office, according to the connected office's ledger."""
-        return await self._ask(lambda call: WantKey(call, office, role.value), KeyTold)
+        return await self._ask(lambda call: GetPublicKey(call, office, role.value), KeyTold)
 
     async def standing(self) -> NodeStatus:
         """Fetch the status of the office."""
@@ -293,20 +299,20 @@ class ControlClient(asyncio.Protocol):
 
     async def follow(self, *, messages: bool = False) -> None:
         """Subscribe to events, and with `messages` also to sent and received messages."""
-        await self._ask(lambda call: Follow(call, messages), Done)
+        await self._ask(lambda call: Subscribe(call, messages), Done)
 
     async def show_end(self, on: date) -> tuple[Event, ...]:
         """Fetch the events that describe the office's state, as at the end of a run."""
-        reply = await self._ask(lambda call: ShowEnd(call, on.toordinal()), EndShown)
+        reply = await self._ask(lambda call: GetEndState(call, on.toordinal()), EndStateReply)
         return tuple(unpacked(event) for event in reply.events)
 
     async def copy(self, to: Path) -> None:
         """Back up the store to a new file. Returns when the file is durable."""
-        await self._ask(lambda call: Copy(call, str(to.absolute())), Done)
+        await self._ask(lambda call: BackUpStore(call, str(to.absolute())), Done)
 
     async def keep_contents(self, key: DepositKey, held: DepositContents) -> None:
         """Offer the contents of a deposit from a backup."""
-        await self._ask(lambda call: KeepContents(call, key, held), Done)
+        await self._ask(lambda call: RestoreDeposit(call, key, held), Done)
 
     async def stop(self) -> None:
         """Request a clean stop. `gone` is set when it is complete."""
@@ -317,27 +323,27 @@ class ControlClient(asyncio.Protocol):
     async def _ask(self, build_request: Callable[[int], Struct], expected: type[Reply]) -> Reply:
         if self.gone.is_set():
             raise self._refusal or OfficeGone("the office is gone")
-        call = next(self._numbers)
+        call = next(self._call_numbers)
         future: asyncio.Future[Any] = asyncio.get_running_loop().create_future()
-        self._open[call] = future
-        self._outgoing.write(encode_frame(build_request(call)))
+        self._pending_calls[call] = future
+        self._frame_writer.write(encode_frame(build_request(call)))
         reply = await future
         assert isinstance(reply, expected), reply
         return reply
 
     def leave(self) -> None:
         """Flush pending requests and close the connection."""
-        self._outgoing.flush()
+        self._frame_writer.flush()
         self._transport.close()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Store the transport."""
         self._transport = cast("asyncio.Transport", transport)  # that of uvloop is no subclass
-        self._outgoing = FrameWriter(self._transport)
+        self._frame_writer = FrameWriter(self._transport)
 
     def data_received(self, data: bytes) -> None:
         """Decode and dispatch complete messages."""
-        for body in self._incoming.bodies(data):
+        for body in self._frame_reader.feed(data):
             try:
                 message = self._decoder.decode(body)
             except MsgspecError:
@@ -349,22 +355,22 @@ class ControlClient(asyncio.Protocol):
     def connection_lost(self, exc: Exception | None) -> None:
         """Fail all open calls."""
         self.gone.set()
-        for future in self._open.values():
+        for future in self._pending_calls.values():
             if not future.done():
                 future.set_exception(self._refusal or OfficeGone("the office was gone before it answered"))
-        self._open.clear()
+        self._pending_calls.clear()
 
     def _dispatch(self, message: ServerMessage) -> None:
         if isinstance(message, Happened | Spoke | Heard):
-            self._told(message)
+            self._listener(message)
             return
         if isinstance(message, Refused) and not message.call:
             is_unknown = message.reason == "unreadable"
-            self._refusal = OfficeOutdated() if is_unknown else RequestRefused(message.reason, message.words)
-        future = self._open.pop(message.call, None)
+            self._refusal = OfficeOutdated() if is_unknown else RequestRefused(message.reason, message.explanation)
+        future = self._pending_calls.pop(message.call, None)
         if future is None or future.done():
             return  # the call was cancelled
         if isinstance(message, Refused):
-            future.set_exception(RequestRefused(message.reason, message.words))
+            future.set_exception(RequestRefused(message.reason, message.explanation))
         else:
             future.set_result(message)

@@ -19,7 +19,7 @@ from ipchain.node.control_messages import MAX_REQUEST_BYTES, FrameReader, FrameW
 from ipchain.node.host import INPUTS_PER_TURN
 from ipchain.node.listening import ConnectionLimiter
 from ipchain.node.storage.errors import RecordDamaged, StorageStopped
-from ipchain.rights.extracts import Extract
+from ipchain.rights.extracts import RegisterExtract
 
 MAX_CLIENTS: Final = 256
 
@@ -35,7 +35,7 @@ MAX_UNREAD_BYTES: Final = 256 * 1024 * 1024
 """If such clients have more unread output together, the one with the most is disconnected."""
 
 
-class Owner(Protocol):
+class ConnectionOwner(Protocol):
     """What the connections need from the node."""
 
     def note(self, reason: str, /, **facts: str | int) -> None:
@@ -47,35 +47,35 @@ class Owner(Protocol):
         ...
 
 
-class Clients:
-    """All connections of one socket. `handle` takes a request, and raises MsgspecError if it cannot be decoded."""
+class ControlConnections:
+    """All connections of one socket. `handle_request` raises MsgspecError for a request that it cannot decode."""
 
-    def __init__(self, handle: Callable[["Client", bytes], None], owner: Owner) -> None:
-        self.handle = handle
+    def __init__(self, handle_request: Callable[["ControlConnection", bytes], None], owner: ConnectionOwner) -> None:
+        self.handle_request = handle_request
         self.owner = owner
-        self.connected: set[Client] = set()
-        self.behind: set[Client] = set()
-        self.places = ConnectionLimiter(MAX_CLIENTS, lambda: owner.note("client-dropped", why="too many connections"))
-        self._waiting: deque[Client] = deque()
+        self.connected: set[ControlConnection] = set()
+        self.slow_readers: set[ControlConnection] = set()
+        self.limiter = ConnectionLimiter(MAX_CLIENTS, lambda: owner.note("client-dropped", why="too many connections"))
+        self._clients_to_serve: deque[ControlConnection] = deque()
 
-    def queue(self, client: "Client") -> None:
+    def queue(self, client: "ControlConnection") -> None:
         """Serve the requests that this client has sent, from the next turn of the loop on."""
-        if not self._waiting:
+        if not self._clients_to_serve:
             asyncio.get_running_loop().call_soon(self._serve)
-        self._waiting.append(client)
+        self._clients_to_serve.append(client)
 
     def limit_unread(self) -> None:
         """Disconnect the client with the most unread output, if the total exceeds the limit."""
-        if sum(client.unread_bytes for client in self.behind) > MAX_UNREAD_BYTES:
-            max(self.behind, key=lambda client: client.unread_bytes).drop()
+        if sum(client.unread_bytes for client in self.slow_readers) > MAX_UNREAD_BYTES:
+            max(self.slow_readers, key=lambda client: client.unread_bytes).abort()
             self.owner.note("client-dropped", why="it does not read")
 
     def _serve(self) -> None:
-        waiting = self._waiting
+        waiting = self._clients_to_serve
         deadline = time.monotonic() + TURN_S
         for _ in range(REQUESTS_PER_TURN):
             client = waiting.popleft()
-            if client.serve_one():
+            if client.serve_next_request():
                 waiting.append(client)
             if not waiting or time.monotonic() > deadline:
                 break
@@ -85,71 +85,71 @@ class Clients:
             asyncio.get_running_loop().call_soon(self._serve)
 
 
-class Client(asyncio.Protocol):
-    """One connection."""
+class ControlConnection(asyncio.Protocol):
+    """One client's connection to the control socket."""
 
-    def __init__(self, clients: Clients) -> None:
+    def __init__(self, clients: ControlConnections) -> None:
         self._clients = clients
-        self._incoming = FrameReader(MAX_REQUEST_BYTES)
+        self._frame_reader = FrameReader(MAX_REQUEST_BYTES)
         self._requests: Iterator[bytes] = iter(())
         self._is_throttled = False
         """True while its requests are held back until it has read its replies."""
-        self.follows = False
-        self.follows_messages = False
-        self.register: tuple[date, Iterator[Extract]] | None = None
+        self.is_subscribed = False
+        self.is_subscribed_to_messages = False
+        self.register_cursor: tuple[date, Iterator[RegisterExtract]] | None = None
         """The day and the rest of the register that it is reading."""
-        self.gone = asyncio.Event()
+        self.disconnected = asyncio.Event()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Register the connection and count it against the limit."""
         assert isinstance(transport, asyncio.Transport)
         transport.set_write_buffer_limits(THROTTLE_BYTES)
         self.transport = transport
-        self._outgoing = FrameWriter(transport)
+        self._frame_writer = FrameWriter(transport)
         self._clients.connected.add(self)
-        self._clients.places.use(transport)
+        self._clients.limiter.mark_active(transport)
 
     def connection_lost(self, exc: Exception | None) -> None:
         """Unregister the connection."""
         self._clients.connected.discard(self)
-        self._clients.behind.discard(self)
-        self._clients.places.forget(self.transport)
-        self.gone.set()
+        self._clients.slow_readers.discard(self)
+        self._clients.limiter.release(self.transport)
+        self.disconnected.set()
 
     def data_received(self, data: bytes) -> None:
         """Queue the requests. Nothing more is received until they are served."""
-        self._requests = self._incoming.bodies(data)
+        self._requests = self._frame_reader.feed(data)
         self._clients.queue(self)
 
     def eof_received(self) -> None:
         """Send the replies that are ready to a client that has closed its own direction."""
-        self._outgoing.flush()
+        self._frame_writer.flush()
 
     def pause_writing(self) -> None:
         """The client has fallen behind."""
-        self._clients.behind.add(self)
+        self._clients.slow_readers.add(self)
         self._clients.limit_unread()
 
     def resume_writing(self) -> None:
         """The client has caught up."""
-        self._clients.behind.discard(self)
+        self._clients.slow_readers.discard(self)
         if self._is_throttled:
             self._is_throttled = False
             self._clients.queue(self)
 
-    def serve_one(self) -> bool:
+    def serve_next_request(self) -> bool:
         """Handle the next request. False if there was none to handle now."""
         if self.transport.is_closing():
             return False
-        if self in self._clients.behind:
+        if self in self._clients.slow_readers:
             self._is_throttled = True
             self.transport.pause_reading()
             return False
         try:
             if (body := next(self._requests, None)) is not None:
-                self._clients.handle(self, body)
+                self._clients.handle_request(self, body)
                 return True
-            self._clients.places.use(self.transport, rank=2 if self.follows else 1)
+            self._clients.limiter.mark_active(self.transport, rank=2 if self.is_subscribed else 1)
             self.transport.resume_reading()
         except TooLong as error:
             self._end("too-long", str(error))
@@ -173,16 +173,16 @@ class Client(asyncio.Protocol):
 
     def write(self, data: bytes) -> None:
         """Send a frame, unless the connection has ended."""
-        self._outgoing.write(data)
-        if self in self._clients.behind:
+        self._frame_writer.write(data)
+        if self in self._clients.slow_readers:
             self._clients.limit_unread()
 
     def close(self) -> None:
         """Close after the pending output."""
-        self._outgoing.flush()
+        self._frame_writer.flush()
         self.transport.close()
 
-    def drop(self) -> None:
+    def abort(self) -> None:
         """Close at once."""
         self.transport.abort()
 

@@ -28,7 +28,7 @@ from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.node.storage.record_codec import build_decodable_type, convert_decoded
 from ipchain.office.queries import OutsiderQuery
 from ipchain.office.used_references import ListedEntry
-from ipchain.rights.extracts import Extract
+from ipchain.rights.extracts import RegisterExtract
 from ipchain.rights.items import Deposited
 from ipchain.rights.view import RightView
 from ipchain.scenario_driver.office_clock import ClockError
@@ -55,7 +55,7 @@ class Begin(Struct, frozen=True, array_like=True, tag=201):
     speed_denominator: int
 
 
-class HandIn(Struct, frozen=True, array_like=True, tag=202):
+class SubmitRequest(Struct, frozen=True, array_like=True, tag=202):
     """Submit a request: a verb and its canonical bytes, as on the ledger."""
 
     call: int
@@ -65,7 +65,7 @@ class HandIn(Struct, frozen=True, array_like=True, tag=202):
     payload: bytes
 
 
-class WantCertificate(Struct, frozen=True, array_like=True, tag=203):
+class GetCertificate(Struct, frozen=True, array_like=True, tag=203):
     """Request a certificate of the newest entry on a right, or on a batch of its goods."""
 
     call: int
@@ -74,7 +74,7 @@ class WantCertificate(Struct, frozen=True, array_like=True, tag=203):
     goods: str = ""
 
 
-class ShowCertificate(Struct, frozen=True, array_like=True, tag=204):
+class VerifyCertificate(Struct, frozen=True, array_like=True, tag=204):
     """Verify a certificate, given as canonical bytes. With a `legal_day`, also whether it is still true."""
 
     call: int
@@ -83,7 +83,7 @@ class ShowCertificate(Struct, frozen=True, array_like=True, tag=204):
     right: str = ""
 
 
-class WantRight(Struct, frozen=True, array_like=True, tag=205):
+class GetRight(Struct, frozen=True, array_like=True, tag=205):
     """Ask whether a right exists."""
 
     call: int
@@ -97,14 +97,14 @@ class StatusQuery(Struct, frozen=True, array_like=True, tag=206):
     call: int
 
 
-class Follow(Struct, frozen=True, array_like=True, tag=207):
+class Subscribe(Struct, frozen=True, array_like=True, tag=207):
     """Subscribe to events, and with `messages` also to sent and received messages."""
 
     call: int
     messages: bool
 
 
-class ShowEnd(Struct, frozen=True, array_like=True, tag=208):
+class GetEndState(Struct, frozen=True, array_like=True, tag=208):
     """Request the events that describe the office's state at the end of a run."""
 
     call: int
@@ -124,7 +124,7 @@ class SetClockErrors(Struct, frozen=True, array_like=True, tag=210):
     errors: tuple[ClockError, ...]
 
 
-class WantContents(Struct, frozen=True, array_like=True, tag=220):
+class GetContents(Struct, frozen=True, array_like=True, tag=220):
     """Request the confidential text of an office's entry with this reference."""
 
     call: int
@@ -133,24 +133,24 @@ class WantContents(Struct, frozen=True, array_like=True, tag=220):
     code: str | None = None
 
 
-class ShowContents(Struct, frozen=True, array_like=True, tag=221):
-    """Verify a `Disclosure` against the ledger. `shown` has its canonical bytes; `keep` stores a deposit's contents."""
+class VerifyDisclosure(Struct, frozen=True, array_like=True, tag=221):
+    """Verify a `Disclosure`, given as canonical bytes, against the ledger. `keep` stores a deposit's contents."""
 
     call: int
-    shown: bytes
+    disclosure: bytes
     keep: bool = False
     code: str = ""
 
 
-class KeepContents(Struct, frozen=True, array_like=True, tag=479):
-    """Offer a deposit's contents (`held`) from a backup. The office keeps them if it lacks them and they match."""
+class RestoreDeposit(Struct, frozen=True, array_like=True, tag=479):
+    """Offer a deposit's contents from a backup. The office keeps them if it lacks them and they match."""
 
     call: int
     key: DepositKey
-    held: DepositContents
+    contents: DepositContents
 
 
-class WantProof(Struct, frozen=True, array_like=True, tag=200):
+class GetProof(Struct, frozen=True, array_like=True, tag=200):
     """Request the state of a link, or the office's signature on what took effect."""
 
     call: int
@@ -197,7 +197,7 @@ class RelayEntry(Struct, frozen=True, array_like=True, tag=321):
     signature: bytes
 
 
-class WantKey(Struct, frozen=True, array_like=True, tag=223):
+class GetPublicKey(Struct, frozen=True, array_like=True, tag=223):
     """Request the current public key of an office for a role."""
 
     call: int
@@ -205,7 +205,7 @@ class WantKey(Struct, frozen=True, array_like=True, tag=223):
     role: str = KeyRole.EVENT.value
 
 
-class Copy(Struct, frozen=True, array_like=True, tag=225):
+class BackUpStore(Struct, frozen=True, array_like=True, tag=225):
     """Back up the store to a new file at this absolute path. The reply comes when the file is durable."""
 
     call: int
@@ -234,8 +234,8 @@ class LawQuery(Struct, frozen=True, array_like=True, tag=228):
     call: int
 
 
-class WantCertificateFile(Struct, frozen=True, array_like=True, tag=472):
-    """Like `WantCertificate`, for a `FileTold` with the issuer's extract."""
+class GetCertificateFile(Struct, frozen=True, array_like=True, tag=472):
+    """Like `GetCertificate`, for a `FileReply` with the issuer's extract."""
 
     call: int
     right: RightId
@@ -243,8 +243,8 @@ class WantCertificateFile(Struct, frozen=True, array_like=True, tag=472):
     goods: str
 
 
-class WantKeysFile(Struct, frozen=True, array_like=True, tag=473):
-    """Request a `FileTold` with the members and public keys that the office knows."""
+class GetKeysFile(Struct, frozen=True, array_like=True, tag=473):
+    """Request a `FileReply` with the members and public keys that the office knows."""
 
     call: int
 
@@ -280,7 +280,7 @@ class ReadRights(Struct, frozen=True, array_like=True, tag=326):
 
 
 class ReadExtracts(Struct, frozen=True, array_like=True, tag=327):
-    """Request a `RegisterPage` with those of these rights that stand in the office's own register."""
+    """Request a `RegisterPage` with those of these rights that are entered in the office's own register."""
 
     call: int
     legal_day: int
@@ -288,17 +288,18 @@ class ReadExtracts(Struct, frozen=True, array_like=True, tag=327):
 
 
 class MembersQuery(Struct, frozen=True, array_like=True, tag=328):
-    """Request `MembersTold`."""
+    """Request a `MembersReply`."""
 
     call: int
 
 
 ReadRequest = ReadRight | ReadFiling | ReadBlocks | ReadRights | ReadExtracts
 ControlRequest = (
-    Begin | HandIn | WantCertificate | ShowCertificate | WantRight | StatusQuery | Follow | ShowEnd | Stop
-    | SetClockErrors | WantProof | WantContents | ShowContents | TakeKey | WantKey | Copy | ReadRequest | LawQuery
-    | SetKeys | RelayEntry | ReadRegister | WantCertificateFile | WantKeysFile | SetSchema | MembersQuery
-    | KeepContents
+    Begin | SubmitRequest | GetCertificate | VerifyCertificate | GetRight | StatusQuery | Subscribe | GetEndState | Stop
+    | SetClockErrors | GetProof | GetContents | VerifyDisclosure | TakeKey | GetPublicKey | BackUpStore
+    | ReadRequest | LawQuery
+    | SetKeys | RelayEntry | ReadRegister | GetCertificateFile | GetKeysFile | SetSchema | MembersQuery
+    | RestoreDeposit
 )  # fmt: skip
 
 
@@ -306,11 +307,11 @@ ControlRequest = (
 
 
 class Refused(Struct, frozen=True, array_like=True, tag=211):
-    """A refusal. `reason` is a code; `words` give the cause and the remedy."""
+    """A refusal. `reason` is a code; `explanation` gives the cause and the remedy."""
 
     call: int
     reason: str
-    words: str
+    explanation: str
 
 
 class Done(Struct, frozen=True, array_like=True, tag=212):
@@ -320,7 +321,7 @@ class Done(Struct, frozen=True, array_like=True, tag=212):
 
 
 class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
-    """The durable result of `HandIn`. `is_in` is False if the office did not accept the request.
+    """The durable result of `SubmitRequest`. `is_in` is False if the office did not accept the request.
 
     `was_in`: the reference was used before, so this request changed nothing. `is_pending`: the entry with this
     reference is not on the ledger yet. `refusal` is the reason why the office or the ledger refused it, or empty.
@@ -337,10 +338,10 @@ class RequestAccepted(Struct, frozen=True, array_like=True, tag=213):
     height: Height = 0
 
 
-class Answered(Struct, frozen=True, array_like=True, tag=214):
-    """`reason` is the code of a refusal. `certificate` and `disclosed` are canonical bytes, or empty.
+class QueryReply(Struct, frozen=True, array_like=True, tag=214):
+    """The reply to a query. `reason` is the code of a refusal.
 
-    The other fields are those of the query's `Answer`.
+    `certificate` and `disclosed` are canonical bytes, or empty. The other fields are those of the query's `Answer`.
     """
 
     call: int
@@ -355,7 +356,7 @@ class Answered(Struct, frozen=True, array_like=True, tag=214):
     deposit: Deposited | None = None
 
 
-class FileTold(Struct, frozen=True, array_like=True, tag=474):
+class FileReply(Struct, frozen=True, array_like=True, tag=474):
     """The bytes of a file; empty if the office cannot make it."""
 
     call: int
@@ -399,7 +400,7 @@ class NodeStatus(Struct, frozen=True, array_like=True, tag=215):
     """Which of its deposits are missing or damaged, and the remedy; empty if none is known to be."""
 
 
-class EndShown(Struct, frozen=True, array_like=True, tag=216):
+class EndStateReply(Struct, frozen=True, array_like=True, tag=216):
     """The events of `scenario_driver.end_state` for this office, in order."""
 
     call: int
@@ -407,14 +408,17 @@ class EndShown(Struct, frozen=True, array_like=True, tag=216):
 
 
 class Happened(Struct, frozen=True, array_like=True, tag=217):
-    """An event of the trace."""
+    """A notification that carries an event of the trace."""
 
     at: Micros
     event: bytes
 
 
 class Spoke(Struct, frozen=True, array_like=True, tag=218):
-    """A message was sent. Sender, `life` and `number` identify it in the receiver's `Heard`."""
+    """A notification that a message was sent.
+
+    The sender, its instance number (`life`) and the sequence `number` identify it in the receiver's `Heard`.
+    """
 
     at: Micros
     life: int
@@ -425,7 +429,7 @@ class Spoke(Struct, frozen=True, array_like=True, tag=218):
 
 
 class Heard(Struct, frozen=True, array_like=True, tag=219):
-    """A message was received, verified and queued."""
+    """A notification that a message was received, verified and queued."""
 
     at: Micros
     sender: OfficeId
@@ -434,7 +438,7 @@ class Heard(Struct, frozen=True, array_like=True, tag=219):
 
 
 class KeyTold(Struct, frozen=True, array_like=True, tag=224):
-    """The office's newest key for the requested role, according to this ledger with `height` blocks.
+    """The reply with an office's newest key for the requested role, according to this ledger with `height` blocks.
 
     `counts` is False if the key was revoked.
     """
@@ -457,9 +461,10 @@ class RegisterEntryInfo(Struct, frozen=True):
 
 
 class RightTold(Struct, frozen=True, array_like=True, tag=227):
-    """The state of a right on this copy of the ledger, with `height` blocks. `view` is None for an unknown right.
+    """The reply with the state of a right on this copy of the ledger, which has `height` blocks.
 
-    `on` is the legal date of the answer: the requested one, or that of the registers if that is later.
+    `view` is None for an unknown right. `on` is the legal date of the answer: the requested one, or that of the
+    registers if that is later.
     """
 
     call: int
@@ -474,7 +479,7 @@ class RegisterPage(Struct, frozen=True, array_like=True, tag=323):
 
     call: int
     on: date
-    extracts: tuple[Extract, ...]
+    extracts: tuple[RegisterExtract, ...]
 
 
 class LawMotion(Struct, frozen=True):
@@ -490,7 +495,7 @@ class LawMotion(Struct, frozen=True):
 class LawStatus(Struct, frozen=True, array_like=True, tag=229):
     """The law in force with its first block, the newest motion on the law, and an unused name for the next one.
 
-    For `editions`, see `peer_checks.PeerChecks`. `keyless` are the offices whose consensus key is revoked.
+    For `editions`, see `PeerChecks.edition_counts`. `keyless` are the offices whose consensus key is revoked.
     """
 
     call: int
@@ -503,7 +508,7 @@ class LawStatus(Struct, frozen=True, array_like=True, tag=229):
     keyless: tuple[OfficeId, ...] = ()
 
 
-class FilingTold(Struct, frozen=True, array_like=True, tag=329):
+class FilingReply(Struct, frozen=True, array_like=True, tag=329):
     """The entry as it is on disk; None if the office has accepted no request with that reference."""
 
     call: int
@@ -517,7 +522,7 @@ class BlockInfo(Struct, frozen=True, array_like=True):
     entries: tuple[ListedEntry, ...]
 
 
-class BlocksTold(Struct, frozen=True, array_like=True, tag=476):
+class BlocksReply(Struct, frozen=True, array_like=True, tag=476):
     """Consecutive blocks; fewer than requested if they are large. `height` is that of the ledger."""
 
     call: int
@@ -525,8 +530,8 @@ class BlocksTold(Struct, frozen=True, array_like=True, tag=476):
     blocks: tuple[BlockInfo, ...]
 
 
-class RightsTold(Struct, frozen=True, array_like=True, tag=477):
-    """A page of rights. `following` is the position to go on from; None at the end."""
+class RightsReply(Struct, frozen=True, array_like=True, tag=477):
+    """A page of rights. `following` is the position at which the next page begins; None at the end."""
 
     call: int
     rights: tuple[RightTold, ...]
@@ -541,7 +546,7 @@ class MemberInfo(Struct, frozen=True):
     height: Height | None
 
 
-class MembersTold(Struct, frozen=True, array_like=True, tag=478):
+class MembersReply(Struct, frozen=True, array_like=True, tag=478):
     """The network's name, its consensus model and its members."""
 
     call: int
@@ -551,8 +556,9 @@ class MembersTold(Struct, frozen=True, array_like=True, tag=478):
 
 
 Answer = (
-    Refused | Done | RequestAccepted | Answered | NodeStatus | EndShown | KeyTold | LawStatus | RightTold | RegisterPage
-    | FileTold | FilingTold | BlocksTold | RightsTold | MembersTold
+    Refused | Done | RequestAccepted | QueryReply | NodeStatus | EndStateReply | KeyTold | LawStatus | RightTold
+    | RegisterPage
+    | FileReply | FilingReply | BlocksReply | RightsReply | MembersReply
 )  # fmt: skip
 ServerMessage = Answer | Happened | Spoke | Heard
 
@@ -630,7 +636,7 @@ class FrameReader:
         self._max_bytes = max_bytes
         self._buffer = bytearray()
 
-    def bodies(self, data: bytes) -> Iterator[bytes]:
+    def feed(self, data: bytes) -> Iterator[bytes]:
         """Yield the bodies that these bytes complete. Raises TooLong before buffering an oversized one."""
         buffer = self._buffer
         start = 0

@@ -14,8 +14,8 @@ from msgspec import Struct
 from ipchain.names import Height, OfficeId, RightId
 from ipchain.node.control_messages import (
     BlockInfo,
-    BlocksTold,
-    FilingTold,
+    BlocksReply,
+    FilingReply,
     ReadBlocks,
     ReadExtracts,
     ReadFiling,
@@ -24,7 +24,7 @@ from ipchain.node.control_messages import (
     ReadRights,
     RegisterEntryInfo,
     RegisterPage,
-    RightsTold,
+    RightsReply,
     RightTold,
 )
 from ipchain.node.host import AsyncOfficeHost
@@ -46,16 +46,19 @@ MAX_WAITING: Final = 10_000
 Reply = Callable[[Struct], None]
 
 
-class ReadRequests:
-    """The requests that wait for an entry or a block. `notice` must get every event of the office."""
+class ReadRequestHandler:
+    """Answers read requests, which may wait for an entry or a block.
+
+    `handle_event` must get every event of the office.
+    """
 
     def __init__(self) -> None:
         self._durable_height: Height = 0
-        self._waiting: dict[str | Height, dict[Callable[[], None], asyncio.TimerHandle]] = {}
+        self._pending_replies: dict[str | Height, dict[Callable[[], None], asyncio.TimerHandle]] = {}
         """By the reference or the height that they wait for, each with the timer that ends its wait."""
-        self._waiting_count = 0
+        self._pending_count = 0
 
-    def notice(self, event: Event) -> None:
+    def handle_event(self, event: Event) -> None:
         """Answer the requests that wait for this event. An office reports its events when they are durable."""
         if isinstance(event, BlockCommitted | OfficeStarted):
             self._durable_height = event.height
@@ -70,9 +73,9 @@ class ReadRequests:
             case ReadRight(call, name, day):
                 reply(build_right_reply(call, office, name, clamp_to_date(day)))
             case ReadRights(call, day, first, count, text):
-                names, following = office.registers.page(first, min(count, MAX_ITEMS), text)
+                names, following = office.registers.list_page(first, min(count, MAX_ITEMS), text)
                 reply(
-                    RightsTold(
+                    RightsReply(
                         call,
                         tuple(build_right_reply(call, office, name, clamp_to_date(day)) for name in names),
                         following,
@@ -82,7 +85,7 @@ class ReadRequests:
                 on = max(clamp_to_date(day), office.registers.today)
                 reply(RegisterPage(call, on, tuple(office.registers.build_named_extracts(rights[:MAX_ITEMS], me, on))))
             case ReadFiling(_, reference, wait_ms):
-                is_pending = office.outcome(reference) is None
+                is_pending = office.find_refusal_reason(reference) is None
                 self._wait_for(
                     reference, wait_ms if is_pending else 0, lambda: self._reply_with_filing(host, request, reply)
                 )
@@ -96,42 +99,44 @@ class ReadRequests:
                 assert_never(request)
 
     def _reply_with_filing(self, host: AsyncOfficeHost, request: ReadFiling, reply: Reply) -> None:
-        response = FilingTold(request.call, host.office.filed(request.reference))
+        response = FilingReply(request.call, host.office.find_filed_entry(request.reference))
         if response.entry is not None and 0 < response.entry.height <= self._durable_height:
             reply(response)
         else:
-            host.when_durable(lambda _at: reply(response))
+            host.call_when_durable(lambda _at: reply(response))
 
-    def _read_blocks(self, office: Office, request: ReadBlocks) -> BlocksTold:
+    def _read_blocks(self, office: Office, request: ReadBlocks) -> BlocksReply:
         blocks: list[BlockInfo] = []
         size_bytes = 0
         for height in range(max(1, request.first), self._durable_height + 1)[: min(request.count, MAX_ITEMS)]:
-            block = office.decisions.chain.at(height)
-            entries = tuple(office.listed(height, *indexed_entry) for indexed_entry in enumerate(block.batch.entries))
+            block = office.decisions.chain.get_block(height)
+            entries = tuple(
+                office.build_listed_entry(height, *indexed_entry) for indexed_entry in enumerate(block.batch.entries)
+            )
             blocks.append(BlockInfo(block.header, entries))
             size_bytes += sum(len(entry.body) for entry in entries)
             if size_bytes > FULL_REPLY_BYTES:
                 break
-        return BlocksTold(request.call, self._durable_height, tuple(blocks))
+        return BlocksReply(request.call, self._durable_height, tuple(blocks))
 
     def _wait_for(self, awaited: str | Height, wait_ms: int, callback: Callable[[], None]) -> None:
         def give_up() -> None:
-            self._waiting_count -= 1
-            del self._waiting[awaited][callback]
-            if not self._waiting[awaited]:
-                del self._waiting[awaited]
+            self._pending_count -= 1
+            del self._pending_replies[awaited][callback]
+            if not self._pending_replies[awaited]:
+                del self._pending_replies[awaited]
             callback()
 
-        if wait_ms and self._waiting_count < MAX_WAITING:
-            self._waiting_count += 1
+        if wait_ms and self._pending_count < MAX_WAITING:
+            self._pending_count += 1
             timer = asyncio.get_running_loop().call_later(min(wait_ms, MAX_WAIT_MS) / 1000, give_up)
-            self._waiting.setdefault(awaited, {})[callback] = timer
+            self._pending_replies.setdefault(awaited, {})[callback] = timer
         else:
             callback()
 
     def _wake(self, awaited: str | Height) -> None:
-        for callback, timer in self._waiting.pop(awaited, {}).items():
-            self._waiting_count -= 1
+        for callback, timer in self._pending_replies.pop(awaited, {}).items():
+            self._pending_count -= 1
             timer.cancel()
             callback()
 
@@ -146,14 +151,16 @@ def build_right_reply(call: int, office: Office, name: RightId, requested_day: d
     on = max(requested_day, office.registers.today)
     right, view = office.registers.right(name), office.view(name, on)
     entries = (
-        () if right is None else tuple(_build_register_entry(right, part.office, on) for part in right.parts_on(on))
+        ()
+        if right is None
+        else tuple(_build_register_entry(right, part.office, on) for part in right.list_parts_on(on))
     )
     return RightTold(call, office.height, on, view, entries)
 
 
 def _build_register_entry(right: Right, office: OfficeId, on: date) -> RegisterEntryInfo:
-    part = right.part(office, on)
+    part = right.find_part(office, on)
     assert part is not None
     return RegisterEntryInfo(
-        office, part.state.value, part.stays[-1].since, part.filed_on, part.opposable_until, part.expires_on
+        office, part.state.value, part.status_history[-1].since, part.filed_on, part.opposable_until, part.expires_on
     )

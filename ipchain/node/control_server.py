@@ -25,26 +25,31 @@ from ipchain.identity.confidential import MAX_TEXT_BYTES, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
-from ipchain.node.control_connections import Client, Clients, Owner
+from ipchain.node.control_connections import ConnectionOwner, ControlConnection, ControlConnections
 from ipchain.node.control_messages import (
-    Answered,
+    BackUpStore,
     Begin,
     ControlRequest,
-    Copy,
     Done,
-    EndShown,
-    FileTold,
-    Follow,
-    HandIn,
+    EndStateReply,
+    FileReply,
+    GetCertificate,
+    GetCertificateFile,
+    GetContents,
+    GetEndState,
+    GetKeysFile,
+    GetProof,
+    GetPublicKey,
+    GetRight,
     Happened,
     Heard,
-    KeepContents,
     KeyTold,
     LawQuery,
     LawStatus,
     MembersQuery,
-    MembersTold,
+    MembersReply,
     NodeStatus,
+    QueryReply,
     ReadBlocks,
     ReadExtracts,
     ReadFiling,
@@ -55,31 +60,26 @@ from ipchain.node.control_messages import (
     RegisterPage,
     RelayEntry,
     RequestAccepted,
+    RestoreDeposit,
     SetClockErrors,
     SetKeys,
     SetSchema,
-    ShowCertificate,
-    ShowContents,
-    ShowEnd,
     Spoke,
     StatusQuery,
     Stop,
+    SubmitRequest,
+    Subscribe,
     TakeKey,
-    WantCertificate,
-    WantCertificateFile,
-    WantContents,
-    WantKey,
-    WantKeysFile,
-    WantProof,
-    WantRight,
+    VerifyCertificate,
+    VerifyDisclosure,
     decode_certificate,
     encode_frame,
     pack_event,
     short_address,
 )
-from ipchain.node.control_readings import ReadRequests, clamp_to_date
+from ipchain.node.control_readings import ReadRequestHandler, clamp_to_date
 from ipchain.node.deposit_checks import DepositChecks
-from ipchain.node.endorsing import Endorsing
+from ipchain.node.endorsing import PeerEndorsementCollector
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.listening import ACCEPTS_PER_TURN, extend_backlog, stop_listening
 from ipchain.node.storage.errors import StorageStopped
@@ -109,7 +109,7 @@ from ipchain.office.state import (
 from ipchain.trace import AdmissionRefused, Event
 
 
-class ControlledNode(Owner, Protocol):
+class ControlledNode(ConnectionOwner, Protocol):
     """What the control server needs from the node. No method blocks."""
 
     @property
@@ -123,7 +123,7 @@ class ControlledNode(Owner, Protocol):
         ...
 
     @property
-    def was_given_its_clock(self) -> bool:
+    def has_external_clock(self) -> bool:
         """True in a live run, where `Begin` supplies the clock."""
         ...
 
@@ -133,12 +133,12 @@ class ControlledNode(Owner, Protocol):
         ...
 
     @property
-    def endorsing(self) -> Endorsing:
+    def endorsement_collector(self) -> PeerEndorsementCollector:
         """Gathers the signatures of other offices."""
         ...
 
     @property
-    def deposits(self) -> DepositChecks:
+    def deposit_checks(self) -> DepositChecks:
         """Knows which deposits need repair."""
         ...
 
@@ -155,35 +155,35 @@ class ControlledNode(Owner, Protocol):
         """Start the office. False if it has already started."""
         ...
 
-    def standing(self, call: int) -> NodeStatus:
-        """The current status."""
+    def build_status(self, call: int) -> NodeStatus:
+        """Return the current status."""
         ...
 
-    def certificate_file(self, right: RightId, on: date, goods: str) -> bytes:
-        """A certificate with the office's extract; empty without such an entry, or a key."""
+    def build_certificate_file(self, right: RightId, on: date, goods: str) -> bytes:
+        """Return a certificate with the office's extract; empty if there is no such entry, or no key."""
         ...
 
-    def keys_file(self) -> bytes:
-        """The members and public keys that the office knows."""
+    def build_keys_file(self) -> bytes:
+        """Return the members and public keys that the office knows."""
         ...
 
-    def show_end(self, on: date) -> tuple[Event, ...]:
-        """The events that describe the office's state at the end of a run."""
+    def list_end_state_events(self, on: date) -> tuple[Event, ...]:
+        """Return the events that describe the office's state at the end of a run."""
         ...
 
-    def refuses_work(self) -> tuple[str, str] | None:
-        """Why requests are refused now, as a code and a message; None if they are accepted."""
+    def find_refusal(self) -> tuple[str, str] | None:
+        """Return why requests are refused now, as a code and a message; None if they are accepted."""
         ...
 
-    def reach(self, place: str) -> None:
+    def pass_failpoint(self, place: str) -> None:
         """Pass a failpoint."""
         ...
 
-    def reach_soon(self, place: str) -> None:
+    def pass_failpoint_after_output(self, place: str) -> None:
         """Pass a failpoint after pending output has been sent."""
         ...
 
-    def take_key(self, seed: bytes, role: str) -> bool:
+    def add_secret_key(self, seed: bytes, role: str) -> bool:
         """Add a secret key. False if keys cannot change."""
         ...
 
@@ -195,19 +195,19 @@ class ControlledNode(Owner, Protocol):
         """Apply a scenario's upgrade. False if the office has already stopped for a schema, or outside a live run."""
         ...
 
-    def law_status(self, call: int) -> LawStatus:
-        """The law of the ledger."""
+    def build_law_status(self, call: int) -> LawStatus:
+        """Return the law that the ledger is under, and the latest motion to change it."""
         ...
 
-    def members_told(self, call: int) -> MembersTold:
-        """The members, as the office sees them."""
+    def build_members_reply(self, call: int) -> MembersReply:
+        """Return the members, as the office sees them."""
         ...
 
-    def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
+    def build_key_reply(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
         """Return the key of an office for a role, according to this office's ledger."""
         ...
 
-    def copy(self, to: Path) -> asyncio.Future[None]:
+    def back_up_store(self, to: Path) -> asyncio.Future[None]:
         """Back up the store to a new file; writes wait meanwhile."""
         ...
 
@@ -241,12 +241,12 @@ class ControlServer:
         self._node = node
         self._path = folder / SOCKET_NAME
         self._server: asyncio.Server | None = None
-        self._clients = Clients(self._handle, node)
-        self._postponed: list[tuple[Client, HandIn]] = []
-        self._repeats: dict[str, list[tuple[Client, HandIn]]] = {}
+        self._clients = ControlConnections(self._handle, node)
+        self._postponed_submissions: list[tuple[ControlConnection, SubmitRequest]] = []
+        self._repeats_by_reference: dict[str, list[tuple[ControlConnection, SubmitRequest]]] = {}
         """For each new reference that is submitted and not answered yet, the later requests with it."""
         self._admission_refusal = ""
-        self._readings = ReadRequests()
+        self._read_handler = ReadRequestHandler()
         self._decoder: msgpack.Decoder[ControlRequest] = msgpack.Decoder(ControlRequest)
 
     async def open(self) -> None:
@@ -260,7 +260,7 @@ class ControlServer:
             self._path.chmod(0o600)
             loop = asyncio.get_running_loop()
             self._server = await loop.create_unix_server(
-                partial(Client, self._clients), sock=listener, backlog=ACCEPTS_PER_TURN
+                partial(ControlConnection, self._clients), sock=listener, backlog=ACCEPTS_PER_TURN
             )
             extend_backlog(self._server)
         except OSError as error:
@@ -278,9 +278,9 @@ class ControlServer:
             await asyncio.sleep(0)
         with suppress(TimeoutError):
             async with asyncio.timeout(_CLOSE_TIMEOUT_S):
-                await asyncio.gather(*(client.gone.wait() for client in tuple(self._clients.connected)))
+                await asyncio.gather(*(client.disconnected.wait() for client in tuple(self._clients.connected)))
         for client in tuple(self._clients.connected):
-            client.drop()
+            client.abort()
         self._path.unlink(missing_ok=True)
 
     # ---- notifications ---------------------------------------------------------------------------
@@ -289,8 +289,8 @@ class ControlServer:
         """Send an event to all subscribers, and answer those who wait for it."""
         if type(event) is AdmissionRefused:
             self._admission_refusal = event.reason  # the answer to a refused request follows its event directly
-        self._readings.notice(event)
-        followers = [client for client in self._clients.connected if client.follows]
+        self._read_handler.handle_event(event)
+        followers = [client for client in self._clients.connected if client.is_subscribed]
         if followers:
             data = encode_frame(Happened(at, pack_event(event)))
             for client in followers:
@@ -298,7 +298,7 @@ class ControlServer:
 
     def publish_message(self, message: Spoke | Heard) -> None:
         """Report a sent or received message to the subscribers of messages."""
-        followers = [client for client in self._clients.connected if client.follows_messages]
+        followers = [client for client in self._clients.connected if client.is_subscribed_to_messages]
         if followers:
             data = encode_frame(message)
             for client in followers:
@@ -306,7 +306,7 @@ class ControlServer:
 
     # ---- requests --------------------------------------------------------------------------------
 
-    def _handle(self, client: Client, body: bytes) -> None:
+    def _handle(self, client: ControlConnection, body: bytes) -> None:
         """Handle one request. Raises MsgspecError if it cannot be decoded."""
         request = self._decoder.decode(body)
         node = self._node
@@ -318,23 +318,23 @@ class ControlServer:
                     client.reply(Done(call))
                 else:
                     client.reply(Refused(call, "begun", "this office has already begun"))
-            case HandIn():
+            case SubmitRequest():
                 self._hand_in(client, request)
-            case WantCertificate(call, right, day, goods):
+            case GetCertificate(call, right, day, goods):
                 self._answer(client, call, CertificateQuery(right, clamp_to_date(day), goods))
-            case ShowCertificate(call, raw, day, name):
+            case VerifyCertificate(call, raw, day, name):
                 self._answer(
                     client, call, CertificateCheck(decode_certificate(raw), clamp_to_date(day) if day else None, name)
                 )
-            case WantCertificateFile(call, right, day, goods):
+            case GetCertificateFile(call, right, day, goods):
                 client.reply(
                     _refuse_not_begun(call)
                     if node.host is None
-                    else FileTold(call, node.certificate_file(right, clamp_to_date(day), goods))
+                    else FileReply(call, node.build_certificate_file(right, clamp_to_date(day), goods))
                 )
-            case WantKeysFile(call):
-                client.reply(_refuse_not_begun(call) if node.host is None else FileTold(call, node.keys_file()))
-            case WantRight(call, right, day):
+            case GetKeysFile(call):
+                client.reply(_refuse_not_begun(call) if node.host is None else FileReply(call, node.build_keys_file()))
+            case GetRight(call, right, day):
                 self._answer(client, call, RightQuery(right, clamp_to_date(day)))
             case ReadRight() | ReadFiling() | ReadBlocks() | ReadRights() | ReadExtracts():
                 if node.host is None:
@@ -344,44 +344,44 @@ class ControlServer:
                         Refused(request.call, "behind", "this office may lack its own entries; ask again later")
                     )
                 else:
-                    self._readings.answer(node.me, node.host, request, client.reply)
+                    self._read_handler.answer(node.me, node.host, request, client.reply)
             case MembersQuery(call):
-                client.reply(node.members_told(call))
+                client.reply(node.build_members_reply(call))
             case ReadRegister():
                 self._read_register(client, request)
-            case WantContents(call, entered_by, reference, code):
+            case GetContents(call, entered_by, reference, code):
                 self._answer(client, call, ContentsQuery(entered_by, reference, code))
-            case ShowContents(call, raw, keep, code):
+            case VerifyDisclosure(call, raw, keep, code):
                 self._answer(client, call, ContentsCheck(msgpack.decode(raw, type=Disclosure), keep, code))
-            case KeepContents(call) if node.is_catching_up:
+            case RestoreDeposit(call) if node.is_catching_up:
                 client.reply(Refused(call, "behind", "it is catching up; repeat this once it has the whole ledger"))
-            case KeepContents(call, key, contents):
+            case RestoreDeposit(call, key, contents):
                 try:
-                    node.deposits.restore(key, contents)
+                    node.deposit_checks.restore(key, contents)
                     client.reply(Done(call))
                 except OSError as error:
                     client.reply(Refused(call, "disk", f"the contents cannot be stored: {error.strerror or error}"))
-            case WantProof(call, question):
+            case GetProof(call, question):
                 self._answer(client, call, question)
             case StatusQuery(call):
-                client.reply(node.standing(call))
-            case Follow(call, messages):
+                client.reply(node.build_status(call))
+            case Subscribe(call, messages):
                 client.reply(Done(call))
-                client.follows, client.follows_messages = True, messages
-            case ShowEnd(call, day):
+                client.is_subscribed, client.is_subscribed_to_messages = True, messages
+            case GetEndState(call, day):
                 if node.host is None:
                     client.reply(_refuse_not_begun(call))
                 else:
-                    events = node.show_end(clamp_to_date(day))
-                    client.reply(EndShown(call, tuple(pack_event(event) for event in events)))
+                    events = node.list_end_state_events(clamp_to_date(day))
+                    client.reply(EndStateReply(call, tuple(pack_event(event) for event in events)))
             case SetClockErrors(call, errors):
-                if node.host is None or not node.was_given_its_clock:
+                if node.host is None or not node.has_external_clock:
                     client.reply(Refused(call, "clock", "this office reads the time off its own computer"))
                 else:
-                    node.host.set_clock(node.now(), errors)
+                    node.host.set_clock_errors(node.now(), errors)
                     client.reply(Done(call))
             case TakeKey(call, seed, role):
-                if node.take_key(seed, role):
+                if node.add_secret_key(seed, role):
                     client.reply(Done(call))
                 else:
                     client.reply(Refused(call, "key", "this office cannot take a key"))
@@ -391,17 +391,17 @@ class ControlServer:
             case SetSchema(call, version):
                 client.reply(Done(call) if node.set_schema(version) else Refused(call, "schema", "start it anew"))
             case RelayEntry(call, body, signature):
-                if node.host is None or not node.was_given_its_clock:
+                if node.host is None or not node.has_external_clock:
                     client.reply(Refused(call, "entry", "this office takes entries from its peers only"))
                 else:
-                    node.host.hear(node.me, Relay((SignedTransaction(body, signature),)))
+                    node.host.inject_message(node.me, Relay((SignedTransaction(body, signature),)))
                     client.reply(Done(call))
             case LawQuery(call):
-                client.reply(node.law_status(call))
-            case WantKey(call, office, role):
-                client.reply(node.key_told(call, office, role))
-            case Copy(call, path):
-                node.copy(Path(path)).add_done_callback(partial(self._reply_to_copy, client, call))
+                client.reply(node.build_law_status(call))
+            case GetPublicKey(call, office, role):
+                client.reply(node.build_key_reply(call, office, role))
+            case BackUpStore(call, path):
+                node.back_up_store(Path(path)).add_done_callback(partial(self._reply_to_copy, client, call))
             case Stop(call):
                 client.reply(Done(call))
                 node.stop()
@@ -409,42 +409,44 @@ class ControlServer:
                 assert_never(request)
 
     def _may_have_forgotten(self, office: Office, reference: str) -> bool:
-        return not office.knows(reference) and (self._node.is_catching_up or not self._node.standing(0).may_vote)
+        return not office.knows_reference(reference) and (
+            self._node.is_catching_up or not self._node.build_status(0).may_vote
+        )
 
     def submit_postponed(self) -> None:
         """Submit the waiting requests, if the office has caught up and so knows all used references."""
-        if self._postponed and not self._node.is_catching_up:
-            postponed, self._postponed = self._postponed, []
+        if self._postponed_submissions and not self._node.is_catching_up:
+            postponed, self._postponed_submissions = self._postponed_submissions, []
             for client, request in postponed:
                 self._hand_in(client, request)
 
-    def _hand_in(self, client: Client, submission: HandIn) -> None:
+    def _hand_in(self, client: ControlConnection, submission: SubmitRequest) -> None:
         host, call = self._node.host, submission.call
         if host is None:
             client.reply(_refuse_not_begun(call))
             return
-        refusal = self._node.refuses_work()
+        refusal = self._node.find_refusal()
         if refusal is not None:
             client.reply(Refused(call, *refusal))
             return
-        if len(self._postponed) >= MAX_POSTPONED:
+        if len(self._postponed_submissions) >= MAX_POSTPONED:
             client.reply(Refused(call, "overloaded", "too many requests wait for this office to catch up; try later"))
             return
-        if self._postponed or self._node.is_catching_up:
-            self._postponed.append((client, submission))
+        if self._postponed_submissions or self._node.is_catching_up:
+            self._postponed_submissions.append((client, submission))
             return
-        if submission.reference in self._repeats:
+        if submission.reference in self._repeats_by_reference:
             # The office does not know the reference until it has handled the first request.
-            self._repeats[submission.reference].append((client, submission))
+            self._repeats_by_reference[submission.reference].append((client, submission))
             return
         try:
             decoded = decode_request(submission.verb, submission.payload)
             on = date.fromordinal(submission.legal_day)
-            was_known = host.office.knows(submission.reference)
-            if is_in_future(on) and not self._node.was_given_its_clock:
+            was_known = host.office.knows_reference(submission.reference)
+            if is_in_future(on) and not self._node.has_external_clock:
                 client.reply(Refused(call, "date", f"{on} has not begun yet"))
                 return
-            if not (was_known or self._node.was_given_its_clock) and self._gather_endorsements(
+            if not (was_known or self._node.has_external_clock) and self._gather_endorsements(
                 client, submission, decoded
             ):
                 return
@@ -461,28 +463,30 @@ class ControlServer:
             return
 
         def acknowledge(at: Micros) -> None:
-            self._node.reach("before-answer")
-            is_known = host.office.knows(submission.reference)
-            outcome = host.office.outcome(submission.reference)
+            self._node.pass_failpoint("before-answer")
+            is_known = host.office.knows_reference(submission.reference)
+            outcome = host.office.find_refusal_reason(submission.reference)
             if not is_known and isinstance(decoded, DepositRequest):
                 self._node.cipher.vault.pop((self._node.me, submission.reference), None)
-            entry = host.office.filed(submission.reference)
+            entry = host.office.find_filed_entry(submission.reference)
             is_other = entry is not None and not is_entry_for_request(decoded, entry.body)
             refusal = (outcome or "") if is_known else self._admission_refusal
             height = entry.height if entry else 0
             client.reply(
                 RequestAccepted(call, at, is_known, was_known or is_other, outcome is None, refusal, is_other, height)
             )
-            self._node.reach_soon("after-answer")
+            self._node.pass_failpoint_after_output("after-answer")
             if not was_known:
-                for waiting_client, repeat in self._repeats.pop(submission.reference):
+                for waiting_client, repeat in self._repeats_by_reference.pop(submission.reference):
                     self._hand_in(waiting_client, repeat)
 
         if not was_known:
-            self._repeats[submission.reference] = []
+            self._repeats_by_reference[submission.reference] = []
         host.submit(Submitted(submission.legal_day, submission.reference, request), acknowledge)
 
-    def _gather_endorsements(self, client: Client, submission: HandIn, request: Request | ConfidentialRequest) -> bool:
+    def _gather_endorsements(
+        self, client: ControlConnection, submission: SubmitRequest, request: Request | ConfidentialRequest
+    ) -> bool:
         """Gather endorsements if the request needs them, and resubmit it afterwards. Return True if it waits."""
 
         def on_gathered(result: Endorsed | str) -> None:
@@ -491,25 +495,25 @@ class ControlServer:
             else:
                 verb, payload = encode_request(with_endorsements(request, result))
                 self._hand_in(
-                    client, HandIn(submission.call, submission.legal_day, submission.reference, verb, payload)
+                    client, SubmitRequest(submission.call, submission.legal_day, submission.reference, verb, payload)
                 )
 
-        endorsing = self._node.endorsing
+        endorsing = self._node.endorsement_collector
         endorsed = as_endorsed(request)
         if is_needed := endorsing.is_needed(submission.reference, endorsed):
             endorsing.gather(submission.reference, endorsed, on_gathered)
         return is_needed
 
-    def _read_register(self, client: Client, request: ReadRegister) -> None:
+    def _read_register(self, client: ControlConnection, request: ReadRegister) -> None:
         """Answer with one page, so that a large register does not keep the office from its peers."""
         if self._node.host is None:
             client.reply(_refuse_not_begun(request.call))
             return
-        if request.is_first or client.register is None:
+        if request.is_first or client.register_cursor is None:
             registers = self._node.host.office.registers
             on = max(clamp_to_date(request.legal_day), registers.today)
-            client.register = on, registers.extracts((self._node.me,), on)
-        on, extracts = client.register
+            client.register_cursor = on, registers.build_extracts((self._node.me,), on)
+        on, extracts = client.register_cursor
         client.reply(RegisterPage(request.call, on, tuple(islice(extracts, PAGE_EXTRACTS))))
 
     def _seal(self, request: ConfidentialRequest, reference: str, office: Office) -> Request:
@@ -520,16 +524,16 @@ class ControlServer:
             raise EncodingError(f"{keyless_readers[0]} has no key for confidential contents")
         if len(request.text.encode()) > MAX_TEXT_BYTES:
             raise EncodingError(f"a confidential text has at most {MAX_TEXT_BYTES:,} bytes")
-        return seal_confidential_request(request, reference, cipher, is_new=not office.knows(reference))
+        return seal_confidential_request(request, reference, cipher, is_new=not office.knows_reference(reference))
 
-    def _reply_to_copy(self, client: Client, call: int, copied: asyncio.Future[None]) -> None:
+    def _reply_to_copy(self, client: ControlConnection, call: int, copied: asyncio.Future[None]) -> None:
         error = copied.exception()
         if isinstance(error, StorageStopped):
             self._node.fail(error)
         else:
             client.reply(Done(call) if error is None else Refused(call, "copy", str(error)))
 
-    def _answer(self, client: Client, call: int, question: Question) -> None:
+    def _answer(self, client: ControlConnection, call: int, question: Question) -> None:
         """Answer a query from the office's own copy of the ledger."""
         host = self._node.host
         if host is None:
@@ -541,19 +545,21 @@ class ControlServer:
             client.reply(Refused(call, "disk", f"the contents cannot be read or stored: {error.strerror or error}"))
             return
         if reply.deposit:
-            self._node.deposits.check(reply.deposit.key)
+            self._node.deposit_checks.check(reply.deposit.key)
         if isinstance(question, ContentsCheck) and question.keep and not reply.reason:
             content = question.shown.entry.content
-            reply = reply if self._node.deposits.check((content.office, content.reference)) else Answer("wrong-code")
+            reply = (
+                reply if self._node.deposit_checks.check((content.office, content.reference)) else Answer("wrong-code")
+            )
         if reply.disclosed and reply.deposit:
-            status = self._node.standing(call)
+            status = self._node.build_status(call)
             if self._node.is_catching_up or not (status.may_vote and status.is_heard):
                 reply = Answer(BEHIND, deposit=reply.deposit)
         certificate, disclosed = (
             b"" if value is None else encode(value) for value in (reply.certificate, reply.disclosed)
         )
         client.reply(
-            Answered(
+            QueryReply(
                 call,
                 self._node.now(),
                 reply.reason,

@@ -12,7 +12,7 @@ from typing import Final
 
 from ipchain.identity.confidential import DepositContents, DepositKey, TextCipher
 from ipchain.node.log import Log
-from ipchain.node.storage.vault import GuardedVault
+from ipchain.node.storage.vault import ChecksummedVault
 from ipchain.office.disclosure import Disclosure, check_disclosure, find_confidential_entry
 from ipchain.office.office import Office
 from ipchain.problems import truncate
@@ -33,15 +33,15 @@ def format_repair_advice(office: str, options: str = "") -> str:
 class DepositChecks:
     """Tracks the faults of one office's deposits. `advice` is appended to the text of `problem`."""
 
-    def __init__(self, office: Office, cipher: TextCipher, vault: GuardedVault, log: Log, advice: str) -> None:
+    def __init__(self, office: Office, cipher: TextCipher, vault: ChecksummedVault, log: Log, advice: str) -> None:
         self._office = office
         self._cipher = cipher
         self._vault = vault
         self._log = log
         self._advice = advice
         self._faults: dict[DepositKey, str] = {}
-        self._compared: set[DepositKey] = set()
-        self._round: deque[DepositKey] = deque()
+        self._compared_with_ledger: set[DepositKey] = set()
+        self._check_queue: deque[DepositKey] = deque()
 
     @property
     def problem(self) -> str:
@@ -60,15 +60,15 @@ class DepositChecks:
 
     def check_all(self) -> None:
         """Check every deposit now."""
-        self._round.clear()
+        self._check_queue.clear()
         self._check_new()
 
     def tick(self) -> None:
         """Check the new deposits, and the next few of the others."""
         self._check_new()
-        for _ in range(min(CHECKS_PER_TICK, len(self._round))):
-            self.check(self._round[0])
-            self._round.rotate(-1)
+        for _ in range(min(CHECKS_PER_TICK, len(self._check_queue))):
+            self.check(self._check_queue[0])
+            self._check_queue.rotate(-1)
 
     def check(self, key: DepositKey) -> bool:
         """Check one deposit. False if it needs repair."""
@@ -92,8 +92,8 @@ class DepositChecks:
             self.check(key)
 
     def _check_new(self) -> None:
-        for key in list(islice(self._office.registers.deposits, len(self._round), None)):
-            self._round.append(key)
+        for key in list(islice(self._office.registers.deposits, len(self._check_queue), None)):
+            self._check_queue.append(key)
             self.check(key)
 
     def _is_to_be_kept(self, key: DepositKey) -> bool:
@@ -106,10 +106,10 @@ class DepositChecks:
         deposit = self._office.registers.deposits[key]
         if contents is None:
             return "damaged" if self._vault.has_file(key) else "missing"
-        if key not in self._compared and (entry := find_confidential_entry(self._office, *key)):
+        if key not in self._compared_with_ledger and (entry := find_confidential_entry(self._office, *key)):
             if check_disclosure(self._office, self._cipher, Disclosure(entry, contents.opening)):
                 return "damaged"
-            self._compared.add(key)
+            self._compared_with_ledger.add(key)
         if not self._vault.is_unchanged(key, contents):
             return "damaged"
         return _CODE_LOST if deposit.requires_code_at(self._cipher.office) and not contents.code else ""

@@ -72,11 +72,11 @@ def verify_disclosure(disclosure: Disclosure, consortium: ConsortiumFile) -> Jud
     confidential = find_confidential_contents(disclosure.entry)
     if confidential is None:
         return "no-contents"
-    verifier = consortium.verifier()
+    verifier = consortium.build_verifier()
     if not is_signed_by_its_office(disclosure.entry, verifier.about(0)):
         return "not-signed"
     if (
-        compute_commitment(consortium.network, confidential.about, disclosure.opening)
+        compute_commitment(consortium.network, confidential.binding, disclosure.opening)
         != confidential.contents.commitment
     ):
         return "another-text"

@@ -28,22 +28,22 @@ OnGathered = Callable[[Endorsed | str], None]
 
 
 @dataclass(slots=True)
-class _Gathering:
+class _PendingRequest:
     reference: str
     request: Endorsed
-    wanted: EndorsementWanted
-    clients: list[OnGathered] = field(default_factory=list)
-    ticks: int = 0
+    peer_request: EndorsementWanted
+    callbacks: list[OnGathered] = field(default_factory=list)
+    tick_count: int = 0
 
 
-class Endorsing:
+class PeerEndorsementCollector:
     """The requests of one office that wait for endorsements."""
 
     def __init__(self, me: OfficeId, office: Office, port: Port) -> None:
         self._me = me
         self._office = office
         self._port = port
-        self._open: dict[Digest, _Gathering] = {}
+        self._pending_requests: dict[Digest, _PendingRequest] = {}
 
     def is_needed(self, reference: str, request: Endorsed) -> bool:
         """True if the request lacks signatures that members could give. One that is too long is refused anyway."""
@@ -53,17 +53,19 @@ class Endorsing:
     def gather(self, reference: str, request: Endorsed, done: OnGathered) -> None:
         """Ask the peers. `done` is called once."""
         wanted = EndorsementWanted(encode_endorsed_statement(self._me, reference, request.verb, request.payload))
-        self._open.setdefault(digest(wanted.statement), _Gathering(reference, request, wanted)).clients.append(done)
+        self._pending_requests.setdefault(
+            digest(wanted.statement), _PendingRequest(reference, request, wanted)
+        ).callbacks.append(done)
         self._port.broadcast(wanted)
 
     def tick(self) -> None:
         """Call periodically. Asks again, or gives up."""
-        for statement_digest, gathering in tuple(self._open.items()):
-            gathering.ticks += 1
+        for statement_digest, gathering in tuple(self._pending_requests.items()):
+            gathering.tick_count += 1
             if not self.is_needed(gathering.reference, gathering.request):
                 self._finish(statement_digest, gathering.request)
-            elif gathering.ticks < TIMEOUT_TICKS:
-                self._port.broadcast(gathering.wanted)
+            elif gathering.tick_count < TIMEOUT_TICKS:
+                self._port.broadcast(gathering.peer_request)
             else:
                 self._finish(statement_digest, self._describe_shortfall(gathering.request))
 
@@ -71,8 +73,8 @@ class Endorsing:
         """Sign a peer's request, or take its signature."""
         if isinstance(message, EndorsementWanted):
             self._sign(peer, message.statement)
-        elif gathering := self._open.get(message.statement):
-            gathering.request = gathering.request.signed_by(peer, message.signature)
+        elif gathering := self._pending_requests.get(message.statement):
+            gathering.request = gathering.request.with_signature(peer, message.signature)
             if not self.is_needed(gathering.reference, gathering.request):
                 self._finish(message.statement, gathering.request)
 
@@ -86,7 +88,7 @@ class Endorsing:
             self._port.send(peer, EndorsementGiven(digest(encoded_statement), signature))
 
     def _finish(self, statement_digest: Digest, result: Endorsed | str) -> None:
-        for callback in self._open.pop(statement_digest).clients:
+        for callback in self._pending_requests.pop(statement_digest).callbacks:
             callback(result)
 
     def _describe_shortfall(self, request: Endorsed) -> str:

@@ -24,7 +24,7 @@ from ipchain.node.wire.kinds import KINDS as MESSAGES
 from ipchain.node.wire.node_messages import NODE_MESSAGES
 from ipchain.recovery.record_kinds import RECORD_KINDS as RECORDS
 
-STEPS: Final = ("open-store", "count-life", "begin", "answer")
+STEP_FAILPOINTS: Final = ("open-store", "count-life", "begin", "answer")
 """The steps that are neither records nor messages."""
 
 
@@ -36,7 +36,7 @@ def list_failpoints(*protocols: str) -> tuple[str, ...]:
         kind.message for kind in MESSAGES if kind.protocol in {None, *protocols} and kind.message not in NODE_MESSAGES
     )
     steps = (
-        *STEPS,
+        *STEP_FAILPOINTS,
         *(f"keep-{kind.__name__}" for kind in records),
         *(f"say-{kind.__name__}" for kind in messages),
     )
@@ -57,8 +57,8 @@ class Failpoint:
     """
 
     def __init__(self, text: str) -> None:
-        self._place, _, times = text.partition(":")
-        if self._place not in FAILPOINT_NAMES or not (times or "0").isdecimal():
+        self._name, _, times = text.partition(":")
+        if self._name not in FAILPOINT_NAMES or not (times or "0").isdecimal():
             raise UsageError(f"there is no place '{text}' to fail at; there are: {', '.join(FAILPOINT_NAMES)}")
         self._passes_left = int(times or "0")
 
@@ -67,13 +67,13 @@ class Failpoint:
         if self._is_due(place):
             die()
 
-    def reach_soon(self, place: str) -> None:
+    def reach_after_output(self, place: str) -> None:
         """Like `reach`, after pending output has been sent."""
         if self._is_due(place):
             asyncio.get_running_loop().call_later(_SEND_DELAY_S, die)
 
     def _is_due(self, place: str) -> bool:
-        if place != self._place:
+        if place != self._name:
             return False
         self._passes_left -= 1
         return self._passes_left < 0
@@ -84,7 +84,7 @@ def die() -> None:
     os.kill(os.getpid(), signal.SIGKILL)
 
 
-class FailingWriter:
+class FailpointWriter:
     """Dies before or after a kind of record is durable."""
 
     def __init__(self, writer: RecordWriter, failpoint: Failpoint) -> None:
@@ -104,7 +104,7 @@ class FailingWriter:
         written(error)
 
 
-class FailingPort:
+class FailpointPort:
     """Dies before or after a kind of message leaves."""
 
     def __init__(self, port: Port, failpoint: Failpoint) -> None:
@@ -115,14 +115,14 @@ class FailingPort:
         """Send to one member, unless the failpoint kills the process."""
         self._failpoint.reach(f"before-say-{type(message).__name__}")
         self._port.send(to, message)
-        self._failpoint.reach_soon(f"after-say-{type(message).__name__}")
+        self._failpoint.reach_after_output(f"after-say-{type(message).__name__}")
 
     def broadcast(self, message: Message) -> None:
         """Send to all other members, unless the failpoint kills the process."""
         self._failpoint.reach(f"before-say-{type(message).__name__}")
         self._port.broadcast(message)
-        self._failpoint.reach_soon(f"after-say-{type(message).__name__}")
+        self._failpoint.reach_after_output(f"after-say-{type(message).__name__}")
 
-    def next(self) -> tuple[OfficeId, Message] | None:
+    def take_message(self) -> tuple[OfficeId, Message] | None:
         """Return the oldest waiting message."""
-        return self._port.next()
+        return self._port.take_message()

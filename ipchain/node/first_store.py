@@ -15,7 +15,7 @@ from ipchain.node.keys.key_file import format_replacement_command
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import create_store
-from ipchain.node.storage.quarantine_marks import DATABASE
+from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.recovery.record_chain import StoreIdentity
 
 _MARKER_PREFIX: Final = "had-a-store."
@@ -37,7 +37,7 @@ def create_first_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
 
     A power cut leaves either no store or one that `remember_store` finds.
     """
-    if had_store(keys, identity) and not (data / DATABASE).exists():
+    if had_store(keys, identity) and not (data / DATABASE_FILE).exists():
         raise UsageError(
             f"{identity.office} had a store under this key, and there is none in {data}; with an empty one it would "
             "forget its votes. Put the folder back if it was moved. If it is lost, replace the key: "
@@ -50,7 +50,7 @@ def create_first_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
 
 def remember_store(keys: Path, data: Path, identity: StoreIdentity) -> None:
     """Write the marker if a store exists. Raises ComputerError."""
-    if not (data / DATABASE).exists() or had_store(keys, identity):
+    if not (data / DATABASE_FILE).exists() or had_store(keys, identity):
         return
     try:
         put_file(FolderOnDisk(keys), _format_marker_name(identity), _MARKER_TEXT.format(data).encode())

@@ -43,14 +43,16 @@ MAX_HOLD_US: Final = 30 * SECOND
 class _Timer:
     """A running timer. `wakes_at` is when the loop will check it; None once it has fired."""
 
-    __slots__ = ("due", "handle", "is_long", "setting", "wakes_at")
+    __slots__ = ("due_at", "generation", "handle", "is_long", "wakes_at")
 
-    def __init__(self, setting: int, due: Micros, handle: asyncio.TimerHandle | None, *, is_long: bool = False) -> None:
+    def __init__(
+        self, generation: int, due_at: Micros, handle: asyncio.TimerHandle | None, *, is_long: bool = False
+    ) -> None:
         self.is_long = is_long
-        self.setting = setting
-        self.due = due
+        self.generation = generation
+        self.due_at = due_at
         self.handle = handle
-        self.wakes_at = None if handle is None else due
+        self.wakes_at = None if handle is None else due_at
 
     def cancel(self) -> None:
         if self.handle is not None:
@@ -58,14 +60,14 @@ class _Timer:
 
 
 class Timers:
-    """The timers of an office. `fire` gets the name and setting number of a due timer; check them with `take`.
+    """The timers of an office. `fire` gets the name and generation number of a due timer; check them with `consume`.
 
     Some timers are reset with every message and rarely fire. A postponed timer therefore keeps its loop handle and
     reschedules itself when it wakes early. A timer of length 0 fires behind the waiting inputs, which lets a leader put
     simultaneous requests into one block.
     """
 
-    __slots__ = ("_clock", "_fire", "_holds", "_on_fired", "_running", "_settings")
+    __slots__ = ("_clock", "_fire", "_generation", "_on_fired", "_running", "_should_postpone")
 
     def __init__(
         self,
@@ -76,26 +78,26 @@ class Timers:
     ) -> None:
         self._clock = clock
         self._fire = fire
-        self._holds = holds
+        self._should_postpone = holds
         self._on_fired = on_fired
         self._running: dict[str, _Timer] = {}
-        self._settings = 0
+        self._generation = 0
 
     def set(self, timer: str, now: Micros, after_us: Micros) -> None:
         """Fire `after_us` after `now`; replaces an earlier setting."""
-        self._settings += 1
+        self._generation += 1
         due, is_long = now + after_us, after_us >= LONG_TIMER_US
         running = self._running.get(timer)
         if running is not None:
             if after_us > 0 and running.wakes_at is not None and running.wakes_at <= due:
-                running.setting, running.due, running.is_long = self._settings, due, is_long
+                running.generation, running.due_at, running.is_long = self._generation, due, is_long
                 return
             running.cancel()
         if after_us > 0:
-            self._running[timer] = _Timer(self._settings, due, self._wake_after(timer, after_us), is_long=is_long)
+            self._running[timer] = _Timer(self._generation, due, self._wake_after(timer, after_us), is_long=is_long)
         else:
-            self._running[timer] = _Timer(self._settings, due, None)
-            self._fire(timer, self._settings)
+            self._running[timer] = _Timer(self._generation, due, None)
+            self._fire(timer, self._generation)
 
     def cancel(self, timer: str) -> None:
         """Cancel the timer, even if it is already due."""
@@ -103,10 +105,10 @@ class Timers:
         if running is not None:
             running.cancel()
 
-    def take(self, timer: str, setting: int) -> bool:
+    def consume(self, timer: str, setting: int) -> bool:
         """Consume a fired timer. False if it was cancelled or reset meanwhile."""
         running = self._running.get(timer)
-        if running is None or running.setting != setting:
+        if running is None or running.generation != setting:
             return False
         del self._running[timer]
         return True
@@ -123,16 +125,21 @@ class Timers:
     def _wake(self, timer: str) -> None:
         running = self._running[timer]
         now = self._clock.now()
-        if running.due != running.wakes_at and now < running.due:
-            running.handle, running.wakes_at = self._wake_after(timer, running.due - now), running.due
+        if running.due_at != running.wakes_at and now < running.due_at:
+            running.handle, running.wakes_at = self._wake_after(timer, running.due_at - now), running.due_at
             return
-        if self._holds is not None and running.is_long and now - running.due < MAX_HOLD_US and self._holds():
+        if (
+            self._should_postpone is not None
+            and running.is_long
+            and now - running.due_at < MAX_HOLD_US
+            and self._should_postpone()
+        ):
             running.handle, running.wakes_at = self._wake_after(timer, LONG_TIMER_US), now + LONG_TIMER_US
             return
         running.wakes_at = None
         if self._on_fired is not None:
-            self._on_fired(running.due, now)
-        self._fire(timer, running.setting)
+            self._on_fired(running.due_at, now)
+        self._fire(timer, running.generation)
 
 
 class Started(Struct, frozen=True, tag="started"):
@@ -192,8 +199,8 @@ class Port(Protocol):
         """Send to every other member."""
         ...
 
-    def next(self) -> tuple[OfficeId, Message] | None:
-        """The oldest waiting message with its sender; None if there is none.
+    def take_message(self) -> tuple[OfficeId, Message] | None:
+        """Remove and return the oldest waiting message with its sender; None if there is none.
 
         The port calls `AsyncOfficeHost.wake` when a message arrives, and bounds its own queue.
         """
@@ -220,24 +227,24 @@ class AsyncOfficeHost:
 
     __slots__ = (
         "_clock",
-        "_durable",
-        "_failed",
-        "_held",
-        "_is_at_work",
-        "_is_over",
+        "_deferred_outputs",
+        "_durable_record_count",
+        "_is_in_turn",
         "_is_paused",
         "_is_scheduled",
+        "_is_stopped",
         "_is_writing",
-        "_own",
+        "_local_inputs",
+        "_on_failure",
         "_port",
         "_record_event",
         "_recorder",
-        "_requested",
+        "_requested_record_count",
         "_timers",
-        "_unwritten",
+        "_unwritten_records",
         "_writer",
+        "faulty_clock",
         "office",
-        "wrong_clock",
     )  # fmt: skip
 
     def __init__(
@@ -258,57 +265,57 @@ class AsyncOfficeHost:
         self._writer = writer
         self._clock = clock
         self._record_event = leave
-        self._failed = failed
+        self._on_failure = failed
         self._recorder = recorder
-        self.wrong_clock: OfficeClock | None = None
+        self.faulty_clock: OfficeClock | None = None
         """The faulty clock that the office reads during a clock fault."""
         self._timers = Timers(clock, self._fire, rang, holds_timers)
-        self._own: deque[tuple[Input, int | Callable[[Micros], None] | None]] = deque()
+        self._local_inputs: deque[tuple[Input, int | Callable[[Micros], None] | None]] = deque()
         """Local inputs: the start, fired timers and requests. They are handled before messages."""
-        self._unwritten: list[Record] = []
-        self._requested = 0
-        self._durable = 0
-        self._held: deque[tuple[int, Output]] = deque()
+        self._unwritten_records: list[Record] = []
+        self._requested_record_count = 0
+        self._durable_record_count = 0
+        self._deferred_outputs: deque[tuple[int, Output]] = deque()
         """Held outputs, each with the number of records that must be durable first."""
         self._is_writing = False
         self._is_scheduled = False
-        self._is_at_work = False
+        self._is_in_turn = False
         self._is_paused = False
-        self._is_over = False
+        self._is_stopped = False
 
     # ---- public interface ------------------------------------------------------------------------
 
     def start(self) -> None:
         """Start the office."""
-        self._own.append((Started(), None))
+        self._local_inputs.append((Started(), None))
         self.wake()
 
     def submit(self, request: Submitted, on_durable: Callable[[Micros], None]) -> None:
         """Pass a request to the office. `on_durable` is called once its result is durable; never after a crash."""
-        self._own.append((request, on_durable))
+        self._local_inputs.append((request, on_durable))
         self.wake()
 
-    def when_durable(self, callback: Callable[[Micros], None]) -> None:
+    def call_when_durable(self, callback: Callable[[Micros], None]) -> None:
         """Call `callback` once everything that the office knows now is durable; never after a crash."""
-        if not self._is_over:
-            self._output(callback)
+        if not self._is_stopped:
+            self._emit_when_durable(callback)
 
-    def hear(self, sender: OfficeId, message: Message) -> None:
+    def inject_message(self, sender: OfficeId, message: Message) -> None:
         """Pass a message to the office that did not come through its port."""
-        self._own.append((Heard(sender, message), None))
+        self._local_inputs.append((Heard(sender, message), None))
         self.wake()
 
     def wake(self) -> None:
         """Handle waiting inputs in the next iteration of the loop."""
-        if not (self._is_scheduled or self._is_paused or self._is_over):
+        if not (self._is_scheduled or self._is_paused or self._is_stopped):
             self._is_scheduled = True
-            asyncio.get_running_loop().call_soon(self._turn)
+            asyncio.get_running_loop().call_soon(self._run_turn)
 
-    def set_clock(self, now: Micros, errors: Sequence[ClockError]) -> None:
+    def set_clock_errors(self, now: Micros, errors: Sequence[ClockError]) -> None:
         """Make the office's clock run with these errors from now on."""
-        if self.wrong_clock is None:
-            self.wrong_clock = OfficeClock(now)
-        self.wrong_clock.set(now, errors)
+        if self.faulty_clock is None:
+            self.faulty_clock = OfficeClock(now)
+        self.faulty_clock.set(now, errors)
 
     def pause(self) -> None:
         """Stop handling inputs. Inputs, fired timers and held outputs are kept."""
@@ -321,38 +328,38 @@ class AsyncOfficeHost:
 
     def stop(self) -> None:
         """Stop for good: drop held outputs and timers. Safe to call twice."""
-        self._is_over = True
+        self._is_stopped = True
         self._timers.stop()
-        self._own.clear()
-        self._held.clear()
+        self._local_inputs.clear()
+        self._deferred_outputs.clear()
 
     @property
-    def is_over(self) -> bool:
+    def is_stopped(self) -> bool:
         """True after a stop or a failure."""
-        return self._is_over
+        return self._is_stopped
 
     @property
-    def is_settled(self) -> bool:
+    def is_idle(self) -> bool:
         """True when no local input, record or output is pending."""
-        return not (self._own or self._unwritten or self._is_writing or self._held)
+        return not (self._local_inputs or self._unwritten_records or self._is_writing or self._deferred_outputs)
 
     @property
-    def unsynced(self) -> int:
+    def unsynced_record_count(self) -> int:
         """The number of records that are not durable yet, and that a crash would lose."""
-        return self._requested - self._durable
+        return self._requested_record_count - self._durable_record_count
 
     @property
-    def waiting(self) -> int:
+    def pending_input_count(self) -> int:
         """The number of waiting local inputs; messages wait in the port."""
-        return len(self._own)
+        return len(self._local_inputs)
 
     # ---- one turn --------------------------------------------------------------------------------
 
-    def _turn(self) -> None:
+    def _run_turn(self) -> None:
         self._is_scheduled = False
-        if self._is_over or self._is_paused:
+        if self._is_stopped or self._is_paused:
             return
-        self._is_at_work = True
+        self._is_in_turn = True
         try:
             self._release()
             has_more = self._handle_waiting_inputs()
@@ -362,17 +369,17 @@ class AsyncOfficeHost:
             self._fail(error)
             return
         finally:
-            self._is_at_work = False
+            self._is_in_turn = False
         if has_more:
             self.wake()
 
     def _handle_waiting_inputs(self) -> bool:
         """Handle up to `INPUTS_PER_TURN` inputs. True if more may be waiting."""
         for _ in range(INPUTS_PER_TURN):
-            if self._own:
-                self._handle_local_input(*self._own.popleft())
+            if self._local_inputs:
+                self._handle_local_input(*self._local_inputs.popleft())
                 continue
-            received = self._port.next()
+            received = self._port.take_message()
             if received is None:
                 return False
             self._handle_input(Heard(*received))
@@ -383,15 +390,15 @@ class AsyncOfficeHost:
     ) -> None:
         if isinstance(office_input, TimerFired):
             assert isinstance(setting_or_callback, int)
-            if not self._timers.take(office_input.timer, setting_or_callback):
+            if not self._timers.consume(office_input.timer, setting_or_callback):
                 return  # cancelled, or set again, while it waited here
         self._handle_input(office_input)
         if isinstance(office_input, Submitted) and callable(setting_or_callback):
-            self._output(setting_or_callback)
+            self._emit_when_durable(setting_or_callback)
 
     def _handle_input(self, office_input: Input) -> None:
         now = self._clock.now()
-        office_time = now if self.wrong_clock is None else self.wrong_clock.reads(now)
+        office_time = now if self.faulty_clock is None else self.faulty_clock.read(now)
         effects = deliver_input(self.office, office_time, office_input)
         if self._recorder is not None:
             self._recorder(office_time, office_input, effects)
@@ -399,10 +406,10 @@ class AsyncOfficeHost:
             # By type, the most frequent first: a block has an event for each of its entries.
             kind = type(effect)
             if kind is Observe or kind is Broadcast or kind is Send:
-                self._output(cast("Output", effect))
+                self._emit_when_durable(cast("Output", effect))
             elif kind is Persist:
-                self._unwritten.append(cast("Persist", effect).record)
-                self._requested += 1
+                self._unwritten_records.append(cast("Persist", effect).record)
+                self._requested_record_count += 1
             elif kind is SetTimer:
                 self._timers.set(cast("SetTimer", effect).timer, now, cast("SetTimer", effect).after_us)
             elif kind is CancelTimer:
@@ -411,42 +418,42 @@ class AsyncOfficeHost:
                 invariant(False, "office.commit-stays-inside", effect=effect)
 
     def _fire(self, timer: str, setting: int) -> None:
-        self._own.append((TimerFired(timer), setting))
-        if not self._is_at_work:
+        self._local_inputs.append((TimerFired(timer), setting))
+        if not self._is_in_turn:
             self.wake()
 
     # ---- outputs and durability ------------------------------------------------------------------
 
-    def _output(self, output: Output) -> None:
+    def _emit_when_durable(self, output: Output) -> None:
         """Emit an output now, or once all records requested so far are durable."""
-        if self._durable == self._requested:
+        if self._durable_record_count == self._requested_record_count:
             self._emit(output)
         else:
-            self._held.append((self._requested, output))
+            self._deferred_outputs.append((self._requested_record_count, output))
 
     def _write(self) -> None:
         """Write the collected records, unless the previous group is still being written."""
-        while self._unwritten and not (self._is_writing or self._is_over):
-            group, self._unwritten = self._unwritten, []
+        while self._unwritten_records and not (self._is_writing or self._is_stopped):
+            group, self._unwritten_records = self._unwritten_records, []
             self._is_writing = True
-            self._writer.write(group, partial(self._written, len(group)))
+            self._writer.write(group, partial(self._on_written, len(group)))
 
-    def _written(self, count: int, error: BaseException | None) -> None:
+    def _on_written(self, count: int, error: BaseException | None) -> None:
         self._is_writing = False
-        if self._is_over:
+        if self._is_stopped:
             return
         if error is not None:
             self._fail(error)
             return
-        self._durable += count
-        if not self._is_at_work:
+        self._durable_record_count += count
+        if not self._is_in_turn:
             # Release at once, not in the next iteration, so that no stop falls between a sync and its outputs.
-            self._turn()
+            self._run_turn()
 
     def _release(self) -> None:
         """Emit, in order, the held outputs whose records are now durable."""
-        outputs = self._held
-        while outputs and outputs[0][0] <= self._durable and not self._is_over:
+        outputs = self._deferred_outputs
+        while outputs and outputs[0][0] <= self._durable_record_count and not self._is_stopped:
             self._emit(outputs.popleft()[1])
 
     def _emit(self, output: Output) -> None:
@@ -464,4 +471,4 @@ class AsyncOfficeHost:
 
     def _fail(self, error: BaseException) -> None:
         self.stop()
-        self._failed(error)
+        self._on_failure(error)

@@ -31,24 +31,27 @@ _STEP_BYTES: Final = 4
 """The size of the random step in microseconds: about an hour at most, so that numbers stay near the clock."""
 
 
-class Instances:
-    """Creating it numbers a new start. The folder must be locked. All methods raise ComputerError."""
+class InstanceNumbers:
+    """The instance numbers of a data folder. Creating this object takes a number for a new start.
+
+    The folder must be locked. All methods raise ComputerError.
+    """
 
     def __init__(self, path: Path) -> None:
         self._path = path
         newest = self._read_numbers(_NEWEST)
-        self.latest = self._read_numbers(_LATEST)
-        if newest and newest[0] not in self.latest:
-            self.latest = newest  # written by a version that keeps no list
-        self._is_unnumbered = not self.latest
-        self.may_be_copy = bool(self.latest) and self._read(_LOCATION) != _identify_location(path)
+        self.recent_numbers = self._read_numbers(_LATEST)
+        if newest and newest[0] not in self.recent_numbers:
+            self.recent_numbers = newest  # written by a version that keeps no list
+        self._is_unnumbered = not self.recent_numbers
+        self.may_be_copy = bool(self.recent_numbers) and self._read(_LOCATION) != _identify_location(path)
         """True if the folder was copied or moved, or the computer restarted."""
-        self.raise_above(max(self.latest, default=0))
+        self.raise_above(max(self.recent_numbers, default=0))
 
     @property
     def current(self) -> int:
         """The number in this process's frames."""
-        return self.latest[-1]
+        return self.recent_numbers[-1]
 
     def raise_above(self, number: int, *, objects: bool = False) -> None:
         """Choose and store a higher number; see `restart.RaiseInstance`."""
@@ -57,11 +60,11 @@ class Instances:
             number + 1 + step % OBJECTION_STEP if objects else next_instance(number, time.time_ns() // 1000, step)
         )
         # A folder that lost both files may have used `number` itself, so its list begins anew.
-        earlier = () if self._is_unnumbered else self.latest
+        earlier = () if self._is_unnumbered else self.recent_numbers
         latest = (*earlier, new_number)[-_MAX_HISTORY:]
         self._write(_LATEST, "".join(f"{instance}\n" for instance in latest).encode())
         self._write(_NEWEST, f"{latest[-1]}\n".encode())
-        self.latest = latest
+        self.recent_numbers = latest
 
     def store_location(self) -> None:
         """Record that the office votes from this location, so that its next start is not taken for a copy."""

@@ -13,7 +13,7 @@ from typing import Final
 from ipchain.names import OfficeId
 from ipchain.node.wire.last_heard import FRAME_PROOF_BYTES
 
-NAME: Final = "last-heard"
+LAST_HEARD_FILE: Final = "last-heard"
 
 
 class LastHeardFile:
@@ -24,7 +24,7 @@ class LastHeardFile:
         self._file: int | None = None
         self.proofs: dict[OfficeId, bytes] = {}
         with suppress(OSError):
-            self._file = os.open(folder / NAME, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
+            self._file = os.open(folder / LAST_HEARD_FILE, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
             self.proofs = {
                 peer: os.pread(self._file, FRAME_PROOF_BYTES, offset) for peer, offset in self._offsets.items()
             }

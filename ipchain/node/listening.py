@@ -27,17 +27,17 @@ class ConnectionLimiter:
         self._ranks: dict[asyncio.WriteTransport, int] = {}
         """The least recently used first."""
 
-    def use(self, transport: asyncio.WriteTransport, rank: int = 0) -> None:
+    def mark_active(self, transport: asyncio.WriteTransport, rank: int = 0) -> None:
         """Note a new or active connection. Above the limit, close the lowest in rank of the less active half."""
-        self.forget(transport)
+        self.release(transport)
         self._ranks[transport] = rank
         if len(self._ranks) > self._limit:
             dropped = min(islice(self._ranks, self._limit // 2), key=self._ranks.__getitem__)
-            self.forget(dropped)
+            self.release(dropped)
             dropped.abort()
             self._on_drop()
 
-    def forget(self, transport: asyncio.WriteTransport) -> None:
+    def release(self, transport: asyncio.WriteTransport) -> None:
         """Free the slot of a connection that has ended."""
         self._ranks.pop(transport, None)
 

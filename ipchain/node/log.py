@@ -70,7 +70,7 @@ REASONS: Final[Mapping[str, tuple[Level, str]]] = MappingProxyType(
 """Every reason with its level and meaning."""
 
 MAX_LINES_PER_REASON: Final = 20
-WITHIN_S: Final = 10
+RATE_LIMIT_INTERVAL_S: Final = 10
 """The rate limit per reason."""
 
 
@@ -80,7 +80,7 @@ class Log:
     def __init__(self, office: OfficeId, write: Callable[[str], object]) -> None:
         self._office = office
         self._write = write
-        self._lost = 0
+        self._dropped_line_count = 0
         self._intervals: dict[str, tuple[float, int]] = {}
         """Per reason: the start of the current interval, and the number of lines in it."""
 
@@ -92,7 +92,7 @@ class Log:
             return
         now = time.monotonic()
         interval_start, count = self._intervals.get(reason, (now, 0))
-        if now - interval_start >= WITHIN_S:
+        if now - interval_start >= RATE_LIMIT_INTERVAL_S:
             if count > MAX_LINES_PER_REASON:
                 facts = {"unsaid_before": count - MAX_LINES_PER_REASON, **facts}
             interval_start, count = now, 0
@@ -100,9 +100,9 @@ class Log:
         if count < MAX_LINES_PER_REASON:
             timestamp = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
             line = {"at": timestamp, "level": definition[0], "office": self._office, "reason": reason, **facts}
-            if self._lost:
-                line["lost_before"] = self._lost
-            self._lost = self._lost + 1 if self._write(json.dumps(line) + "\n") == 0 else 0
+            if self._dropped_line_count:
+                line["lost_before"] = self._dropped_line_count
+            self._dropped_line_count = self._dropped_line_count + 1 if self._write(json.dumps(line) + "\n") == 0 else 0
 
 
 MAX_QUEUED_TEXTS: Final = 1_000
@@ -117,18 +117,18 @@ class LogStream(io.TextIOBase):
 
     def __init__(self, descriptor: int) -> None:
         self._descriptor = descriptor
-        self._waiting: Queue[tuple[str, threading.Event]] = Queue()
+        self._queue: Queue[tuple[str, threading.Event]] = Queue()
         self._last_written = threading.Event()
         self._last_written.set()
         threading.Thread(target=self._write_queued, name="log", daemon=True).start()
 
     def write(self, text: str) -> int:
         """Queue the text, or drop it and return 0. Waits for a reader that keeps up, so that a kill loses no line."""
-        if self._waiting.qsize() >= MAX_QUEUED_TEXTS:
+        if self._queue.qsize() >= MAX_QUEUED_TEXTS:
             return 0
         keeps_up = self._last_written.is_set()
         self._last_written = threading.Event()
-        self._waiting.put((text, self._last_written))
+        self._queue.put((text, self._last_written))
         self._last_written.wait(_WAIT_S if keeps_up else 0)
         return len(text)
 
@@ -138,7 +138,7 @@ class LogStream(io.TextIOBase):
 
     def _write_queued(self) -> None:
         while True:
-            text, written = self._waiting.get()
+            text, written = self._queue.get()
             rest = text.encode(errors="backslashreplace")
             with suppress(OSError):
                 while rest:

@@ -21,7 +21,7 @@ from ipchain.consensus.core import Message
 from ipchain.consensus.raft.messages import AppendAccepted
 from ipchain.encoding import encode, size_bytes
 from ipchain.errors import invariant
-from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import MINUTE, Micros, OfficeId, PartyId, RightId
@@ -29,9 +29,9 @@ from ipchain.node.broker.server import running_broker
 from ipchain.node.mqtt.connection import BrokerLogin, create_mqtt_client
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.messages import Relay
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.record_kinds import StoredRecord
@@ -54,11 +54,11 @@ _SENDER, _RECEIVER = OfficeId("QM"), OfficeId("QN")
 
 
 @dataclass(frozen=True, slots=True)
-class Costs:
-    """Medians, in nanoseconds. `broker` names the program that carried messages, or is empty where none did.
+class MeasuredCosts:
+    """Median costs, in nanoseconds. `broker` names the program that carried messages, or is empty where none did.
 
-    `seal_ns` and `open_ns` hold encoding, signing, checking and decoding of one vote; `hop_ns` is its way through the
-    broker and both clients; `sync_ns` is one record made durable with its witness. `seal_byte_ps` and
+    `seal_ns` covers encoding and signing one vote, `open_ns` verifying and decoding it. `hop_ns` is its latency through
+    the broker and both clients; `sync_ns` is one record made durable with its witness. `seal_byte_ps` and
     `open_byte_ps` are what each byte of a larger message adds, in picoseconds. `execute_ns` is one filing.
     """
 
@@ -90,18 +90,18 @@ class Costs:
         """The value for a scenario's `network.disk`."""
         return round(self.sync_ns / 1000)
 
-    def handling_us(self, transport: Literal["memory", "mqtt"]) -> Micros:
+    def compute_handling_us(self, transport: Literal["memory", "mqtt"]) -> Micros:
         """Return the value for `network.handling`. Within one process, messages are neither signed nor transmitted."""
         return round((self.seal_ns + self.hop_ns + self.open_ns) / 1000) if transport == "mqtt" else 0
 
 
-def measure_costs(folder: Path) -> Costs:
+def measure_costs(folder: Path) -> MeasuredCosts:
     """Measure all costs, which takes a few seconds. `folder` must be empty and on the disk to be measured.
 
     Raises BrokerProblem and the store's errors.
     """
     signer, peer_signer = (
-        Ed25519Signer(office, _NETWORK, simulated_seed(0, office)) for office in (_SENDER, _RECEIVER)
+        Ed25519Signer(office, _NETWORK, derive_simulated_seed(0, office)) for office in (_SENDER, _RECEIVER)
     )
     verifier = Ed25519Verifier(_NETWORK, {_SENDER: signer.public_key, _RECEIVER: peer_signer.public_key})
     statement = bytes(RECORD_BYTES)
@@ -116,7 +116,7 @@ def measure_costs(folder: Path) -> Costs:
     seal_ns, open_ns = _time_frame(vote, consortium, signer)
     large_seal_ns, large_open_ns = _time_frame(large, consortium, signer)
     broker, hop_ns = _time_hop(folder / "broker")
-    return Costs(
+    return MeasuredCosts(
         sign_ns=_time_median(lambda: signer.sign("frame", statement)),
         verify_ns=_time_median(lambda: verifier.verify(_SENDER, "frame", statement, signature)),
         hash_ns=_time_median(lambda: hashlib.sha256(statement).digest()),
@@ -134,7 +134,7 @@ def measure_costs(folder: Path) -> Costs:
 
 def _time_frame(message: Message, consortium: Consortium, signer: Ed25519Signer) -> tuple[Nanos, Nanos]:
     """Measure the times to seal and to open a frame with this message."""
-    sealer, opener = Sealer(consortium, signer, instance=1), Opener(consortium, _RECEIVER, instance=1)
+    sealer, opener = FrameSealer(consortium, signer, instance=1), FrameOpener(consortium, _RECEIVER, instance=1)
     frames: list[bytes] = []
     seal_ns = _time_median(lambda: frames.append(sealer.seal(message, _RECEIVER)))
     # The arrival times are far apart, so that no rate limit applies.

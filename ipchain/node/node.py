@@ -32,24 +32,24 @@ from ipchain.interop.certificate_file import format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.names import SECOND, Height, Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
-from ipchain.node.config import EXECUTES_AFTER_US, NodeConfig, build_office_config, build_restart, create_recorder
+from ipchain.node.config import EXECUTION_DELAY_US, NodeConfig, build_office_config, build_restart, create_recorder
 from ipchain.node.control_messages import (
     Heard,
     KeyTold,
     LawMotion,
     LawStatus,
     MemberInfo,
-    MembersTold,
+    MembersReply,
     NodeStatus,
     Refused,
     Spoke,
 )
 from ipchain.node.control_server import ControlServer
 from ipchain.node.deposit_checks import DepositChecks, format_repair_advice
-from ipchain.node.endorsing import Endorsing
-from ipchain.node.failpoints import FailingPort, FailingWriter
+from ipchain.node.endorsing import PeerEndorsementCollector
+from ipchain.node.failpoints import FailpointPort, FailpointWriter
 from ipchain.node.host import AsyncOfficeHost, Port, Submitted
-from ipchain.node.instances import Instances
+from ipchain.node.instances import InstanceNumbers
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.event_keys import ALL_LOST, add_to_ring, replay_changes
 from ipchain.node.keys.key_store import LEDGER_KEY_ROLES
@@ -65,7 +65,7 @@ from ipchain.node.status_page import StatusPage, collect_node_metrics, describe_
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.ledger_reader import StoredLedger, StoredRecords
 from ipchain.node.storage.opening import OpenedStore
-from ipchain.node.storage.vault import GuardedVault
+from ipchain.node.storage.vault import ChecksummedVault
 from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.frame_keys import FrameSigner, with_current_keys, with_past_keys
@@ -77,7 +77,7 @@ from ipchain.office.disclosure import erase_due, erase_unentered
 from ipchain.office.new_day import NewDay
 from ipchain.office.office import Office
 from ipchain.recovery.new_store import decides_alone
-from ipchain.recovery.restart import State
+from ipchain.recovery.restart import RestartState
 from ipchain.rights.law import parse_law_version
 from ipchain.scenario_driver.end_state import OfficeAtEnd as AtEnd
 from ipchain.scenario_driver.end_state import record_end_state
@@ -116,78 +116,82 @@ class Node:
     """One start of one office. Implements `ControlledNode` and `PortOwner`."""
 
     def __init__(
-        self, config: NodeConfig, opened: OpenedStore, instances: Instances, thread: ThreadPoolExecutor, log: Log
+        self, config: NodeConfig, opened: OpenedStore, instances: InstanceNumbers, thread: ThreadPoolExecutor, log: Log
     ) -> None:
         self._config = config
         self._store = opened.store
-        self._diagnosis = opened.found
+        self._diagnosis = opened.diagnosis
         self._log = log
         self.me = config.me
         instance = instances.current
-        start = instance if config.start is None else config.start
+        start = instance if config.start_number is None else config.start_number
         self._recorder = create_recorder(config, opened, start, lambda why: self.note("recording-ended", why=why))
-        office_config = build_office_config(config, self._recorder, start, votes=opened.found.may_promise)
+        office_config = build_office_config(config, self._recorder, start, votes=opened.diagnosis.may_vote)
         self._ledger = StoredLedger(opened.store, thread)
-        records = StoredRecords(opened.store, thread, opened.sound, self._ledger)
+        records = StoredRecords(opened.store, thread, opened.intact_count, self._ledger)
         office_config = build_start_config(office_config, config.scenario.seed, start, ())
         self.office: Office = DeferredExecutionOffice(
-            replace(office_config, records=records, archive=self._ledger), EXECUTES_AFTER_US
+            replace(office_config, records=records, archive=self._ledger), EXECUTION_DELAY_US
         )
         if config.keys is not None:
             check_renewals(self.office, config.keys, MODELS[config.consortium.protocol])
         self._rings = {KeyRole.EVENT.value: office_config.ring, KeyRole.CONSENSUS.value: office_config.consensus_ring}
-        self._is_restart = opened.sound > 0
+        self._is_restart = opened.intact_count > 0
         registry = self.office.consensus_keys.keys
         frame_signer = (
             config.signer
             if config.keys is None
-            else FrameSigner(config.signer, config.keys.consensus_ring, registry, config.keys.entered)
+            else FrameSigner(config.signer, config.keys.consensus_ring, registry, config.keys.recovered_key)
         )
-        status = None if config.waits else lambda: encode(self.standing(0))
+        status = None if config.waits_for_begin else lambda: encode(self.build_status(0))
         self.port = MqttPort(
             config.broker, with_current_keys(config.consortium, registry), frame_signer, instance, self, status
         )
         self._restart = build_restart(config, opened, instances, self.office)
         past_consortium = with_past_keys(
-            config.consortium, registry, b"" if config.keys is None else config.keys.entered
+            config.consortium, registry, b"" if config.keys is None else config.keys.recovered_key
         )
         self._recovery = PeerRecovery(self, self._restart, instances, past_consortium, opened.store, thread)
-        self._has_hub = decides_alone(MODELS[config.consortium.protocol], len(config.consortium.current.membership))
-        renewals = () if config.keys is None or config.waits else config.keys.renewals
-        renewed_after = max((renewal.after for renewal in renewals), default=0)
-        self._checks = PeerChecks(
+        self._has_hub = decides_alone(
+            MODELS[config.consortium.protocol], len(config.consortium.current_members.membership)
+        )
+        renewals = () if config.keys is None or config.waits_for_begin else config.keys.renewals
+        renewed_after = max((renewal.after_height for renewal in renewals), default=0)
+        self._peer_checks = PeerChecks(
             config.me, self.office, self.port, self.now, log, has_hub=self._has_hub, renewed_after=renewed_after
         )
-        self._awaits_block = self._checks.awaits_renewed_block
-        self.endorsing = Endorsing(config.me, self.office, self.port)
-        self.control = ControlServer(self, config.folder)
-        self.page = StatusPage(self.figures, lambda: describe_health_problem(self.standing(0)), self.fail)
+        self._awaits_renewed_block = self._peer_checks.awaits_renewed_block
+        self.endorsement_collector = PeerEndorsementCollector(config.me, self.office, self.port)
+        self.control_server = ControlServer(self, config.folder)
+        self.status_page = StatusPage(
+            self.format_metrics, lambda: describe_health_problem(self.build_status(0)), self.fail
+        )
         self.host: AsyncOfficeHost | None = None
         self._thread = thread
         self._clock: RunClock | None = None
         self._ended = asyncio.Event()
         self._error: BaseException | None = None
         self.is_stopping = False
-        self._has_room = True
+        self._has_disk_space = True
         self._announced_day = date.min
-        self._may_hold_unentered = opened.found.may_promise
-        config.cipher.vault = vault = GuardedVault(FolderOnDisk(config.folder))
+        self._may_have_orphaned_deposits = opened.diagnosis.may_vote
+        config.cipher.vault = vault = ChecksummedVault(FolderOnDisk(config.folder))
         advice = format_repair_advice(config.me, format_data_option(config.me, config.folder))
-        self.deposits = DepositChecks(self.office, config.cipher, vault, log, advice)
-        self.events: Counter[str] = Counter()
+        self.deposit_checks = DepositChecks(self.office, config.cipher, vault, log, advice)
+        self.event_counts: Counter[str] = Counter()
         """How often each kind of event happened."""
 
     async def run(self) -> None:
         """Run until `stop`. Raises any error that ends the node."""
-        if not self._config.waits:
-            self.deposits.check_all()
-        await self.control.open()
+        if not self._config.waits_for_begin:
+            self.deposit_checks.check_all()
+        await self.control_server.open()
         try:
             if self._config.is_remembered:
                 self._recovery.load_last_heard(self._config.folder)
             if self._config.status_port is not None:
-                self.note("status-page", port=await self.page.open(self._config.status_port))
-            if self._config.waits:
+                self.note("status-page", port=await self.status_page.open(self._config.status_port))
+            if self._config.waits_for_begin:
                 self.note("waiting")
             else:
                 self.begin(self._system_clock())
@@ -201,15 +205,15 @@ class Node:
             )
         except KeyElsewhere:
             if self._has_hub and self.office.status.leader == self.me:
-                unshared = range(self._checks.shared_height + 1, self._checks.durable_height + 1)
+                unshared = range(self._peer_checks.shared_height + 1, self._peer_checks.durable_height + 1)
                 raise KeyElsewhere(self.me, unshared) from None
             raise
         finally:
             if self.host is not None:
                 self.host.stop()
-            self.page.close()
+            self.status_page.close()
             self._recovery.close()
-            await self.control.close()
+            await self.control_server.close()
             if self._recorder is not None:
                 self._recorder.close()
 
@@ -221,8 +225,8 @@ class Node:
     async def _watch_disk(self) -> None:
         """Check the free disk space periodically."""
         while True:
-            had_room, self._has_room = self._has_room, self._store.takes_work
-            if had_room and not self._has_room:
+            had_room, self._has_disk_space = self._has_disk_space, self._store.has_disk_space
+            if had_room and not self._has_disk_space:
                 self.note("little-room")
             await asyncio.sleep(DISK_CHECK_EVERY_S)
 
@@ -233,22 +237,22 @@ class Node:
             if self._was_clock_set():
                 self.note("clock-set")
                 raise ClockWasSet
-            self._checks.tick()
-            self.endorsing.tick()
+            self._peer_checks.tick()
+            self.endorsement_collector.tick()
             self._begin_if_block_exists()
             self._announce_day()
             if self.host is not None and not self._is_asking:
                 self._erase()
-            if not (self._config.waits or self.is_catching_up):
-                self.deposits.tick()
+            if not (self._config.waits_for_begin or self.is_catching_up):
+                self.deposit_checks.tick()
 
     def _system_clock(self) -> RunClock:
         return RunClock.since_1970()
 
     def _was_clock_set(self) -> bool:
         """True if the system clock jumped since the start. A wrong clock may need only a small correction."""
-        bound_us = SECOND if self._checks.is_clock_wrong else CLOCK_BOUND_US
-        return not self._config.waits and abs(self._system_clock().now() - self.now()) > bound_us
+        bound_us = SECOND if self._peer_checks.is_clock_wrong else CLOCK_BOUND_US
+        return not self._config.waits_for_begin and abs(self._system_clock().now() - self.now()) > bound_us
 
     async def _watch_backlog(self) -> None:
         """Check for overload periodically. Messages may queue up while the office is asking its peers."""
@@ -260,9 +264,9 @@ class Node:
     # ---- ControlledNode --------------------------------------------------------------------------
 
     @property
-    def was_given_its_clock(self) -> bool:
+    def has_external_clock(self) -> bool:
         """True in a live run, where `Begin` supplies the clock."""
-        return self._config.waits
+        return self._config.waits_for_begin
 
     @property
     def cipher(self) -> TextCipher:
@@ -277,7 +281,7 @@ class Node:
         """True until the office has the blocks that its peers had when it started."""
         return self._is_asking or self.office.height < self._restart.needed_height
 
-    def take_key(self, seed: bytes, role: str) -> bool:
+    def add_secret_key(self, seed: bytes, role: str) -> bool:
         """Add a secret key. False if keys cannot change."""
         keys, cipher = self._config.keys, self._config.cipher
         if keys is None or len(seed) != SEED_BYTES:
@@ -287,7 +291,7 @@ class Node:
             return True
         if role not in {key_role.value for key_role in LEDGER_KEY_ROLES}:
             return False
-        add_to_ring(keys.ring_of(KeyRole(role)), self._config.consortium.network, self._config.me, Secret(seed))
+        add_to_ring(keys.get_ring(KeyRole(role)), self._config.consortium.network, self._config.me, Secret(seed))
         return True
 
     def set_keys(self, role: str, changes: Sequence[bytes]) -> bool:
@@ -304,9 +308,9 @@ class Node:
 
     def set_schema(self, version: int) -> bool:
         """Apply a scenario's upgrade. False if the office has already stopped for a schema, or outside a live run."""
-        return self._config.waits and self.office.upgrade(version)
+        return self._config.waits_for_begin and self.office.upgrade(version)
 
-    def key_told(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
+    def build_key_reply(self, call: int, office: OfficeId, role: str) -> KeyTold | Refused:
         """Return the newest key of an office, according to this office's ledger."""
         all_tenures = self.office.keys.tenures.items()
         tenures = next(
@@ -316,35 +320,39 @@ class Node:
             return Refused(call, "key", f"this office knows no keys of {office}")
         return KeyTold(call, tenures[-1].key, tenures[-1].until_height is None, self.office.height)
 
-    def law_status(self, call: int) -> LawStatus:
+    def build_law_status(self, call: int) -> LawStatus:
         """Return the law that the ledger is under, and the latest motion to change it."""
         council = self.office.state.council
         motion = None
         for poll in council.polls:
             if isinstance(content := poll.motion.content, Upgrade) and (law := parse_law_version(content.version)):
                 awaited = tuple(
-                    member for member in poll.electorate.entitled if not (poll.closed or member in poll.choices)
+                    member for member in poll.electorate.eligible_voters if not (poll.closed or member in poll.choices)
                 )
                 motion = LawMotion(poll.motion.name, law, poll.status, dict(poll.choices), awaited)
-        free_name = next(name for number in count(1) if council.poll(name := f"law-{number}") is None)
+        free_name = next(name for number in count(1) if council.get_poll(name := f"law-{number}") is None)
         law, since = self.office.state.adopted_law or (self._config.scenario.law, 1)
         keyless = tuple(
             member.office
-            for member in self._config.consortium.current.membership.members
+            for member in self._config.consortium.current_members.membership.members
             if not member.public_key or self.office.keys.has_revoked_key(member.office, KeyRole.CONSENSUS)
         )
         members = council.constitution.members
-        return LawStatus(call, law, since, motion, free_name, members, self._checks.editions, keyless)
+        return LawStatus(call, law, since, motion, free_name, members, self._peer_checks.edition_counts, keyless)
 
-    def members_told(self, call: int) -> MembersTold:
+    def build_members_reply(self, call: int) -> MembersReply:
         """Return the members, each with the height that it last reported."""
-        heights = {**self._checks.reported, self.me: self.office.height}
-        answering = self._checks.editions.keys() - self._restart.unheard_by if self.port.is_connected else {self.me}
+        heights = {**self._peer_checks.reported_heights, self.me: self.office.height}
+        answering = (
+            self._peer_checks.edition_counts.keys() - self._restart.unheard_by if self.port.is_connected else {self.me}
+        )
         members = (
             MemberInfo(member, member in answering, heights.get(member))
             for member in self.office.state.council.constitution.members
         )
-        return MembersTold(call, self._config.consortium.network, self._config.scenario.consensus.model, tuple(members))
+        return MembersReply(
+            call, self._config.consortium.network, self._config.scenario.consensus.model, tuple(members)
+        )
 
     def now(self) -> Micros:
         """Return the current time of the run; 0 before it begins."""
@@ -354,14 +362,14 @@ class Node:
         """Start the office. False if it has already started."""
         if self.host is not None:
             return False
-        self.reach("before-begin")
+        self.pass_failpoint("before-begin")
         self._clock = clock
-        port: Port = self.port if self._config.waits else CheckedPort(self.port, self._checks)
+        port: Port = self.port if self._config.waits_for_begin else CheckedPort(self.port, self._peer_checks)
         writer: RecordWriter = StoreWriter(self._store, self._thread, self._ledger)
-        if not self._diagnosis.may_promise:
+        if not self._diagnosis.may_vote:
             port, writer = LearnerPort(port), LearnerWriter()
         if self._config.failpoint is not None:
-            port, writer = FailingPort(port, self._config.failpoint), FailingWriter(writer, self._config.failpoint)
+            port, writer = FailpointPort(port, self._config.failpoint), FailpointWriter(writer, self._config.failpoint)
         self.host = AsyncOfficeHost(
             self.office,
             port,
@@ -379,26 +387,26 @@ class Node:
         self._announce_day()
         self.host.start()
         self.pause_while_asking()
-        self.note("awaits-block" if self._awaits_block else "begun", height=office.height)
-        self.reach("after-begin")
+        self.note("awaits-block" if self._awaits_renewed_block else "begun", height=office.height)
+        self.pass_failpoint("after-begin")
         return True
 
     def _begin_if_block_exists(self) -> None:
         """End the wait for the block of the last renewal, once a peer has it."""
-        if self._awaits_block and not self._checks.awaits_renewed_block:
-            self._awaits_block = False
+        if self._awaits_renewed_block and not self._peer_checks.awaits_renewed_block:
+            self._awaits_renewed_block = False
             self.pause_while_asking()
             self.note("begun", height=self.office.height)
 
-    def standing(self, call: int) -> NodeStatus:
+    def build_status(self, call: int) -> NodeStatus:
         """Return the current status."""
         office = self.office
         status = office.status
-        expiry = None if self._config.waits else self.port.certificate_expiry()
+        expiry = None if self._config.waits_for_begin else self.port.read_certificate_expiry()
         if self.host is None:
             reported_role = ""
         elif self._is_asking:
-            reported_role = State.ASKING.value
+            reported_role = RestartState.ASKING.value
         else:
             reported_role = status.role
 
@@ -411,15 +419,15 @@ class Node:
             leader=status.leader,
             height=office.height,
             head=office.head.hex(),
-            waiting=office.waiting(),
+            waiting=office.count_pending_entries(),
             hears=self.port.is_connected,
-            has_room=self._has_room,
-            disagreement=self._checks.problem,
+            has_room=self._has_disk_space,
+            disagreement=self._peer_checks.problem,
             certificate_expires_s=0 if expiry is None else int(expiry.at.timestamp()),
             registers=tuple(profile.code for profile in self._config.scenario.offices),
-            deposits=self.deposits.problem,
-            may_vote=self._diagnosis.may_promise and not isinstance(self._error, StoreRolledBack),
-            found=self._diagnosis.case.value,
+            deposits=self.deposit_checks.problem,
+            may_vote=self._diagnosis.may_vote and not isinstance(self._error, StoreRolledBack),
+            found=self._diagnosis.state.value,
             is_heard=self._restart.is_heard,
             unheard_by=self._restart.unheard_by,
             needed_height=self._restart.needed_height,
@@ -428,22 +436,22 @@ class Node:
             ),
         )
 
-    def certificate_file(self, right: RightId, on: date, goods: str) -> bytes:
+    def build_certificate_file(self, right: RightId, on: date, goods: str) -> bytes:
         """Return a certificate with the office's extract; empty if there is no such entry, or no key."""
         assert self.host is not None
         office = self.host.office
         certificate = office.certify(right, on, goods)
-        file = certificate and office.extract(self._config.consortium.network, certificate, right, on)
+        file = certificate and office.attach_extract(self._config.consortium.network, certificate, right, on)
         return format_certificate(file) if file else b""
 
-    def keys_file(self) -> bytes:
+    def build_keys_file(self) -> bytes:
         """Return the members and public keys that the office knows."""
         assert self.host is not None
         return format_keys_file(export_known_keys(self.host.office, self._config.scenario))
 
-    def show_end(self, on: date) -> tuple[Event, ...]:
+    def list_end_state_events(self, on: date) -> tuple[Event, ...]:
         """Return the events that describe the office's state at the end of a run."""
-        if not self._config.waits:  # what is due by that day is erased
+        if not self._config.waits_for_begin:  # what is due by that day is erased
             on = min(on, max(self._today(), self.office.registers.today))
         events: list[Event] = []
         at_end = AtEnd(self._config.me, self.office, (), self._config.cipher)
@@ -452,34 +460,34 @@ class Node:
         )
         return tuple(events)
 
-    def refuses_work(self) -> tuple[str, str] | None:
+    def find_refusal(self) -> tuple[str, str] | None:
         """Return why requests are refused now, as a code and a message; None if they are accepted."""
-        if not self._diagnosis.may_promise:
+        if not self._diagnosis.may_vote:
             return "quarantine", f"this office signs nothing new: {self._diagnosis}"
         if self._was_clock_set():
             return "clock", "its clock has just jumped and is not yet compared with the others; ask again"
         # While the office asks, requests wait: the only peer heard so far may be the faulty one.
-        if not self._is_asking and (problem := self._checks.problem):
-            return "clock" if self._checks.is_clock_wrong else "state", problem
-        if not self._has_room:
+        if not self._is_asking and (problem := self._peer_checks.problem):
+            return "clock" if self._peer_checks.is_clock_wrong else "state", problem
+        if not self._has_disk_space:
             return "little-room", "the disk has little room left; make room, and ask again"
-        if not self.port.keeps_up:
+        if not self.port.is_keeping_up:
             return "overloaded", "this office is overloaded; try again later"
         return None
 
-    def reach(self, place: str) -> None:
+    def pass_failpoint(self, place: str) -> None:
         """Pass a failpoint."""
         if self._config.failpoint is not None:
             self._config.failpoint.reach(place)
 
-    def reach_soon(self, place: str) -> None:
+    def pass_failpoint_after_output(self, place: str) -> None:
         """Pass a failpoint after pending output has been sent."""
         if self._config.failpoint is not None:
-            self._config.failpoint.reach_soon(place)
+            self._config.failpoint.reach_after_output(place)
 
-    def copy(self, to: Path) -> asyncio.Future[None]:
+    def back_up_store(self, to: Path) -> asyncio.Future[None]:
         """Check the deposits, then copy the store in its own thread."""
-        self.deposits.check_all()
+        self.deposit_checks.check_all()
         return asyncio.get_running_loop().run_in_executor(self._thread, self._store.backup, to)
 
     def stop(self) -> None:
@@ -495,10 +503,10 @@ class Node:
         self._error = self._error or error
         self._ended.set()
 
-    def figures(self) -> str:
+    def format_metrics(self) -> str:
         """Return the metrics in the Prometheus text format."""
         return format_prometheus(
-            collect_node_metrics(self.standing(0), self.port, self.events, has_room=self._has_room)
+            collect_node_metrics(self.build_status(0), self.port, self.event_counts, has_room=self._has_disk_space)
         )
 
     # ---- PortOwner -------------------------------------------------------------------------------
@@ -508,54 +516,54 @@ class Node:
         if self.host is not None:
             self.host.wake()
 
-    def current_view(self) -> int:
-        """The core's round."""
+    def get_current_view(self) -> int:
+        """Return the core's round."""
         return self.office.status.round
 
-    def records(self) -> int:
-        """The `records` field of outgoing frames. A record counts once it is synced and witnessed."""
-        return encode_record_count(self._store.last) if self._restart.state is State.VOTING else 0
+    def get_encoded_record_count(self) -> int:
+        """Return the `records` field of outgoing frames. A record counts once it is synced and witnessed."""
+        return encode_record_count(self._store.record_count) if self._restart.state is RestartState.VOTING else 0
 
-    def height(self) -> Height:
-        """The height of the office's ledger."""
+    def get_height(self) -> Height:
+        """Return the height of the office's ledger."""
         return self.office.height
 
-    def connected(self) -> None:
+    def on_connected(self) -> None:
         """The port has connected."""
-        self._recovery.connected()
+        self._recovery.on_connected()
 
-    def node_message(self, peer: OfficeId, message: NodeMessage) -> None:
+    def handle_node_message(self, peer: OfficeId, message: NodeMessage) -> None:
         """Handle a message that is for the node, not for the core."""
         if isinstance(message, Gone):
-            members = self._config.consortium.current.membership.offices
+            members = self._config.consortium.current_members.membership.offices
             transfer = build_leadership_transfer(
                 peer, self._config.me, members, self._config.scenario.consensus.model, self.office.status
             )
             if transfer is not None and self.host is not None:
                 self.note("stands-for-leader", gone=peer)
-                self.port.suppose(peer, transfer)
+                self.port.inject_message(peer, transfer)
         elif isinstance(message, PeerReport):
-            if not self._config.waits:
-                self._checks.receive(peer, message)
+            if not self._config.waits_for_begin:
+                self._peer_checks.receive(peer, message)
                 self._begin_if_block_exists()
                 self._announce_day()
         elif isinstance(message, EndorsementWanted | EndorsementGiven):
-            if self.refuses_work() is None:
-                self.endorsing.receive(peer, message)
+            if self.find_refusal() is None:
+                self.endorsement_collector.receive(peer, message)
         else:
             self._recovery.receive(peer, message)
 
-    def spoke(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
+    def on_message_sent(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
         """Publish on the control socket that a message was sent."""
         sent = Spoke(self.now(), header.instance, header.sequence, kind, header.payload_bytes, receivers)
-        self.control.publish_message(sent)
+        self.control_server.publish_message(sent)
 
-    def heard(self, envelope: Envelope) -> None:
+    def on_message_received(self, envelope: Envelope) -> None:
         """Pass a received message to the peer checks and to recovery, and publish its arrival."""
-        if not self._config.waits:
-            self._checks.heard(envelope)
-        self._recovery.heard(envelope.sender)
-        self.control.publish_message(Heard(self.now(), envelope.sender, envelope.instance, envelope.sequence))
+        if not self._config.waits_for_begin:
+            self._peer_checks.on_frame_received(envelope)
+        self._recovery.store_latest_proof(envelope.sender)
+        self.control_server.publish_message(Heard(self.now(), envelope.sender, envelope.instance, envelope.sequence))
 
     def note(self, reason: str, /, **facts: str | int) -> None:
         """Write a line to the log."""
@@ -566,7 +574,7 @@ class Node:
     @property
     def _is_asking(self) -> bool:
         """True while the office waits for its peers' answers on its store, or on the block of a renewal."""
-        return self._restart.state is State.ASKING or self._awaits_block
+        return self._restart.state is RestartState.ASKING or self._awaits_renewed_block
 
     def pause_while_asking(self) -> None:
         """Pause the office while it waits for its peers' answers, and resume it afterwards."""
@@ -578,18 +586,18 @@ class Node:
         else:
             self.host.resume()
             self._erase()
-            self.control.submit_postponed()
+            self.control_server.submit_postponed()
 
     def _today(self) -> date:
         """Return the date in UTC if the peers confirm the clock, else `date.min`."""
-        is_dated = not self._config.waits and self._checks.is_clock_confirmed
+        is_dated = not self._config.waits_for_begin and self._peer_checks.is_clock_confirmed
         return datetime.fromtimestamp(self.now() // SECOND, UTC).date() if is_dated else date.min
 
     def _announce_day(self) -> None:
         """Tell the office a new date. A peer's report comes before its entries, so the date does too."""
         if not self._config.notes_day:
             return
-        if self.host is None or not self._diagnosis.may_promise:
+        if self.host is None or not self._diagnosis.may_vote:
             return
         today = self._today()
         if today != self._announced_day:
@@ -604,16 +612,16 @@ class Node:
         try:
             if count := erase_due(self.office, self._config.cipher, self._today()):
                 self.note("erased", deposits=count)
-            if self._may_hold_unentered and not self.is_catching_up:
-                self._may_hold_unentered = False
+            if self._may_have_orphaned_deposits and not self.is_catching_up:
+                self._may_have_orphaned_deposits = False
                 erase_unentered(self.office, self._config.cipher)
         except OSError as error:
             self.fail(ComputerError(f"cannot erase a deposit in {self._config.folder}: {error.strerror or error}"))
 
     def _record_event(self, at: Micros, event: Event) -> None:
-        self.events[type(event).__name__] += 1
+        self.event_counts[type(event).__name__] += 1
         if type(event) is BlockCommitted:
-            self._checks.durable_height = event.height
+            self._peer_checks.durable_height = event.height
             self._erase()
-        self.control.publish_event(at, event)
-        self.control.submit_postponed()
+        self.control_server.publish_event(at, event)
+        self.control_server.submit_postponed()

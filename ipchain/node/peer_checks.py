@@ -47,11 +47,11 @@ _FORKED_HUB: Final = (
 
 
 class ClockWasSet(IpchainError):
-    """The system clock jumped. The node opens again, to read it anew and compare it with its peers."""
+    """The system clock jumped. The node restarts, to read it again and compare it with its peers."""
 
 
 class StatesDiffer(ComputerError):
-    """This office's state cannot be that of a majority."""
+    """This office's state differs from that of half of the members or more, so it stops."""
 
 
 class RenewedTooHigh(ComputerError):
@@ -76,8 +76,8 @@ class PeerChecks:
         renewed_after: Height = 0,
     ) -> None:
         self._renewed_after = renewed_after
-        self._heights: dict[OfficeId, Height] = {me: office.height}
-        self.reported: dict[OfficeId, Height] = {}
+        self._max_heights: dict[OfficeId, Height] = {me: office.height}
+        self.reported_heights: dict[OfficeId, Height] = {}
         """The height in each peer's last report. Read-only."""
         self._waited_s = 0
         self._has_hub = has_hub
@@ -90,13 +90,13 @@ class PeerChecks:
         self._log = log
         self.durable_height = office.height
         """Set by the owner. Later blocks are not compared, because a crash may still replace them."""
-        self.editions: dict[OfficeId, int] = {me: len(EDITIONS)}
+        self.edition_counts: dict[OfficeId, int] = {me: len(EDITIONS)}
         """How many law editions each running office knows; 0 until it reports."""
-        self._ahead_us: dict[OfficeId, Micros] = {me: 0}
+        self._clock_offsets_us: dict[OfficeId, Micros] = {me: 0}
         self._wrong_clocks: set[OfficeId] = set()
-        self._differs_at: dict[OfficeId, Height] = {}
+        self._divergence_heights: dict[OfficeId, Height] = {}
         self._instances: dict[OfficeId, int] = {}
-        self._outdated: set[OfficeId] = set()
+        self._outdated_peers: set[OfficeId] = set()
         self._is_stopping = False
 
     def tick(self) -> None:
@@ -104,70 +104,73 @@ class PeerChecks:
         members = self._office.roster.newest
         if self.awaits_renewed_block:
             self._wait_for_renewed_block(members.offices)
-        is_outvoted = 2 * sum(peer in members for peer in self._differs_at) >= len(members)
+        is_outvoted = 2 * sum(peer in members for peer in self._divergence_heights) >= len(members)
         if is_outvoted and self._is_stopping:
             raise StatesDiffer(f"{self._me} stops: {self._describe_state_problem()}")
         self._is_stopping = is_outvoted
-        outdated = set(filter(self._is_outdated, self.editions))
+        outdated = set(filter(self._is_outdated, self.edition_counts))
         # A peer's first report may follow its first frame.
-        for peer in sorted(outdated & self._outdated):
+        for peer in sorted(outdated & self._outdated_peers):
             self._log.note("peer-outdated", peer=peer)
-        self._outdated = outdated
-        for peer, height in self._differs_at.items():
+        self._outdated_peers = outdated
+        for peer, height in self._divergence_heights.items():
             # A peer that is behind cannot compare the newest block.
             self._port.send(peer, self._build_report(height))
 
-    def heard(self, envelope: Envelope) -> None:
+    def on_frame_received(self, envelope: Envelope) -> None:
         """Note any frame of a peer, before it is answered."""
         peer = envelope.sender
         is_new = envelope.instance > self._instances.get(peer, 0)
         if is_new:
             # It may have another store or version now.
-            self._instances[peer], self.editions[peer] = envelope.instance, 0
-            self._differs_at.pop(peer, None)
+            self._instances[peer], self.edition_counts[peer] = envelope.instance, 0
+            self._divergence_heights.pop(peer, None)
         if isinstance(envelope.message, Gone):
-            self.editions.pop(peer, None)
-        elif is_new or peer not in self.editions or isinstance(envelope.message, Recall):
-            self.editions.setdefault(peer, 0)
+            self.edition_counts.pop(peer, None)
+        elif is_new or peer not in self.edition_counts or isinstance(envelope.message, Recall):
+            self.edition_counts.setdefault(peer, 0)
             self._port.send(peer, self._build_report(self.durable_height))
 
     def receive(self, peer: OfficeId, report: PeerReport) -> None:
         """Compare a peer's report with this office."""
-        self.editions[peer], self.reported[peer] = report.editions, report.height
-        self._heights[peer] = max(report.height, self._heights.get(peer, 0))
-        self._ahead_us[peer] = report.time_us - self._now()
+        self.edition_counts[peer], self.reported_heights[peer] = report.editions, report.height
+        self._max_heights[peer] = max(report.height, self._max_heights.get(peer, 0))
+        self._clock_offsets_us[peer] = report.time_us - self._now()
         self._compare_clocks()
         if report.height > self.durable_height:
             return
         if report.block == self._block_at(report.height):
             self.shared_height = max(self.shared_height, report.height)
-            if report.height >= self._differs_at.get(peer, 0):
-                self._differs_at.pop(peer, None)
-        elif peer not in self._differs_at:
-            self._differs_at[peer] = report.height
+            if report.height >= self._divergence_heights.get(peer, 0):
+                self._divergence_heights.pop(peer, None)
+        elif peer not in self._divergence_heights:
+            self._divergence_heights[peer] = report.height
             self._log.note("state-differs", peer=peer, height=report.height)
 
     def accepts(self, peer: OfficeId) -> bool:
         """True if protocol messages may pass between this office and the peer."""
         return not (
-            self.is_clock_wrong or peer in self._wrong_clocks or peer in self._differs_at or self._is_outdated(peer)
+            self.is_clock_wrong
+            or peer in self._wrong_clocks
+            or peer in self._divergence_heights
+            or self._is_outdated(peer)
         )
 
     @property
     def awaits_renewed_block(self) -> bool:
         """True until this office or a peer is known to have the block of the last renewal."""
-        return max(self._heights.values()) < self._renewed_after
+        return max(self._max_heights.values()) < self._renewed_after
 
     def _wait_for_renewed_block(self, members: Sequence[OfficeId]) -> None:
         """An office without blocks waits for every member, because it may be the first to start."""
         self._waited_s += CHECK_EVERY_S
-        silent = [member for member in members if member not in self._heights]
+        silent = [member for member in members if member not in self._max_heights]
         if silent and self._waited_s < RENEWAL_PATIENCE_S:
             return
-        if any(member in self.editions for member in silent):
+        if any(member in self.edition_counts for member in silent):
             self._renewed_after = 0  # a peer of the first release runs, and reports no height
         elif not silent or self._office.height:
-            highest = max(self._heights.values())
+            highest = max(self._max_heights.values())
             raise RenewedTooHigh(
                 f"the consortium file changes a key after block {self._renewed_after:,}, but the highest known block "
                 f"is {highest:,}"
@@ -183,7 +186,7 @@ class PeerChecks:
     @property
     def is_clock_confirmed(self) -> bool:
         """True if this office's clock agrees with those of its peers, or if it has none."""
-        return not self.is_clock_wrong and len(self._ahead_us) >= min(2, len(self._office.roster.newest))
+        return not self.is_clock_wrong and len(self._clock_offsets_us) >= min(2, len(self._office.roster.newest))
 
     @property
     def problem(self) -> str:
@@ -193,22 +196,25 @@ class PeerChecks:
                 f"its clock is {self._format_skew(self._me)} most other offices, and {CLOCK_BOUND_US // SECOND} s are "
                 "allowed; it dates no entries until the clocks are corrected"
             )
-        return self._describe_state_problem() if 2 * len(self._differs_at) >= len(self._ahead_us) else ""
+        return (
+            self._describe_state_problem() if 2 * len(self._divergence_heights) >= len(self._clock_offsets_us) else ""
+        )
 
     def _is_outdated(self, peer: OfficeId) -> bool:
-        return self._office.state.adopted_law is not None and not self.editions.get(peer)
+        return self._office.state.adopted_law is not None and not self.edition_counts.get(peer)
 
     def _describe_state_problem(self) -> str:
         problem = (
-            f"its state at block {max(self._differs_at.values())} differs from that of "
-            f"{', '.join(sorted(self._differs_at))}; compare 'ipchain consortium show' and 'ipchain --version' at "
+            f"its state at block {max(self._divergence_heights.values())} differs from that of "
+            f"{', '.join(sorted(self._divergence_heights))}; compare 'ipchain consortium show' and 'ipchain "
+            f"--version' at "
             "these offices"
         )
         return f"{problem}. {_FORKED_HUB}" if self._has_hub else problem
 
     def _compare_clocks(self) -> None:
-        clocks = sorted(self._ahead_us.values())
-        for office, ahead_us in self._ahead_us.items():
+        clocks = sorted(self._clock_offsets_us.values())
+        for office, ahead_us in self._clock_offsets_us.items():
             agreeing_clocks = bisect_right(clocks, ahead_us + CLOCK_BOUND_US) - bisect_left(
                 clocks, ahead_us - CLOCK_BOUND_US
             )
@@ -221,7 +227,7 @@ class PeerChecks:
                 self._log.note("clock-agrees", of=office)
 
     def _format_skew(self, office: OfficeId) -> str:
-        errors = (self._ahead_us[office] - other_ahead_us for other_ahead_us in self._ahead_us.values())
+        errors = (self._clock_offsets_us[office] - other_ahead_us for other_ahead_us in self._clock_offsets_us.values())
         error_us = median_low(error for error in errors if abs(error) > CLOCK_BOUND_US)
         return f"{timedelta(seconds=round(abs(error_us) / SECOND))} {'ahead of' if error_us > 0 else 'behind'}"
 
@@ -229,7 +235,7 @@ class PeerChecks:
         return PeerReport(max(0, self._now()), height, self._block_at(height), len(EDITIONS))
 
     def _block_at(self, height: Height) -> Digest:
-        return self._office.decisions.chain.at(height).header.digest if height else GENESIS
+        return self._office.decisions.chain.get_block(height).header.digest if height else GENESIS
 
 
 class CheckedPort:
@@ -249,9 +255,9 @@ class CheckedPort:
         if not self._checks.is_clock_wrong:
             self._port.broadcast(message)
 
-    def next(self) -> tuple[OfficeId, Message] | None:
+    def take_message(self) -> tuple[OfficeId, Message] | None:
         """Return the next message of an accepted peer."""
-        while (received := self._port.next()) is not None:
+        while (received := self._port.take_message()) is not None:
             if self._checks.accepts(received[0]):
                 return received
         return None

@@ -15,7 +15,7 @@ from typing import Final, Protocol, TypeVar, assert_never
 
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.names import SECOND, OfficeId
-from ipchain.node.instances import Instances
+from ipchain.node.instances import InstanceNumbers
 from ipchain.node.last_heard_file import LastHeardFile
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.storage.store import Store
@@ -37,8 +37,8 @@ Result = TypeVar("Result")
 class StoreRolledBack(ComputerError):
     """A peer has proved that the store lacks something that this office promised."""
 
-    def __init__(self, office: OfficeId, proof: restart.Quarantine) -> None:
-        super().__init__(f"the store of {office} is out of date: {proof.why}")
+    def __init__(self, office: OfficeId, proof: restart.QuarantineStore) -> None:
+        super().__init__(f"the store of {office} is out of date: {proof.reason}")
         self.proof = proof
 
 
@@ -71,8 +71,8 @@ class PeerRecovery:
     def __init__(
         self,
         node: RecoveringNode,
-        machine: restart.Restart,
-        instances: Instances,
+        machine: restart.RestartProtocol,
+        instances: InstanceNumbers,
         consortium: Consortium,
         store: Store,
         thread: ThreadPoolExecutor,
@@ -81,13 +81,13 @@ class PeerRecovery:
         self._machine = machine
         self._instances = instances
         self._consortium = consortium
-        self._file: LastHeardFile | None = None
+        self._last_heard_file: LastHeardFile | None = None
         self._store = store
         self._thread = thread
-        self._asked_place = 0
+        self._requested_position = 0
         self._timers: asyncio.Queue[restart.SetTimer] = asyncio.Queue()
-        self._wanted: asyncio.Queue[tuple[OfficeId, bytes]] = asyncio.Queue(MAX_QUEUED_RECORDS)
-        self._given: asyncio.Queue[bytes] = asyncio.Queue(MAX_QUEUED_RECORDS)
+        self._record_requests: asyncio.Queue[tuple[OfficeId, bytes]] = asyncio.Queue(MAX_QUEUED_RECORDS)
+        self._received_records: asyncio.Queue[bytes] = asyncio.Queue(MAX_QUEUED_RECORDS)
         self._was_heard = True
 
     async def run(self) -> None:
@@ -97,39 +97,41 @@ class PeerRecovery:
 
     def load_last_heard(self, folder: Path) -> None:
         """Restore what was heard before this start, and keep it up to date until `close`."""
-        self._file = LastHeardFile(folder, self._consortium.current.membership.peers_of(self._node.me))
-        for peer, proof in self._file.proofs.items():
+        self._last_heard_file = LastHeardFile(
+            folder, self._consortium.current_members.membership.peers_of(self._node.me)
+        )
+        for peer, proof in self._last_heard_file.proofs.items():
             if verify_frame_proof(proof, self._consortium, peer) is not None:
-                self._node.port.opener.restore_latest(peer, proof)
+                self._node.port.opener.restore_latest_proof(peer, proof)
 
-    def heard(self, peer: OfficeId) -> None:
+    def store_latest_proof(self, peer: OfficeId) -> None:
         """Store the proof of this peer's latest frame, after one was accepted."""
-        if self._file is not None:
-            self._file.write(peer, self._node.port.opener.latest_of(peer))
+        if self._last_heard_file is not None:
+            self._last_heard_file.write(peer, self._node.port.opener.get_latest_proof(peer))
 
     def close(self) -> None:
         """Close the file of proofs, after the node has stopped."""
-        if self._file is not None:
-            self._file.close()
+        if self._last_heard_file is not None:
+            self._last_heard_file.close()
 
-    def connected(self) -> None:
+    def on_connected(self) -> None:
         """Tell the recovery state machine that the port has connected."""
-        self._carry_out(self._machine.connected())
+        self._carry_out(self._machine.handle_reconnect())
 
     def receive(self, peer: OfficeId, message: Recall | Recalled | StartHints | RecordWanted | RecordGiven) -> None:
         """Handle a peer's question or answer."""
         with suppress(asyncio.QueueFull):
             match message:
                 case Recall():
-                    self._carry_out(self._machine.peer_asked(peer))
+                    self._carry_out(self._machine.handle_peer_query(peer))
                 case Recalled():
                     self._on_answer(peer, message)
                 case StartHints(height, voter):
-                    self._machine.hints(peer, height, voter)
+                    self._machine.record_peer_status(peer, height, voter)
                 case RecordWanted(digest):
-                    self._wanted.put_nowait((peer, digest))
+                    self._record_requests.put_nowait((peer, digest))
                 case RecordGiven(body):
-                    self._given.put_nowait(body)
+                    self._received_records.put_nowait(body)
                 case _:
                     assert_never(message)
 
@@ -142,22 +144,22 @@ class PeerRecovery:
         if header is None:
             return  # a forged proof is no answer
         records = header.records - 1 if header.records else None
-        self._carry_out(self._machine.last_heard(peer, records, header.life))
+        self._carry_out(self._machine.handle_last_heard(peer, records, header.instance))
 
-    def _carry_out(self, outputs: Sequence[restart.Output]) -> None:
+    def _carry_out(self, outputs: Sequence[restart.RestartOutput]) -> None:
         node = self._node
         for output in outputs:
             match output:
                 case restart.AskLastHeard(peer):
-                    if node.port.is_connected:  # `connected` asks again
+                    if node.port.is_connected:  # `on_connected` asks again
                         node.port.send(peer, Recall())
                 case restart.AskRecord(peer, place, digest):
-                    self._asked_place = place
+                    self._requested_position = place
                     node.port.send(peer, RecordWanted(digest))
                 case restart.SetTimer():
                     self._timers.put_nowait(output)
-                case restart.Start():
-                    if self._machine.state is restart.State.VOTING:
+                case restart.StartOffice():
+                    if self._machine.state is restart.RestartState.VOTING:
                         self._instances.store_location()
                     node.pause_while_asking()
                 case restart.RaiseInstance(peer, above, objects):
@@ -165,16 +167,16 @@ class PeerRecovery:
                     node.pause_while_asking()
                     self._instances.raise_above(above, objects=objects)
                     node.port.set_instance(self._instances.current)
-                    self._carry_out(self._machine.instance_raised(self._instances.latest))
-                case restart.Unconfirmed(peer):
+                    self._carry_out(self._machine.handle_instance_raised(self._instances.recent_numbers))
+                case restart.ReportUnconfirmed(peer):
                     node.note("unconfirmed", peer=peer)
-                case restart.Reopen(rewrite_witness):
+                case restart.ReopenStore(rewrite_witness):
                     if rewrite_witness:
                         self._thread.submit(self._store.rewrite_witness).result()
                     node.fail(StoreRepaired("peers have restored or confirmed the damaged data"))
-                case restart.Quarantine():
+                case restart.QuarantineStore():
                     node.fail(StoreRolledBack(node.me, output))
-                case restart.Exit():
+                case restart.ExitProcess():
                     node.fail(KeyElsewhere(node.me))
                 case _:
                     assert_never(output)
@@ -185,11 +187,11 @@ class PeerRecovery:
     async def _run_timers(self) -> None:
         while True:
             await asyncio.sleep((await self._timers.get()).after_us / SECOND)
-            self._carry_out(self._machine.timeout())
+            self._carry_out(self._machine.handle_timeout())
 
     async def _serve_records(self) -> None:
         while True:
-            peer, digest = await self._wanted.get()
+            peer, digest = await self._record_requests.get()
             body = await self._in_thread(self._store.find, digest)
             if body is not None:
                 self._node.port.send(peer, RecordGiven(body))
@@ -197,10 +199,10 @@ class PeerRecovery:
 
     async def _write_records(self) -> None:
         while True:
-            body = await self._given.get()
-            position = self._asked_place
+            body = await self._received_records.get()
+            position = self._requested_position
             if await self._in_thread(self._store.repair, position, body):  # it checks the hash
-                self._carry_out(self._machine.record_written(position))
+                self._carry_out(self._machine.handle_record_written(position))
 
     def _in_thread(self, call: Callable[..., Result], *arguments: object) -> asyncio.Future[Result]:
         return asyncio.get_running_loop().run_in_executor(self._thread, call, *arguments)

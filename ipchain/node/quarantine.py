@@ -6,7 +6,7 @@ entries. Four independent guards ensure this:
 - its core is a learner, which cannot vote (`Model.learner`);
 - its port sends only requests for decisions, answers to them, and entries that it signed earlier;
 - its writer writes nothing; only repairs change the store (`peer_recovery`);
-- its control server refuses requests (`Node.refuses_work`).
+- its control server refuses requests (`Node.find_refusal`).
 
 It therefore fetches the newer blocks again after every start.
 
@@ -24,7 +24,7 @@ from ipchain.node.record_writer import OnWritten
 from ipchain.node.wire.node_messages import NODE_MESSAGES
 from ipchain.office.messages import Relay
 
-HARMLESS: Final[tuple[type[Message], ...]] = (
+NON_BINDING_MESSAGES: Final[tuple[type[Message], ...]] = (
     *(message_type for model in MODELS.values() for message_type in model.learner_messages),
     *NODE_MESSAGES,
 )
@@ -40,14 +40,14 @@ class LearnerWriter:
 
 
 class LearnerPort:
-    """Receives everything and sends only `HARMLESS` messages."""
+    """Receives everything and sends only `NON_BINDING_MESSAGES`."""
 
     def __init__(self, port: Port) -> None:
         self._port = port
 
     def send(self, to: OfficeId, message: Message) -> None:
         """Send to one peer, unless the message would be a promise."""
-        if isinstance(message, HARMLESS):
+        if isinstance(message, NON_BINDING_MESSAGES):
             self._port.send(to, message)
 
     def broadcast(self, message: Message) -> None:
@@ -55,6 +55,6 @@ class LearnerPort:
         if isinstance(message, Relay):
             self._port.broadcast(message)
 
-    def next(self) -> tuple[OfficeId, Message] | None:
+    def take_message(self) -> tuple[OfficeId, Message] | None:
         """Return the next queued message; None if there is none."""
-        return self._port.next()
+        return self._port.take_message()

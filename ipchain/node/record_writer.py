@@ -37,38 +37,46 @@ class MemoryWriter:
     earlier.
     """
 
-    __slots__ = ("_clock", "_is_paused", "_late", "_sync_us", "_under_way", "durable", "when_full")
+    __slots__ = (
+        "_clock",
+        "_deferred_sync",
+        "_is_paused",
+        "_pending_sync",
+        "_sync_us",
+        "durable_records",
+        "on_disk_full",
+    )
 
     def __init__(self, clock: RunClock, sync_us: Micros) -> None:
         self._clock = clock
         self._sync_us = sync_us
-        self._under_way: asyncio.TimerHandle | None = None
+        self._pending_sync: asyncio.TimerHandle | None = None
         self._is_paused = False
-        self._late: Callable[[], None] | None = None
-        self.durable: list[Record] = []
-        self.when_full: Callable[[], None] | None = None
+        self._deferred_sync: Callable[[], None] | None = None
+        self.durable_records: list[Record] = []
+        self.on_disk_full: Callable[[], None] | None = None
         """Called instead of writing while the disk is full."""
 
     def write(self, records: Sequence[Record], written: OnWritten) -> None:
         """Make the records durable after one sync. On a full disk `written` is never called."""
-        if self.when_full is not None:
+        if self.on_disk_full is not None:
             # Deferred, because the callback stops the calling office.
-            asyncio.get_running_loop().call_soon(self.when_full)
+            asyncio.get_running_loop().call_soon(self.on_disk_full)
             return
         if not self._sync_us:
-            self.durable += records
+            self.durable_records += records
             written(None)
             return
 
         def finish_sync() -> None:
             if self._is_paused:
-                self._late = finish_sync
+                self._deferred_sync = finish_sync
                 return
-            self._under_way = None
-            self.durable += records
+            self._pending_sync = None
+            self.durable_records += records
             written(None)
 
-        self._under_way = asyncio.get_running_loop().call_later(self._clock.real_s(self._sync_us), finish_sync)
+        self._pending_sync = asyncio.get_running_loop().call_later(self._clock.real_s(self._sync_us), finish_sync)
 
     def pause(self) -> None:
         """Hold back finished syncs."""
@@ -77,16 +85,16 @@ class MemoryWriter:
     def resume(self) -> None:
         """Report a sync that finished during the pause."""
         self._is_paused = False
-        deferred_sync, self._late = self._late, None
+        deferred_sync, self._deferred_sync = self._deferred_sync, None
         if deferred_sync is not None:
             deferred_sync()
 
     def crash(self) -> None:
         """Lose the group that is being written."""
-        if self._under_way is not None:
-            self._under_way.cancel()
-            self._under_way = None
-        self._late = None
+        if self._pending_sync is not None:
+            self._pending_sync.cancel()
+            self._pending_sync = None
+        self._deferred_sync = None
 
 
 class StoreWriter:
@@ -112,7 +120,7 @@ class StoreWriter:
         self._thread.submit(self._append, records).add_done_callback(notify_loop)
 
     def _append(self, records: Sequence[Record]) -> None:
-        last_position = self._store.last
+        last_position = self._store.record_count
         self._store.append([encode_for_store(record) for record in records])
         if self._ledger is not None:
-            self._ledger.entered(last_position, records)
+            self._ledger.index_blocks(last_position, records)

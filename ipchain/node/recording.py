@@ -48,18 +48,18 @@ _CHECKSUM_BYTES: Final = 4
 _DIGEST_BYTES: Final = 16
 
 
-class Opening(Struct, frozen=True, array_like=True, tag=231):
-    """The header of a recording. `records` are the contents of the store; `votes` is False in quarantine.
+class RecordingHeader(Struct, frozen=True, array_like=True, tag=231):
+    """The header of a recording. `records` are the contents of the store; `is_voting` is False in quarantine.
 
     The scenario is written out in full, with its seed. `keys` are the public keys of a deployed network
-    (`keys.event_keys.packed`). `executes_after_us` is the delay of `DeferredExecutionOffice`; 0 for a plain `Office`.
-    `code_sha256` names the code that ran; the first release left it out.
+    (`pack_event_keys`). `executes_after_us` is the delay of `DeferredExecutionOffice`; 0 for a plain `Office`.
+    `code_sha256` identifies the code that ran; the first release left it out.
     """
 
     format: int
     office: OfficeId
-    life: int
-    votes: bool
+    start_number: int
+    is_voting: bool
     scenario_name: str
     scenario_source: bytes
     records: tuple[bytes, ...]
@@ -70,45 +70,51 @@ class Opening(Struct, frozen=True, array_like=True, tag=231):
     code_sha256: str = ""
 
 
-class Step(Struct, frozen=True, array_like=True, tag=232):
-    """One input at time `at`, with a digest of each effect, the signatures made, and those rejected (`wrong`)."""
+class RecordedStep(Struct, frozen=True, array_like=True, tag=232):
+    """One input at time `at`, with a digest of each effect, the signatures made, and digests of those rejected."""
 
     at: Micros
     input: bytes
     effects: tuple[bytes, ...]
-    signed: tuple[bytes, ...]
-    wrong: tuple[bytes, ...]
+    signatures: tuple[bytes, ...]
+    rejected_signatures: tuple[bytes, ...]
 
 
 class Recorder:
     """Writes one recording; a `host.Recorder`. If a write fails, it stops and calls `ended` with the cause."""
 
-    def __init__(self, path: Path, opening: Opening, ended: Callable[[str], None]) -> None:
-        self._ended = ended
-        self._is_over = False
+    def __init__(self, path: Path, opening: RecordingHeader, ended: Callable[[str], None]) -> None:
+        self._on_failure = ended
+        self._is_closed = False
         self._file = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
-        self._signed: list[bytes] = []
-        self._wrong: list[bytes] = []
+        self._signatures: list[bytes] = []
+        self._rejected_signatures: list[bytes] = []
         self._write(opening)
 
     def __call__(self, now: Micros, office_input: Input, effects: Sequence[Effect]) -> None:
         """Record an input before its effects are carried out."""
-        if self._is_over:
-            self._signed.clear()
-            self._wrong.clear()
+        if self._is_closed:
+            self._signatures.clear()
+            self._rejected_signatures.clear()
             return
-        step = Step(now, encode_input(office_input), digest_effects(effects), tuple(self._signed), tuple(self._wrong))
-        self._signed.clear()
-        self._wrong.clear()
+        step = RecordedStep(
+            now,
+            encode_input(office_input),
+            digest_effects(effects),
+            tuple(self._signatures),
+            tuple(self._rejected_signatures),
+        )
+        self._signatures.clear()
+        self._rejected_signatures.clear()
         self._write(step)
 
-    def signer(self, signer: Signer) -> Signer:
+    def wrap_signer(self, signer: Signer) -> Signer:
         """Wrap a signer so that its signatures are recorded."""
-        return _WatchedSigner(signer, self._signed)
+        return _RecordingSigner(signer, self._signatures)
 
-    def verifier(self, verifier: Verifier) -> Verifier:
+    def wrap_verifier(self, verifier: Verifier) -> Verifier:
         """Wrap a verifier so that its rejections are recorded."""
-        return _WatchedVerifier(verifier, self._wrong, 0)
+        return _RecordingVerifier(verifier, self._rejected_signatures, 0)
 
     def close(self) -> None:
         """Close the file."""
@@ -123,8 +129,8 @@ class Recorder:
         except OSError as error:
             problem = error.strerror or str(error)
         if problem:
-            self._is_over = True  # what is half written is left out by `read`
-            self._ended(problem)
+            self._is_closed = True  # what is half written is left out by `read_recording`
+            self._on_failure(problem)
 
 
 def start_recording(
@@ -149,11 +155,11 @@ def start_recording(
     def stop(why: str) -> None:
         raise ComputerError(f"cannot record in {folder} any more: {why}")
 
-    opening = Opening(
+    opening = RecordingHeader(
         format=FORMAT,
         office=office,
-        life=life,
-        votes=votes,
+        start_number=life,
+        is_voting=votes,
         scenario_name=scenario.name,
         scenario_source=self_contained(scenario).encode(),
         records=records,
@@ -170,45 +176,47 @@ def start_recording(
         raise ComputerError(f"cannot record in {folder}: {error.strerror or error}") from error
 
 
-class _WatchedSigner:
+class _RecordingSigner:
     def __init__(self, signer: Signer, signed: list[bytes]) -> None:
         self._signer = signer
-        self._signed = signed
+        self._signatures = signed
         self.office = signer.office
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         signature = self._signer.sign(purpose, statement)
-        self._signed.append(signature)
+        self._signatures.append(signature)
         return signature
 
     def about(self, height: Height) -> Signer:
-        return _WatchedSigner(self._signer.about(height), self._signed)
+        return _RecordingSigner(self._signer.about(height), self._signatures)
 
 
-class _WatchedVerifier:
+class _RecordingVerifier:
     def __init__(self, verifier: Verifier, wrong: list[bytes], height: Height) -> None:
         self._verifier = verifier
-        self._wrong = wrong
+        self._rejected_signatures = wrong
         self._height = height
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         is_valid = self._verifier.verify(office, purpose, statement, signature)
         if not is_valid:
-            self._wrong.append(digest_signature_check(self._height, office, purpose, statement, signature))
+            self._rejected_signatures.append(
+                digest_signature_check(self._height, office, purpose, statement, signature)
+            )
         return is_valid
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         forged_indices = self._verifier.forged(purpose, statement, offices, signatures)
-        self._wrong += (
+        self._rejected_signatures += (
             digest_signature_check(self._height, offices[index], purpose, statement, signatures[index])
             for index in forged_indices
         )
         return forged_indices
 
     def about(self, height: Height) -> Verifier:
-        return _WatchedVerifier(self._verifier.about(height), self._wrong, height)
+        return _RecordingVerifier(self._verifier.about(height), self._rejected_signatures, height)
 
 
 # ---- as bytes -----------------------------------------------------------------------------------
@@ -265,7 +273,7 @@ def decode_input(raw: bytes, plugin_messages: tuple[type[Message], ...] = ()) ->
             raise MsgspecError(f"no input: {other!r}")
 
 
-def read(path: Path) -> tuple[Opening, Iterator[Step], int]:
+def read_recording(path: Path) -> tuple[RecordingHeader, Iterator[RecordedStep], int]:
     """Return the header, the steps and the number of trailing bytes. Raises UsageError, also during iteration.
 
     Trailing bytes come from an interrupted write or a damaged length.
@@ -276,7 +284,7 @@ def read(path: Path) -> tuple[Opening, Iterator[Step], int]:
     bodies = iter(complete_bodies)
     first_body, is_intact = next(bodies, (b"", False))
     try:
-        opening = msgpack.decode(first_body, type=Opening)
+        opening = msgpack.decode(first_body, type=RecordingHeader)
     except MsgspecError as error:
         raise UsageError(f"{path} is no recording of an office: {error}") from error
     if opening.format != FORMAT:
@@ -286,12 +294,12 @@ def read(path: Path) -> tuple[Opening, Iterator[Step], int]:
     return opening, _decode_steps(path, bodies), trailing_bytes
 
 
-def _decode_steps(path: Path, bodies: Iterator[tuple[memoryview, bool]]) -> Iterator[Step]:
+def _decode_steps(path: Path, bodies: Iterator[tuple[memoryview, bool]]) -> Iterator[RecordedStep]:
     for number, (body, is_intact) in enumerate(bodies, 1):
         if not is_intact:
             raise UsageError(f"{path} is damaged at input {number:,}: its checksum is another one")
         try:
-            yield msgpack.decode(body, type=Step)
+            yield msgpack.decode(body, type=RecordedStep)
         except MsgspecError as error:
             raise UsageError(f"{path} is damaged at input {number:,}: {error}") from error
 

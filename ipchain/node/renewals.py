@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.consensus.catalogue import proves
 from ipchain.consensus.model import Model
 from ipchain.errors import ComputerError
-from ipchain.identity.key_history import KeyHistory, Renewal, apply_key_change
+from ipchain.identity.key_history import KeyHistory, KeyRenewal, apply_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import Height
 from ipchain.node.keys.event_keys import EventKeys
@@ -27,13 +27,13 @@ CORRECT_HEIGHT_ADVICE: Final = (
 
 def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
     """Raise ComputerError if a change has no effect on the ledger, or lies before a block that the old key signed."""
-    reached = [renewal for renewal in keys.renewals if renewal.after <= office.height]
-    in_file, on_ledger = _apply_renewals(keys.began, reached), _apply_renewals(office.keys, reached)
+    reached = [renewal for renewal in keys.renewals if renewal.after_height <= office.height]
+    in_file, on_ledger = _apply_renewals(keys.initial_keys, reached), _apply_renewals(office.keys, reached)
     for renewal in reached:
-        member, role = renewal.signed.change.office, renewal.signed.change.role
-        is_recent = renewal.after + RECENT_BLOCKS >= office.height
-        if is_recent and in_file.key_at(member, role, renewal.after + 1) != on_ledger.key_at(
-            member, role, renewal.after + 1
+        member, role = renewal.signed_change.change.office, renewal.signed_change.change.role
+        is_recent = renewal.after_height + RECENT_BLOCKS >= office.height
+        if is_recent and in_file.key_at(member, role, renewal.after_height + 1) != on_ledger.key_at(
+            member, role, renewal.after_height + 1
         ):
             raise ComputerError(
                 f"the ledger has changed the {role.value} key of {member}, and the consortium file lacks that change. "
@@ -41,9 +41,9 @@ def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
                 "then make the new change again"
             )
     end_heights = [
-        renewal.after
+        renewal.after_height
         for renewal in reached
-        if renewal.signed.change.role is KeyRole.CONSENSUS and not renewal.begins_epoch
+        if renewal.signed_change.change.role is KeyRole.CONSENSUS and not renewal.begins_epoch
     ]
     if end_heights and model.proves:
         for height in range(office.height, max(end_heights[-1], office.height - RECENT_BLOCKS), -1):
@@ -54,10 +54,10 @@ def check_renewals(office: Office, keys: EventKeys, model: Model) -> None:
                 )
 
 
-def _apply_renewals(history: KeyHistory, renewals: Sequence[Renewal]) -> KeyHistory:
+def _apply_renewals(history: KeyHistory, renewals: Sequence[KeyRenewal]) -> KeyHistory:
     """Apply the renewals to a key history, ignoring any that it already has or does not allow."""
     for renewal in renewals:
-        history, _ = apply_key_change(history, renewal.signed, renewal.after, renewal.after + 1)
+        history, _ = apply_key_change(history, renewal.signed_change, renewal.after_height, renewal.after_height + 1)
     return history
 
 

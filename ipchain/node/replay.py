@@ -23,7 +23,14 @@ from ipchain.identity.keys import forged_one_by_one
 from ipchain.names import Height, Micros, OfficeId, Signature
 from ipchain.node.host import Input, deliver_input
 from ipchain.node.keys.event_keys import unpack_event_keys as unpacked_keys
-from ipchain.node.recording import Opening, Step, decode_input, digest_effects, digest_signature_check, read
+from ipchain.node.recording import (
+    RecordedStep,
+    RecordingHeader,
+    decode_input,
+    digest_effects,
+    digest_signature_check,
+    read_recording,
+)
 from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.office.deferred_execution import DeferredExecutionOffice
@@ -36,44 +43,43 @@ from ipchain.scenario_driver.office_setup import build_office_configs, build_sta
 
 
 @dataclass(frozen=True, slots=True)
-class Difference:
+class ReplayDifference:
     """The first input after which the office did not do what was recorded.
 
-    `place` is the position of the first effect that differs, from 1. `recorded` is the number of recorded effects,
-    and `effects` are those of the replay.
+    `effect_position` is that of the first effect that differs, counted from 1.
     """
 
-    number: int
+    input_number: int
     at: Micros
     input: Input
-    place: int
-    recorded: int
-    effects: Sequence[Effect]
+    effect_position: int
+    recorded_effect_count: int
+    replayed_effects: Sequence[Effect]
 
 
 @dataclass(frozen=True, slots=True)
-class Replayed:
-    """The result of a replay. `inputs` counts the inputs before the first difference.
+class RecordingReplayResult:
+    """The result of a replay. `input_count` counts the inputs before the first difference.
 
-    `left` is the number of trailing bytes that form no complete input.
+    `trailing_bytes` is the number of bytes at the end that form no complete input.
     """
 
-    opening: Opening
-    inputs: int
-    effects: int
-    difference: Difference | None
-    left: int = 0
+    header: RecordingHeader
+    input_count: int
+    effect_count: int
+    difference: ReplayDifference | None
+    trailing_bytes: int = 0
 
 
-def replay(path: Path, model: str = "") -> Replayed:
+def replay(path: Path, model: str = "") -> RecordingReplayResult:
     """Replay a recording, with `model` in place of its protocol. Raises UsageError for any other file."""
-    opening, steps, trailing_bytes = read(path)
+    opening, steps, trailing_bytes = read_recording(path)
     recorded_keys = _RecordedSigner(opening.office)
     first_step = next(steps, None)
     if first_step is None:
-        return Replayed(opening, 0, 0, None, trailing_bytes)
+        return RecordingReplayResult(opening, 0, 0, None, trailing_bytes)
     # Signatures made or rejected during construction are stored with the first input.
-    recorded_keys.remember(first_step)
+    recorded_keys.load_step(first_step)
     try:
         scenario = _load_scenario(opening, model)
         office = _build_office(opening, scenario, recorded_keys)
@@ -83,7 +89,7 @@ def replay(path: Path, model: str = "") -> Replayed:
     message_types = tuple(kind.message for kind in list_message_kinds(scenario.consensus.name))
     for number, step in enumerate(chain([first_step], steps), 1):
         if number > 1:
-            recorded_keys.remember(step)
+            recorded_keys.load_step(step)
         try:
             office_input = decode_input(step.input, message_types)
         except (MsgspecError, EncodingError) as error:
@@ -91,14 +97,14 @@ def replay(path: Path, model: str = "") -> Replayed:
         replayed_effects = deliver_input(office, step.at, office_input)
         position = _find_first_difference(step.effects, digest_effects(replayed_effects))
         if position is not None:
-            return Replayed(
+            return RecordingReplayResult(
                 opening,
                 inputs,
                 effects,
-                Difference(number, step.at, office_input, position, len(step.effects), replayed_effects),
+                ReplayDifference(number, step.at, office_input, position, len(step.effects), replayed_effects),
             )
         inputs, effects = number, effects + len(replayed_effects)
-    return Replayed(opening, inputs, effects, None, trailing_bytes)
+    return RecordingReplayResult(opening, inputs, effects, None, trailing_bytes)
 
 
 def _find_first_difference(recorded: Sequence[bytes], replayed: Sequence[bytes]) -> int | None:
@@ -112,7 +118,7 @@ def _find_first_difference(recorded: Sequence[bytes], replayed: Sequence[bytes])
     return next(differences, min(len(recorded), len(replayed)) + 1)
 
 
-def _load_scenario(opening: Opening, model: str) -> Scenario:
+def _load_scenario(opening: RecordingHeader, model: str) -> Scenario:
     """Load the recorded scenario. A recording has no code, so plugins come from the working folder, if allowed."""
     name, source = opening.scenario_name, opening.scenario_source
     scenario_source = structs.replace(make_source_from_code(source), name=name, path=name)
@@ -128,13 +134,17 @@ def _load_scenario(opening: Opening, model: str) -> Scenario:
     return replace(recorded, consensus=replace(recorded.consensus, plugin=variant.plugin))
 
 
-def _build_office(opening: Opening, scenario: Scenario, recorded_keys: "_RecordedSigner") -> Office:
+def _build_office(opening: RecordingHeader, scenario: Scenario, recorded_keys: "_RecordedSigner") -> Office:
     signers = dict.fromkeys((office.code for office in scenario.offices), recorded_keys)
     office_config = build_office_configs(scenario, signers, recorded_keys.verifier, None)[opening.office]
     if opening.keys:
         event_keys = unpacked_keys(opening.keys, KeyRing(recorded_keys, recorded_keys))
         office_config = replace(
-            office_config, keys=event_keys.began, renewals=event_keys.renewals, ring=event_keys.ring, schema=None
+            office_config,
+            keys=event_keys.initial_keys,
+            renewals=event_keys.renewals,
+            ring=event_keys.event_ring,
+            schema=None,
         )
         office_config = replace(
             office_config,
@@ -149,10 +159,10 @@ def _build_office(opening: Opening, scenario: Scenario, recorded_keys: "_Recorde
     office_config = configure_for_new_store(
         office_config, MODELS[scenario.consensus.model], opening.first_number, opening.store_height
     )
-    if not opening.votes:
+    if not opening.is_voting:
         office_config = replace(office_config, make_core=MODELS[scenario.consensus.model].learner)
     office_config = build_start_config(
-        office_config, scenario.seed, opening.life, [decode_stored_record(body) for body in opening.records]
+        office_config, scenario.seed, opening.start_number, [decode_stored_record(body) for body in opening.records]
     )
     return (
         DeferredExecutionOffice(office_config, opening.executes_after_us)
@@ -165,12 +175,14 @@ class _RecordedVerifier:
     """A verifier for one height that rejects exactly what the recorded one rejected."""
 
     def __init__(self, wrong: set[bytes], height: Height) -> None:
-        self._wrong = wrong
+        self._rejected_signatures = wrong
         self._height = height
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         """The recorded result."""
-        return digest_signature_check(self._height, office, purpose, statement, signature) not in self._wrong
+        return (
+            digest_signature_check(self._height, office, purpose, statement, signature) not in self._rejected_signatures
+        )
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
@@ -180,7 +192,7 @@ class _RecordedVerifier:
 
     def about(self, height: Height) -> "_RecordedVerifier":
         """The verifier for another height."""
-        return _RecordedVerifier(self._wrong, height)
+        return _RecordedVerifier(self._rejected_signatures, height)
 
 
 class _RecordedSigner:
@@ -188,18 +200,18 @@ class _RecordedSigner:
 
     def __init__(self, office: OfficeId) -> None:
         self.office = office
-        self._signed: deque[bytes] = deque()
-        self._wrong: set[bytes] = set()
-        self.verifier = _RecordedVerifier(self._wrong, 0)
+        self._signatures: deque[bytes] = deque()
+        self._rejected_signatures: set[bytes] = set()
+        self.verifier = _RecordedVerifier(self._rejected_signatures, 0)
 
-    def remember(self, step: Step) -> None:
+    def load_step(self, step: RecordedStep) -> None:
         """Load the signatures and rejections of the next step."""
-        self._signed.extend(step.signed)
-        self._wrong.update(step.wrong)
+        self._signatures.extend(step.signatures)
+        self._rejected_signatures.update(step.rejected_signatures)
 
     def sign(self, _purpose: str, _statement: bytes) -> Signature:
         """Return the next recorded signature; empty if none was made, which then shows as a difference."""
-        return Signature(self._signed.popleft() if self._signed else b"")
+        return Signature(self._signatures.popleft() if self._signatures else b"")
 
     def about(self, _height: Height) -> "_RecordedSigner":
         """Return this signer: the recorded signatures are in order, whatever their height."""

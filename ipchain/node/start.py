@@ -19,7 +19,7 @@ from ipchain.errors import ComputerError
 from ipchain.node.broker.errors import BrokerUnreachable
 from ipchain.node.broker.probe import SLOW_US, probe
 from ipchain.node.config import NodeConfig
-from ipchain.node.instances import Instances
+from ipchain.node.instances import InstanceNumbers
 from ipchain.node.log import Log
 from ipchain.node.node import Node
 from ipchain.node.peer_checks import ClockWasSet
@@ -79,18 +79,22 @@ async def _run_once(
     loop = asyncio.get_running_loop()
     thread = ThreadPoolExecutor(1, "store")
     opened, instances = await loop.run_in_executor(thread, _open, config, identity, is_new)
-    log.note("store-opened", found=opened.found.case.value, records=opened.sound, life=instances.current)
+    log.note("store-opened", found=opened.diagnosis.state.value, records=opened.intact_count, life=instances.current)
     may_close = True
     try:
         await _probe_broker(config, log)
-        if not opened.found.may_promise:
-            log.note("quarantine", found=str(opened.found))
+        if not opened.diagnosis.may_vote:
+            log.note("quarantine", found=str(opened.diagnosis))
         node = Node(config, opened, instances, thread, log)
         ready(node)
         await node.run()
     except StoreRolledBack as error:
         log.note(
-            "set-back", peer=error.proof.peer, heard=error.proof.heard, held=opened.store.last, why=error.proof.why
+            "set-back",
+            peer=error.proof.peer,
+            heard=error.proof.remembered_record_count,
+            held=opened.store.record_count,
+            why=error.proof.reason,
         )
         may_close = False  # a store that cannot be marked has failed
         await loop.run_in_executor(thread, opened.store.mark_rolled_back, str(error))
@@ -107,8 +111,8 @@ async def _run_once(
             f"({get_edition(config.scenario.law)}) and rules; use the consortium file that this ledger began with"
         )
         renewals = config.keys.renewals if config.keys else ()
-        if renewals and renewals[-1].after < error.height:
-            after = renewals[-1].after
+        if renewals and renewals[-1].after_height < error.height:
+            after = renewals[-1].after_height
             why = (
                 f"the consortium file changes a key after block {after}; if the ledger was longer by then, "
                 f"{CORRECT_HEIGHT_ADVICE.format('LAST-BLOCK')}. Otherwise, {why}"
@@ -129,7 +133,7 @@ async def _run_once(
     log.note("stopped")
 
 
-def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[OpenedStore, Instances]:  # noqa: FBT001 - by place, for an executor
+def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[OpenedStore, InstanceNumbers]:  # noqa: FBT001 - by place, for an executor
     def reach(failpoint_name: str) -> None:
         if config.failpoint is not None:
             config.failpoint.reach(failpoint_name)
@@ -137,10 +141,10 @@ def _open(config: NodeConfig, identity: StoreIdentity, is_new: bool) -> tuple[Op
     reach("before-open-store")
     if is_new:
         create_store(config.folder, identity)
-    opened = open_store(config.folder, identity, with_records=config.recordings is not None)
+    opened = open_store(config.folder, identity, with_records=config.recordings_folder is not None)
     reach("after-open-store")
     reach("before-count-life")
-    instances = Instances(config.folder)
+    instances = InstanceNumbers(config.folder)
     reach("after-count-life")
     return opened, instances
 

@@ -12,11 +12,11 @@ from typing import Final, Literal, NamedTuple
 
 from ipchain.errors import ComputerError
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.broker.expiry import RENEWAL_ADVICE, Expiry
+from ipchain.node.broker.expiry import RENEWAL_ADVICE, CertificateExpiry
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.listening import ACCEPTS_PER_TURN, ConnectionLimiter, extend_backlog, stop_listening
 from ipchain.node.mqtt.port import MqttPort
-from ipchain.recovery.restart import State
+from ipchain.recovery.restart import RestartState
 
 Labels = Mapping[str, str]
 
@@ -48,10 +48,14 @@ def collect_node_metrics(
     def single(value: int) -> tuple[tuple[Labels, int]]:
         return ((_NO_LABELS, value),)
 
-    refused = [({"reason": reason, "peer": peer or ""}, count) for (reason, peer), count in port.refused.items()]
-    dropped = [({"peer": peer, "class": traffic.value}, count) for (peer, traffic), count in port.dropped.items()]
+    refused = [
+        ({"reason": reason, "peer": peer or ""}, count) for (reason, peer), count in port.rejected_frame_counts.items()
+    ]
+    dropped = [
+        ({"peer": peer, "class": traffic.value}, count) for (peer, traffic), count in port.inbox_drop_counts.items()
+    ]
     event_counts = [({"event": kind}, count) for kind, count in events.items()]
-    unsendable = [({"kind": kind}, count) for kind, count in port.unsendable.items()]
+    unsendable = [({"kind": kind}, count) for kind, count in port.unsendable_counts.items()]
     return (
         PrometheusMetric("height", "gauge", "Blocks on the ledger of this office.", single(status.height)),
         PrometheusMetric("round", "gauge", "Term or view of its core.", single(status.round)),
@@ -66,14 +70,16 @@ def collect_node_metrics(
         PrometheusMetric(
             "deposits_whole", "gauge", "0 while a deposit is missing or damaged.", single(not status.deposits)
         ),
-        PrometheusMetric("keeps_up", "gauge", "0 while overloaded.", single(port.keeps_up)),
-        PrometheusMetric("echo_us", "gauge", "Round trip to the broker in microseconds.", single(port.round_us)),
-        PrometheusMetric("waiting_messages", "gauge", "Messages that wait to be dealt with.", single(port.waiting)),
-        PrometheusMetric("connections_total", "counter", "How often it connected.", single(port.connections)),
+        PrometheusMetric("keeps_up", "gauge", "0 while overloaded.", single(port.is_keeping_up)),
+        PrometheusMetric("echo_us", "gauge", "Round trip to the broker in microseconds.", single(port.round_trip_us)),
+        PrometheusMetric("waiting_messages", "gauge", "Messages that wait to be dealt with.", single(port.inbox_size)),
+        PrometheusMetric("connections_total", "counter", "How often it connected.", single(port.connection_count)),
         PrometheusMetric("events_total", "counter", "What happened, by kind of event.", event_counts),
         PrometheusMetric("refused_frames_total", "counter", "Rejected frames, by reason and sender.", refused),
         PrometheusMetric("dropped_messages_total", "counter", "Messages dropped from a full inbox.", dropped),
-        PrometheusMetric("unsaid_frames_total", "counter", "Frames dropped from a full outbox.", single(port.unsaid)),
+        PrometheusMetric(
+            "unsaid_frames_total", "counter", "Frames dropped from a full outbox.", single(port.outbox_drop_count)
+        ),
         PrometheusMetric("unsendable_messages_total", "counter", "Messages beyond the limits of the wire.", unsendable),
     )
 
@@ -85,7 +91,10 @@ def format_prometheus(metrics: Iterable[PrometheusMetric]) -> str:
 
 def describe_health_problem(status: NodeStatus) -> str:
     """Say why the office is unhealthy; empty if it is healthy."""
-    if status.certificate_expires_s and (expiry := Expiry.at_second(status.certificate_expires_s)).has_passed:
+    if (
+        status.certificate_expires_s
+        and (expiry := CertificateExpiry.from_timestamp(status.certificate_expires_s)).has_passed
+    ):
         return f"its TLS certificate {expiry}; {RENEWAL_ADVICE}, and copy the new one to the office"
     if status.disagreement:
         return status.disagreement
@@ -96,7 +105,7 @@ def describe_health_problem(status: NodeStatus) -> str:
     if status.hears and not status.is_heard and not status.keyless:
         peers = ", ".join(status.unheard_by)
         return f"it is connected, but not heard by {peers}: they are down or cut off, or reject its messages"
-    if status.role == State.ASKING:
+    if status.role == RestartState.ASKING:
         return "it waits for its peers to confirm that its store is up to date"
     if not status.may_vote:
         return f"it is in quarantine: its store was found {status.found}"
@@ -137,13 +146,16 @@ _REASONS: Final = {
 
 
 class StatusPage:
-    """`figures` returns the metrics as text, `ailment` why the office is unhealthy; `fail` receives any bug."""
+    """Serves `/metrics` and `/health`.
+
+    `figures` returns the metrics as text, `ailment` why the office is unhealthy; `fail` receives any bug.
+    """
 
     def __init__(
         self, figures: Callable[[], str], ailment: Callable[[], str], fail: Callable[[BaseException], None]
     ) -> None:
-        self._figures = figures
-        self._ailment = ailment
+        self._format_metrics = figures
+        self._describe_health_problem = ailment
         self._fail = fail
         self._connections = ConnectionLimiter(_MAX_CLIENTS)
         self._server: asyncio.Server | None = None
@@ -168,11 +180,11 @@ class StatusPage:
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Answer one request and close the connection."""
-        self._connections.use(writer.transport)
+        self._connections.mark_active(writer.transport)
         try:
             async with asyncio.timeout(_TIMEOUT_S):
                 request_head = await reader.readuntil(b"\r\n\r\n")
-                status, content_type, body = self.answer(request_head.decode("latin-1"))
+                status, content_type, body = self.build_response(request_head.decode("latin-1"))
                 content = body.encode()
                 head = (
                     f"HTTP/1.1 {status} {_REASONS[status]}\r\nContent-Type: {content_type}\r\n"
@@ -186,10 +198,10 @@ class StatusPage:
         except Exception as error:  # noqa: BLE001 - whatever else it is, it is our bug
             self._fail(error)
         finally:
-            self._connections.forget(writer.transport)
+            self._connections.release(writer.transport)
             writer.close()
 
-    def answer(self, request_head: str) -> tuple[int, str, str]:
+    def build_response(self, request_head: str) -> tuple[int, str, str]:
         """Return the status, content type and content of the response to a request."""
         request_line, *header_lines = request_head.split("\r\n")
         words = request_line.split(" ")
@@ -204,9 +216,9 @@ class StatusPage:
         if words[0] != "GET":
             return 405, _TEXT, "this page can only be read\n"
         if words[1] == "/metrics":
-            return 200, _TEXT, self._figures()
+            return 200, _TEXT, self._format_metrics()
         if words[1] == "/health":
-            problem = self._ailment()
+            problem = self._describe_health_problem()
             return (
                 (503 if problem else 200),
                 "application/json",

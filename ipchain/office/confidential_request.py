@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from ipchain.encoding import encode
-from ipchain.identity.confidential import DepositContents, Fingerprint, Opening, Terms, TextCipher
+from ipchain.identity.confidential import DepositContents, DepositFingerprint, DepositTerms, Opening, TextCipher
 from ipchain.ledger.transaction import Endorsements
 from ipchain.names import OfficeId
 from ipchain.office.endorsements import Endorsed
@@ -35,7 +35,7 @@ class ConfidentialRequest(Struct, frozen=True, array_like=True, tag=12):
 class DepositRequest(ConfidentialRequest, frozen=True, array_like=True, tag=424):
     """A request whose text stays off the ledger. `code` is its access code, if `terms` say that it has one."""
 
-    terms: Terms
+    terms: DepositTerms
     code: str = ""
 
 
@@ -68,7 +68,9 @@ def deposit_request(
 ) -> DepositRequest:
     """Build the request for an action that deposits a text."""
     lengths = [(term.years, term.months, term.days) if term else None for term in (release, erase_after)]
-    return DepositRequest(*encode_action(action), tuple(readers), text, Terms(lengths[0], lengths[1], bool(code)), code)
+    return DepositRequest(
+        *encode_action(action), tuple(readers), text, DepositTerms(lengths[0], lengths[1], bool(code)), code
+    )
 
 
 def seal_confidential_request(
@@ -88,8 +90,8 @@ def _seal_text(request: ConfidentialRequest, reference: str, cipher: TextCipher,
     bound_to = encode_binding(cipher.office, reference, request.verb, request.action)
     if not isinstance(request, DepositRequest):
         return ConfidentialAction(request.verb, request.action, cipher.seal(bound_to, request.readers, request.text))
-    contents = DepositContents(Opening(request.text, cipher.salt()), request.code)
+    contents = DepositContents(Opening(request.text, cipher.generate_salt()), request.code)
     if is_new:
         contents = cipher.vault.setdefault((cipher.office, reference), contents)
-    fingerprint = Fingerprint(cipher.commit(bound_to, contents.opening), request.readers, request.terms)
+    fingerprint = DepositFingerprint(cipher.commit(bound_to, contents.opening), request.readers, request.terms)
     return ConfidentialAction(request.verb, request.action, fingerprint)

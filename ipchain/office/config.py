@@ -12,14 +12,14 @@ from msgspec import Struct, field
 from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.errors import invariant
 from ipchain.governance.constitution import Constitution
-from ipchain.governance.settings import FIRST_SETTINGS, LedgerSettings
-from ipchain.identity.key_history import KeyHistory, Renewal
+from ipchain.governance.settings import INITIAL_SETTINGS, LedgerSettings
+from ipchain.identity.key_history import KeyHistory, KeyRenewal
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Roster
 from ipchain.interop.link import Link
-from ipchain.ledger.chain import BuiltBlocks
+from ipchain.ledger.chain import BlockCache
 from ipchain.ledger.key_registry import NextEpoch
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.history import Archive
@@ -49,10 +49,10 @@ class SharedExecution(Struct):
     """
 
     executions: SharedExecutions = field(default_factory=SharedExecutions)
-    blocks: BuiltBlocks = {}
+    blocks: BlockCache = {}
     evicted_below: Height = 0
 
-    def make_room(self, height: Height) -> None:
+    def evict_if_full(self, height: Height) -> None:
         """Evict early if there are too many results. Call it when an office has committed the block at `height`."""
         if len(self.executions.rights) > MAX_SHARED_RESULTS and height - BLOCKS_KEPT_WHEN_FULL > self.evicted_below:
             self.evict(height - BLOCKS_KEPT_WHEN_FULL)
@@ -106,7 +106,7 @@ class OfficeConfig(Struct, frozen=True):
     shared: SharedExecution | None = None
     next_epoch: NextEpoch | None = None
     keys: KeyHistory | None = None
-    renewals: Sequence[Renewal] = ()
+    renewals: Sequence[KeyRenewal] = ()
     ring: KeyRing | None = None
     consensus_ring: KeyRing | None = None
     archive: Archive | None = None
@@ -118,11 +118,11 @@ class OfficeConfig(Struct, frozen=True):
     trusts_members: bool = False
     links: tuple[Link, ...] = ()
     courts: Mapping[OfficeId, OfficeId] = {}
-    settings: LedgerSettings = FIRST_SETTINGS
+    settings: LedgerSettings = INITIAL_SETTINGS
     schema: int | None = None
     reports_blocks: bool = False
 
-    def changing_ring(self, role: KeyRole) -> KeyRing:
+    def get_ring(self, role: KeyRole) -> KeyRing:
         """Return the ring of event or consensus keys. The office's keys must be changeable."""
         ring = self.consensus_ring if role is KeyRole.CONSENSUS else self.ring
         invariant(ring is not None, "desk.keys-change", office=self.me, role=role.value)

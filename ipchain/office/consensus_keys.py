@@ -43,35 +43,35 @@ _MESSAGE_KINDS: Final = {
 class ConsensusKeys:
     """The signer and verifier of protocol messages. They are the configured ones if consensus keys cannot change."""
 
-    __slots__ = ("_first", "_signer", "keys", "signer", "verifier")
+    __slots__ = ("_initial_verifier", "_signer", "keys", "signer", "verifier")
 
     def __init__(self, config: OfficeConfig, keys: KeyRegistry) -> None:
         ring = config.consensus_ring
-        self._first = config.verifier
+        self._initial_verifier = config.verifier
         self.keys = keys
         self._signer = None if ring is None else ConsensusSigner(config.me, ring, keys)
         self.signer: Signer = self._signer or config.signer
         self.verifier: Verifier = config.verifier if ring is None else ConsensusVerifier(config.verifier, keys)
 
-    def wrap_core(self, core: HaltingCore) -> "HaltingCore | KeyedCore":
+    def wrap_core(self, core: HaltingCore) -> "HaltingCore | KeyGatedCore":
         """Wrap the core so that it sends messages only while the office has a key."""
-        return core if self._signer is None else KeyedCore(core, self)
+        return core if self._signer is None else KeyGatedCore(core, self)
 
     def trace_vote_keys(self, height: Height, batch: Batch, proof: Proof | None, epochs: Epochs) -> Sequence[Effect]:
         """Report the keys of the votes that decided a block. It matters once a consensus key has changed."""
-        keys_used = KeyRecordingVerifier(self._first, self.keys)
+        keys_used = KeyRecordingVerifier(self._initial_verifier, self.keys)
         if not proves(
             proof, height - epochs.find_base_height(height), batch.digest, epochs.roster.at(height - 1), keys_used
         ):
             return NOTHING
-        keys = tuple((office, key.hex()) for office, key in sorted(keys_used.seen.items()))
+        keys = tuple((office, key.hex()) for office, key in sorted(keys_used.signing_keys.items()))
         return (Observe(VotesCounted(self.signer.office, height, keys)),)
 
-    def without_unsigned(self, effects: Sequence[Effect]) -> Sequence[Effect]:
+    def drop_unsigned(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Drop the messages that peers would reject because the office has no valid key."""
         if self._signer is None or self._signer.has_key:
             return effects
-        has_next_key = self._signer.newest() is not None
+        has_next_key = self._signer.find_newest_signer() is not None
         return [
             effect
             for effect in effects
@@ -85,7 +85,7 @@ def _is_unsigned(message: Message) -> bool:
     return kind is not None and bool(kind.signature) and field_of(message, kind.signature) == UNSIGNED
 
 
-class KeyedCore:
+class KeyGatedCore:
     """A core whose messages leave only while its office has a key."""
 
     __slots__ = ("_consensus_keys", "_core")
@@ -96,16 +96,16 @@ class KeyedCore:
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start the core."""
-        return self._consensus_keys.without_unsigned(self._core.start(now))
+        return self._consensus_keys.drop_unsigned(self._core.start(now))
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """Tell the core about new entries or new members."""
-        return self._consensus_keys.without_unsigned(self._core.request(now))
+        return self._consensus_keys.drop_unsigned(self._core.request(now))
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Handle a message."""
         effects = self._core.receive(now, sender, message)
-        return self._consensus_keys.without_unsigned(effects) if effects else NOTHING
+        return self._consensus_keys.drop_unsigned(effects) if effects else NOTHING
 
     def fast_path(self, fallback: Receive) -> Receive:
         """Return the core's own fast path, which sends no messages and so needs no filter."""
@@ -113,11 +113,11 @@ class KeyedCore:
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle an expired timer."""
-        return self._consensus_keys.without_unsigned(self._core.timeout(now, timer))
+        return self._consensus_keys.drop_unsigned(self._core.timeout(now, timer))
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
         """Ask the core to confirm that this copy is up to date."""
-        return self._consensus_keys.without_unsigned(self._core.confirm(now, reference))
+        return self._consensus_keys.drop_unsigned(self._core.confirm(now, reference))
 
     @property
     def status(self) -> CoreStatus:
@@ -128,7 +128,7 @@ class KeyedCore:
 def find_changed_consensus_keys(state_events: Sequence[StateEvent], keys: KeyRegistry) -> Mapping[OfficeId, bytes]:
     """Return the consensus keys that a block changed, valid from the next epoch. Empty bytes mean no key."""
     return {
-        event.change.office: keys.consensus_key(event.change.office, event.from_height) or b""
+        event.change.office: keys.get_consensus_key(event.change.office, event.from_height) or b""
         for event in state_events
         if isinstance(event, KeyChangeApplied) and event.change.role is KeyRole.CONSENSUS
     }

@@ -22,11 +22,11 @@ EXECUTE_TIMER: Final = "office:execute"
 class DeferredExecutionOffice(Office):
     """An office that executes commits late. `after_us` is how long execution waits for the reply to be sent."""
 
-    __slots__ = ("_after_us", "_deferred")
+    __slots__ = ("_deferred_effects", "_execution_delay_us")
 
     def __init__(self, config: OfficeConfig, after_us: Micros) -> None:
-        self._after_us = after_us
-        self._deferred: Sequence[Effect] = NOTHING
+        self._execution_delay_us = after_us
+        self._deferred_effects: Sequence[Effect] = NOTHING
         """A commit and the effects that follow it."""
         super().__init__(config)
 
@@ -61,12 +61,12 @@ class DeferredExecutionOffice(Office):
         # Timers and messages that follow the commit must not be delayed.
         if Persist not in kinds[:commit_index] or not {Commit, Observe}.issuperset(kinds[commit_index:]):
             return effects
-        self._deferred = effects[commit_index:]
-        return [*effects[:commit_index], SetTimer(EXECUTE_TIMER, self._after_us)]
+        self._deferred_effects = effects[commit_index:]
+        return [*effects[:commit_index], SetTimer(EXECUTE_TIMER, self._execution_delay_us)]
 
     def _run_deferred(self, now: Micros) -> Sequence[Effect]:
         """Apply the deferred effects."""
-        if not self._deferred:
+        if not self._deferred_effects:
             return NOTHING
-        effects, self._deferred = self._deferred, NOTHING
+        effects, self._deferred_effects = self._deferred_effects, NOTHING
         return self._execute_commits(now, effects)

@@ -15,8 +15,8 @@ from msgspec import Struct
 
 from ipchain.identity.confidential import (
     DepositContents,
+    DepositFingerprint,
     DepositKey,
-    Fingerprint,
     Opening,
     TextCipher,
     UnreadableReason,
@@ -55,19 +55,19 @@ def read_confidential(
     bound = None if entry is None else find_confidential_contents(entry)
     if entry is None or bound is None:
         return NO_CONTENTS
-    if isinstance(bound.contents, Fingerprint):
+    if isinstance(bound.contents, DepositFingerprint):
         opened: Opening | UnreadableReason | Withheld = _read_from_vault(office, cipher, (entered_by, reference), code)
-        if isinstance(opened, Opening) and not cipher.fits(bound.about, bound.contents, opened):
+        if isinstance(opened, Opening) and not cipher.matches_commitment(bound.binding, bound.contents, opened):
             return "not-as-committed"
     else:
-        opened = cipher.open(bound.about, bound.contents)
+        opened = cipher.open(bound.binding, bound.contents)
     return Disclosure(entry, opened) if isinstance(opened, Opening) else opened
 
 
 def erase_due(office: Office, cipher: TextCipher, today: date = date.min) -> int:
     """Delete the contents that are erased by the ledger's day, or by `today`. Returns how many the office had."""
     registers = office.registers
-    due_keys = dict.fromkeys(registers.deposits.take_due(max(today, registers.today)))
+    due_keys = dict.fromkeys(registers.deposits.take_due_deletions(max(today, registers.today)))
     stored_keys = [key for key in due_keys if key in cipher.vault]
     for key in stored_keys:
         del cipher.vault[key]
@@ -79,7 +79,7 @@ def erase_unentered(office: Office, cipher: TextCipher) -> None:
     for entered_by, reference in list(cipher.vault):
         if (
             entered_by == cipher.office
-            and not office.knows(reference)
+            and not office.knows_reference(reference)
             and (entered_by, reference) not in office.registers.deposits
         ):
             del cipher.vault[entered_by, reference]
@@ -122,12 +122,14 @@ def check_disclosure(
     local_entry = find_confidential_entry(office, *key)
     deposit = office.registers.deposits.get(key)
     # Of another ledger's deposit the office has only the commitment, which binds the entry's action too.
-    is_copied = isinstance(bound.contents, Fingerprint) and deposit and deposit.commitment == bound.contents.commitment
+    is_copied = (
+        isinstance(bound.contents, DepositFingerprint) and deposit and deposit.commitment == bound.contents.commitment
+    )
     if not (local_entry.body == disclosure.entry.body if local_entry else is_copied):
         return NO_CONTENTS
-    if not cipher.fits(bound.about, bound.contents, disclosure.opening):
+    if not cipher.matches_commitment(bound.binding, bound.contents, disclosure.opening):
         return "another-text"
-    if not isinstance(bound.contents, Fingerprint):
+    if not isinstance(bound.contents, DepositFingerprint):
         return ""
     fault = _find_withholding_reason(office, cipher, key)
     if keep and fault is None:

@@ -45,7 +45,7 @@ class Endorsed(Struct, frozen=True, array_like=True, tag=442):
     payload: bytes
     endorsements: Endorsements
 
-    def signed_by(self, office: OfficeId, signature: bytes) -> "Endorsed":
+    def with_signature(self, office: OfficeId, signature: bytes) -> "Endorsed":
         """Return the request with this signature added, replacing an earlier one of the same office."""
         signatures = dict(self.endorsements) | {office: signature}
         return Endorsed(self.verb, self.payload, tuple(sorted(signatures.items())))
@@ -70,7 +70,7 @@ def encode_endorsed_statement(office: OfficeId, reference: str, verb: str, paylo
     return encode((office, reference, verb, payload if envelope is None else envelope.action))
 
 
-class Endorsers:
+class EndorsementCounter:
     """Counts the offices that endorsed a request, and remembers the requests whose endorsements are used up."""
 
     __slots__ = ("_keys", "_spent", "_verifier")
@@ -90,7 +90,7 @@ class Endorsers:
             verifier = self._verifier.about(height)
             # Verify one signature per office, so that an entry cannot cause more work.
             for signer, signature in dict(request.endorsements).items():
-                if signer in eligible and self._keys.signed_at(
+                if signer in eligible and self._keys.verify_at_height(
                     height, verifier, signer, ENDORSEMENT_PURPOSE, message, signature
                 ):
                     signers.add(signer)

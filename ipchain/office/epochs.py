@@ -17,7 +17,7 @@ from typing import Final
 
 from ipchain.errors import invariant
 from ipchain.identity.key_changes import RotateKey
-from ipchain.identity.key_history import Renewal
+from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.roster import Membership, Roster
 from ipchain.ledger.key_registry import NextEpoch
 from ipchain.names import Height, OfficeId
@@ -26,23 +26,23 @@ from ipchain.names import Height, OfficeId
 class Epochs:
     """One office's roster, kept in step with its ledger. Without `next_epoch` the members never change."""
 
-    __slots__ = ("_base_heights", "_next_epoch", "of_core", "roster")
+    __slots__ = ("_base_heights", "_next_epoch", "core_roster", "roster")
 
-    def __init__(self, first: Membership, next_epoch: NextEpoch | None, renewals: Sequence[Renewal] = ()) -> None:
+    def __init__(self, first: Membership, next_epoch: NextEpoch | None, renewals: Sequence[KeyRenewal] = ()) -> None:
         key_changes = []
         for renewal in renewals:
             if renewal.begins_epoch:
-                change = renewal.signed.change
+                change = renewal.signed_change.change
                 new_key = change.new if isinstance(change, RotateKey) else b""
-                key_changes.append((renewal.after, change.office, new_key))
+                key_changes.append((renewal.after_height, change.office, new_key))
         self.roster: Final = Roster(first, key_changes)
-        self.of_core = self.roster
+        self.core_roster = self.roster
         """The roster as the consensus core sees it, with heights counted from the last refounding. Read-only."""
         self._next_epoch = next_epoch
         self._base_heights: list[Height] = [0]
 
     @property
-    def refounded_after(self) -> tuple[Height, ...]:
+    def refounding_heights(self) -> tuple[Height, ...]:
         """The height of each refounding: a block that replaced the members under the emergency clause."""
         return tuple(self._base_heights[1:])
 
@@ -50,7 +50,7 @@ class Epochs:
         """Return the height of the last refounding below `height`; 0 if there is none."""
         return max((base for base in self._base_heights if base < height), default=0)
 
-    def begins(self, height: Height) -> Height:
+    def find_epoch_start(self, height: Height) -> Height:
         """Return the first height of the epoch that a change in the block at `height` starts. Requires `next_epoch`."""
         assert self._next_epoch is not None
         base = self.find_base_height(height)
@@ -58,13 +58,13 @@ class Epochs:
 
     def refound(self, height: Height, members: tuple[OfficeId, ...]) -> None:
         """Let these members decide the blocks after `height`, and discard any changes that were under way."""
-        membership = self.roster.newest.seating(members)
+        membership = self.roster.newest.with_members(members)
         self.roster.drop_changes_from(height)
-        self.roster.change(height, membership)
-        self.of_core = Roster(membership)
+        self.roster.change_membership(height, membership)
+        self.core_roster = Roster(membership)
         self._base_heights.append(height)
 
-    def follow(
+    def record_membership(
         self,
         height: Height,
         members: tuple[OfficeId, ...],
@@ -77,18 +77,20 @@ class Epochs:
         """
         if self._next_epoch is None:
             return False
-        first_height = self.begins(height)
+        first_height = self.find_epoch_start(height)
         invariant(first_height > height, "seating.epochs-begin-later", height=height, begins=first_height)
 
         old_membership = self.roster.newest
-        membership = old_membership if set(members) == set(old_membership.offices) else old_membership.seating(members)
+        membership = (
+            old_membership if set(members) == set(old_membership.offices) else old_membership.with_members(members)
+        )
         for office, key in keys.items():
             if office in membership or office in others:
                 membership = membership.with_key(office, key)
         if membership is old_membership:
             return False
 
-        self.roster.change(first_height - 1, membership)
-        if self.of_core is not self.roster:
-            self.of_core.change(first_height - 1 - self._base_heights[-1], membership)
+        self.roster.change_membership(first_height - 1, membership)
+        if self.core_roster is not self.roster:
+            self.core_roster.change_membership(first_height - 1 - self._base_heights[-1], membership)
         return True

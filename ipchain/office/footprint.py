@@ -14,7 +14,7 @@ from ipchain.encoding import size_bytes
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
-from ipchain.trace.meter import Meter
+from ipchain.trace.meter import ByteMeter
 
 FRAME_HEADER: Final = Layout(">4sBBB8sIHHQQQI")
 """The fields of `node.wire.frame.Header`."""
@@ -42,7 +42,7 @@ _CELL_BYTES: Final = 6
 """A row's length, its number and its pointer."""
 
 
-class RecordSizes:
+class RecordSizeCache:
     """Caches the encoded size of the last record of each type.
 
     Offices that agree store equal records at about the same time, so only the first of these needs encoding.
@@ -53,7 +53,7 @@ class RecordSizes:
     def __init__(self) -> None:
         self._last_by_type: dict[type[Record], tuple[Record, int]] = {}
 
-    def of(self, record: Record) -> int:
+    def measure(self, record: Record) -> int:
         """Return the size of the record's encoding, in bytes."""
         cached = self._last_by_type.get(type(record))
         if cached is None or cached[0] != record:
@@ -62,12 +62,12 @@ class RecordSizes:
         return cached[1]
 
 
-class StoreSize:
+class StoreGrowthTracker:
     """Records the growth of one office's store on a meter. Each record has a row in `records` and one in `seals`."""
 
     __slots__ = ("_free_bytes", "_meter", "_office")
 
-    def __init__(self, meter: Meter, office: OfficeId) -> None:
+    def __init__(self, meter: ByteMeter, office: OfficeId) -> None:
         self._meter = meter
         self._office = office
         self._free_bytes = _LEAF_BYTES
@@ -104,7 +104,7 @@ class StoreSize:
         self._meter.add_all(moments, self._office, growth_bytes)
 
 
-def measure_store_growth(meter: Meter | None, office: OfficeId, records: Sequence[Record], end: Micros) -> None:
+def measure_store_growth(meter: ByteMeter | None, office: OfficeId, records: Sequence[Record], end: Micros) -> None:
     """Record on the meter how the store grew during a live run that is over.
 
     Each record is counted at the time of the next block, and those after the last block at the time of that block.
@@ -112,7 +112,7 @@ def measure_store_growth(meter: Meter | None, office: OfficeId, records: Sequenc
     if meter is None:
         return
 
-    store_size = StoreSize(meter, office)
+    store_size = StoreGrowthTracker(meter, office)
     block_times = (record.header.time for record in records if type(record) is BlockRecord)
     now = next(block_times, 0)
     for record in records:

@@ -16,14 +16,14 @@ from msgspec import Struct
 from ipchain.consensus.core import Proof, Record
 from ipchain.errors import invariant
 from ipchain.ledger.block import Batch, Block
-from ipchain.ledger.chain import BuiltBlocks, Chain
+from ipchain.ledger.chain import BlockCache, Chain
 from ipchain.names import Digest, Height
 from ipchain.office.messages import BlockRecord
 
-HELD_ENTRIES: Final = 256
+MIN_ENTRIES_IN_MEMORY: Final = 256
 """With an archive, between this many entries and twice as many stay in memory. Each block counts as one more."""
 
-HELD_BLOCKS: Final = 64
+MIN_BLOCKS_IN_MEMORY: Final = 64
 """At least this many blocks stay in memory, so that a peer that is slightly behind causes no disk reads."""
 
 
@@ -45,7 +45,7 @@ class DecidedBlocks:
 
     __slots__ = ("_archive", "_entries_in_memory", "_proofs", "chain", "height")
 
-    def __init__(self, built: BuiltBlocks | None = None, archive: Archive | None = None) -> None:
+    def __init__(self, built: BlockCache | None = None, archive: Archive | None = None) -> None:
         self.chain = Chain(built=built, older=self._read_archived_block)
         self.height: Height = 0
         """The height of the last committed block. Read-only."""
@@ -53,7 +53,7 @@ class DecidedBlocks:
         self._proofs: deque[Proof | None] = deque()
         """The proofs of the blocks in memory."""
         self._entries_in_memory = 0
-        """The number of entries in memory, counted as for `HELD_ENTRIES`; 0 without an archive."""
+        """The number of entries in memory, counted as for `MIN_ENTRIES_IN_MEMORY`; 0 without an archive."""
 
     def add(self, block: Block, proof: Struct | None) -> None:
         """Append a block that was read from disk, with its proof."""
@@ -71,7 +71,7 @@ class DecidedBlocks:
         """Return the batch and proof at a height; 1 <= height <= self.height."""
         depth = self.height - height
         if depth < len(self._proofs):
-            return self.chain.at(height).batch, self._proofs[-1 - depth]
+            return self.chain.get_block(height).batch, self._proofs[-1 - depth]
         record = self._read_archived_record(height)
         return record.batch, record.proof
 
@@ -82,15 +82,19 @@ class DecidedBlocks:
         if self._archive is None:
             return
         self._entries_in_memory += _count_entries(block)
-        if self._entries_in_memory > 2 * HELD_ENTRIES and len(self._proofs) > 2 * HELD_BLOCKS:
+        if self._entries_in_memory > 2 * MIN_ENTRIES_IN_MEMORY and len(self._proofs) > 2 * MIN_BLOCKS_IN_MEMORY:
             self._evict(min(self._archive.height, self.height - 1))
 
     def _evict(self, max_height: Height) -> None:
         """Drop the oldest blocks from memory until the limits are met, but none above `max_height`."""
         height = self.height - len(self._proofs)
-        while self._entries_in_memory > HELD_ENTRIES and len(self._proofs) > HELD_BLOCKS and height < max_height:
+        while (
+            self._entries_in_memory > MIN_ENTRIES_IN_MEMORY
+            and len(self._proofs) > MIN_BLOCKS_IN_MEMORY
+            and height < max_height
+        ):
             height += 1
-            self._entries_in_memory -= _count_entries(self.chain.at(height))
+            self._entries_in_memory -= _count_entries(self.chain.get_block(height))
             self._proofs.popleft()
         self.chain.evict(height)
 

@@ -61,19 +61,19 @@ class Mempool:
 
     __slots__ = (
         "_capacity",
-        "_early",
+        "_committed_digests",
+        "_early_entries",
+        "_is_local_key_verified",
         "_keys",
+        "_local_entries",
         "_me",
         "_noted_day",
-        "_own",
-        "_own_key_verified",
-        "_own_settled_set",
-        "_ready",
-        "_settled",
+        "_private_committed_set",
+        "_unproposed",
         "_verifier",
         "_waiting",
-        "newest_committed_since",
-        "note_for",
+        "create_date_note",
+        "latest_committed_admission_at",
     )
 
     def __init__(
@@ -90,20 +90,20 @@ class Mempool:
         self._capacity = capacity
         self._waiting: dict[Digest, tuple[Micros, SignedTransaction]] = {}
         """Entries with the moment of their admission, the oldest first."""
-        self._own: dict[Digest, SignedTransaction] = {}
+        self._local_entries: dict[Digest, SignedTransaction] = {}
         """The waiting entries of this office, so that a retransmission need not scan all others."""
-        self._ready: dict[Digest, SignedTransaction] = {}
+        self._unproposed: dict[Digest, SignedTransaction] = {}
         """The waiting entries that are not proposed yet."""
-        self._early: dict[Digest, SignedTransaction] = {}
+        self._early_entries: dict[Digest, SignedTransaction] = {}
         """Entries signed with a key that is not on this replica's ledger yet."""
         own_settled_set = DigestSet()
-        self._own_settled_set = own_settled_set if settled is None else None
-        self._settled: Container[Digest] = own_settled_set if settled is None else settled
-        self._own_key_verified = False
+        self._private_committed_set = own_settled_set if settled is None else None
+        self._committed_digests: Container[Digest] = own_settled_set if settled is None else settled
+        self._is_local_key_verified = False
         """True once the verifier has accepted a signature of this office."""
-        self.newest_committed_since: Micros | None = None
+        self.latest_committed_admission_at: Micros | None = None
         """The latest admission time of any entry committed since this attribute was last reset to None."""
-        self.note_for: Callable[[Micros, Iterable[SignedTransaction]], SignedTransaction | None] = _no_note
+        self.create_date_note: Callable[[Micros, Iterable[SignedTransaction]], SignedTransaction | None] = _no_note
         """Returns the note of today's date that must precede these entries in a batch, if any (see `new_day`)."""
         self._noted_day = 0
         """The date of a note that filled the last batch alone, or 0. The next batch needs no second such note."""
@@ -117,7 +117,7 @@ class Mempool:
         `is_proven` skips the checks of signature and key.
         """
         digest = entry.digest
-        if digest in self._waiting or digest in self._settled:
+        if digest in self._waiting or digest in self._committed_digests:
             return KNOWN
         if len(entry.body) > MAX_BODY_BYTES:
             return TOO_LONG
@@ -133,45 +133,45 @@ class Mempool:
                 fault = self._check_key(entry)
         if fault:
             if fault == KEY_UNKNOWN:
-                self._early[digest] = entry
-                if len(self._early) > MAX_EARLY_ENTRIES:
-                    del self._early[next(iter(self._early))]
+                self._early_entries[digest] = entry
+                if len(self._early_entries) > MAX_EARLY_ENTRIES:
+                    del self._early_entries[next(iter(self._early_entries))]
             return fault
         if len(self._waiting) >= self._capacity:
             return FULL
 
         self._waiting[digest] = (now, entry)
-        self._ready[digest] = entry
+        self._unproposed[digest] = entry
         if entry.content.office == self._me:
-            self._own[digest] = entry
+            self._local_entries[digest] = entry
         return NEW
 
-    def admit_own(self, now: Micros, entry: SignedTransaction) -> str:
+    def admit_local(self, now: Micros, entry: SignedTransaction) -> str:
         """Add an entry that this office just signed. Return the same codes as `admit`.
 
         Only the first signature is verified, because the consortium may list another key. Verifying every one would
         cost more than signing.
         """
-        result = self.admit(now, entry, is_proven=self._own_key_verified)
-        self._own_key_verified = self._own_key_verified or result == NEW
+        result = self.admit(now, entry, is_proven=self._is_local_key_verified)
+        self._is_local_key_verified = self._is_local_key_verified or result == NEW
         return result
 
-    def settle(self, batch: Batch) -> None:
+    def remove_committed(self, batch: Batch) -> None:
         """Remove the entries of a committed batch."""
         entries: Iterable[SignedTransaction] = batch.entries
-        if self._own_settled_set is None and len(self._waiting) + _SCAN_MARGIN < len(batch.entries):
+        if self._private_committed_set is None and len(self._waiting) + _SCAN_MARGIN < len(batch.entries):
             entries = [entry for digest, (_, entry) in self._waiting.items() if digest in batch.entry_digests]
-            self.newest_committed_since = _NEVER_ADMITTED[0]
+            self.latest_committed_admission_at = _NEVER_ADMITTED[0]
 
         for entry in entries:
             digest = entry.digest
-            if self._own_settled_set is not None:
-                self._own_settled_set.add(digest)
+            if self._private_committed_set is not None:
+                self._private_committed_set.add(digest)
             admitted_at, _ = self._waiting.pop(digest, _NEVER_ADMITTED)
-            self._ready.pop(digest, None)
-            self._own.pop(digest, None)
-            if self.newest_committed_since is None or admitted_at > self.newest_committed_since:
-                self.newest_committed_since = admitted_at
+            self._unproposed.pop(digest, None)
+            self._local_entries.pop(digest, None)
+            if self.latest_committed_admission_at is None or admitted_at > self.latest_committed_admission_at:
+                self.latest_committed_admission_at = admitted_at
 
     def drop_invalid(self) -> tuple[tuple[SignedTransaction, str], ...]:
         """Remove the entries whose key is no longer valid, and return each with the reason."""
@@ -179,20 +179,20 @@ class Mempool:
         dropped = tuple((entry, fault) for entry, fault in faults if fault)
         for entry, _ in dropped:
             del self._waiting[entry.digest]
-            self._ready.pop(entry.digest, None)
-            self._own.pop(entry.digest, None)
+            self._unproposed.pop(entry.digest, None)
+            self._local_entries.pop(entry.digest, None)
         return dropped
 
-    def admit_early(self, now: Micros) -> bool:
+    def retry_early_entries(self, now: Micros) -> bool:
         """After a key change, retry the entries that arrived before their key. Return whether any was admitted."""
-        early_entries = self._early
-        self._early = {}
+        early_entries = self._early_entries
+        self._early_entries = {}
         admissions = [self.admit(now, entry) for entry in early_entries.values()]
         return NEW in admissions
 
-    def is_settled(self, entry: SignedTransaction) -> bool:
+    def is_committed(self, entry: SignedTransaction) -> bool:
         """Return whether this replica has committed a block with the entry."""
-        return entry.digest in self._settled
+        return entry.digest in self._committed_digests
 
     def still_waiting(self, entry: SignedTransaction) -> bool:
         """Return whether the entry is still in the mempool; the same as `is_waiting`."""
@@ -202,29 +202,29 @@ class Mempool:
         """Return whether the entry is admitted and not yet committed."""
         return entry.digest in self._waiting
 
-    def waiting_since(self, entry: SignedTransaction) -> Micros:
+    def get_admission_time(self, entry: SignedTransaction) -> Micros:
         """Return the time at which this waiting entry was admitted."""
         return self._waiting[entry.digest][0]
 
-    def oldest_own(self) -> SignedTransaction | None:
-        """Return the oldest of the entries that `own` lists; None if there is none."""
-        return next(iter(self._own.values()), None)
+    def get_oldest_local_entry(self) -> SignedTransaction | None:
+        """Return the oldest of `list_local_entries`; None if there is none."""
+        return next(iter(self._local_entries.values()), None)
 
-    def own(self) -> tuple[SignedTransaction, ...]:
+    def list_local_entries(self) -> tuple[SignedTransaction, ...]:
         """Return this office's own uncommitted entries and those it adopted, oldest first."""
-        return tuple(self._own.values())
+        return tuple(self._local_entries.values())
 
     # ---- consensus.core.Pending ------------------------------------------------------------------
 
     def next_batch(self, now: Micros, limit: int) -> Batch | None:
         """Batch the oldest unproposed entries, at most `limit` and `BATCH_BYTES`; None if there are none."""
-        unproposed = self._ready
+        unproposed = self._unproposed
         if not unproposed:
             return None
 
         free_bytes = BATCH_BYTES
         notes: tuple[SignedTransaction, ...] = ()
-        note = self.note_for(now, islice(unproposed.values(), limit))
+        note = self.create_date_note(now, islice(unproposed.values(), limit))
         if note is not None and note.content.legal_date != self._noted_day:
             notes = (note,)
             free_bytes -= len(note.body) + _OVERHEAD_BYTES
@@ -242,19 +242,19 @@ class Mempool:
     def hand_out(self, batch: Batch) -> None:
         """Mark the entries of this batch as proposed."""
         for entry in batch.entries:
-            self._ready.pop(entry.digest, None)
+            self._unproposed.pop(entry.digest, None)
 
     def take_back(self) -> None:
         """Mark all uncommitted entries as unproposed."""
         self._noted_day = 0
-        if len(self._ready) < len(self._waiting):
-            self._ready = {digest: entry for digest, (_, entry) in self._waiting.items()}
+        if len(self._unproposed) < len(self._waiting):
+            self._unproposed = {digest: entry for digest, (_, entry) in self._waiting.items()}
 
     def adopt(self, batch: Batch) -> None:
         """At a restart, admit the entries of a dropped block, so that they are relayed like this office's own."""
         for entry in batch.entries:
             if self.admit(0, entry) == NEW:
-                self._own[entry.digest] = entry
+                self._local_entries[entry.digest] = entry
 
     def oldest_since(self) -> Micros | None:
         """Return the time at which the oldest waiting entry was admitted; None if the mempool is empty."""
@@ -278,7 +278,7 @@ class Mempool:
         """Return why a readable entry would be refused on account of a key; empty if it would not."""
         keys = self._keys
         content = entry.content
-        key_fault = keys.fault_now(content)
+        key_fault = keys.find_current_key_fault(content)
         if content.kind not in KEY_VERBS:
             return key_fault
 
@@ -286,7 +286,7 @@ class Mempool:
             signed_change = to_signed_change(decode_key_act(content.kind, content.payload))
         except EncodingError:
             return UNREADABLE
-        _, refusal = keys.judge(signed_change, keys.height + 1)
+        _, refusal = keys.judge_change(signed_change, keys.height + 1)
         if refusal == "no-such-key" and not key_fault:
             # The change that adds that key may be pending too. Execution checks both in ledger order.
             return ""

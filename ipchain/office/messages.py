@@ -13,7 +13,7 @@ class Relay(Struct, frozen=True, array_like=True, tag=10):
 
 
 class Inquiry(Struct, frozen=True, array_like=True, tag=11):
-    """A request to confirm that the office's copy has all committed blocks. It creates no entry."""
+    """A read barrier: a request to confirm that the office's copy has all committed blocks. It creates no entry."""
 
 
 class BlockRecord(Struct, frozen=True, array_like=True, tag=110, gc=False):

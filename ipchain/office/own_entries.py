@@ -58,7 +58,7 @@ class _CompactHeights:
 
 
 class OwnEntries:
-    """The entries of one office, oldest first. `closings` lists those that close a vote; read-only.
+    """The entries of one office, oldest first. `vote_closings` lists those that close a vote; read-only.
 
     A store that was replaced, rolled back or copied does not know every number that its office has used. With
     `first_number`, the office therefore numbers its entries in a range reserved for this start, and learns from the
@@ -74,9 +74,9 @@ class OwnEntries:
         "_refusals",
         "_rejected_for_key",
         "_ring",
-        "closings",
         "last_number",
         "refused_for_used_number",
+        "vote_closings",
     )  # fmt: skip
 
     def __init__(
@@ -96,13 +96,13 @@ class OwnEntries:
         """The newest uncommitted entry for each reference."""
         self._references: _CompactHeights | dict[str, Height] = _CompactHeights() if is_compact else {}
         self._rejected_for_key: set[Digest] = set()
-        self.closings: list[SignedTransaction] = []
+        self.vote_closings: list[SignedTransaction] = []
 
-    def knows(self, reference: str) -> bool:
+    def knows_reference(self, reference: str) -> bool:
         """Return whether a request with this reference was accepted."""
         return reference in self._pending or self._references.get(reference) is not None
 
-    def outcome(self, reference: str) -> str | None:
+    def find_refusal_reason(self, reference: str) -> str | None:
         """Return why the ledger refused the entry with this known reference.
 
         Return an empty string if it was not refused, and None while it is pending.
@@ -117,7 +117,7 @@ class OwnEntries:
         """Remember a reference, and the block that first had it."""
         self._references.setdefault(reference, height)
 
-    def keep(self, entry: SignedTransaction) -> None:
+    def add_pending(self, entry: SignedTransaction) -> None:
         """Store an accepted entry and use up its number."""
         reference = entry.content.reference
         if self._first_number:
@@ -126,12 +126,12 @@ class OwnEntries:
             self.last_number += 1
         self._pending[reference] = entry
         if is_closing(entry):
-            self.closings.append(entry)
+            self.vote_closings.append(entry)
 
     @property
     def signer(self) -> Signer | None:
         """The signer of entries; None while the office does not hold the valid key."""
-        return self._ring.signer_for(self._keys.rotated_event_key(self._me))
+        return self._ring.get_signer(self._keys.get_rotated_event_key(self._me))
 
     def sign(
         self,
@@ -144,13 +144,13 @@ class OwnEntries:
         is_numbered: bool = True,
     ) -> SignedTransaction | None:
         """Sign the next entry; return None without a valid key. A key rotation may be signed with its new key."""
-        public_key = self._keys.rotated_event_key(self._me)
-        signer = self._ring.signer_for(public_key)
+        public_key = self._keys.get_rotated_event_key(self._me)
+        signer = self._ring.get_signer(public_key)
         if signer is None and kind == ROTATE_PURPOSE:
             act = decode_key_act(kind, payload)
             if isinstance(act, KeyRotation):
                 public_key = act.new
-                signer = self._ring.signer_for(act.new)
+                signer = self._ring.get_signer(act.new)
         if signer is None:
             return None
 
@@ -159,7 +159,7 @@ class OwnEntries:
         content = EndorsedTransaction(*fields, endorsements) if endorsements else Transaction(*fields)
         return sign_with_named_key(public_key, self._keys.history.network, content, signer)
 
-    def waiting(self) -> tuple[SignedTransaction, ...]:
+    def list_pending(self) -> tuple[SignedTransaction, ...]:
         """Return the uncommitted entries."""
         return tuple(self._pending.values())
 
@@ -185,17 +185,17 @@ class OwnEntries:
             return
 
         self._pending.pop(reference, None)  # if another copy of the office was first, its entry is the result
-        if receipt.outcome == "refused" and not self.knows(reference):
+        if receipt.outcome == "refused" and not self.knows_reference(reference):
             self._refusals[reference] = receipt.reason
         self.remember_reference(reference, self._keys.height)
         if not is_from_this_store and is_closing(entry):
-            self.closings.append(entry)
+            self.vote_closings.append(entry)
 
     def list_entries_with_expired_key(self, mempool: Mempool) -> tuple[SignedTransaction, ...]:
         """Return the entries that need a new signature because their key expired before they were committed."""
         return tuple(
             entry
             for entry in self._pending.values()
-            if self._keys.fault_now(entry.content)
-            and (entry.digest in self._rejected_for_key or not mempool.is_settled(entry))
+            if self._keys.find_current_key_fault(entry.content)
+            and (entry.digest in self._rejected_for_key or not mempool.is_committed(entry))
         )

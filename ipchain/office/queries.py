@@ -145,7 +145,9 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
             reason = office.verify(certificate)
             if reason or day is None:
                 return Answer(reason)
-            return Answer(office.registers.why_outdated(certificate.entry, certificate.issuer, day, certified_right))
+            return Answer(
+                office.registers.find_outdated_reason(certificate.entry, certificate.issuer, day, certified_right)
+            )
         case RightQuery(right, on):
             view = office.view(right, on)
             if view is None:
@@ -170,9 +172,9 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
             signature = office.endorse(submitter, reference, request.verb, request.payload)
             return Answer(NOT_ENDORSED) if signature is None else Answer(voucher=signature)
         case LinkQuery(link, start):
-            link_end = office.state.border.end(link)
-            ledger_time = office.decisions.chain.at(office.height).header.time if office.height else 0
-            return Answer("unknown-link") if link_end is None else Answer(link=link_end.view(start, ledger_time))
+            link_end = office.state.border.get_link_end(link)
+            ledger_time = office.decisions.chain.get_block(office.height).header.time if office.height else 0
+            return Answer("unknown-link") if link_end is None else Answer(link=link_end.build_view(start, ledger_time))
         case ProofQuery(link, number, epoch):
             proof = office.prove(link, number, epoch)
             return Answer(proof=proof) if isinstance(proof, Proof) else Answer(proof)

@@ -25,58 +25,58 @@ WINDOW_TIMER: Final = "office:window"
 MAX_RELAYED_ENTRIES: Final = 100
 
 
-class RelayWindow:
-    """Holds back entries that closely follow a relay message, to send them together. `held` lists them; read-only.
+class RelayBatcher:
+    """Buffers entries that closely follow a relay message, to send them together. `buffered_entries` is read-only.
 
     They are durable and in the mempool, so a restart sends them like any uncommitted entry.
     """
 
-    __slots__ = ("_held_bytes", "_mempool", "_sent_at", "_window_us", "held")
+    __slots__ = ("_buffered_bytes", "_mempool", "_sent_at", "_window_us", "buffered_entries")
 
     def __init__(self, window_us: Micros, mempool: Mempool) -> None:
         self._window_us = window_us
         self._mempool = mempool
         self._sent_at = -window_us
-        self.held: list[SignedTransaction] = []
-        self._held_bytes = 0
+        self.buffered_entries: list[SignedTransaction] = []
+        self._buffered_bytes = 0
 
     def add(self, now: Micros, entry: SignedTransaction) -> Sequence[Effect]:
-        """Send an entry that was just added to the mempool, or hold it back until the window ends."""
+        """Send an entry that was just added to the mempool, or buffer it until the batching interval ends."""
         effects = NOTHING
-        if len(self.held) == MAX_RELAYED_ENTRIES or self._held_bytes + len(entry.body) > BATCH_BYTES:
+        if len(self.buffered_entries) == MAX_RELAYED_ENTRIES or self._buffered_bytes + len(entry.body) > BATCH_BYTES:
             effects = self.flush(now)
 
-        if not self.held:
+        if not self.buffered_entries:
             remaining_us = self._sent_at + self._window_us - now
             # More than a whole window remains only if the clock was set back.
             is_window_open = 0 < remaining_us <= self._window_us
-            if not is_window_open or self._mempool.oldest_own() is entry:
+            if not is_window_open or self._mempool.get_oldest_local_entry() is entry:
                 self._sent_at = now
                 return (*effects, Broadcast(Relay((entry,))))
             effects += (SetTimer(WINDOW_TIMER, remaining_us),)
 
-        self.held.append(entry)
-        self._held_bytes += len(entry.body)
+        self.buffered_entries.append(entry)
+        self._buffered_bytes += len(entry.body)
         return effects
 
     @property
     def is_due(self) -> bool:
-        """Whether all entries before the held ones are committed. The office may have proposed the held ones too."""
-        oldest = self._mempool.oldest_own()
-        return oldest is None or oldest in self.held
+        """Whether all entries before the buffered ones are committed. The office may have proposed those too."""
+        oldest = self._mempool.get_oldest_local_entry()
+        return oldest is None or oldest in self.buffered_entries
 
     def flush(self, now: Micros) -> tuple[Effect, ...]:
-        """Send the held entries that are not committed yet, even if proposed, because a proposal may be dropped."""
-        entries = tuple(filter(self._mempool.is_waiting, self.held))
-        self.held = []
-        self._held_bytes = 0
+        """Send the buffered entries that are not committed yet, even if proposed, because a proposal may be dropped."""
+        entries = tuple(filter(self._mempool.is_waiting, self.buffered_entries))
+        self.buffered_entries = []
+        self._buffered_bytes = 0
         if not entries:
             return NOTHING
         self._sent_at = now
         return (Broadcast(Relay(entries)),)
 
 
-class Reminders:
+class Retransmitter:
     """Retransmits the entries that stayed uncommitted for a whole period.
 
     New requests do not reset the timer, or it would never expire at a busy office. Entry numbers show which entries are
@@ -110,10 +110,10 @@ class Reminders:
             return NOTHING
         self._is_running = True
         self._newest_number = newest_number
-        self._mempool.newest_committed_since = None
+        self._mempool.latest_committed_admission_at = None
         return (SetTimer(RELAY_TIMER, self._period_us),)
 
-    def expired(self) -> list[SignedTransaction]:
+    def end_period(self) -> list[SignedTransaction]:
         """End the period and return the entries to retransmit, oldest first.
 
         Entries of other offices that the mempool adopted have waited since the start, so they are always overdue.
@@ -127,7 +127,7 @@ class Reminders:
         overdue_numbers = range(first_number, self._newest_number + 1)
         overdue_entries = (
             entry
-            for entry in self._mempool.own()
+            for entry in self._mempool.list_local_entries()
             if entry.content.number in overdue_numbers or entry.content.office != self._me
         )
         entries = list(islice(overdue_entries, MAX_RELAYED_ENTRIES))
@@ -141,8 +141,8 @@ class Reminders:
 
         That is so if entries were committed in this period, but none that was admitted a whole period after it.
         """
-        newest_committed_since = self._mempool.newest_committed_since
-        oldest_entry = self._mempool.oldest_own()
+        newest_committed_since = self._mempool.latest_committed_admission_at
+        oldest_entry = self._mempool.get_oldest_local_entry()
         if newest_committed_since is None or oldest_entry is None:
             return False
-        return newest_committed_since < self._mempool.waiting_since(oldest_entry) + self._period_us
+        return newest_committed_since < self._mempool.get_admission_time(oldest_entry) + self._period_us

@@ -21,9 +21,16 @@ from msgspec import structs
 from ipchain.encoding import decode, digest_of, encode
 from ipchain.errors import EncodingError
 from ipchain.governance.constitution import Constitution
-from ipchain.governance.council import Council, CouncilEvent, CouncilMemory, Enacted
-from ipchain.governance.motions import VERBS, Act, Upgrade, decode_act, encode_act, get_motion_name
-from ipchain.governance.settings import FIRST_SETTINGS, LedgerSettings, SettingsChange, parse_settings_change
+from ipchain.governance.council import Council, CouncilCache, CouncilEvent, Enacted
+from ipchain.governance.motions import (
+    VERBS,
+    GovernanceAct,
+    Upgrade,
+    decode_governance_act,
+    encode_governance_act,
+    get_motion_name,
+)
+from ipchain.governance.settings import INITIAL_SETTINGS, LedgerSettings, SettingsChange, parse_settings_change
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.identity.key_changes import KeyAct, decode_key_act, encode_key_act, to_signed_change
 from ipchain.identity.key_history import KeyHistory
@@ -31,7 +38,7 @@ from ipchain.identity.keys import Verifier
 from ipchain.interop.border import Border
 from ipchain.interop.link import Link
 from ipchain.interop.packets import VERBS as BORDER_VERBS
-from ipchain.interop.packets import BorderAct, Send, decode_border_act, encode_border_act
+from ipchain.interop.packets import BorderAct, SendPacket, decode_border_act, encode_border_act
 from ipchain.ledger.block import Batch
 from ipchain.ledger.key_registry import KeyChangeApplied as KeyChangeApplied  # noqa: PLC0414 - released here
 from ipchain.ledger.key_registry import KeyRegistry, is_signed_with_its_new_key
@@ -49,7 +56,7 @@ from ipchain.office.endorsements import (
     NOT_ENDORSED,
     REFOUND,
     Endorsed,
-    Endorsers,
+    EndorsementCounter,
     Refounding,
 )
 from ipchain.office.history import DecidedBlocks
@@ -84,7 +91,7 @@ ReadBarrier = Inquiry
 INQUIRE: Final = "inquire"
 """The verb of a `ReadBarrier` in recordings and control messages."""
 
-Request = Action | ConfidentialAction | Received | Act | KeyAct | BorderAct | ReadBarrier | Endorsed | NewDay
+Request = Action | ConfidentialAction | Received | GovernanceAct | KeyAct | BorderAct | ReadBarrier | Endorsed | NewDay
 """Anything that a client can submit to an office."""
 
 CONFIDE: Final = "confide"
@@ -115,7 +122,7 @@ class SharedExecutions:
     """Cached executions and laws that the offices of one simulation share."""
 
     rights: ExecutionCache = field(default_factory=dict)
-    council: CouncilMemory = field(default_factory=dict)
+    council: CouncilCache = field(default_factory=dict)
     laws: dict[OfficeId, OfficeLaw] = field(default_factory=dict)
     order: dict[Digest, int] = field(default_factory=dict)
 
@@ -133,7 +140,7 @@ LawReader = Callable[[str], AdoptedLaw | None]
 """Reads the text of a law; None if it is invalid. Raises ComputerError if this version is too old to apply it."""
 
 
-class State:
+class ReplicatedState:
     """One office's replica of registers, council, keys and border."""
 
     __slots__ = (
@@ -141,7 +148,7 @@ class State:
         "_pending_settings",
         "_read_law",
         "_references",
-        "_start",
+        "_start_date",
         "adopted_law",
         "border",
         "council",
@@ -162,12 +169,12 @@ class State:
         courts: Mapping[OfficeId, OfficeId] | None = None,
         *,
         unique_references: bool = False,
-        settings: LedgerSettings = FIRST_SETTINGS,
+        settings: LedgerSettings = INITIAL_SETTINGS,
         verifier: Verifier | None = None,
     ) -> None:
         """For `start` and the arguments after it, see `OfficeConfig`."""
-        self._references = UsedReferences(refuses=unique_references)
-        self._start = start
+        self._references = UsedReferences(refuses_reuse=unique_references)
+        self._start_date = start
         self._read_law = read_law
         self.adopted_law: tuple[str, Height] | None = None
         """The law that the members adopted last, and its first block. Read-only."""
@@ -176,15 +183,15 @@ class State:
         """The settings of the next block. Read-only."""
         self._pending_settings: list[SettingsChange] = []
         """The adopted changes of settings that are not in force yet."""
-        self._endorsers = Endorsers(self.keys, verifier)
+        self._endorsers = EndorsementCounter(self.keys, verifier)
         self.registers: Final = _build_registers(
             profiles, shared, courts, links[0].neighbours if links else NO_NEIGHBOURS
         )
         self.council: Final = Council(constitution, None if shared is None else shared.council)
         self.border: Final = Border(links, self.registers, self.keys, self.council)
-        if self.council.suspended:
+        if self.council.suspended_offices:
             # Observers may not write, starting with the first block.
-            self.registers.mix_into_root(self.council.root, self.council.suspended)
+            self.registers.mix_into_root(self.council.root, self.council.suspended_offices)
 
     @property
     def root(self) -> Digest:
@@ -198,14 +205,14 @@ class State:
         keys = self.keys
         keys.height = height
         block_time = decisions.chain.next_time(batch)
-        if self._start is not None:
-            self.registers.latest_day = compute_latest_legal_date(self._start, block_time)
+        if self._start_date is not None:
+            self.registers.max_legal_date = compute_latest_legal_date(self._start_date, block_time)
 
         settings_need_dispatch = self.settings.endorse or self._pending_settings
         allows_fast_path = self.council.is_idle and keys.event_keys_unchanged and not settings_need_dispatch
         if allows_fast_path and self._is_about_rights(height, batch, 0):
             right_receipts = self.registers.apply(height, batch)
-            if not self.registers.records:  # no right is shared with another ledger
+            if not self.registers.shared_records:  # no right is shared with another ledger
                 return right_receipts, ()
             return right_receipts, tuple(self.border.publish(height, block_time))
 
@@ -217,8 +224,8 @@ class State:
                 receipts.append(self.registers.execute(height, index, entry))
                 continue
 
-            key_fault = keys.fault(content, height)
-            reference_fault = "" if key_fault else self._references.fault(content)
+            key_fault = keys.find_key_fault(content, height)
+            reference_fault = "" if key_fault else self._references.check_reference(content)
             if reference_fault:
                 receipt = self.registers.reject_signature(height, index, entry, reference_fault)
             elif content.kind in KEY_VERBS:
@@ -237,7 +244,7 @@ class State:
                 receipt, border_events = self.border.execute(height, index, block_time, entry)
                 state_events += border_events
             elif content.kind == NEW_DAY:
-                receipt = self.registers.note_day(height, index, entry)
+                receipt = self.registers.execute_date_entry(height, index, entry)
             elif content.kind in VERBS:
                 receipt, council_events = self._execute(height, index, block_time, entry.digest, content)
                 state_events += council_events
@@ -262,7 +269,7 @@ class State:
         state_events += (self._enact(event) if isinstance(event, Enacted) else event for event in council_events)
         self._activate_settings(height + 1)
         if self.council.root != council_root_before:
-            self.registers.mix_into_root(self.council.root, self.council.suspended)
+            self.registers.mix_into_root(self.council.root, self.council.suspended_offices)
 
         if self.border.has_links:
             state_events += self._notify_border(height, block_time, state_events)
@@ -280,14 +287,14 @@ class State:
         return endorser_count < needed <= len(eligible)
 
     def _list_eligible_endorsers(self) -> set[OfficeId]:
-        return set(self.council.constitution.members).difference(self.council.suspended)
+        return set(self.council.constitution.members).difference(self.council.suspended_offices)
 
     def _lacks_endorsements(self, content: Transaction, height: Height) -> bool:
         """Return whether the entry has fewer endorsements than the settings require.
 
         Return False for a suspended office: the registers refuse its entry, whoever endorses it.
         """
-        if not self.settings.endorse or content.office in self.council.suspended:
+        if not self.settings.endorse or content.office in self.council.suspended_offices:
             return False
         needed = self.settings.signatures_for(find_endorsable_act(content.kind, content.payload))
         return needed > 1 and self._signed(self._list_eligible_endorsers(), content, height) < needed
@@ -298,7 +305,7 @@ class State:
 
     def _mark_used(self, content: Transaction, receipt: Receipt) -> None:
         """Use up the reference and the endorsements of an entry, unless its office will sign the request again."""
-        self._references.note(content, receipt)
+        self._references.mark_used(content, receipt)
         if get_endorsements(content) and is_final_attempt(receipt):
             self._endorsers.spend(content.office, content.reference, _as_request(content))
 
@@ -330,7 +337,7 @@ class State:
         content = entry.content
         self.registers.use_number(entry.digest, content.office, content.number)
         self.council.refound(refounding.members)
-        self.registers.mix_into_root(self.council.root, self.council.suspended)
+        self.registers.mix_into_root(self.council.root, self.council.suspended_offices)
         return _build_non_right_receipt(entry.digest, content, MOTION_KIND, "", "final", "")
 
     def _activate_settings(self, next_block: Height) -> None:
@@ -346,12 +353,12 @@ class State:
         for event in events:
             if not isinstance(event, Enacted):
                 continue
-            self.border.following.enacted(event)
+            self.border.decision_follower.record_enacted(event)
             if isinstance(event.content, Upgrade) and not event.obstacle:
-                border_events += self.border.adopt(height, block_time, event.content.version)
+                border_events += self.border.apply_upgrade(height, block_time, event.content.version)
 
         if any(isinstance(event, Enacted | KeyChangeApplied) for event in events):
-            border_events += self.border.list_members(height, block_time, self.council.constitution)
+            border_events += self.border.announce_signers(height, block_time, self.council.constitution)
         return border_events
 
     def _enact(self, decision: Enacted) -> Enacted:
@@ -363,7 +370,7 @@ class State:
         change = parse_settings_change(version)
         if change and self.registers.has(clauses.SETTINGS):
             # The starting height in a decision of another ledger refers to that ledger, so it is dropped.
-            own_change = SettingsChange(change.schema, change.endorse) if decision.is_followed else change
+            own_change = SettingsChange(change.schema, change.endorsement_policy) if decision.is_followed else change
             self._pending_settings.append(own_change)
 
         law_text = parse_law_version(version)
@@ -374,12 +381,12 @@ class State:
             return replace(decision, obstacle="amendment-impossible")
 
         self.adopted_law = (law_text, decision.from_height)
-        self._start = law.start
-        self._references.refuses = law.unique_references
+        self._start_date = law.start
+        self._references.refuses_reuse = law.unique_references
         self.registers.change_law(law.profiles)
-        self.registers.latest_day = LAST_DAY.toordinal()
+        self.registers.max_legal_date = LAST_DAY.toordinal()
         # A version that records this decision without applying it gets another root at once, not at some later entry.
-        self.registers.mix_into_root(digest_of(("law", law_text)), self.council.suspended)
+        self.registers.mix_into_root(digest_of(("law", law_text)), self.council.suspended_offices)
         return decision
 
     def _change_key(
@@ -391,8 +398,8 @@ class State:
             return self.registers.reject_signature(height, index, entry, key_fault or "unreadable"), ()
 
         signed_change = to_signed_change(act)
-        history, reason = self.keys.judge(signed_change, height)
-        if self.border.identities.is_kept_elsewhere(signed_change.change):
+        history, reason = self.keys.judge_change(signed_change, height)
+        if self.border.identities.is_reserved_to_registry(signed_change.change):
             reason = "key-at-registry"
         if key_fault and (reason or not is_signed_with_its_new_key(content, signed_change)):
             return self.registers.reject_signature(height, index, entry, key_fault), ()
@@ -401,11 +408,13 @@ class State:
         if refusal == "repeated":
             return _build_key_receipt(entry.digest, content, act, "repeated", ""), ()
         refusal = refusal or reason
-        self.registers.mix_into_root(digest_of(("key", height, index, entry.digest, refusal)), self.council.suspended)
+        self.registers.mix_into_root(
+            digest_of(("key", height, index, entry.digest, refusal)), self.council.suspended_offices
+        )
         if refusal:
             return _build_key_receipt(entry.digest, content, act, "refused", refusal), ()
 
-        first_height = self.keys.take(history, signed_change, height)
+        first_height = self.keys.apply_change(history, signed_change, height)
         key_event = KeyChangeApplied(signed_change.change, first_height)
         return _build_key_receipt(entry.digest, content, act, "final", ""), (key_event,)
 
@@ -420,13 +429,13 @@ class State:
             return _build_governance_receipt(entry_digest, content, act, "repeated", ""), ()
         if refusal:
             refusal_digest = digest_of((council.root, height, index, entry_digest, refusal))
-            self.registers.mix_into_root(refusal_digest, council.suspended)
+            self.registers.mix_into_root(refusal_digest, council.suspended_offices)
             return _build_governance_receipt(entry_digest, content, act, "refused", refusal), ()
 
-        ruling, state_events = council.enter(height, index, block_time, entry_digest, content.office, act)
-        self.registers.mix_into_root(council.root, council.suspended)
+        ruling, state_events = council.execute_entry(height, index, block_time, entry_digest, content.office, act)
+        self.registers.mix_into_root(council.root, council.suspended_offices)
         return _build_governance_receipt(
-            entry_digest, content, act, "final" if ruling.taken else "refused", ruling.reason
+            entry_digest, content, act, "final" if ruling.is_accepted else "refused", ruling.reason
         ), state_events
 
 
@@ -462,7 +471,7 @@ def find_endorsable_act(verb: str, payload: bytes) -> str:
     if verb != "send":
         return verb if verb in ENDORSABLE_ACTS else ""
     try:
-        return ACT_BY_PACKET_KIND.get(decode(payload, Send).kind, "")
+        return ACT_BY_PACKET_KIND.get(decode(payload, SendPacket).kind, "")
     except EncodingError:
         return ""
 
@@ -471,10 +480,10 @@ def _as_request(content: Transaction) -> Endorsed:
     return Endorsed(content.kind, content.payload, get_endorsements(content))
 
 
-def try_decode_governance_act(content: Transaction) -> Act | None:
+def try_decode_governance_act(content: Transaction) -> GovernanceAct | None:
     """Decode a governance act; None if it is unreadable."""
     try:
-        return decode_act(content.kind, content.payload)
+        return decode_governance_act(content.kind, content.payload)
     except EncodingError:
         return None
 
@@ -505,7 +514,7 @@ def encode_request(request: Request | ConfidentialRequest) -> tuple[str, bytes]:
         return CONFIDE, encode(request)
     if isinstance(request, ConfidentialAction | Received):
         return request.verb, encode(request)
-    return encode_act(cast("Act", request))
+    return encode_governance_act(cast("GovernanceAct", request))
 
 
 def as_endorsed(request: Request | ConfidentialRequest) -> Endorsed:
@@ -561,13 +570,13 @@ def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
         decode_action(request.verb, request.action)  # only to validate it
         return request
     if verb in VERBS:
-        return decode_act(verb, payload)
+        return decode_governance_act(verb, payload)
     action = decode_action(verb, payload)
     return decode_envelope(payload) if payload.startswith((CONFIDENTIAL_PREFIX, RECEIVED_PREFIX)) else action
 
 
 def _build_governance_receipt(
-    entry: Digest, content: Transaction, act: Act | None, outcome: Outcome, reason: str
+    entry: Digest, content: Transaction, act: GovernanceAct | None, outcome: Outcome, reason: str
 ) -> Receipt:
     return _build_non_right_receipt(
         entry, content, MOTION_KIND, get_motion_name(act) if act is not None else "", outcome, reason
@@ -606,5 +615,5 @@ def _build_non_right_receipt(
         status_before="",
         status_after="",
         owners=(),
-        changed=(),
+        changed_registers=(),
     )

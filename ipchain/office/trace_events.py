@@ -49,7 +49,7 @@ def build_entry_event(
         receipt.status_before,
         receipt.status_after,
         receipt.owners,
-        receipt.changed,
+        receipt.changed_registers,
     )
 
 
@@ -79,7 +79,7 @@ def build_governance_event(me: OfficeId, height: Height, outcome: CouncilEvent) 
                 poll.motion.name,
                 poll.status,
                 poll.decided_at,
-                poll.decided_early,
+                poll.was_decided_early,
                 ended,
                 in_force_from,
             )
@@ -117,7 +117,7 @@ def _list_contested_entries(
 
     names = []
     for height in range(revocation.contested_after + 1, last_height + 1):
-        for entry in chain.at(height).batch.entries:
+        for entry in chain.get_block(height).batch.entries:
             content = try_decode_content(entry)
             if content is None or content.office != revocation.office or content.kind in KEY_VERBS:
                 continue
@@ -149,7 +149,7 @@ def get_motion_subject(content: Content) -> str:
 
 def sum_votes_by_office(electorate: Electorate) -> tuple[tuple[OfficeId, int], ...]:
     """Sum the votes of each office that is entitled to vote over all chambers, in the order of the office codes."""
-    totals = dict.fromkeys(electorate.entitled, 0)
+    totals = dict.fromkeys(electorate.eligible_voters, 0)
     for chamber in electorate.chambers:
         for office, votes in chamber.weights:
             if votes:

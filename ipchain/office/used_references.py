@@ -51,26 +51,25 @@ def is_final_attempt(receipt: Receipt | ListedEntry) -> bool:
 
 
 class UsedReferences:
-    """The references used on the ledger, by office.
+    """The references used on the ledger, by office. `refuses_reuse` says whether a second use is refused.
 
-    `refuses` says whether a second use is refused. It is False under the first edition of the law, whose ledgers may
-    contain a reference twice.
+    It is False under the first edition of the law, whose ledgers may contain a reference twice.
     """
 
-    __slots__ = ("_used", "refuses")
+    __slots__ = ("_used", "refuses_reuse")
 
-    def __init__(self, *, refuses: bool) -> None:
-        self.refuses = refuses
+    def __init__(self, *, refuses_reuse: bool) -> None:
+        self.refuses_reuse = refuses_reuse
         self._used = DigestSet()
 
-    def fault(self, content: Transaction) -> str:
+    def check_reference(self, content: Transaction) -> str:
         """Return `REFERENCE_USED` if the entry must be refused for its reference; otherwise an empty string."""
-        is_checked = self.refuses and content.number >= FIRST_RESERVED_NUMBER
+        is_checked = self.refuses_reuse and content.number >= FIRST_RESERVED_NUMBER
         if is_checked and digest_of((content.office, content.reference)) in self._used:
             return REFERENCE_USED
         return ""
 
-    def note(self, content: Transaction, receipt: Receipt) -> None:
+    def mark_used(self, content: Transaction, receipt: Receipt) -> None:
         """Mark the reference of an executed entry as used, unless the office will sign the request again."""
         if content.number >= FIRST_RESERVED_NUMBER and is_final_attempt(receipt):
             self._used.add(digest_of((content.office, content.reference)))

@@ -75,8 +75,9 @@ def _sha256(file: Path, _changed_ns: int) -> str:
 class Child:
     """A child process, in a process group that also contains whatever it starts.
 
-    `log` is the tail of its standard error. The other public attributes serve `consensus.bridge`: `lines` numbers the
-    requests, `nodes` numbers the replicas in the program, and `forgotten` lists the replicas that it can discard.
+    `stderr_tail` is the end of its standard error. The other public attributes serve `consensus.bridge`:
+    `request_numbers` and `replica_numbers` number the requests and the replicas in the program, and
+    `discardable_replicas` lists the replicas that it can discard.
     """
 
     def __init__(self, command: Command) -> None:
@@ -107,7 +108,7 @@ class Child:
 
     @property
     def is_usable(self) -> bool:
-        """False after `end`, and in a forked worker, which must not use its parent's pipes."""
+        """False after `kill`, and in a forked worker, which must not use its parent's pipes."""
         return self._owner_pid == os.getpid()
 
     def exchange(self, request: bytes, patience_s: float) -> bytes:

@@ -41,7 +41,7 @@ class ImportResolver:
         is_core = main_file.rpartition("/")[2] == "core.py"
         self._protocol = _find_copied_protocol(source) if is_core else ""
 
-    def paths(self, file: str, module: str, level: int) -> list[str]:
+    def list_candidate_paths(self, file: str, module: str, level: int) -> list[str]:
         """List the paths, without `.py`, that an import in `file` may mean: beside it, or in the scenario's folder.
 
         `level` is the number of leading dots of a relative import.
@@ -62,13 +62,13 @@ class ImportResolver:
                 candidates.append(parts)
         return [path for path in map("/".join, candidates) if f"{path}.py" != file]
 
-    def shared(self, path: str) -> str | None:
+    def find_shared_module(self, path: str) -> str | None:
         """Return the name of the built-in module that a copy must use for this path; None if there is none."""
         *folder, name = path.split("/")
         is_shared = self._protocol and folder == self._folder and name in _SHARED_MODULES
         return f"ipchain.consensus.{self._protocol}.{name}" if is_shared else None
 
-    def original(self, file: str) -> bytes | None:
+    def read_original(self, file: str) -> bytes | None:
         """Read the built-in file that corresponds to this file of a copy; None if there is none."""
         *folder, name = file.split("/")
         if not self._protocol or folder != self._folder:
@@ -102,14 +102,14 @@ def collect_plugin_files(main_file: str, main_source: bytes, read: Callable[[str
                 continue
             tried_names.add(name)
 
-            original = imports.original(name)
+            original = imports.read_original(name)
             source = read(name)
             if source is None:
                 source = original
             if source is None:
                 continue
 
-            if shared_module := imports.shared(name.removesuffix(".py")):
+            if shared_module := imports.find_shared_module(name.removesuffix(".py")):
                 _check_unchanged(name, shared_module, source, original or b"")
             files[name] = source
             unscanned_files.append(name)
@@ -139,7 +139,7 @@ def _is_earlier_version(module: str, source: bytes) -> bool:
 def _list_candidate_files(imports: ImportResolver, file: str, source: bytes) -> Iterator[str]:
     """Yield the name of every file that an import in this source may load."""
     for module, names, level in _list_imports(source):
-        for path in imports.paths(file, module, level):
+        for path in imports.list_candidate_paths(file, module, level):
             yield f"{path}.py"
             yield join_module_path(path, "__init__.py")
             for name in names:

@@ -52,7 +52,7 @@ class _Loader:
         if name in sys.modules:
             return sys.modules[name]
         self._imports = imports = self._imports or ImportResolver(*self._main_file)
-        if shared_module := imports.shared(path):
+        if shared_module := imports.find_shared_module(path):
             return import_module(shared_module)
 
         module = sys.modules[name] = ModuleType(name)
@@ -92,7 +92,7 @@ class _Loader:
     ) -> ModuleType:
         """Replace `__import__` inside `file`: load from the plugin's files if possible, otherwise import as usual."""
         top_name, *submodule_names = [module_name] if fromlist else module_name.split(".")
-        path = next(filter(self._has_module, imports.paths(file, top_name, level)), None)
+        path = next(filter(self._has_module, imports.list_candidate_paths(file, top_name, level)), None)
         if path is None:
             return builtins.__import__(module_name, globals, locals, fromlist or (), level)
 

@@ -16,7 +16,7 @@ from typing import Final, Literal, NamedTuple
 from msgspec import Struct
 
 from ipchain.errors import ComputerError
-from ipchain.recovery.record_chain import ChainCheck, Fault
+from ipchain.recovery.record_chain import ChainCheck, DamagedRecord
 from ipchain.structs import replaceable
 
 
@@ -46,65 +46,64 @@ class StoreState(StrEnum):
     ABSENT = "absent"
 
 
-class Action(Enum):
-    """The action for a state. Only the first three allow voting."""
+class RecoveryAction(Enum):
+    """What an office does about the state of its store. Only the first three actions allow voting."""
 
     START = "start"
-    CUT = "truncate from that record on, start"
-    MEND = "write the proven hashes again, start"
+    TRUNCATE = "truncate from that record on, start"
+    REWRITE_HASHES = "write the proven hashes again, start"
     REPAIR = "no promise until every faulty record is repaired by hash"
     QUARANTINE = "quarantine: receive, apply and serve, but never vote under this key"
     HALT = "halt and keep the evidence"
     REFUSE = "refuse to start"
 
 
-ACTIONS_THAT_ALLOW_VOTING: Final = (Action.START, Action.CUT, Action.MEND)
+ACTIONS_THAT_ALLOW_VOTING: Final = (RecoveryAction.START, RecoveryAction.TRUNCATE, RecoveryAction.REWRITE_HASHES)
 
 
 WitnessState = Literal["valid", "damaged", "missing"]
 
 
 @replaceable
-class StoreFacts(Struct, frozen=True):
+class StoreFindings(Struct, frozen=True):
     """What was found on opening a store: the input of the recovery table. Record positions are 0 in an empty store.
 
-    - `obstacle`: a state that prevented opening.
-    - `marks`: the quarantine marks of earlier starts. `is_copy`: the store was restored from a backup.
-    - `witnessed`: the position that the witness names. `witness_agrees`: the records do not contradict its chain value.
-    - `last`: the position of the last record. `bad_tail`: the first position of a damaged suffix.
-    - `damaged_copies`: some stored hashes are wrong, although their records are intact or absent.
-    - `root`: how the replayed state differs from the certified one; None if it does not.
+    `obstacle` is a state that prevented opening. `quarantine_marks` were left by earlier starts.
+    `witness_position` is the position that the witness names, and `witness_agrees` says that the records do not
+    contradict its chain value. `damaged_tail_start` is the first position of a damaged suffix.
+    `has_damaged_hashes`: some stored hashes are wrong, although their records are intact or absent. `root_mismatch`
+    says how the replayed state differs from the certified one; it is None if it does not.
     """
 
     obstacle: StoreState | None = None
-    marks: tuple[str, ...] = ()
-    is_copy: bool = False
-    witness: WitnessState = "valid"
-    witnessed: int = 0
+    quarantine_marks: tuple[str, ...] = ()
+    is_restored_backup: bool = False
+    witness_state: WitnessState = "valid"
+    witness_position: int = 0
     witness_agrees: bool = True
-    last: int = 0
-    faults: tuple[Fault, ...] = ()
-    bad_tail: int | None = None
-    damaged_copies: bool = False
-    root: str | None = None
+    last_position: int = 0
+    faults: tuple[DamagedRecord, ...] = ()
+    damaged_tail_start: int | None = None
+    has_damaged_hashes: bool = False
+    root_mismatch: str | None = None
 
     @property
-    def only_the_tail_is_bad(self) -> bool:
+    def is_only_tail_damaged(self) -> bool:
         """Whether all faulty records are at the end, with no valid record after them."""
-        return self.bad_tail is not None and self.faults[0].place == self.bad_tail
+        return self.damaged_tail_start is not None and self.faults[0].position == self.damaged_tail_start
 
     def __str__(self) -> str:
-        parts = [f"{self.last} records, the witness at {self.witnessed}"]
-        if self.marks:
-            parts.append("marked " + ", ".join(self.marks))
+        parts = [f"{self.last_position} records, the witness at {self.witness_position}"]
+        if self.quarantine_marks:
+            parts.append("marked " + ", ".join(self.quarantine_marks))
         if self.faults:
-            parts.append("faulty: " + ", ".join(str(fault.place) for fault in self.faults[:10]))
-        if self.root is not None:
-            parts.append(self.root)
+            parts.append("faulty: " + ", ".join(str(fault.position) for fault in self.faults[:10]))
+        if self.root_mismatch is not None:
+            parts.append(self.root_mismatch)
         return "; ".join(parts)
 
 
-def gather_store_facts(
+def gather_store_findings(
     chain_check: ChainCheck,
     witness_slot: tuple[int, bytes] | None,
     *,
@@ -113,33 +112,33 @@ def gather_store_facts(
     is_copy: bool = False,
     has_strays: bool = False,
     root: str | None = None,
-) -> StoreFacts:
+) -> StoreFindings:
     """Combine a chain check with the newest valid witness slot: a position and its chain value.
 
     `check_chain` must have been given that slot. `has_strays` says that the store has hashes of absent records.
     """
-    return StoreFacts(
-        marks=marks,
-        is_copy=is_copy,
-        witness=witness,
-        witnessed=witness_slot[0] if witness_slot else 0,
-        witness_agrees=witness_slot is None or chain_check.at_witness in {None, witness_slot[1]},
-        last=chain_check.last,
+    return StoreFindings(
+        quarantine_marks=marks,
+        is_restored_backup=is_copy,
+        witness_state=witness,
+        witness_position=witness_slot[0] if witness_slot else 0,
+        witness_agrees=witness_slot is None or chain_check.chain_at_witness in {None, witness_slot[1]},
+        last_position=chain_check.last_position,
         faults=tuple(chain_check.faults),
-        bad_tail=chain_check.bad_tail,
-        damaged_copies=bool(chain_check.mends) or has_strays,
-        root=root,
+        damaged_tail_start=chain_check.damaged_tail_start,
+        has_damaged_hashes=bool(chain_check.hash_repairs) or has_strays,
+        root_mismatch=root,
     )
 
 
 class RecoveryRule(NamedTuple):
-    """One row of the recovery table. `found` describes the symptom for the operator, and `meaning` its likely cause."""
+    """One row of the recovery table. `symptom`, `likely_cause` and `remedy` are texts for the operator."""
 
-    case: StoreState
-    applies: Callable[[StoreFacts], bool]
-    found: str
-    meaning: str
-    action: Action
+    state: StoreState
+    applies: Callable[[StoreFindings], bool]
+    symptom: str
+    likely_cause: str
+    action: RecoveryAction
     remedy: str
 
 
@@ -147,7 +146,7 @@ _READMIT: Final = "have the office readmitted with a new consensus key and a new
 _REPAIR: Final = "ask peers for the records listed as missing, then open again; else readmit with a new key"
 
 
-def _match_obstacle(state: StoreState) -> Callable[[StoreFacts], bool]:
+def _match_obstacle(state: StoreState) -> Callable[[StoreFindings], bool]:
     return lambda facts: facts.obstacle is state
 
 
@@ -157,7 +156,7 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.EXPOSED),
         "wrong owner or mode of the folder or a file in it",
         "others may read or change what this node has promised",
-        Action.REFUSE,
+        RecoveryAction.REFUSE,
         "set owner and mode as told",
     ),
     RecoveryRule(
@@ -165,7 +164,7 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.ABSENT),
         "no store in the folder",
         "a new office, or one that lost its disk",
-        Action.REFUSE,
+        RecoveryAction.REFUSE,
         "start a new office with --new; after a lost disk " + _READMIT,
     ),
     RecoveryRule(
@@ -173,7 +172,7 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.LOCKED),
         "data directory locked",
         "second instance",
-        Action.REFUSE,
+        RecoveryAction.REFUSE,
         "stop the other process",
     ),
     RecoveryRule(
@@ -181,7 +180,7 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.NO_ROOM),
         "no room for the reserve",
         "the next write could fail",
-        Action.REFUSE,
+        RecoveryAction.REFUSE,
         "make room and start again",
     ),
     RecoveryRule(
@@ -189,7 +188,7 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.FOREIGN),
         "not a store of ours, or of another office, network or key",
         "a wrong folder, or a changed file",
-        Action.REFUSE,
+        RecoveryAction.REFUSE,
         "name the right folder",
     ),
     RecoveryRule(
@@ -197,7 +196,7 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.NEWER),
         "written by a newer version",
         "this version cannot know what it means",
-        Action.REFUSE,
+        RecoveryAction.REFUSE,
         "use that version again",
     ),
     RecoveryRule(
@@ -205,7 +204,7 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.UNSAFE),
         "a setting does not read back as set",
         "a commit would not be durable",
-        Action.REFUSE,
+        RecoveryAction.REFUSE,
         "use a build of SQLite that takes the setting",
     ),
     RecoveryRule(
@@ -213,56 +212,56 @@ RECOVERY: Final = (
         _match_obstacle(StoreState.MALFORMED),
         "database refuses to open, or is malformed",
         "storage failure",
-        Action.HALT,
+        RecoveryAction.HALT,
         "check the disk; " + _READMIT,
     ),
     RecoveryRule(
         StoreState.ROOT_DIFFERS,
-        lambda facts: facts.root is not None,
+        lambda facts: facts.root_mismatch is not None,
         "chain verifies but root differs from certified root",
         "execution bug or tampering",
-        Action.HALT,
+        RecoveryAction.HALT,
         "keep the folder and report it; no automatic repair",
     ),
     RecoveryRule(
         StoreState.QUARANTINED,
-        lambda facts: bool(facts.marks),
+        lambda facts: bool(facts.quarantine_marks),
         "a mark of quarantine",
         "found at an earlier start",
-        Action.QUARANTINE,
+        RecoveryAction.QUARANTINE,
         _READMIT,
     ),
     RecoveryRule(
         StoreState.RESTORED,
-        lambda facts: facts.is_copy,
+        lambda facts: facts.is_restored_backup,
         "restored from a backup",
         "this node may have sent messages since",
-        Action.QUARANTINE,
+        RecoveryAction.QUARANTINE,
         _READMIT,
     ),
     RecoveryRule(
         StoreState.WITNESS_MISSING,
-        lambda facts: facts.witness == "missing",
+        lambda facts: facts.witness_state == "missing",
         "witness file missing but ledger present",
         "deleted or restored backup",
-        Action.QUARANTINE,
+        RecoveryAction.QUARANTINE,
         _READMIT,
     ),
     RecoveryRule(
         StoreState.WITNESS_DAMAGED,
-        lambda facts: facts.witness == "damaged",
+        lambda facts: facts.witness_state == "damaged",
         "both witness slots invalid",
         "witness damaged",
-        Action.QUARANTINE,
+        RecoveryAction.QUARANTINE,
         "let the other offices run: it votes again once they have confirmed its store. Offices that restarted "
         "meanwhile cannot; then " + _READMIT,
     ),
     RecoveryRule(
         StoreState.LOST_TAIL,
-        lambda facts: facts.witnessed > facts.last,
+        lambda facts: facts.witness_position > facts.last_position,
         "last record before the witness",
         "lost tail: damage to the write-ahead log, rollback, or a sync that lied",
-        Action.QUARANTINE,
+        RecoveryAction.QUARANTINE,
         _READMIT,
     ),
     RecoveryRule(
@@ -270,31 +269,31 @@ RECOVERY: Final = (
         lambda facts: not facts.witness_agrees,
         "the witness is not on the chain of the records",
         "rollback, and written on from there",
-        Action.QUARANTINE,
+        RecoveryAction.QUARANTINE,
         _READMIT,
     ),
     RecoveryRule(
         StoreState.TORN_TAIL,
-        lambda facts: bool(facts.faults) and facts.faults[0].place > facts.witnessed,
+        lambda facts: bool(facts.faults) and facts.faults[0].position > facts.witness_position,
         "first bad record after the witness",
         "torn write of a record that no message depends on",
-        Action.CUT,
+        RecoveryAction.TRUNCATE,
         "",
     ),
     RecoveryRule(
         StoreState.TAIL_DAMAGED,
-        lambda facts: facts.only_the_tail_is_bad,
+        lambda facts: facts.is_only_tail_damaged,
         "last record bad, witness at or after it",
         "damaged after messages depended on it",
-        Action.REPAIR,
+        RecoveryAction.REPAIR,
         _REPAIR,
     ),
     RecoveryRule(
         StoreState.SAFETY_DAMAGED,
-        lambda facts: any(fault.may_be_promise for fault in facts.faults),
+        lambda facts: any(fault.may_be_safety_record for fault in facts.faults),
         "safety record bad",
         "unknown vote state",
-        Action.REPAIR,
+        RecoveryAction.REPAIR,
         _REPAIR,
     ),
     RecoveryRule(
@@ -302,15 +301,15 @@ RECOVERY: Final = (
         lambda facts: bool(facts.faults),
         "bad record with valid records after it",
         "corruption, not a torn tail",
-        Action.REPAIR,
+        RecoveryAction.REPAIR,
         _REPAIR,
     ),
     RecoveryRule(
         StoreState.COPY_DAMAGED,
-        lambda facts: facts.damaged_copies,
+        lambda facts: facts.has_damaged_hashes,
         "a copy of a hash bad, every record proven by the others",
         "damage without loss",
-        Action.MEND,
+        RecoveryAction.REWRITE_HASHES,
         "check the disk",
     ),
     RecoveryRule(
@@ -318,7 +317,7 @@ RECOVERY: Final = (
         lambda _facts: True,
         "all records valid, witness at or before the last",
         "normal",
-        Action.START,
+        RecoveryAction.START,
         "",
     ),
 )
@@ -327,36 +326,38 @@ RECOVERY: Final = (
 
 @replaceable
 class Diagnosis(Struct, frozen=True):
-    """The matching row and the facts that selected it. `words` adds details to the message."""
+    """The matching recovery rule and the findings that selected it. `details` are added to the message."""
 
-    row: RecoveryRule
-    facts: StoreFacts
-    words: str = ""
+    rule: RecoveryRule
+    findings: StoreFindings
+    details: str = ""
 
     @property
-    def case(self) -> StoreState:
+    def state(self) -> StoreState:
         """The state of the store."""
-        return self.row.case
+        return self.rule.state
 
     @property
-    def may_promise(self) -> bool:
+    def may_vote(self) -> bool:
         """Whether the office may vote, propose, acknowledge and count towards a quorum."""
-        return self.row.action in ACTIONS_THAT_ALLOW_VOTING
+        return self.rule.action in ACTIONS_THAT_ALLOW_VOTING
 
     def __str__(self) -> str:
-        details = f" ({self.words})" if self.words else ""
-        remedy = f" Remedy: {self.row.remedy}." if self.row.remedy else ""
-        return f"{self.case}: {self.row.found}{details}: {self.row.meaning}; {self.row.action.value}.{remedy}"
+        details = f" ({self.details})" if self.details else ""
+        remedy = f" Remedy: {self.rule.remedy}." if self.rule.remedy else ""
+        return (
+            f"{self.state}: {self.rule.symptom}{details}: {self.rule.likely_cause}; {self.rule.action.value}.{remedy}"
+        )
 
 
 class StoreRefused(ComputerError):
-    """The store was not opened. Exit code 4. `found` is the diagnosis, with the cause and the remedy."""
+    """The store was not opened. Exit code 4. `diagnosis` has the cause and the remedy."""
 
-    def __init__(self, found: Diagnosis) -> None:
-        super().__init__(str(found))
-        self.found = found
+    def __init__(self, diagnosis: Diagnosis) -> None:
+        super().__init__(str(diagnosis))
+        self.diagnosis = diagnosis
 
 
-def diagnose(facts: StoreFacts, details: str = "") -> Diagnosis:
-    """Diagnose a store by the first row that applies. The last row always does."""
+def diagnose(facts: StoreFindings, details: str = "") -> Diagnosis:
+    """Diagnose a store by the first recovery rule that applies. The last rule always does."""
     return next(Diagnosis(row, facts, details) for row in RECOVERY if row.applies(facts))

@@ -1,12 +1,10 @@
 """The hash chain over the records of a store, which detects and locates damage on the disk.
 
-Every record has a *place* (its position: 1, 2, 3, ...), a kind, a digest of its bytes and a *chain value*: the hash of
-the previous chain value, place, kind and digest. The first chain value is derived from the identity of the store, so a
-file of another office, network or key never verifies. Digest and chain value are stored twice, so `check_chain` usually
-finds the exact hash of a damaged record.
-
+Every record has a position (its `place`: 1, 2, 3, ...), a kind, a digest of its bytes and a *chain value*: the hash of
+the previous chain value, position, kind and digest. The first chain value is derived from the identity of the store, so
+a file of another office, network or key never verifies. Digest and chain value are stored twice, so `check_chain`
+usually finds the exact hash of a damaged record.
 The hash is BLAKE2b-128. It detects disk errors, not an attacker who rewrites every copy; data for peers is signed.
-
 Not here: SQL (`node.storage.tables`), and what a finding means (`diagnosis`).
 """
 
@@ -19,10 +17,10 @@ from msgspec import Struct
 from ipchain.encoding import encode
 from ipchain.names import OfficeId
 
-Kind = Literal["safety", "log"]
+RecordKind = Literal["safety", "log"]
 """`safety`: a record, such as a vote, that only this node holds. `log`: data that peers hold too."""
 
-KIND_CODES: Final[dict[Kind, int]] = {"log": 0, "safety": 1}
+KIND_CODES: Final[dict[RecordKind, int]] = {"log": 0, "safety": 1}
 
 DIGEST_BYTES: Final = 16
 
@@ -44,7 +42,7 @@ class StoreIdentity(Struct, frozen=True):
 class RecordLink(NamedTuple):
     """The position, kind and digest of a record, with the chain values `before` it and after it (`chain`)."""
 
-    place: int
+    position: int
     kind: int
     digest: bytes
     before: bytes
@@ -54,52 +52,55 @@ class RecordLink(NamedTuple):
 class RecordRow(NamedTuple):
     """A row of the record table as read. A value of the wrong type is empty or -1. `before` is a chain value."""
 
-    place: int
+    position: int
     kind: int
     body: bytes
     digest: bytes
     before: bytes
 
 
-class SecondCopy(NamedTuple):
+class HashCopyRow(NamedTuple):
     """A row of the table that holds the second copy of a record's hashes, as read."""
 
-    place: int
+    position: int
     kind: int
     digest: bytes
     chain: bytes
 
 
 class RowPair(NamedTuple):
-    """The rows of both tables at one place: the record (`written`) and its hashes (`kept`). None if one is missing."""
+    """The rows of both tables at one position; None if a row is missing.
 
-    place: int
+    `written` is the record itself, and `kept` the second copy of its hashes.
+    """
+
+    position: int
     written: RecordRow | None
-    kept: SecondCopy | None
+    kept: HashCopyRow | None
 
 
-class Fault(NamedTuple):
+class DamagedRecord(NamedTuple):
     """A record whose bytes are not, or not provably, what was written.
 
     `digest` is the exact hash of what was written. It is None if no copy of it is proven; then nothing can repair it.
     """
 
-    place: int
+    position: int
     kind: int | None
     digest: bytes | None
     before: bytes
     chain: bytes
 
     @property
-    def may_be_promise(self) -> bool:
+    def may_be_safety_record(self) -> bool:
         """Whether the record was, or may have been, a safety record."""
         return self.kind != 0
 
 
 class HashRepair(NamedTuple):
-    """A record whose bytes are intact, while a copy of its hashes is damaged. `seal` has the correct hashes."""
+    """A record whose bytes are intact, while a copy of its hashes is damaged. `correct_link` has the right hashes."""
 
-    seal: RecordLink
+    correct_link: RecordLink
     body: bytes
 
 
@@ -112,18 +113,18 @@ class ChainCheck(Struct):
 
     head: bytes
     """The chain value of the last record, for the next record to build on."""
-    last: int
+    last_position: int
     bodies: list[bytes | None] | None = []
     """The verified bytes of each record in order, with None for a faulty one. None if the bodies were not requested."""
-    faults: list[Fault] = []
-    mends: list[HashRepair] = []
-    stations: dict[int, bytes] = {}
+    faults: list[DamagedRecord] = []
+    hash_repairs: list[HashRepair] = []
+    checkpoints: dict[int, bytes] = {}
     """Checkpoints: the chain value at the start of the check and at every `CHECKPOINT_INTERVAL`-th place."""
-    at_witness: bytes | None = None
+    chain_at_witness: bytes | None = None
     """The chain value at the place that the witness names; None if the check did not reach it."""
 
     @property
-    def sound_prefix(self) -> tuple[bytes, ...]:
+    def valid_prefix(self) -> tuple[bytes, ...]:
         """The records before the first fault. Requires `with_bodies`."""
         assert self.bodies is not None
         valid_bodies: list[bytes] = []
@@ -134,36 +135,36 @@ class ChainCheck(Struct):
         return tuple(valid_bodies)
 
     @property
-    def sound(self) -> int:
+    def valid_prefix_length(self) -> int:
         """The number of records before the first fault."""
-        return self.faults[0].place - 1 if self.faults else self.last
+        return self.faults[0].position - 1 if self.faults else self.last_position
 
-    def enter(self, body: bytes | None) -> None:
+    def append_body(self, body: bytes | None) -> None:
         """Append the bytes of the next record, or None for a faulty one."""
         if self.bodies is not None:
             self.bodies.append(body)
 
-    def cut(self, first_place: int) -> None:
-        """Forget everything from this faulty place on, because the store is truncated there."""
-        new_head = next(fault.before for fault in self.faults if fault.place == first_place)
+    def truncate_from(self, first_place: int) -> None:
+        """Forget everything from this faulty position on, because the store is truncated there."""
+        new_head = next(fault.before for fault in self.faults if fault.position == first_place)
         if self.bodies is not None:
             del self.bodies[first_place - 1 :]
-        self.faults = [fault for fault in self.faults if fault.place < first_place]
-        self.mends = [repair for repair in self.mends if repair.seal.place < first_place]
-        self.stations = {place: chain for place, chain in self.stations.items() if place < first_place}
-        self.last = first_place - 1
+        self.faults = [fault for fault in self.faults if fault.position < first_place]
+        self.hash_repairs = [repair for repair in self.hash_repairs if repair.correct_link.position < first_place]
+        self.checkpoints = {place: chain for place, chain in self.checkpoints.items() if place < first_place}
+        self.last_position = first_place - 1
         self.head = new_head
 
     @property
-    def bad_tail(self) -> int | None:
-        """The place at which the final run of faulty records begins; None if the last record is valid."""
+    def damaged_tail_start(self) -> int | None:
+        """The position at which the final run of faulty records begins; None if the last record is valid."""
         tail_start = None
-        expected_place = self.last
+        expected_place = self.last_position
         for fault in reversed(self.faults):
-            if fault.place != expected_place:
+            if fault.position != expected_place:
                 break
-            tail_start = fault.place
-            expected_place = fault.place - 1
+            tail_start = fault.position
+            expected_place = fault.position - 1
         return tail_start
 
 
@@ -195,31 +196,31 @@ def check_chain(
     witness: tuple[int, bytes] | None = None,
     with_bodies: bool = True,
 ) -> ChainCheck:
-    """Verify the records from place `after` + 1 on; `start` is the chain value at `after`.
+    """Verify the records from position `after` + 1 on; `start` is the chain value at `after`.
 
     `witness` is a place and its expected chain value. Without `with_bodies` the records are not kept in memory.
     """
-    result = ChainCheck(head=start, last=after, bodies=[] if with_bodies else None, stations={after: start})
+    result = ChainCheck(head=start, last_position=after, bodies=[] if with_bodies else None, checkpoints={after: start})
     witness_place, witness_chain = witness or (-1, b"")
     if witness_place == after:
-        result.at_witness = start
+        result.chain_at_witness = start
 
     for entry, next_entry in _pair_with_next(entries):
         chain = _verify_record(entry, result.head)
         if chain is None:
-            witnessed_chain = witness_chain if entry.place == witness_place else None
+            witnessed_chain = witness_chain if entry.position == witness_place else None
             stored_chains = _list_stored_chain_values(entry, next_entry, witnessed_chain)
             chain = _classify_damage(entry, stored_chains, result)
         else:
             assert entry.written is not None
-            result.enter(entry.written.body)
+            result.append_body(entry.written.body)
 
         result.head = chain
-        result.last = entry.place
-        if entry.place % CHECKPOINT_INTERVAL == 0:
-            result.stations[entry.place] = chain
-        if entry.place == witness_place:
-            result.at_witness = chain
+        result.last_position = entry.position
+        if entry.position % CHECKPOINT_INTERVAL == 0:
+            result.checkpoints[entry.position] = chain
+        if entry.position == witness_place:
+            result.chain_at_witness = chain
     return result
 
 
@@ -243,7 +244,7 @@ def _verify_record(entry: RowPair, previous_chain: bytes) -> bytes | None:
         return None
     if not digest_of_body(row.body) == row.digest == second_copy.digest:
         return None
-    chain = compute_chain_value(previous_chain, entry.place, row.kind, row.digest)
+    chain = compute_chain_value(previous_chain, entry.position, row.kind, row.digest)
     return chain if chain == second_copy.chain else None
 
 
@@ -265,17 +266,17 @@ def _classify_damage(entry: RowPair, stored_chains: list[bytes], result: ChainCh
     proven_link = _find_proven_link(entry, previous_chain, stored_chains)
     if proven_link is None:
         chain = stored_chains[0] if stored_chains else previous_chain
-        result.faults.append(Fault(entry.place, None, None, previous_chain, chain))
-        result.enter(None)
+        result.faults.append(DamagedRecord(entry.position, None, None, previous_chain, chain))
+        result.append_body(None)
         return chain
 
     if entry.written is not None and digest_of_body(entry.written.body) == proven_link.digest:
-        result.mends.append(HashRepair(proven_link, entry.written.body))
-        result.enter(entry.written.body)
+        result.hash_repairs.append(HashRepair(proven_link, entry.written.body))
+        result.append_body(entry.written.body)
     else:
-        fault = Fault(entry.place, proven_link.kind, proven_link.digest, previous_chain, proven_link.chain)
+        fault = DamagedRecord(entry.position, proven_link.kind, proven_link.digest, previous_chain, proven_link.chain)
         result.faults.append(fault)
-        result.enter(None)
+        result.append_body(None)
     return proven_link.chain
 
 
@@ -289,7 +290,7 @@ def _find_proven_link(entry: RowPair, previous_chain: bytes, stored_chains: list
 
     for digest in digests:
         for kind in (1, 0):
-            chain = compute_chain_value(previous_chain, entry.place, kind, digest)
+            chain = compute_chain_value(previous_chain, entry.position, kind, digest)
             if chain in stored_chains:
-                return RecordLink(entry.place, kind, digest, previous_chain, chain)
+                return RecordLink(entry.position, kind, digest, previous_chain, chain)
     return None

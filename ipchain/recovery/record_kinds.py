@@ -18,9 +18,9 @@ from ipchain.consensus.core import Record
 from ipchain.consensus.plugin_core import PluginRecord
 from ipchain.encoding import encode
 from ipchain.office.messages import BlockRecord, SubmissionRecord
-from ipchain.recovery.record_chain import Kind
+from ipchain.recovery.record_chain import RecordKind
 
-RECORD_KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
+RECORD_KINDS: Final[Mapping[type[Record], RecordKind]] = MappingProxyType(
     {
         **{record: "safety" for model in MODELS.values() for record in model.safety_records},
         PluginRecord: "safety",
@@ -34,7 +34,7 @@ RECORD_KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
 class StoredRecord(Struct, frozen=True):
     """The canonical bytes of one record, and whether it is a `safety` record or a `log` record."""
 
-    kind: Kind
+    kind: RecordKind
     body: bytes
 
 

@@ -1,7 +1,7 @@
 """The restart protocol: an office asks its peers whether its store is up to date, and only then votes.
 
 A store that was rolled back or copied as a whole looks valid; only peers know that the office went on from there.
-`Restart` is written like a protocol core: each input returns an ordered list of outputs, and the host supplies
+`RestartProtocol` is written like a protocol core: each input returns an ordered list of outputs, and the host supplies
 clock, disk and network. The simulator and the node both drive it.
 
 | state | entered when | left when |
@@ -30,7 +30,7 @@ from msgspec import Struct
 
 from ipchain.consensus.model import Model
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.recovery.diagnosis import Action, Diagnosis, StoreState
+from ipchain.recovery.diagnosis import Diagnosis, RecoveryAction, StoreState
 
 TICK_US: Final[Micros] = SECOND
 
@@ -50,7 +50,7 @@ OBJECTION_STEP: Final = 1 << 12
 """A voter raises its instance by at most this above a rival's. Other steps are a million times as large."""
 
 
-class State(StrEnum):
+class RestartState(StrEnum):
     """The states of the protocol; the module's docstring has their transitions."""
 
     ASKING = "asking"
@@ -65,13 +65,13 @@ class Deployment(Struct, frozen=True):
     """What a deployed or simulated office knows about its start.
 
     `instances` are the latest instance numbers used with this data folder, ascending; the last is the current one.
-    `may_be_copy`: the folder's lock does not prove that the previous process has ended. `height` is the highest
+    `may_be_copy`: the folder's lock does not prove that the previous process has ended. `known_height` is the highest
     block known to exist. `decides_alone` is True for a hub.
     """
 
     instances: tuple[int, ...]
     may_be_copy: bool = False
-    height: Height = 0
+    known_height: Height = 0
     decides_alone: bool = False
 
 
@@ -79,70 +79,83 @@ class Deployment(Struct, frozen=True):
 
 
 class AskLastHeard(Struct, frozen=True):
-    """Ask a peer for its latest message from this office; pass the answer to `last_heard`."""
+    """Ask a peer for its latest message from this office; pass the response to `handle_last_heard`."""
 
     peer: OfficeId
 
 
 class AskRecord(Struct, frozen=True):
-    """Ask a peer for the record with this hash; write it to `place` and call `record_written`."""
+    """Ask a peer for the record with this hash; write it to `position` and call `handle_record_written`."""
 
     peer: OfficeId
-    place: int
+    position: int
     digest: bytes
 
 
 class SetTimer(Struct, frozen=True):
-    """Call `timeout` after this time."""
+    """Call `handle_timeout` after this time."""
 
     after_us: Micros
 
 
-class Start(Struct, frozen=True):
+class StartOffice(Struct, frozen=True):
     """Let the office run, with a vote or as a learner."""
 
 
-class Quarantine(Struct, frozen=True):
+class QuarantineStore(Struct, frozen=True):
     """Mark the store as rolled back and reopen it.
 
-    `peer` has the proof. `heard` is the number of records that the office had when it sent the message that the peer
-    remembers, or 0.
+    `peer` has the proof. `remembered_record_count` is the number of records that the office had when it sent the
+    message that the peer remembers, or 0.
     """
 
     peer: OfficeId
-    why: str
-    heard: int
+    reason: str
+    remembered_record_count: int
 
 
 class RaiseInstance(Struct, frozen=True):
-    """Pause a voting office until `Start`, store a higher instance number, and call `instance_raised`."""
+    """Store an instance number above `rival_instance`, and call `handle_instance_raised`.
+
+    A voting office pauses until `StartOffice`.
+    """
 
     peer: OfficeId
-    above: int
-    objects: bool = False
+    rival_instance: int
+    is_objection: bool = False
     """Stay within `OBJECTION_STEP`, which tells the rival that a voter is running."""
 
 
-class Reopen(Struct, frozen=True):
+class ReopenStore(Struct, frozen=True):
     """The store is repaired: reopen it, after rewriting its witness if that was the damage."""
 
     rewrite_witness: bool = False
 
 
-class Unconfirmed(Struct, frozen=True):
+class ReportUnconfirmed(Struct, frozen=True):
     """Report that this peer remembers nothing, so that it cannot confirm a store without a witness."""
 
     peer: OfficeId
 
 
-class Exit(Struct, frozen=True):
+class ExitProcess(Struct, frozen=True):
     """End this process: another one runs as this office."""
 
 
-Output = AskLastHeard | AskRecord | SetTimer | Start | Quarantine | RaiseInstance | Reopen | Unconfirmed | Exit
+RestartOutput = (
+    AskLastHeard
+    | AskRecord
+    | SetTimer
+    | StartOffice
+    | QuarantineStore
+    | RaiseInstance
+    | ReopenStore
+    | ReportUnconfirmed
+    | ExitProcess
+)
 
 
-class Restart:
+class RestartProtocol:
     """The restart protocol of one office, for one opening of its store, which has `record_count` records.
 
     With `asks=False` a valid store votes at once. `records_at_once` limits the open requests for damaged records.
@@ -167,44 +180,46 @@ class Restart:
         self._quorum = model.restart_quorum(len(peers) + 1)
         self._max_byzantine = model.tolerated(len(peers) + 1) if model.trust == "may lie" else 0
 
-        faults = diagnosis.facts.faults
-        self._missing_records = {fault.place: fault.digest for fault in faults if fault.digest is not None}
+        faults = diagnosis.findings.faults
+        self._missing_records = {fault.position: fault.digest for fault in faults if fault.digest is not None}
         self._instances = deployment.instances if deployment else ()
         self._first_instance = self._instances[-1] if deployment else None
         self._may_be_copy = deployment is not None and deployment.may_be_copy
         self._has_voted = False
         self._ticks = 0
         self._ticks_with_quorum = 0
-        self._awaited = set(peers)
+        self._awaited_peers = set(peers)
         """The peers that have not confirmed the store."""
         self._peers_without_memory: set[OfficeId] = set()
         self._asked_early: set[OfficeId] = set()
-        self._answered_at: dict[OfficeId, int] = {}
+        self._answer_tick_by_peer: dict[OfficeId, int] = {}
         """The tick at which each peer last accepted this process."""
         self._peer_heights: dict[OfficeId, Height] = {}
         self._voting_instance_by_peer: dict[OfficeId, int] = {}
         """The instance of this office that each peer last saw voting."""
-        self.needed_height: Height = deployment.height if deployment else 0
+        self.needed_height: Height = deployment.known_height if deployment else 0
         """Requests wait until the office has this block: the blocks up to it may contain their references."""
 
         are_faults_repairable = len(self._missing_records) == len(faults)
-        if diagnosis.may_promise:
-            self.state = State.ASKING if asks and peers else State.VOTING
-        elif diagnosis.row.action is Action.REPAIR and peers and are_faults_repairable:
-            self.state = State.REPAIRING
-        elif diagnosis.case is StoreState.WITNESS_DAMAGED and not faults:
-            self.state = State.CONFIRMING
+        if diagnosis.may_vote:
+            self.state = RestartState.ASKING if asks and peers else RestartState.VOTING
+        elif diagnosis.rule.action is RecoveryAction.REPAIR and peers and are_faults_repairable:
+            self.state = RestartState.REPAIRING
+        elif diagnosis.state is StoreState.WITNESS_DAMAGED and not faults:
+            self.state = RestartState.CONFIRMING
         else:
-            self.state = State.LEARNER
-        if self.state not in {State.ASKING, State.CONFIRMING}:
-            self._awaited.clear()
+            self.state = RestartState.LEARNER
+        if self.state not in {RestartState.ASKING, RestartState.CONFIRMING}:
+            self._awaited_peers.clear()
 
     @property
     def unheard_by(self) -> tuple[OfficeId, ...]:
         """The peers that have not accepted a message of this deployed office for `UNHEARD_TICKS`."""
         if self._deployment is None:
             return ()
-        return tuple(peer for peer in self._peers if self._ticks - self._answered_at.get(peer, 0) >= UNHEARD_TICKS)
+        return tuple(
+            peer for peer in self._peers if self._ticks - self._answer_tick_by_peer.get(peer, 0) >= UNHEARD_TICKS
+        )
 
     @property
     def is_heard(self) -> bool:
@@ -212,29 +227,29 @@ class Restart:
         return len(self._peers) - len(self.unheard_by) >= self._quorum
 
     @property
-    def awaited(self) -> tuple[tuple[OfficeId, ...], int] | None:
+    def awaited_quorum(self) -> tuple[tuple[OfficeId, ...], int] | None:
         """The silent peers, and how many of them must answer; None unless that keeps the office from starting."""
-        needed_answers = self._quorum - len(self._peers) + len(self._awaited)
-        if self.state is not State.ASKING or needed_answers <= 0:
+        needed_answers = self._quorum - len(self._peers) + len(self._awaited_peers)
+        if self.state is not RestartState.ASKING or needed_answers <= 0:
             return None
-        return tuple(sorted(self._awaited)), needed_answers
+        return tuple(sorted(self._awaited_peers)), needed_answers
 
     # ---- inputs ----------------------------------------------------------------------------------
 
-    def start(self) -> list[Output]:
+    def start(self) -> list[RestartOutput]:
         """Begin the protocol, once the store is open."""
-        if self.state is State.CONFIRMING and not self._peers:
+        if self.state is RestartState.CONFIRMING and not self._peers:
             return self._accept_store()
-        if self.state is State.ASKING:
+        if self.state is RestartState.ASKING:
             return self._ask_and_set_timer()
-        return [*self._ask_and_set_timer(), Start()]
+        return [*self._ask_and_set_timer(), StartOffice()]
 
-    def timeout(self) -> list[Output]:
+    def handle_timeout(self) -> list[RestartOutput]:
         """Advance by one tick: accept the store if enough peers have answered for long enough, and ask again."""
         self._ticks += 1
         self._asked_early.clear()
 
-        outputs: list[Output] = []
+        outputs: list[RestartOutput] = []
         if self._has_enough_answers():
             self._ticks_with_quorum += 1
             if self._waits_for_original():
@@ -245,73 +260,73 @@ class Restart:
                 outputs = self._accept_store()
         return outputs + self._ask_and_set_timer()
 
-    def connected(self) -> list[Output]:
+    def handle_reconnect(self) -> list[RestartOutput]:
         """Ask again after a reconnection. A second process with the same certificate may have broken the connection."""
-        if self.state is State.ASKING:
+        if self.state is RestartState.ASKING:
             self._await_all()
         return self._ask_all()
 
-    def peer_asked(self, peer: OfficeId) -> list[Output]:
+    def handle_peer_query(self, peer: OfficeId) -> list[RestartOutput]:
         """Ask a peer again that has just asked this office: it may have restarted and missed the request."""
-        if peer not in self._awaited - self._peers_without_memory - self._asked_early:
+        if peer not in self._awaited_peers - self._peers_without_memory - self._asked_early:
             return []
         self._asked_early.add(peer)
         return [AskLastHeard(peer)]
 
-    def hints(self, peer: OfficeId, height: Height, voting_instance: int) -> None:
+    def record_peer_status(self, peer: OfficeId, height: Height, voting_instance: int) -> None:
         """Note that a peer claims to have `height` blocks, and last saw `voting_instance` of this office vote."""
         if peer not in self._peer_heights and not self._has_voted and self._is_from_another_folder(voting_instance):
             self._may_be_copy = True  # that process may still run
         self._peer_heights[peer] = height
         self._voting_instance_by_peer[peer] = voting_instance
 
-    def last_heard(self, peer: OfficeId, records: int | None, instance: int = 0) -> list[Output]:
-        """Handle a peer's response: it has a message that `instance` of this office sent when it had `records` records.
+    def handle_last_heard(self, peer: OfficeId, records: int | None, instance: int = 0) -> list[RestartOutput]:
+        """Handle a peer's response: it has a message that `instance` of this office sent with `records` records.
 
         `records` is None if the peer has no message, or only one from a process that was not voting.
         """
-        if self.state is State.STOPPED:
+        if self.state is RestartState.STOPPED:
             return []
         if self._instances and instance > self._instances[-1]:
             return self._superseded(peer, instance, rival_votes=records is not None)
 
-        self._answered_at[peer] = self._ticks
-        if self.state in {State.REPAIRING, State.LEARNER}:
+        self._answer_tick_by_peer[peer] = self._ticks
+        if self.state in {RestartState.REPAIRING, RestartState.LEARNER}:
             return []
 
         if self._is_this_process(instance):
             records = None
-        if loss := self._loss(records, instance, self._peer_heights.get(peer, 0)):
-            return self._stop(Quarantine(peer, f"{peer} {loss}", records or 0))
-        if peer not in self._awaited:
+        if loss := self._describe_loss(records, instance, self._peer_heights.get(peer, 0)):
+            return self._stop(QuarantineStore(peer, f"{peer} {loss}", records or 0))
+        if peer not in self._awaited_peers:
             return []
 
         # What a peer has from before its own restart can prove a loss, but may be too old to confirm anything.
-        if self.state is State.CONFIRMING and (records is None or self._voting_instance_by_peer.get(peer) == 0):
+        if self.state is RestartState.CONFIRMING and (records is None or self._voting_instance_by_peer.get(peer) == 0):
             is_new = peer not in self._peers_without_memory
             self._peers_without_memory.add(peer)
-            return [Unconfirmed(peer)] if is_new else []
+            return [ReportUnconfirmed(peer)] if is_new else []
 
-        self._awaited.remove(peer)
-        if self._awaited or self.state is State.VOTING or self._waits_for_original():
+        self._awaited_peers.remove(peer)
+        if self._awaited_peers or self.state is RestartState.VOTING or self._waits_for_original():
             return []
         return self._accept_store()
 
-    def instance_raised(self, instances: tuple[int, ...]) -> list[Output]:
+    def handle_instance_raised(self, instances: tuple[int, ...]) -> list[RestartOutput]:
         """Continue under a higher instance number: the last of `instances`, the new `Deployment.instances`."""
         self._instances = instances
         return self._ask_all()
 
-    def record_written(self, place: int) -> list[Output]:
+    def handle_record_written(self, place: int) -> list[RestartOutput]:
         """Note that a damaged record is restored, and reopen the store if it was the last."""
         del self._missing_records[place]
         if not self._missing_records:
-            return self._stop(Reopen())
+            return self._stop(ReopenStore())
         return [] if self._records_at_once is None else self._ask_records()
 
     # ---- decisions -------------------------------------------------------------------------------
 
-    def _loss(self, records: int | None, instance: int, height: Height) -> str:
+    def _describe_loss(self, records: int | None, instance: int, height: Height) -> str:
         """Describe how a response proves that the store lacks a record that peers rely on; empty if it does not."""
         if records is not None and self._is_from_another_folder(instance):
             return "has a message that this office sent from another copy of its data folder"
@@ -320,8 +335,8 @@ class Restart:
         deployment = self._deployment
         if deployment is None or not deployment.decides_alone or self._has_voted:
             return ""
-        if height > deployment.height:
-            return f"has {height:,} blocks of this hub, which knows of {deployment.height:,}"
+        if height > deployment.known_height:
+            return f"has {height:,} blocks of this hub, which knows of {deployment.known_height:,}"
         return ""
 
     def _is_this_process(self, instance: int) -> bool:
@@ -331,68 +346,68 @@ class Restart:
         # Counting is not enough here: two copies may have written equally many different records.
         return bool(self._instances) and instance > self._instances[0] and instance not in self._instances
 
-    def _superseded(self, peer: OfficeId, instance: int, *, rival_votes: bool) -> list[Output]:
+    def _superseded(self, peer: OfficeId, instance: int, *, rival_votes: bool) -> list[RestartOutput]:
         """Exit if another process runs as this office; otherwise raise the instance number above the peer's."""
         is_objection = instance - self._instances[-1] <= OBJECTION_STEP
         # If the peer accepted this process before, the higher number is not left over from an earlier one.
-        is_rival_running = peer in self._answered_at
+        is_rival_running = peer in self._answer_tick_by_peer
         must_yield = rival_votes or not self._has_voted
         if is_objection or (is_rival_running and must_yield):
-            return self._stop(Exit())
+            return self._stop(ExitProcess())
 
-        if self.state in {State.ASKING, State.VOTING}:
-            self.state = State.ASKING
+        if self.state in {RestartState.ASKING, RestartState.VOTING}:
+            self.state = RestartState.ASKING
             self._await_all()
-        return [RaiseInstance(peer, instance, objects=self._has_voted)]
+        return [RaiseInstance(peer, instance, is_objection=self._has_voted)]
 
     def _has_enough_answers(self) -> bool:
-        if self.state is State.CONFIRMING:
-            return len(self._awaited) <= self._max_byzantine
-        return self.state is State.ASKING and len(self._peers) - len(self._awaited) >= self._quorum
+        if self.state is RestartState.CONFIRMING:
+            return len(self._awaited_peers) <= self._max_byzantine
+        return self.state is RestartState.ASKING and len(self._peers) - len(self._awaited_peers) >= self._quorum
 
     def _waits_for_original(self) -> bool:
-        return self._may_be_copy and self.state is State.ASKING
+        return self._may_be_copy and self.state is RestartState.ASKING
 
-    def _accept_store(self) -> list[Output]:
-        if self.state is State.CONFIRMING:
-            return self._stop(Reopen(rewrite_witness=True))
+    def _accept_store(self) -> list[RestartOutput]:
+        if self.state is RestartState.CONFIRMING:
+            return self._stop(ReopenStore(rewrite_witness=True))
 
-        self.state = State.VOTING
+        self.state = RestartState.VOTING
         self._has_voted = True
         # Byzantine peers could claim heights that do not exist, which would block requests for ever.
         credible_heights = sorted(self._peer_heights.values(), reverse=True)[self._max_byzantine :]
         self.needed_height = max([self.needed_height, *credible_heights])
         # These requests are its first messages as a voter: peers can show them to another process.
-        return [Start(), *self._ask_all()]
+        return [StartOffice(), *self._ask_all()]
 
-    def _stop(self, output: Output) -> list[Output]:
-        self.state = State.STOPPED
+    def _stop(self, output: RestartOutput) -> list[RestartOutput]:
+        self.state = RestartState.STOPPED
         return [output]
 
     # ---- requests to peers -----------------------------------------------------------------------
 
     def _await_all(self) -> None:
-        self._awaited = set(self._peers)
+        self._awaited_peers = set(self._peers)
         self._ticks_with_quorum = 0
 
-    def _ask_and_set_timer(self) -> list[Output]:
+    def _ask_and_set_timer(self) -> list[RestartOutput]:
         """Return the requests of one tick, then the timer. Their order decides the random draws of a simulation."""
-        if self.state is State.STOPPED:
+        if self.state is RestartState.STOPPED:
             return []
 
         is_poll_due = self._deployment is not None and self._ticks % POLL_TICKS == 0
-        peers = self._peers if is_poll_due else self._awaited
-        outputs: list[Output] = [AskLastHeard(peer) for peer in sorted(peers)]
-        if self.state is State.REPAIRING:
+        peers = self._peers if is_poll_due else self._awaited_peers
+        outputs: list[RestartOutput] = [AskLastHeard(peer) for peer in sorted(peers)]
+        if self.state is RestartState.REPAIRING:
             outputs += self._ask_records()
         if not outputs and self._deployment is None:
             return []
         return [*outputs, SetTimer(TICK_US)]
 
-    def _ask_all(self) -> list[Output]:
+    def _ask_all(self) -> list[RestartOutput]:
         return [AskLastHeard(peer) for peer in self._peers] if self._deployment else []
 
-    def _ask_records(self) -> list[Output]:
+    def _ask_records(self) -> list[RestartOutput]:
         peer = self._peers[self._ticks % len(self._peers)]
         records = islice(self._missing_records.items(), self._records_at_once)
         return [AskRecord(peer, place, digest) for place, digest in records]

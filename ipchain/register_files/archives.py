@@ -38,14 +38,14 @@ _WORKBOOK_PART: Final = "xl/workbook.xml"
 _UNPACK_REMEDY: Final = "unpack it, and name the files"
 
 
-class Unpacker:
+class ArchiveUnpacker:
     """Unpacks the files of one register, within one limit for all."""
 
     def __init__(self) -> None:
         self._total_bytes = 0
         self._total_files = 0
 
-    def files(self, files: Iterable[File], depth: int = 0) -> Iterator[tuple[str, bytes | dict[str, bytes]]]:
+    def unpack_files(self, files: Iterable[File], depth: int = 0) -> Iterator[tuple[str, bytes | dict[str, bytes]]]:
         """Yield each plain file with its bytes, and each Excel workbook with its parts by name."""
         for name, raw in files:
             if not raw.startswith(_ARCHIVE_SIGNATURES):
@@ -63,7 +63,7 @@ class Unpacker:
             if isinstance(contents, dict):
                 yield name, contents
             else:
-                yield from self.files(contents, depth + 1)
+                yield from self.unpack_files(contents, depth + 1)
 
     def _unpack(self, name: str, raw: bytes) -> list[File] | dict[str, bytes]:
         """Return the data files of an archive as a list, or the parts of a workbook as a dict."""

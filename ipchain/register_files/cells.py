@@ -158,7 +158,7 @@ def split_right_number(number: str, office: str) -> tuple[str, ...]:
     return tuple(without_leading_zeros.split())
 
 
-def number_key(number: str) -> str:
+def normalise_number_for_name(number: str) -> str:
     """Normalise a number for the name of a right: join its parts with hyphens, or strip zeros before plain digits."""
     if number.isdecimal():
         return number.lstrip("0") or "0"

@@ -41,32 +41,32 @@ _GROUPED: Final = re.compile(r"[+-]?\d{1,3}([ '.,])\d{3}(?:\1\d{3})*(?:(?!\1)[.,
 class TableRow(NamedTuple):
     """The cells of a row without surrounding space and trailing empty cells, and the line on which it begins.
 
-    `number` counts rows as a spreadsheet does, and `width` the cells as written.
+    `row_number` counts rows as a spreadsheet does, and `raw_cell_count` the cells as written.
     """
 
-    line: int
+    line_number: int
     cells: tuple[str, ...]
-    number: int = 0
-    width: int = 0
+    row_number: int = 0
+    raw_cell_count: int = 0
 
-    def cell(self, column: int) -> str:
+    def get_cell(self, column: int) -> str:
         """Return the cell in a column; empty if the row is shorter."""
         return self.cells[column] if column < len(self.cells) else ""
 
 
-class Table(Struct, frozen=True):
+class DelimitedTable(Struct, frozen=True):
     """A table with its header. `is_encoding_guessed`: the text is not Unicode, and was read as Windows-1252."""
 
     source: Source
     separator: str
     is_encoding_guessed: bool
-    titles: tuple[TableRow, ...]
+    title_rows: tuple[TableRow, ...]
     header: TableRow
     rows: tuple[TableRow, ...]
 
-    def problem(self, row: TableRow, invalid: InvalidValue) -> Problem:
+    def build_row_problem(self, row: TableRow, invalid: InvalidValue) -> Problem:
         """Build an error that marks the whole row."""
-        spot = Position(self.source, row.line, 1, max(1, len(self.source.lines[row.line - 1])))
+        spot = Position(self.source, row.line_number, 1, max(1, len(self.source.lines[row.line_number - 1])))
         return Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice)
 
 
@@ -78,7 +78,7 @@ def read_table(
     encoding: str = "",
     allow_stray_quotes: bool = False,
     old_reading: bool = False,
-) -> Table:
+) -> DelimitedTable:
     """Read the table under the first row that passes a header test. Earlier tests win.
 
     `encoding` applies to a text without a byte order mark. `allow_stray_quotes` is for exports that quote nothing: a
@@ -106,7 +106,9 @@ def read_table(
         rows_from_header = islice(read_rows(source, separator), header_index, None)
         body = [row for row in rows_from_header if not _is_filler_row(row, header)]
         header, *body = _drop_empty_leading_columns([header, *body])
-        return Table(source, separator, is_encoding_guessed, tuple(top_rows[:header_index]), header, tuple(body))
+        return DelimitedTable(
+            source, separator, is_encoding_guessed, tuple(top_rows[:header_index]), header, tuple(body)
+        )
 
     note = f"write '{example}'" if example else ""
     raise ScenarioError([Problem("E203", Position(source, 1, 1), "no line names the columns", note)])
@@ -125,7 +127,7 @@ def _drop_empty_leading_columns(rows: list[TableRow]) -> list[TableRow]:
     margin = min(first_filled_columns)
     if not margin:
         return rows
-    return [TableRow(row.line, row.cells[margin:], row.number, row.width - margin) for row in rows]
+    return [TableRow(row.line_number, row.cells[margin:], row.row_number, row.raw_cell_count - margin) for row in rows]
 
 
 def _is_filler_row(row: TableRow, header: TableRow) -> bool:
@@ -142,7 +144,7 @@ def split_header_words(cell: str) -> tuple[str, ...]:
 class NumberReader:
     """Reads the numbers of one table exactly. All of them must have the same decimal mark."""
 
-    def __init__(self, table: Table) -> None:
+    def __init__(self, table: DelimitedTable) -> None:
         self._separator = table.separator
         self._decimal_mark = ""
 

@@ -15,7 +15,7 @@ from ipchain.register_files.cells import parse_yes_or_no
 from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.guessing import UNRELATED_SUBJECT, normalise_column_name
 from ipchain.register_files.owner_points import ASSIGNMENT_DATE_SUFFIX
-from ipchain.register_files.places import DATE_PATTERN, DOCUMENT_TYPES, SourceFields, guess_column_field
+from ipchain.register_files.places import DATE_PATTERN, DOCUMENT_TYPES, ColumnOverview, guess_column_field
 from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import ImportIssue
 from ipchain.register_files.statuses import is_dead_status, is_live_status
@@ -50,22 +50,24 @@ _FILLER_WORDS: Final = re.compile(
 """Words that a column's name may have beside an event. Any other (`Active ingredient`) changes its meaning."""
 
 
-def evidently_holds_field(source: SourceFields, field: str, column: str) -> bool:
+def evidently_holds_field(source: ColumnOverview, field: str, column: str) -> bool:
     """Return whether both the name and the values of an unused column show that it holds this field."""
-    return _name_matches_field(field, column, source.unused[column]) and values_match_field(source, field, column)
+    return _name_matches_field(field, column, source.unused_columns[column]) and values_match_field(
+        source, field, column
+    )
 
 
 def downgrade_unless_evident(
-    issue: ImportIssue, source: SourceFields, field: str, columns: Sequence[str]
+    issue: ImportIssue, source: ColumnOverview, field: str, columns: Sequence[str]
 ) -> ImportIssue:
     """Turn an issue about these columns into a note, unless one of them evidently holds the field."""
-    stops = issue.stops and any(evidently_holds_field(source, field, column) for column in columns)
-    return issue._replace(stops=stops)
+    stops = issue.is_blocking and any(evidently_holds_field(source, field, column) for column in columns)
+    return issue._replace(is_blocking=stops)
 
 
-def values_match_field(source: SourceFields, field: str, column: str) -> bool:
+def values_match_field(source: ColumnOverview, field: str, column: str) -> bool:
     """Return whether the values of an unused column look like values of this field."""
-    values = source.unused[column]
+    values = source.unused_columns[column]
     match field:
         case "status":
             if _names_only_event(_FLAG_PATTERN, column) and _at_least_half_match(_is_flag, values):
@@ -73,7 +75,7 @@ def values_match_field(source: SourceFields, field: str, column: str) -> bool:
             statuses = [text for text in values if _is_status(source, text)]
             return DOCUMENT_TYPES.issubset(map(normalise_words, values)) or len(statuses) * 3 >= len(values)
         case "kind":
-            kinds = [text for text in values if source.kind(text)]
+            kinds = [text for text in values if source.resolve_kind(text)]
             return len(kinds) * 3 >= len(values) or holds_kind_codes(column, values)
         case "publication":
             return all(re.fullmatch(r"[A-Z]\d?", text) for text in values)
@@ -126,13 +128,15 @@ def _is_flag(text: str) -> bool:
     return parse_yes_or_no(text) is not None
 
 
-def _is_status(source: SourceFields, text: str) -> bool:
+def _is_status(source: ColumnOverview, text: str) -> bool:
     is_mapped = normalise_words(text) in {normalise_words(word) for word, _ in source.hints.statuses}
     has_letters = any(map(str.isalpha, text))
-    return is_mapped or (has_letters and bool(source.state(text) or is_dead_status(text) or is_live_status(text)))
+    return is_mapped or (
+        has_letters and bool(source.resolve_state(text) or is_dead_status(text) or is_live_status(text))
+    )
 
 
-def _is_name(source: SourceFields, text: str) -> bool:
+def _is_name(source: ColumnOverview, text: str) -> bool:
     text = ASSIGNMENT_DATE_SUFFIX.sub("", text)
     is_mostly_letters = sum(map(str.isalpha, text)) >= max(1, sum(map(str.isdigit, text)))
     return is_mostly_letters and not (_is_flag(text) or DATE_PATTERN.match(text) or _is_status(source, text))

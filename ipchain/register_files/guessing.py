@@ -17,8 +17,8 @@ from ipchain.register_files.columns import (
     normalise_words,
 )
 from ipchain.register_files.delimited import split_header_words
-from ipchain.register_files.paths import PathNode, Steps, path_matches, split_alternatives
-from ipchain.register_files.records import Hints, Sheet
+from ipchain.register_files.paths import PathNode, PathSteps, path_matches, split_alternatives
+from ipchain.register_files.records import Hints, RegisterSheet
 
 UNRELATED_SUBJECT: Final = re.compile(
     r"priorit|priorid|senior|inventor|erfinder|designer|represent|agent|attorney|procurador|corresponden|examiner|"
@@ -58,7 +58,7 @@ def normalise_column_name(name: str) -> str:
 
 
 @lru_cache(maxsize=4096)
-def guess_path_meaning(steps: Steps) -> ColumnMeaning | None:
+def guess_path_meaning(steps: PathSteps) -> ColumnMeaning | None:
     """Guess the field from the last steps of a path, or return None. Inside an owner, only the name is a field."""
     step_words = (_FILLER_WORDS.sub("", normalise_column_name(step)).strip() for step in steps)
     names = [words for words in step_words if words]
@@ -112,7 +112,9 @@ def guess_column_mapping(root: PathNode, hints: Hints) -> tuple[tuple[str, str],
         if field not in mapped_fields
     }
     owners = candidates_by_field.pop("owner", [])
-    paths_of_initials = {node.path for node in root.below() if all(len(text) <= 1 for text in node.values)}
+    paths_of_initials = {
+        node.path for node in root.list_subtree() if all(len(text) <= 1 for text in node.sample_values)
+    }
     owners[1:] = [(key, path) for key, path in owners[1:] if path not in paths_of_initials]
 
     columns: list[tuple[str, str]] = []
@@ -129,16 +131,16 @@ def guess_column_mapping(root: PathNode, hints: Hints) -> tuple[tuple[str, str],
 def _find_candidates(root: PathNode, hints: Hints) -> dict[str, list[_Candidate]]:
     """Find the paths that may hold each field, among those that the user has neither mapped nor ignored."""
     mapped_paths = [path for _, column in hints.columns for path in split_alternatives(column)]
-    lists = (node for node in root.below()[1:] if node.is_list and (node.children or node.repeats))
-    paths_in_lists = {node.path for list_node in lists for node in list_node.below()}
+    lists = (node for node in root.list_subtree()[1:] if node.is_list and (node.children or node.has_multiple_values))
+    paths_in_lists = {node.path for list_node in lists for node in list_node.list_subtree()}
     has_application_number = any("application number" in normalise_column_name(name) for name in root.children)
 
     candidates: dict[str, list[_Candidate]] = {}
-    for node in root.below():
-        meaning = guess_path_meaning(node.steps) if node.values else None
+    for node in root.list_subtree():
+        meaning = guess_path_meaning(node.steps) if node.sample_values else None
         if not meaning or is_ignored(node.path, hints) or any(path_matches(path, node.steps) for path in mapped_paths):
             continue
-        if not may_hold_field(meaning.field, node.path, list(node.values)):
+        if not may_hold_field(meaning.field, node.path, list(node.sample_values)):
             continue
         if meaning == find_column_meaning("renewal date"):
             continue  # may be the last renewal, the next one, or a fee
@@ -167,17 +169,17 @@ def _rank_name(node: PathNode, meaning: ColumnMeaning) -> int:
     if "first" in words:
         return 99
     # One application can have several designs, so a design's number wins, unless it is so short that it only counts.
-    if words == "design number" and min(map(len, node.values)) > 4:
+    if words == "design number" and min(map(len, node.sample_values)) > 4:
         return -1
     return meaning.rank
 
 
-def find_patent_column(sheets: Sequence[Sheet]) -> str:
+def find_patent_column(sheets: Sequence[RegisterSheet]) -> str:
     """Find a column that no trade mark register has, by its name or by the IPC symbols in it.
 
     Return an empty string if there is none, if the kind of right is already clear, or if any column mentions marks.
     """
-    columns = {name: values for sheet in sheets for name, values in sheet.values.items() if values}
+    columns = {name: values for sheet in sheets for name, values in sheet.samples_by_column.items() if values}
     if any(map(infer_sheet_kind, sheets)) or re.search(
         _KIND_PATTERNS["trade-mark"], " ".join(map(normalise_column_name, columns))
     ):
@@ -189,21 +191,21 @@ def find_patent_column(sheets: Sequence[Sheet]) -> str:
     return next(by_name, "") or next(by_symbols, "")
 
 
-def infer_sheet_kind(sheet: Sheet) -> str:
+def infer_sheet_kind(sheet: RegisterSheet) -> str:
     """Infer the kind of right from a sheet's document numbers and column names. Empty if nothing shows it."""
     if _has_patent_documents(sheet):
         return "patent"
 
     kind = _infer_kind_from_columns(sheet)
     # Designs and utility models have a `patent holder` too, so a column such as `Utility model title` overrules it.
-    filled_columns = (normalise_column_name(name) for name, values in sheet.values.items() if values)
+    filled_columns = (normalise_column_name(name) for name, values in sheet.samples_by_column.items() if values)
     title_kinds = {_KIND_BY_TITLE_COLUMN[words] for words in filled_columns if words in _KIND_BY_TITLE_COLUMN}
     if kind == "patent" and len(title_kinds) == 1:
         return title_kinds.pop()
     return kind
 
 
-def _has_patent_documents(sheet: Sheet) -> bool:
+def _has_patent_documents(sheet: RegisterSheet) -> bool:
     publications = (text for values in _list_column_values(sheet, "publication") for text in values)
     if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for text in publications):
         return True
@@ -211,14 +213,16 @@ def _has_patent_documents(sheet: Sheet) -> bool:
     return any(map(_PATENT_DOCUMENT.fullmatch, numbers))
 
 
-def _infer_kind_from_columns(sheet: Sheet) -> str:
-    used_names = " ".join(map(normalise_column_name, (sheet.records, *sheet.columns)))
+def _infer_kind_from_columns(sheet: RegisterSheet) -> str:
+    used_names = " ".join(map(normalise_column_name, (sheet.records_path, *sheet.field_by_column)))
     for kind, pattern in _KIND_PATTERNS.items():
         if re.search(pattern, used_names):
             return kind
 
     if sheet.is_xml:
-        all_names = " ".join(normalise_column_name(name) for name in sheet.values if not name.startswith("../"))
+        all_names = " ".join(
+            normalise_column_name(name) for name in sheet.samples_by_column if not name.startswith("../")
+        )
         for kind in ("design", "patent"):  # `mark` in the name of an unused element is too weak a sign
             if re.search(_KIND_PATTERNS[kind], all_names):
                 return kind
@@ -229,6 +233,10 @@ def _infer_kind_from_columns(sheet: Sheet) -> str:
     return ""
 
 
-def _list_column_values(sheet: Sheet, field: str) -> list[Sequence[str]]:
+def _list_column_values(sheet: RegisterSheet, field: str) -> list[Sequence[str]]:
     """List the sample values of each column that is read as this field."""
-    return [sheet.values.get(name, ()) for name, column_field in sheet.columns.items() if column_field == field]
+    return [
+        sheet.samples_by_column.get(name, ())
+        for name, column_field in sheet.field_by_column.items()
+        if column_field == field
+    ]

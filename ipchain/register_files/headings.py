@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from ipchain.register_files.cells import is_blank
 from ipchain.register_files.guessing import normalise_column_name
 from ipchain.register_files.publications import GRANT, find_kind_code, find_publishing_office, infer_state_from_code
-from ipchain.register_files.records import Hints, Row, Sheet
+from ipchain.register_files.records import Hints, RegisterRow, RegisterSheet
 from ipchain.register_files.statuses import is_dead_status, parse_right_kind, parse_status
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.lifecycle import PHASE, Phase, State
@@ -50,7 +50,7 @@ class XmlHeadings:
                 parent_titles.popitem()
             parent_titles[name] = text.strip()[:100]
 
-    def current(self) -> tuple[str, ...]:
+    def list_current(self) -> tuple[str, ...]:
         """Return the headings at the parser's current position, the outermost first."""
         return tuple(text for titles in self._open_elements for text in titles.values())
 
@@ -60,7 +60,7 @@ def _is_title(element: str, name: str) -> bool:
     return any(_TITLE_NAME.fullmatch(normalise_column_name(text)) for text in (name, f"{element} {name}"))
 
 
-def apply_headings(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
+def apply_headings(sheets: Sequence[RegisterSheet], hints: Hints) -> list[str]:
     """Fill in the kind and status of rows from their headings, where no column gives them. Return notes on that."""
     used_headings = {"kind": _apply_kinds(sheets, hints), "status": _apply_statuses(sheets, hints)}
     notes = []
@@ -71,7 +71,7 @@ def apply_headings(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     return notes
 
 
-def _apply_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
+def _apply_kinds(sheets: Sequence[RegisterSheet], hints: Hints) -> list[str]:
     """Set each row's kind from its heading, and return the headings that were used.
 
     The headings must name at least two kinds. One alone proves little, as a patent gazette has utility models too.
@@ -82,7 +82,7 @@ def _apply_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     if len(kinds) < 2:
         return []
 
-    sheets_without_kind = (sheet for sheet in sheets if "kind" not in sheet.columns.values())
+    sheets_without_kind = (sheet for sheet in sheets if "kind" not in sheet.field_by_column.values())
     rows_by_heading = _group_rows_by_heading(sheets_without_kind, "kind", hints)
     rows_by_heading.pop("", None)
     for heading, rows in rows_by_heading.items():
@@ -91,17 +91,17 @@ def _apply_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     return list(rows_by_heading)
 
 
-def _apply_statuses(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
+def _apply_statuses(sheets: Sequence[RegisterSheet], hints: Hints) -> list[str]:
     """Set each row's status from its heading, and return the headings that were used.
 
     The name of a table that is only joined to the rights, such as `Oppositions`, gives no status.
     """
-    sheets_with_status = [sheet for sheet in sheets if "status" in sheet.columns.values()]
+    sheets_with_status = [sheet for sheet in sheets if "status" in sheet.field_by_column.values()]
     if not all(_lists_rights(sheet, hints) for sheet in sheets_with_status):
         return []
 
     sheets_without_status = (
-        sheet for sheet in sheets if "status" not in sheet.columns.values() and _lists_rights(sheet, hints)
+        sheet for sheet in sheets if "status" not in sheet.field_by_column.values() and _lists_rights(sheet, hints)
     )
     rows_by_heading = _group_rows_by_heading(sheets_without_status, "status", hints)
     headings = sorted(filter(None, rows_by_heading), key=lambda heading: _PHASE_ORDER.index(_parse_phase(heading)))
@@ -126,11 +126,11 @@ def _apply_statuses(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     return headings
 
 
-def _freeze_contents(row: Row) -> tuple[frozenset[tuple[str, str]], ...]:
-    return tuple(frozenset(part.items()) for part in (row.fields, *row.more))
+def _freeze_contents(row: RegisterRow) -> tuple[frozenset[tuple[str, str]], ...]:
+    return tuple(frozenset(part.items()) for part in (row.fields, *row.subrecords))
 
 
-def _identify_right(row: Row) -> tuple[str | None, ...]:
+def _identify_right(row: RegisterRow) -> tuple[str | None, ...]:
     return tuple(map(row.fields.get, ("kind", "office", "number")))
 
 
@@ -161,7 +161,7 @@ def parse_heading(heading: str) -> HeadingMeaning:
     return HeadingMeaning()
 
 
-def _group_rows_by_heading(sheets: Iterable[Sheet], field: str, hints: Hints) -> dict[str, list[Row]]:
+def _group_rows_by_heading(sheets: Iterable[RegisterSheet], field: str, hints: Hints) -> dict[str, list[RegisterRow]]:
     """Group the rows by the innermost heading that gives this field. Rows without one get the empty key."""
     ignored = set(map(normalise_column_name, hints.ignore))
 
@@ -172,15 +172,15 @@ def _group_rows_by_heading(sheets: Iterable[Sheet], field: str, hints: Hints) ->
                 return heading
         return ""
 
-    rows_by_heading: dict[str, list[Row]] = {}
+    rows_by_heading: dict[str, list[RegisterRow]] = {}
     for sheet in sheets:
         for row in sheet.rows:
             rows_by_heading.setdefault(find_innermost(row.headings), []).append(row)
     return rows_by_heading
 
 
-def _lists_rights(sheet: Sheet, hints: Hints) -> bool:
-    fields = set(sheet.columns.values())
+def _lists_rights(sheet: RegisterSheet, hints: Hints) -> bool:
+    fields = set(sheet.field_by_column.values())
     return bool("owner" in fields or hints.owner) and (sheet.is_xml or not fields.isdisjoint(("words", "filed")))
 
 
@@ -190,7 +190,7 @@ def _parse_phase(heading: str) -> Phase:
     return Phase.ENDED if is_dead_status(status) else PHASE[State(parse_status(status))]
 
 
-def _shows_later_phase(row: Row, phase: Phase) -> bool:
+def _shows_later_phase(row: RegisterRow, phase: Phase) -> bool:
     """Return whether the row's own fields show that the right is past this phase."""
 
     def has_any(*fields: str) -> bool:

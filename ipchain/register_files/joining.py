@@ -19,7 +19,7 @@ from msgspec import Struct
 from ipchain.register_files.cells import (
     is_blank,
     is_spreadsheet_damage,
-    number_key,
+    normalise_number_for_name,
     parse_country,
     parse_right_number,
     split_right_number,
@@ -28,7 +28,15 @@ from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.owner_points import join_row_owners
 from ipchain.register_files.parties import is_complete_name
 from ipchain.register_files.publications import find_kind_code
-from ipchain.register_files.records import MAX_PARTIES, Fields, InvalidField, Repeat, Row, Sheet, UnreadableRegister
+from ipchain.register_files.records import (
+    MAX_PARTIES,
+    DuplicateRecord,
+    Fields,
+    InvalidField,
+    RegisterRow,
+    RegisterSheet,
+    UnreadableRegister,
+)
 from ipchain.register_files.statuses import parse_right_kind
 from ipchain.rights.legal_profile import Kind
 
@@ -43,12 +51,12 @@ RightKey = tuple[str, str]
 
 
 class JoinedRecord(Struct, gc=False):
-    """All rows about one right. `first` is its first row in the main table; a `fault` refuses the record."""
+    """All rows about one right. `first_row` is in the main table. A record with an `error` is refused."""
 
-    first: Row
+    first_row: RegisterRow
     number: str
-    rows: list[Row]
-    fault: InvalidField | None = None
+    rows: list[RegisterRow]
+    error: InvalidField | None = None
     notices: "tuple[JoinedRecord, ...]" = ()
     """Further records about this right, if nothing shows which of them is the newest."""
 
@@ -60,24 +68,26 @@ class SheetJoiner:
     """
 
     def __init__(
-        self, sheets: Sequence[Sheet], office: str = "", kind: str = "", stateless: Collection[str] = ()
+        self, sheets: Sequence[RegisterSheet], office: str = "", kind: str = "", stateless: Collection[str] = ()
     ) -> None:
         numbered = [sheet for sheet in sheets if not _list_fields(sheet).isdisjoint(_NUMBER_FIELDS)]
         best_sheet = max(numbered, key=_rank_as_main_table)
-        self.main = [sheet for sheet in numbered if _continues_table(sheet, best_sheet)]
-        main_ids = set(map(id, self.main))
-        self.joined = [
+        self.main_sheets = [sheet for sheet in numbered if _continues_table(sheet, best_sheet)]
+        main_ids = set(map(id, self.main_sheets))
+        self.secondary_sheets = [
             sheet for sheet in numbered if id(sheet) not in main_ids and _list_fields(sheet) & _JOINABLE_FIELDS
         ]
-        used_ids = main_ids | set(map(id, self.joined))
+        used_ids = main_ids | set(map(id, self.secondary_sheets))
         self.notes = [
             f"{sheet.name} is not read: it has no number, or nothing to add"
             for sheet in sheets
             if id(sheet) not in used_ids
         ]
-        self.repeated: list[Repeat] = []
+        self.duplicates: list[DuplicateRecord] = []
         self._has_check_digits = any(
-            _CHECK_DIGIT.fullmatch(row.fields.get("number", "")) for sheet in self.main for row in sheet.rows[:200]
+            _CHECK_DIGIT.fullmatch(row.fields.get("number", ""))
+            for sheet in self.main_sheets
+            for row in sheet.rows[:200]
         )
         self._normalised_numbers: dict[str, str] = {}
         self._first_documents: dict[tuple[str, str], str] = {}
@@ -86,61 +96,69 @@ class SheetJoiner:
         self._stateless_statuses = set(map(normalise_words, stateless))
         self._spellings: dict[str, tuple[str, ...]] = {}
 
-    def records(self, published: Callable[[Row], date | None] | None = None) -> Iterator[JoinedRecord]:
+    def join_records(self, published: Callable[[RegisterRow], date | None] | None = None) -> Iterator[JoinedRecord]:
         """Return the joined records in the order of the main table, without duplicates.
 
         `published` reads a row's publication date. If it is given, only the newest publication of each right is kept.
         """
         records, by_key = self._read_main_rows(published)
-        for sheet in self.joined:
+        for sheet in self.secondary_sheets:
             self._join(sheet, by_key)
 
-        nested_row_ids = {id(row) for sheet in self.main if not sheet.is_table for row in sheet.rows}
-        path_row_ids = nested_row_ids & {id(row) for sheet in self.main if sheet.records for row in sheet.rows}
+        nested_row_ids = {id(row) for sheet in self.main_sheets if not sheet.is_table for row in sheet.rows}
+        path_row_ids = nested_row_ids & {
+            id(row) for sheet in self.main_sheets if sheet.records_path for row in sheet.rows
+        }
         groups = []  # the records that share a number, and whether they are notices about one right
         for group in by_key.values():
             if len(group) > 1:
-                are_notices = id(group[0].first) in path_row_ids and self._describe_same_right(group)
+                are_notices = id(group[0].first_row) in path_row_ids and self._describe_same_right(group)
                 groups.append((group, are_notices))
 
         if published and groups:
             for group, are_notices in groups:
                 self._keep_newest(group, published, are_notices=are_notices)
-            table_groups = [group for group, _ in groups if id(group[0].first) not in nested_row_ids]
+            table_groups = [group for group, _ in groups if id(group[0].first_row) not in nested_row_ids]
             _refuse_changed_owners(table_groups, records)
         for group, are_notices in groups:
-            self._merge(group, rows_add_up=id(group[0].first) not in nested_row_ids, are_notices=are_notices)
+            self._merge(group, rows_add_up=id(group[0].first_row) not in nested_row_ids, are_notices=are_notices)
 
-        self.repeated.sort(key=lambda repeat: (repeat.file, repeat.row))
+        self.duplicates.sort(key=lambda repeat: (repeat.file, repeat.row))
         return (record for record in records if record.rows)
 
     def _read_main_rows(
-        self, published: Callable[[Row], date | None] | None
+        self, published: Callable[[RegisterRow], date | None] | None
     ) -> tuple[list[JoinedRecord], dict[RightKey, list[JoinedRecord]]]:
         """Start a record for each row of the main table. Return all of them, and those with a valid number by key."""
         records: list[JoinedRecord] = []
         by_key: dict[RightKey, list[JoinedRecord]] = {}
-        for sheet in self.main:
+        for sheet in self.main_sheets:
             multi_design_numbers = self._find_multi_design_numbers(sheet)
             co_owner_row_ids = _find_co_owner_rows(sheet) if published else set()
             record_above: JoinedRecord | None = None
             for row in sheet.rows:
-                if record_above and id(row) in co_owner_row_ids and len(record_above.first.more) <= MAX_PARTIES:
-                    record_above.first.more += ({"owner": join_row_owners(row), "is_below": ""},)
+                if (
+                    record_above
+                    and id(row) in co_owner_row_ids
+                    and len(record_above.first_row.subrecords) <= MAX_PARTIES
+                ):
+                    record_above.first_row.subrecords += ({"owner": join_row_owners(row), "is_below": ""},)
                     if "words" not in row.fields:
                         continue
 
                 text = _choose_number_text(row, multi_design_numbers)
                 try:
-                    is_name = "is_name" in row.fields and len(text) <= _MAX_NAME_LENGTH and number_key(text)
+                    is_name = (
+                        "is_name" in row.fields and len(text) <= _MAX_NAME_LENGTH and normalise_number_for_name(text)
+                    )
                     number = text if is_name else parse_right_number(text, has_check_digits=self._has_check_digits)
                 except InvalidField as fault:
-                    records.append(JoinedRecord(row, "", [row], row.fault or fault))
+                    records.append(JoinedRecord(row, "", [row], row.error or fault))
                     if text:
                         record_above = None
                     continue
 
-                record = JoinedRecord(row, number, [row], row.fault)
+                record = JoinedRecord(row, number, [row], row.error)
                 records.append(record)
                 record_above = record
                 if published:
@@ -149,7 +167,7 @@ class SheetJoiner:
                 by_key.setdefault(key, []).append(record)
         return records, by_key
 
-    def _find_canonical_number(self, number: str, row: Row) -> str:
+    def _find_canonical_number(self, number: str, row: RegisterRow) -> str:
         """Return one number for all documents of a right: they share a filing date and differ only in kind code."""
         kind = _cached_kind_of(row.fields.get("kind", self._default_kind))
         number = _US_PUBLICATION.sub(r"US\g<1>0\2\3", number)
@@ -166,7 +184,7 @@ class SheetJoiner:
 
         The words of a mark never change. A title may, if kind codes or a filing date show that it is the same right.
         """
-        rows = [record.first for record in group]
+        rows = [record.first_row for record in group]
         is_mark = _cached_kind_of(rows[0].fields.get("kind", self._default_kind)) in {None, Kind.TRADE_MARK}
         filing_dates = {row.fields["filed"] for row in rows if "filed" in row.fields}
         titles = {row.fields.get("words") for row in rows}
@@ -177,15 +195,15 @@ class SheetJoiner:
         return len(filing_dates) < 2 and (title_may_change or len(titles) < 2)
 
     def _keep_newest(
-        self, group: list[JoinedRecord], published: Callable[[Row], date | None], *, are_notices: bool
+        self, group: list[JoinedRecord], published: Callable[[RegisterRow], date | None], *, are_notices: bool
     ) -> None:
         """Reduce the group to its newest records, if they are publications of one right in a known order."""
-        codes = [find_kind_code(record.first.fields) for record in group]
-        days = [published(record.first) for record in group]
+        codes = [find_kind_code(record.first_row.fields) for record in group]
+        days = [published(record.first_row) for record in group]
         is_dated = all(days)
-        has_filing_date = any("filed" in record.first.fields for record in group)
+        has_filing_date = any("filed" in record.first_row.fields for record in group)
         are_ordered = all(codes) or (is_dated and (are_notices or has_filing_date))
-        if not are_ordered or not self._describe_same_right(group) or any(record.fault for record in group):
+        if not are_ordered or not self._describe_same_right(group) or any(record.error for record in group):
             return
 
         sort_keys = [(str(day) if is_dated else "", code) for day, code in zip(days, codes, strict=True)]
@@ -193,18 +211,18 @@ class SheetJoiner:
         in_time_order = sorted(zip(sort_keys, group, strict=True), key=lambda pair: pair[0])
         newest = [record for key, record in in_time_order if key == newest_key]
         earlier = [record for key, record in in_time_order if key != newest_key]
-        newest_row = newest[0].first
+        newest_row = newest[0].first_row
 
-        self._carry_over([record.first for record in earlier], [record.first for record in newest])
+        self._carry_over([record.first_row for record in earlier], [record.first_row for record in newest])
         for record in earlier:
             self.notes.append("of several publications of one right, the newest counts")
-            self.repeated.append(Repeat(record.first.file, record.first.row, newest_row.row))
+            self.duplicates.append(DuplicateRecord(record.first_row.file, record.first_row.row, newest_row.row))
             record.rows = []
         if max(codes) != newest_key[1]:  # a search report can appear after the grant
             newest_row.fields["publication"] = max(codes)
         group[:] = newest
 
-    def _carry_over(self, earlier: Sequence[Row], newest: Sequence[Row]) -> None:
+    def _carry_over(self, earlier: Sequence[RegisterRow], newest: Sequence[RegisterRow]) -> None:
         """Fill the gaps of the newest rows from the earlier ones, since a notice does not repeat what is unchanged.
 
         `earlier` is in chronological order.
@@ -222,15 +240,15 @@ class SheetJoiner:
                 if not _has_value(row, name) and name not in outdated:
                     row.fields[name] = text
             if not _list_class_parts(row):
-                row.more += last_classes
+                row.subrecords += last_classes
 
-    def _read_status(self, row: Row) -> str:
+    def _read_status(self, row: RegisterRow) -> str:
         """Return the row's status word, or an empty string if that word says nothing about the state."""
         word = row.fields.get("status", "")
         spellings = (word, _WITH_DECIMALS.sub(r"\1", word))
         return word if self._stateless_statuses.isdisjoint(map(normalise_words, spellings)) else ""
 
-    def _find_multi_design_numbers(self, sheet: Sheet) -> set[str]:
+    def _find_multi_design_numbers(self, sheet: RegisterSheet) -> set[str]:
         """Find the numbers of applications with several designs. Each design is a right with a number of its own."""
         designs_by_number: dict[str, set[str]] = {}
         for row in sheet.rows:
@@ -240,10 +258,10 @@ class SheetJoiner:
                 designs_by_number.setdefault(row.fields.get("number", ""), set()).add(design)
         return {number for number, designs in designs_by_number.items() if number and len(designs) > 1}
 
-    def _normalise_number(self, number: str, row: Row) -> str:
+    def _normalise_number(self, number: str, row: RegisterRow) -> str:
         """Return the same text for all spellings of a number: `16/123456` equals `16123456`, but not `161/23456`."""
         if number.isdecimal() or "is_name" in row.fields:
-            return number_key(number)
+            return normalise_number_for_name(number)
         groups = split_right_number(number, parse_country(row.fields.get("office", "")) or self._office)
         ungrouped = "".join(groups)
         first_spelling = self._spellings.setdefault(ungrouped, groups)
@@ -251,31 +269,33 @@ class SheetJoiner:
         is_distinct = len(ungrouped) < 7 or (len(groups) == len(first_spelling) and groups != first_spelling)
         return " ".join(groups) if is_distinct else ungrouped
 
-    def _identify_register(self, row: Row) -> str:
+    def _identify_register(self, row: RegisterRow) -> str:
         word = row.fields.get("kind", "")
         kind = _cached_kind_of(word or "trade mark")
         # The same number in the register of another office is another right.
         return (kind.value if kind else word) + row.fields.get("office", "").upper()
 
-    def _join(self, sheet: Sheet, by_key: dict[RightKey, list[JoinedRecord]]) -> None:
+    def _join(self, sheet: RegisterSheet, by_key: dict[RightKey, list[JoinedRecord]]) -> None:
         """Add the rows of a secondary table to the records with the same number."""
-        main_fields = set().union(*map(_list_fields, self.main))
+        main_fields = set().union(*map(_list_fields, self.main_sheets))
         common_fields = main_fields & _list_fields(sheet)
         number_field = next((name for name in _NUMBER_FIELDS if name in common_fields), None)
         if number_field is None:
-            message = f"{sheet.name} and {self.main[0].name} have no number in common"
+            message = f"{sheet.name} and {self.main_sheets[0].name} have no number in common"
             raise UnreadableRegister(message, "name the columns with 'columns: {number: NAME}'")
 
         by_kind = "kind" in common_fields
         record_keys: dict[RightKey, list[RightKey]] = {}  # by join key
         for key, group in by_key.items():
-            if join_key := self._build_join_key(group[0].first, number_field, by_kind=by_kind):
+            if join_key := self._build_join_key(group[0].first_row, number_field, by_kind=by_kind):
                 record_keys.setdefault(join_key, []).append(key)
 
         # The main table's status and dates take precedence.
         overruled_fields = main_fields & {*_LIFECYCLE_FIELDS, "words", "office"}
-        blocks_by_key: dict[RightKey, list[list[Row]]] = {}  # a block is a run of consecutive rows with one number
-        unmatched_rows: list[Row] = []
+        blocks_by_key: dict[
+            RightKey, list[list[RegisterRow]]
+        ] = {}  # a block is a run of consecutive rows with one number
+        unmatched_rows: list[RegisterRow] = []
         previous_key = None
         for row in sheet.rows:
             for name in overruled_fields:
@@ -301,10 +321,10 @@ class SheetJoiner:
         if unmatched_rows:
             self.notes.append(
                 f"{sheet.name}: {len(unmatched_rows):,} of {len(sheet.rows):,} rows have no number of "
-                f"{self.main[0].name}, first row {unmatched_rows[0].row}"
+                f"{self.main_sheets[0].name}, first row {unmatched_rows[0].row}"
             )
 
-    def _build_join_key(self, row: Row, number_field: str, *, by_kind: bool) -> RightKey | None:
+    def _build_join_key(self, row: RegisterRow, number_field: str, *, by_kind: bool) -> RightKey | None:
         """Return the key on which a row is joined, or None if it has no valid number."""
         text = row.fields.get(number_field, "")
         if text not in self._normalised_numbers:
@@ -324,33 +344,37 @@ class SheetJoiner:
         """Keep the first record of a number, with what later rows add. Mark the others as repeated or refused."""
         first = group[0]
         notices = []
-        row_by_contents = {_freeze_contents(first): first.first.row}
-        joined_contents = _freeze_contents(first)[1 + len(first.first.more) :]
+        row_by_contents = {_freeze_contents(first): first.first_row.row}
+        joined_contents = _freeze_contents(first)[1 + len(first.first_row.subrecords) :]
         for later in group[1:]:
             contents = _freeze_contents(later)
-            has_same_joined_rows = contents[1 + len(later.first.more) :] == joined_contents
-            if contents in row_by_contents and not later.fault:
-                self.repeated.append(Repeat(later.first.file, later.first.row, row_by_contents[contents]))
+            has_same_joined_rows = contents[1 + len(later.first_row.subrecords) :] == joined_contents
+            if contents in row_by_contents and not later.error:
+                self.duplicates.append(
+                    DuplicateRecord(later.first_row.file, later.first_row.row, row_by_contents[contents])
+                )
                 later.rows = []
-            elif later.fault or (rows_add_up and has_same_joined_rows and _is_continuation(first.first, later.first)):
+            elif later.error or (
+                rows_add_up and has_same_joined_rows and _is_continuation(first.first_row, later.first_row)
+            ):
                 # A broken row may name a co-owner, so the right is not imported without it.
-                if later.fault and not first.fault:
-                    first.fault = later.fault.at(f"row {later.first.row}")
-                row_by_contents[contents] = later.first.row
-                first.rows.append(later.first)
+                if later.error and not first.error:
+                    first.error = later.error.with_location(f"row {later.first_row.row}")
+                row_by_contents[contents] = later.first_row.row
+                first.rows.append(later.first_row)
                 later.rows = []
             elif are_notices:
-                notices.append(JoinedRecord(later.first, later.number, later.rows))
+                notices.append(JoinedRecord(later.first_row, later.number, later.rows))
                 later.rows = []
             else:
-                file_suffix = f" of {first.first.file}" if later.first.file != first.first.file else ""
-                reason = f"number taken in row {first.first.row}{file_suffix}"
+                file_suffix = f" of {first.first_row.file}" if later.first_row.file != first.first_row.file else ""
+                reason = f"number taken in row {first.first_row.row}{file_suffix}"
                 remedy = "correct one of the two numbers, or if both are one right, keep only the row that counts"
-                later.fault = InvalidField("number", later.number, reason, remedy)
+                later.error = InvalidField("number", later.number, reason, remedy)
         first.notices = tuple(notices)
 
 
-def _choose_number_text(row: Row, multi_design_numbers: Collection[str]) -> str:
+def _choose_number_text(row: RegisterRow, multi_design_numbers: Collection[str]) -> str:
     """Choose the text that identifies a row's right: its number, its design's number, or its registration number."""
     text = row.fields.get("number", "")
     if text in multi_design_numbers and (design := _read_design_number(row)):
@@ -360,7 +384,7 @@ def _choose_number_text(row: Row, multi_design_numbers: Collection[str]) -> str:
     return text
 
 
-def _find_co_owner_rows(sheet: Sheet) -> set[int]:
+def _find_co_owner_rows(sheet: RegisterSheet) -> set[int]:
     """Return the `id` of each bare row (no number, status or dates) that may name a co-owner of the right above it."""
     record_fields = (*_NUMBER_FIELDS, *_LIFECYCLE_FIELDS, "publication")
     bare_flags = [row.fields.keys().isdisjoint(record_fields) for row in sheet.rows]
@@ -397,24 +421,24 @@ def _refuse_changed_owners(groups: Sequence[Sequence[JoinedRecord]], records: Se
         known_owners = set()
         seen_contents = set()
         for previous, later in pairwise(group):
-            known_owners.add(join_row_owners(previous.first))
+            known_owners.add(join_row_owners(previous.first_row))
             seen_contents.add(_freeze_contents(previous))
             is_adjacent = positions[id(later)] - positions[id(previous)] == 1
-            if is_adjacent or not _is_continuation(group[0].first, later.first):
+            if is_adjacent or not _is_continuation(group[0].first_row, later.first_row):
                 continue
             if _freeze_contents(later) in seen_contents:
                 repeat_count += 1
-            owners = join_row_owners(later.first)
+            owners = join_row_owners(later.first_row)
             is_new_owner = owners and owners not in known_owners and "" not in known_owners
-            if is_new_owner and _PARTY_DETAILS.isdisjoint(later.first.fields):
-                owner_changes.append((group[0], later.first))
+            if is_new_owner and _PARTY_DETAILS.isdisjoint(later.first_row.fields):
+                owner_changes.append((group[0], later.first_row))
 
     if repeat_count <= max(2, len(owner_changes)):
         return
     for record, row in owner_changes:
         reason = f"row {row.row} has another owner, in a file that repeats its records"
         remedy = "keep only the row that counts, or put the rows of co-owners next to each other"
-        record.fault = record.fault or InvalidField("number", record.number, reason, remedy)
+        record.error = record.error or InvalidField("number", record.number, reason, remedy)
 
 
 def read_registration_number(fields: Fields) -> str:
@@ -424,15 +448,15 @@ def read_registration_number(fields: Fields) -> str:
     return _WITH_DECIMALS.sub(r"\1", text) if is_number or is_spreadsheet_damage(text) else ""
 
 
-def _has_value(row: Row, name: str) -> bool:
+def _has_value(row: RegisterRow, name: str) -> bool:
     return name in row.fields and (name == "words" or not is_blank(row.fields[name]))
 
 
-def _list_class_parts(row: Row) -> tuple[Fields, ...]:
-    return tuple(part for part in row.more if "classes" in part)
+def _list_class_parts(row: RegisterRow) -> tuple[Fields, ...]:
+    return tuple(part for part in row.subrecords if "classes" in part)
 
 
-def _read_design_number(row: Row) -> str:
+def _read_design_number(row: RegisterRow) -> str:
     return row.fields.get("design") or read_registration_number(row.fields)
 
 
@@ -459,29 +483,29 @@ _MAX_NAME_LENGTH: Final = 200
 _CHECK_DIGIT: Final = re.compile(r"[\d ]{5,}\.[1-9]")
 
 
-def _list_fields(sheet: Sheet) -> set[str]:
-    return set(sheet.columns.values())
+def _list_fields(sheet: RegisterSheet) -> set[str]:
+    return set(sheet.field_by_column.values())
 
 
-def _rank_as_main_table(sheet: Sheet) -> tuple[int, bool]:
+def _rank_as_main_table(sheet: RegisterSheet) -> tuple[int, bool]:
     fields = _list_fields(sheet)
     return len(fields.intersection(_LIFECYCLE_FIELDS)), "owner" in fields
 
 
-def _continues_table(sheet: Sheet, main_sheet: Sheet) -> bool:
+def _continues_table(sheet: RegisterSheet, main_sheet: RegisterSheet) -> bool:
     if _list_fields(sheet) == _list_fields(main_sheet):
         return True
     return _is_self_contained(sheet) and _is_self_contained(main_sheet)
 
 
-def _is_self_contained(sheet: Sheet) -> bool:
+def _is_self_contained(sheet: RegisterSheet) -> bool:
     """Return whether a sheet describes its rights without the help of another table."""
     fields = _list_fields(sheet)
     return sheet.is_xml or ("owner" in fields and len(fields.intersection(_LIFECYCLE_FIELDS)) > 1)
 
 
 def _attach_blocks(
-    records: list[JoinedRecord], blocks: list[list[Row]], *, is_in_same_order: bool, is_shared: bool
+    records: list[JoinedRecord], blocks: list[list[RegisterRow]], *, is_in_same_order: bool, is_shared: bool
 ) -> None:
     """Give each record of one number its own block of joined rows, or else all blocks to each record.
 
@@ -496,7 +520,7 @@ def _attach_blocks(
     for index, record in enumerate(records):
         if is_ambiguous:
             reason = f"{blocks[0][0].file} does not show which right of this number it means"
-            record.fault = InvalidField("number", record.number, reason, "give each right a number of its own")
+            record.error = InvalidField("number", record.number, reason, "give each right a number of its own")
         elif has_block_per_record:
             record.rows += blocks[index]
         else:
@@ -506,12 +530,12 @@ def _attach_blocks(
 _MAX_PAIRS: Final = 10_000
 
 
-def _is_continuation(first: Row, later: Row) -> bool:
+def _is_continuation(first: RegisterRow, later: RegisterRow) -> bool:
     """Return whether the later row has the same status, dates and words as the first."""
     return all(later.fields.get(name) == first.fields.get(name) for name in _IDENTIFYING_FIELDS)
 
 
 def _freeze_contents(record: JoinedRecord) -> tuple[frozenset[tuple[str, str]], ...]:
     """Return a record's fields in hashable form, without its number. The main row comes first."""
-    parts: list[Fields] = [part for row in record.rows for part in (row.fields, *row.more)]
+    parts: list[Fields] = [part for row in record.rows for part in (row.fields, *row.subrecords)]
     return tuple(frozenset(item for item in part.items() if item[0] != "number") for part in parts)

@@ -16,8 +16,15 @@ from typing import Any, Final, NamedTuple
 from ipchain.problems import truncate
 from ipchain.register_files.guessing import guess_column_mapping, guess_path_meaning, is_ignored
 from ipchain.register_files.headings import XmlHeadings, parse_heading
-from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
-from ipchain.register_files.paths import PathNode, PathReader, Steps, iter_children, path_matches, split_alternatives
+from ipchain.register_files.parties import NO_SEPARATOR, PartyColumnReader
+from ipchain.register_files.paths import (
+    PathNode,
+    PathReader,
+    PathSteps,
+    iter_children,
+    path_matches,
+    split_alternatives,
+)
 from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import (
     MAX_RECORDS,
@@ -27,7 +34,7 @@ from ipchain.register_files.records import (
     File,
     Hints,
     InvalidField,
-    Sheet,
+    RegisterSheet,
     UnreadableRegister,
 )
 from ipchain.register_files.safe_xml import (
@@ -140,7 +147,7 @@ class XmlTreeBuilder:
         pairs = [(f"@{name.rpartition(':')[2]}", value) for name, value in attributes.items()]
         self._open_elements.append((pairs, []))
 
-    def text(self, text: str) -> None:
+    def add_text(self, text: str) -> None:
         """Add to the text of the open element."""
         self._open_elements[-1][1].append(text)
 
@@ -153,7 +160,7 @@ class XmlTreeBuilder:
         if is_record:
             self._size = 0
         elif name.lower() in INLINE_ELEMENTS and all(key.startswith("@") for key, _ in pairs):
-            self.text(text or " ")
+            self.add_text(text or " ")
         else:
             self._open_elements[-1][0].append((name, element))
         return element
@@ -166,7 +173,7 @@ def read_outline(files: Sequence[File], hints: Hints) -> PathNode:
         if is_xml(raw):
             tree = XmlTreeBuilder(name)
             with suppress(UnreadableRegister):  # the sample is truncated; the whole file is checked later
-                parse_xml(name, raw[:_OUTLINE_BYTES], tree.start, partial(_end_unless_root, tree), tree.text)
+                parse_xml(name, raw[:_OUTLINE_BYTES], tree.start, partial(_end_unless_root, tree), tree.add_text)
             while tree.steps[1:]:
                 tree.end()
             reader.read(name, 0, {tree.steps[0]: tree.end()} if tree.steps else {})
@@ -194,14 +201,14 @@ def find_records_node(node: PathNode, hints: Hints, *, repeats: bool = False) ->
         return node
 
     def rank_container(container: PathNode) -> tuple[int, int]:
-        descendants = container.below()
+        descendants = container.list_subtree()
         return len(_find_fields(descendants, depth + 1, hints)), len(descendants)
 
     inner = max(containers, key=rank_container)
     siblings = [child for child in node.children.values() if child is not inner]
-    other_leaves = [leaf for sibling in siblings for leaf in sibling.below() if leaf.values]
+    other_leaves = [leaf for sibling in siblings for leaf in sibling.list_subtree() if leaf.sample_values]
     own_leaves = [leaf for leaf in other_leaves if repeats or not node.children.get(leaf.steps[depth], node).is_list]
-    inner_fields = _find_fields(inner.below(), depth + 1, hints)
+    inner_fields = _find_fields(inner.list_subtree(), depth + 1, hints)
     own_fields = _find_fields(own_leaves, depth, hints)
 
     if repeats:
@@ -253,80 +260,84 @@ def _is_single_right(own_leaves: Sequence[PathNode], depth: int, inner_fields: s
 
 
 def _has_digits_in_lists(node: PathNode) -> bool:
-    lists = (descendant for descendant in node.below() if descendant.is_list)
-    members = (member for list_node in lists for member in list_node.below()[1:])
-    return any(re.search(r"\d", text) for member in members for text in member.values)
+    lists = (descendant for descendant in node.list_subtree() if descendant.is_list)
+    members = (member for list_node in lists for member in list_node.list_subtree()[1:])
+    return any(re.search(r"\d", text) for member in members for text in member.sample_values)
 
 
-def read_nested_sheet(files: Sequence[File], hints: Hints, outline: PathNode) -> Sheet:
+def read_nested_sheet(files: Sequence[File], hints: Hints, outline: PathNode) -> RegisterSheet:
     """Read JSON or XML files as one sheet. Raises UnreadableRegister.
 
     A first pass learns which paths occur, so that their fields can be guessed. A second pass reads the rows.
     """
-    sheet = Sheet(files[0][0] + " and others" * (len(files) > 1), {}, [], [], is_xml=True)
-    sheet.records = hints.records or f"./{find_records_node(outline, hints).path}"
+    sheet = RegisterSheet(files[0][0] + " and others" * (len(files) > 1), {}, [], [], is_xml=True)
+    sheet.records_path = hints.records or f"./{find_records_node(outline, hints).path}"
     record_survey = PathReader()
     outside_survey = PathReader()
 
-    def survey_record(name: str, _headings: Steps, record: object) -> None:
-        if record_survey.root.records >= MAX_RECORDS:
+    def survey_record(name: str, _headings: PathSteps, record: object) -> None:
+        if record_survey.root.record_count >= MAX_RECORDS:
             raise UnreadableRegister(f"{name} has more than {MAX_RECORDS:,} records", "take a part of it")
         record_survey.read(name, 0, record)
 
     def survey_enclosure(name: str, enclosure: _Enclosure) -> None:
-        outside_survey.read(name, 0, _wrap_in_steps(enclosure.steps, enclosure.rest))
+        outside_survey.read(name, 0, _wrap_in_steps(enclosure.steps, enclosure.other_content))
 
     for name, raw in files:
-        splitter = _RecordSplitter(name, sheet.records, partial(survey_record, name), partial(survey_enclosure, name))
+        splitter = _RecordSplitter(
+            name, sheet.records_path, partial(survey_record, name), partial(survey_enclosure, name)
+        )
         splitter.split(raw, hints.encoding)
     _check_records_path(sheet, record_survey.root, outside_survey.root, hints)
-    sheet.guessed = _guess_columns(record_survey.root, hints)
+    sheet.guessed_paths = _guess_columns(record_survey.root, hints)
 
-    owner_columns = [column for field, column in (*hints.columns, *sheet.guessed) if field == "owner"]
+    owner_columns = [column for field, column in (*hints.columns, *sheet.guessed_paths) if field == "owner"]
     owner_paths = [path for column in owner_columns for path in split_alternatives(column)]
     if any(
-        node.repeats and path_matches(path, node.steps) for node in record_survey.root.below() for path in owner_paths
+        node.has_multiple_values and path_matches(path, node.steps)
+        for node in record_survey.root.list_subtree()
+        for path in owner_paths
     ):
         hints = replace(hints, owner_separator=hints.owner_separator or NO_SEPARATOR)  # each owner has its own item
 
     _read_rows(sheet, files, hints)
-    _trim_owners([part for row in sheet.rows for part in row.more if "owner" in part])
+    _trim_owners([part for row in sheet.rows for part in row.subrecords if "owner" in part])
     return sheet
 
 
-def _check_records_path(sheet: Sheet, record_root: PathNode, outside_root: PathNode, hints: Hints) -> None:
+def _check_records_path(sheet: RegisterSheet, record_root: PathNode, outside_root: PathNode, hints: Hints) -> None:
     """Refuse a path of records that matches nothing, or a guessed one that is ambiguous. Note records it misses."""
-    containers = [node for node in outside_root.below()[1:] if node.children]
-    if hints.records and not record_root.records:
+    containers = [node for node in outside_root.list_subtree()[1:] if node.children]
+    if hints.records and not record_root.record_count:
         choices = format_short_list(["./", *(node.path for node in containers)])
         raise UnreadableRegister(f"{sheet.name} has no records at '{truncate(hints.records)}'", f"it has {choices}")
 
     names = record_root.children.keys()
     similar_paths = [node.path for node in containers if len(node.children.keys() & names) > max(1, len(names) // 2)]
     if similar_paths and not hints.records:
-        message = f"{sheet.name} has records at {sheet.records}, and perhaps at {format_short_list(similar_paths)}"
-        raise UnreadableRegister(message, f"name one, or both: 'records: {sheet.records} | ./{similar_paths[0]}'")
+        message = f"{sheet.name} has records at {sheet.records_path}, and perhaps at {format_short_list(similar_paths)}"
+        raise UnreadableRegister(message, f"name one, or both: 'records: {sheet.records_path} | ./{similar_paths[0]}'")
     sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in similar_paths[:5]]
 
 
 def _guess_columns(root: PathNode, hints: Hints) -> tuple[tuple[str, str], ...]:
     """Guess the (field, path) pairs by name. If none gives a number, a publication number serves as the number."""
     guesses = guess_column_mapping(root, hints)
-    code_paths = [node.path for node in root.below() if holds_kind_codes(node.path, list(node.values))]
+    code_paths = [node.path for node in root.list_subtree() if holds_kind_codes(node.path, list(node.sample_values))]
     if "publication" not in dict(hints.columns) and code_paths and not is_ignored(code_paths[0], hints):
         guesses += (("publication", f"./{code_paths[0]}"),)
 
     fields = dict((*hints.columns, *guesses))
     if fields.keys().isdisjoint(("number", "registration_number")):
         for node in root.children.values():
-            if node.path in code_paths and min(map(len, node.values)) > 6 and not is_ignored(node.path, hints):
+            if node.path in code_paths and min(map(len, node.sample_values)) > 6 and not is_ignored(node.path, hints):
                 return (*guesses, ("number", f"./{node.path}"))
     return guesses
 
 
 def _trim_owners(parts: Sequence[Fields]) -> None:
     """Remove a trailing comma or country from each owner. Only all names together show whether `(CH)` is a country."""
-    column = PartyColumn("", [part["owner"] for part in parts], NO_SEPARATOR)
+    column = PartyColumnReader("", [part["owner"] for part in parts], NO_SEPARATOR)
     for part in parts:
         if not part["owner"].endswith((")", ",")):
             continue
@@ -336,51 +347,53 @@ def _trim_owners(parts: Sequence[Fields]) -> None:
             part.setdefault("country", country)
 
 
-def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
+def _read_rows(sheet: RegisterSheet, files: Sequence[File], hints: Hints) -> None:
     """Read the rows into the sheet. A field of an element that encloses several records applies to each of them."""
-    build_reader = partial(PathReader, (*hints.columns, *sheet.guessed), (), hints.owner_separator)
+    build_reader = partial(PathReader, (*hints.columns, *sheet.guessed_paths), (), hints.owner_separator)
     record_reader = build_reader()
     outer_reader = build_reader()
     between_reader = build_reader()
     enclosure_counts: Counter[tuple[str, int]] = Counter()  # by file and height
     fallback_fields = {field for field, rank, path in outer_reader.paths if rank and path.startswith("../")}
 
-    def add_record(name: str, rows_before: int, headings: Steps, record: object) -> None:
+    def add_record(name: str, rows_before: int, headings: PathSteps, record: object) -> None:
         row = record_reader.read(name, len(sheet.rows) - rows_before + 1, record)
         row.headings = headings
         sheet.rows.append(row)
 
     def add_enclosure(name: str, enclosure: _Enclosure) -> None:
-        if not enclosure.records:
+        if not enclosure.record_count:
             return
         enclosure_counts[name, enclosure.height] += 1
         steps_up = ("..",) * enclosure.height
-        common = outer_reader.read(name, 0, _wrap_in_steps(steps_up, enclosure.rest))
-        between = between_reader.read(name, 0, _wrap_in_steps(steps_up, enclosure.between))
+        common = outer_reader.read(name, 0, _wrap_in_steps(steps_up, enclosure.other_content))
+        between = between_reader.read(name, 0, _wrap_in_steps(steps_up, enclosure.content_between_records))
 
-        owners = dict.fromkeys(part["owner"] for part in between.more if "owner" in part)
+        owners = dict.fromkeys(part["owner"] for part in between.subrecords if "owner" in part)
         if len(owners) > 1:
             reason = "owners stand between the records, and it is unclear which records each has"
             remedy = "put each owner and its records into one element"
-            common.fault = InvalidField("owner", VALUE_SEPARATOR.join(owners), reason, remedy)
+            common.error = InvalidField("owner", VALUE_SEPARATOR.join(owners), reason, remedy)
 
-        if not common.fields and not common.more:
+        if not common.fields and not common.subrecords:
             return
-        for row in sheet.rows[-enclosure.records :]:
-            own_fields = {field for part in row.more for field in part} & fallback_fields
+        for row in sheet.rows[-enclosure.record_count :]:
+            own_fields = {field for part in row.subrecords for field in part} & fallback_fields
             row.fields = common.fields | row.fields
-            row.fault = row.fault or common.fault
-            row.more = (*(part for part in common.more if own_fields.isdisjoint(part)), *row.more)
+            row.error = row.error or common.error
+            row.subrecords = (*(part for part in common.subrecords if own_fields.isdisjoint(part)), *row.subrecords)
 
     for name, raw in files:
         on_record = partial(add_record, name, len(sheet.rows))
-        _RecordSplitter(name, sheet.records, on_record, partial(add_enclosure, name)).split(raw, hints.encoding)
-    record_reader.describe(sheet)
+        _RecordSplitter(name, sheet.records_path, on_record, partial(add_enclosure, name)).split(raw, hints.encoding)
+    record_reader.store_statistics(sheet)
 
     group_heights = {height for (_, height), count in enclosure_counts.items() if count > 1}
-    paths = [*sheet.values, *_list_relevant_outer_paths(outer_reader.root, group_heights)]
-    outer_reader.describe(sheet)
-    sheet.unused = [path for path in paths if path in sheet.values and path not in sheet.columns]
+    paths = [*sheet.samples_by_column, *_list_relevant_outer_paths(outer_reader.root, group_heights)]
+    outer_reader.store_statistics(sheet)
+    sheet.unused_columns = [
+        path for path in paths if path in sheet.samples_by_column and path not in sheet.field_by_column
+    ]
 
 
 def _list_relevant_outer_paths(root: PathNode, group_heights: set[int]) -> list[str]:
@@ -389,33 +402,35 @@ def _list_relevant_outer_paths(root: PathNode, group_heights: set[int]) -> list[
     `group_heights` are the levels above the records at which a file has several elements. An element that occurs once
     around all records usually describes only the export.
     """
-    parents_of_used = {node.steps[:-1] for node in root.below() if node.wanted}
+    parents_of_used = {node.steps[:-1] for node in root.list_subtree() if node.matching_mappings}
 
     def is_relevant(node: PathNode) -> bool:
         if node.steps.count("..") in group_heights or node.steps[:-1] in parents_of_used:
             return True
-        meaning = guess_path_meaning(node.steps) if node.values else None
+        meaning = guess_path_meaning(node.steps) if node.sample_values else None
         if meaning and meaning.field == "owner":
             return True
-        return not node.repeats and any(parse_status(text) or parse_right_kind(text) for text in node.values)
+        return not node.has_multiple_values and any(
+            parse_status(text) or parse_right_kind(text) for text in node.sample_values
+        )
 
-    return [node.path for node in root.below() if is_relevant(node)]
+    return [node.path for node in root.list_subtree() if is_relevant(node)]
 
 
-def _wrap_in_steps(steps: Steps, element: object) -> object:
+def _wrap_in_steps(steps: PathSteps, element: object) -> object:
     return {steps[0]: _wrap_in_steps(steps[1:], element)} if steps else element
 
 
 class _Enclosure(NamedTuple):
-    """An element that encloses the most recent `records` records, and lies `height` levels above them."""
+    """An element that encloses the most recent `record_count` records, and lies `height` levels above them."""
 
-    steps: Steps
+    steps: PathSteps
     height: int
-    records: int
-    rest: object
+    record_count: int
+    other_content: object
     """Its content apart from the records."""
-    between: object
-    """The part of `rest` that occurs again after a record, as headings do."""
+    content_between_records: object
+    """The part of `other_content` that occurs again after a record, as headings do."""
 
 
 class _RecordSplitter:
@@ -425,16 +440,16 @@ class _RecordSplitter:
         self,
         name: str,
         records_path: str,
-        on_record: Callable[[Steps, object], None],
+        on_record: Callable[[PathSteps, object], None],
         on_enclosure: Callable[[_Enclosure], None],
     ) -> None:
         self._name = name
         self._record_paths = split_alternatives(records_path)
         self._on_record = on_record
         self._on_enclosure = on_enclosure
-        self._is_record_cache: dict[Steps, bool] = {}
-        self._emitted_paths: set[Steps] = set()
-        self._paths_between_records: set[Steps] = set()
+        self._is_record_cache: dict[PathSteps, bool] = {}
+        self._emitted_paths: set[PathSteps] = set()
+        self._paths_between_records: set[PathSteps] = set()
         self._record_count = 0
         self._record_depth = 0
 
@@ -448,7 +463,7 @@ class _RecordSplitter:
         tree = XmlTreeBuilder(self._name)
         headings = XmlHeadings()
         counts_at_start: list[int] = []  # the record count at the start of each open element
-        last_seen: dict[Steps, tuple[int, int]] = {}
+        last_seen: dict[PathSteps, tuple[int, int]] = {}
         """By path: the record counts at the start of the parent, and at the end of the element."""
 
         def start(tag: str, attributes: dict[str, str]) -> None:
@@ -463,7 +478,7 @@ class _RecordSplitter:
             element = tree.end(is_record=holds_records)
             headings.end(element if isinstance(element, str) else "")
             if holds_records or not counts_at_start:
-                self._emit(steps, element, count_before, (*headings.current(), steps[-1]))
+                self._emit(steps, element, count_before, (*headings.list_current(), steps[-1]))
                 return
 
             count_at_parent_start, count_when_seen = last_seen.get(steps, (-1, 0))
@@ -472,9 +487,9 @@ class _RecordSplitter:
             last_seen[steps] = (counts_at_start[-1], self._record_count)
 
         for document, lines in split_xml_documents(raw):
-            parse_xml(self._name, document, start, end, tree.text, lines_above=lines)
+            parse_xml(self._name, document, start, end, tree.add_text, lines_above=lines)
 
-    def _is_record(self, steps: Steps) -> bool:
+    def _is_record(self, steps: PathSteps) -> bool:
         """Return whether the path of records matches this element, and none of the elements around it."""
         if steps not in self._is_record_cache:
             matches = any(path_matches(path, steps) if path.strip("./") else not steps for path in self._record_paths)
@@ -482,7 +497,7 @@ class _RecordSplitter:
             self._is_record_cache[steps] = is_outermost_match
         return self._is_record_cache[steps]
 
-    def _walk(self, steps: Steps, element: object) -> None:
+    def _walk(self, steps: PathSteps, element: object) -> None:
         if len(steps) > MAX_NESTING_DEPTH:
             raise build_too_deep_error(self._name)
 
@@ -495,7 +510,7 @@ class _RecordSplitter:
         if is_record or self._record_count > count_before or not steps:
             self._emit(steps, element, count_before, steps)
 
-    def _emit(self, steps: Steps, element: object, count_before: int, headings: Steps) -> None:
+    def _emit(self, steps: PathSteps, element: object, count_before: int, headings: PathSteps) -> None:
         """Pass a finished record or enclosing element to its callback."""
         self._emitted_paths.add(steps)
         if self._is_record(steps):

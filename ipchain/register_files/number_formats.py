@@ -29,15 +29,15 @@ _PLACEHOLDERS: Final = re.compile(r"(#*0*)(?:\.(0*#*))?")
 
 
 class FormattedCell(str):
-    """The raw value of a cell with its format `code`, which is empty if it is unknown."""
+    """The raw value of a cell with its `format_code`, which is empty if it is unknown."""
 
-    __slots__ = ("code",)
-    code: str
+    __slots__ = ("format_code",)
+    format_code: str
 
     def __new__(cls, value: str, code: str = "") -> Self:
         """Create a string that equals `value`."""
         cell = super().__new__(cls, value)
-        cell.code = code
+        cell.format_code = code
         return cell
 
 
@@ -138,10 +138,12 @@ def apply_number_formats(
 
         unsupported_rows = []
         for index, row in enumerate(formatted_rows):
-            cell = row.cell(column)
-            if not isinstance(cell, FormattedCell) or (cell.code == DATE_FORMAT and fields[title] not in _TEXT_FIELDS):
+            cell = row.get_cell(column)
+            if not isinstance(cell, FormattedCell) or (
+                cell.format_code == DATE_FORMAT and fields[title] not in _TEXT_FIELDS
+            ):
                 continue
-            if text := format_cell_value(cell, cell.code):
+            if text := format_cell_value(cell, cell.format_code):
                 formatted_rows[index] = row._replace(cells=(*row.cells[:column], text, *row.cells[column + 1 :]))
             else:
                 unsupported_rows.append(row)
@@ -150,7 +152,7 @@ def apply_number_formats(
             first_row, *other_rows = unsupported_rows
             and_more = f" and {len(other_rows):,} more" if other_rows else ""
             notes.append(
-                f"{name}, row {first_row.number}{and_more}: '{truncate(title)}' is read without its format, as "
-                f"'{first_row.cell(column)}'; if that is wrong, write it as text"
+                f"{name}, row {first_row.row_number}{and_more}: '{truncate(title)}' is read without its format, as "
+                f"'{first_row.get_cell(column)}'; if that is wrong, write it as text"
             )
     return formatted_rows, notes

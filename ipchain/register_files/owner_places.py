@@ -22,7 +22,7 @@ from ipchain.register_files.parties import normalise_party_name
 from ipchain.register_files.paths import SPELLING_KEY, list_path_conditions, path_matches
 from ipchain.register_files.places import (
     OWNER_PATTERN,
-    SourceFields,
+    ColumnOverview,
     format_ignore_alternative,
     format_ignore_remedy,
     guess_column_field,
@@ -31,7 +31,7 @@ from ipchain.register_files.places import (
 from ipchain.register_files.records import (
     VALUE_SEPARATOR,
     ImportIssue,
-    Sheet,
+    RegisterSheet,
 )
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.suggestions import format_short_list
@@ -52,7 +52,7 @@ _PARTY_DETAIL_PATTERNS: Final = {
 }  # fmt: skip
 
 
-def find_owner_column_issues(source: SourceFields) -> Iterator[ImportIssue]:
+def find_owner_column_issues(source: ColumnOverview) -> Iterator[ImportIssue]:
     """Yield issues about co-owners and later owners that are not read, and about parties that may not be owners."""
     yield from _check_unread_owners(source)
     yield from _check_ownerless_records(source)
@@ -62,17 +62,17 @@ def find_owner_column_issues(source: SourceFields) -> Iterator[ImportIssue]:
     yield from _check_later_notices(source)
 
 
-def _list_owner_columns(source: SourceFields) -> list[str]:
+def _list_owner_columns(source: ColumnOverview) -> list[str]:
     """List the columns that are read as the owner."""
-    return [column for column, field in source.used.items() if field == "owner"]
+    return [column for column, field in source.field_by_column.items() if field == "owner"]
 
 
-def _list_mapped_owner_paths(source: SourceFields) -> list[str]:
+def _list_mapped_owner_paths(source: ColumnOverview) -> list[str]:
     """List the paths that the user has given for the owner, as written."""
     return [path for field, path in source.hints.columns if field == "owner"]
 
 
-def _selects_owners_by_condition(source: SourceFields) -> bool:
+def _selects_owners_by_condition(source: ColumnOverview) -> bool:
     return any("=" in path for path in _list_mapped_owner_paths(source))
 
 
@@ -80,19 +80,23 @@ def _suggest_owner_paths(paths: Sequence[str]) -> str:
     return f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, paths))}]}}'"
 
 
-def _check_unread_owners(source: SourceFields) -> Iterator[ImportIssue]:
+def _check_unread_owners(source: ColumnOverview) -> Iterator[ImportIssue]:
     """Report unused columns that may name a co-owner or a later owner, and owner columns that conflict."""
     owner_columns = _list_owner_columns(source)
     owner_stems = {_strip_ordinal(column) for column in owner_columns}
-    owner_names = {text for column in owner_columns for text in source.values.get(column, ())}
+    owner_names = {text for column in owner_columns for text in source.samples_by_column.get(column, ())}
     party_columns = [
-        column for column, values in source.unused.items() if owner_columns and may_hold_party_names(column, values)
+        column
+        for column, values in source.unused_columns.items()
+        if owner_columns and may_hold_party_names(column, values)
     ]
 
     def may_name_co_owner(column: str) -> bool:
         if not _CO_OWNER.search(normalise_column_name(column)) and _strip_ordinal(column) not in owner_stems:
             return False
-        repeats_first_owner = "first" in normalise_column_name(column) and owner_names.issuperset(source.unused[column])
+        repeats_first_owner = "first" in normalise_column_name(column) and owner_names.issuperset(
+            source.unused_columns[column]
+        )
         return not repeats_first_owner
 
     def evidently_names_owner(column: str) -> bool:
@@ -104,53 +108,55 @@ def _check_unread_owners(source: SourceFields) -> Iterator[ImportIssue]:
     if co_owner_columns:
         paths = [*(_list_mapped_owner_paths(source) or owner_columns), *co_owner_columns]
         remedy = _suggest_owner_paths(paths) + format_ignore_alternative(co_owner_columns)
-        message = f"not read, but perhaps a further owner: {source.samples(co_owner_columns)}"
+        message = f"not read, but perhaps a further owner: {source.format_samples(co_owner_columns)}"
         stops = any(map(evidently_names_owner, co_owner_columns))
         guess = tuple(("owner", path) for path in paths) if stops else ()
-        yield ImportIssue(message, remedy, guess, stops=stops)
+        yield ImportIssue(message, remedy, guess, is_blocking=stops)
 
     other_party_columns = [column for column in party_columns if column not in co_owner_columns]
     yield from _check_later_owners(source, owner_columns, other_party_columns)
 
     for sheet in source.sheets:
-        if sheet.conflicting_owners:
-            path = " | ".join(sheet.conflicting_owners)
-            message = f"two columns give the owner: {source.samples(sheet.conflicting_owners)}"
+        if sheet.conflicting_owner_columns:
+            path = " | ".join(sheet.conflicting_owner_columns)
+            message = f"two columns give the owner: {source.format_samples(sheet.conflicting_owner_columns)}"
             remedy = f"say 'columns: {{owner: {quote_for_scenario(path)}}}', or write [A, B] if they add up"
             yield ImportIssue(message, remedy, (("owner", path),))
 
 
-def _check_ownerless_records(source: SourceFields) -> Iterator[ImportIssue]:
+def _check_ownerless_records(source: ColumnOverview) -> Iterator[ImportIssue]:
     """Suggest a fallback column if some records have no owner. A record without a holder may have an applicant."""
     owner_columns = _list_owner_columns(source)
     if not owner_columns:
         return
-    candidates = source.likely("owner")
+    candidates = source.list_likely_columns("owner")
     if not candidates:
         return
 
-    rows = (row for sheet in source.sheets if "owner" in sheet.columns.values() for row in sheet.rows)
+    rows = (row for sheet in source.sheets if "owner" in sheet.field_by_column.values() for row in sheet.rows)
     if any(is_blank(join_row_owners(row)) for row in rows):
-        message = f"some records have no owner; not read: {source.samples(candidates, 4)}"
-        path = quote_for_scenario(" | ".join(map(source.exact, (owner_columns[0], candidates[0]))))
-        yield ImportIssue(message, f"say 'columns: {{owner: {path}}}' if it stands there", stops=False)
+        message = f"some records have no owner; not read: {source.format_samples(candidates, 4)}"
+        path = quote_for_scenario(" | ".join(map(source.build_exact_path, (owner_columns[0], candidates[0]))))
+        yield ImportIssue(message, f"say 'columns: {{owner: {path}}}' if it stands there", is_blocking=False)
 
 
 def _check_later_owners(
-    source: SourceFields, owner_columns: Sequence[str], party_columns: Sequence[str]
+    source: ColumnOverview, owner_columns: Sequence[str], party_columns: Sequence[str]
 ) -> Iterator[ImportIssue]:
     """Report unused columns that may name a holder, since the applicant may have assigned the right.
 
     A `Case owner` is a clerk, so only an unambiguous column name stops the import of a table.
     """
     holder_columns = [column for column in party_columns if _HOLDER.search(normalise_column_name(column))]
-    containers = {column.partition("/")[0] for column in holder_columns} - source.values.keys()
+    containers = {column.partition("/")[0] for column in holder_columns} - source.samples_by_column.keys()
     owner_columns = [column for column in owner_columns if column not in containers]
-    known_owners = {normalise_party_name(text) for column in owner_columns for text in source.values.get(column, ())}
+    known_owners = {
+        normalise_party_name(text) for column in owner_columns for text in source.samples_by_column.get(column, ())
+    }
 
     def has_new_names(column: str) -> bool:
         return not known_owners.issuperset(
-            normalise_party_name(ASSIGNMENT_DATE_SUFFIX.sub("", text)) for text in source.unused[column]
+            normalise_party_name(ASSIGNMENT_DATE_SUFFIX.sub("", text)) for text in source.unused_columns[column]
         )
 
     columns_with_new_names = list(filter(has_new_names, holder_columns))
@@ -167,20 +173,20 @@ def _check_later_owners(
         best_columns = clear_columns or candidates
         paths = _pair_holders_with_applicants(best_columns, owner_columns)
         message = f"the applicants count as owners, and '{truncate(best_columns[0], 200)}' is not read"
-        suspects = candidates if source.sheets[0].records else clear_columns
+        suspects = candidates if source.sheets[0].records_path else clear_columns
         yield ImportIssue(
-            f"{message}; see {source.samples(holder_columns)}",
+            f"{message}; see {source.format_samples(holder_columns)}",
             _suggest_owner_paths(paths) + format_ignore_alternative(holder_columns),
             tuple(("owner", path) for path in paths) if clear_columns else (),
-            stops=any(
+            is_blocking=any(
                 column in columns_with_new_names and evidently_holds_field(source, "owner", column)
                 for column in suspects
             ),
         )
     elif columns_with_new_names and any(sheet.is_xml for sheet in non_standard_sheets):
-        message = f"not read, but perhaps an owner: {source.samples(columns_with_new_names)}"
+        message = f"not read, but perhaps an owner: {source.format_samples(columns_with_new_names)}"
         yield ImportIssue(
-            message, f"name it in 'columns'{format_ignore_alternative(columns_with_new_names)}", stops=False
+            message, f"name it in 'columns'{format_ignore_alternative(columns_with_new_names)}", is_blocking=False
         )
 
 
@@ -190,17 +196,19 @@ def _is_applicant_column(column: str) -> bool:
     )
 
 
-def _find_clear_holder_columns(source: SourceFields, columns: Sequence[str]) -> list[str]:
+def _find_clear_holder_columns(source: ColumnOverview, columns: Sequence[str]) -> list[str]:
     """Find the columns whose name clearly means the present owner, or nearly so while their values are dated."""
     if clearly_named := [
         column for column in columns if _PRESENT_OWNER.match(column) or guess_column_field(column) == "owner"
     ]:
         return clearly_named
-    dated_columns = (column for column in columns if all(map(ASSIGNMENT_DATE_SUFFIX.search, source.unused[column][:5])))
+    dated_columns = (
+        column for column in columns if all(map(ASSIGNMENT_DATE_SUFFIX.search, source.unused_columns[column][:5]))
+    )
     return [column for column in dated_columns if _PRESENT_OWNER.match(column.partition("(")[0])]  # `Owners (US)`
 
 
-def _check_omitted_roles(source: SourceFields) -> Iterator[ImportIssue]:
+def _check_omitted_roles(source: ColumnOverview) -> Iterator[ImportIssue]:
     """Report owners' roles that a condition in the user's path omits: `party[role=applicant]` loses `co-applicant`."""
     paths = _list_mapped_owner_paths(source)
     conditions = (condition for path in paths for condition in list_path_conditions(path))
@@ -214,7 +222,7 @@ def _check_omitted_roles(source: SourceFields) -> Iterator[ImportIssue]:
             and not UNRELATED_SUBJECT.search(words)
         )
 
-    for path, (column, values) in product(paths, source.unused.items()):
+    for path, (column, values) in product(paths, source.unused_columns.items()):
         for step, key, selected_role in re.findall(r"([^][/. ]+)\[([^]=]+)=([^]]+)\]", path):
             if not path_matches(f"{step}/{key}", tuple(column.split("/"))):
                 continue
@@ -228,10 +236,10 @@ def _check_omitted_roles(source: SourceFields) -> Iterator[ImportIssue]:
             remedy = _suggest_owner_paths(all_paths) + format_ignore_alternative([column])
             stops = any(_CO_OWNER.search(normalise_words(role)) for role in omitted_roles)
             guess = tuple(("owner", owner_path) for owner_path in all_paths) if stops else ()
-            yield ImportIssue(message, remedy, guess, stops=stops)
+            yield ImportIssue(message, remedy, guess, is_blocking=stops)
 
 
-def _check_creditors_as_owners(source: SourceFields) -> Iterator[ImportIssue]:
+def _check_creditors_as_owners(source: ColumnOverview) -> Iterator[ImportIssue]:
     """Report assignees that may be creditors or licensees.
 
     The USPTO records a security interest as an assignment, with the creditor as the assignee.
@@ -243,7 +251,7 @@ def _check_creditors_as_owners(source: SourceFields) -> Iterator[ImportIssue]:
     if not assignee_columns or _selects_owners_by_condition(source):
         return
 
-    for column, values in source.unused.items():
+    for column, values in source.unused_columns.items():
         parent = column.rpartition("/")[0]
         is_beside_assignee = any(assignee.startswith(parent) for assignee in assignee_columns)
         if not is_beside_assignee or "conveyance" not in normalise_column_name(column):
@@ -254,7 +262,7 @@ def _check_creditors_as_owners(source: SourceFields) -> Iterator[ImportIssue]:
             yield ImportIssue(message, f"{remedy}, or {format_ignore_remedy([column])}")
 
 
-def find_party_list_issues(source: SourceFields, columns: Sequence[str]) -> Iterator[ImportIssue]:
+def find_party_list_issues(source: ColumnOverview, columns: Sequence[str]) -> Iterator[ImportIssue]:
     """Yield issues about unread details of the parties in these owner columns.
 
     A list of parties may include agents, former owners, and the same name in two languages.
@@ -264,28 +272,34 @@ def find_party_list_issues(source: SourceFields, columns: Sequence[str]) -> Iter
 
     owner_columns = list(columns)
     for sheet in source.sheets:
-        if sheet.is_xml and not sheet.is_standard and not sheet.records:
+        if sheet.is_xml and not sheet.is_standard and not sheet.records_path:
             owner_columns += [
-                path for path in sheet.values if path not in source.unused and guess_column_field(path) == "owner"
+                path
+                for path in sheet.samples_by_column
+                if path not in source.unused_columns and guess_column_field(path) == "owner"
             ]
     yield from _check_spelling_variants(source, owner_columns)
     yield from _check_party_details(source, owner_columns)
 
 
-def _check_spelling_variants(source: SourceFields, owner_columns: Sequence[str]) -> Iterator[ImportIssue]:
+def _check_spelling_variants(source: ColumnOverview, owner_columns: Sequence[str]) -> Iterator[ImportIssue]:
     """Report an unread key, such as `@lang`, which suggests that a list spells one owner in several ways."""
-    selectors = dict.fromkeys(selector for column in owner_columns for selector in source.selectors(column))
+    selectors = dict.fromkeys(selector for column in owner_columns for selector in source.list_selectors(column))
     for selector in selectors:
-        if selector not in source.unused or not SPELLING_KEY.search(normalise_column_name(selector.rpartition("/")[2])):
+        if selector not in source.unused_columns or not SPELLING_KEY.search(
+            normalise_column_name(selector.rpartition("/")[2])
+        ):
             continue
-        message = f"not read, but it may be one owner in several spellings: {source.samples([selector])}"
-        remedy = f"write {source.conditions(selector)} in the owner's path{format_ignore_alternative([selector])}"
+        message = f"not read, but it may be one owner in several spellings: {source.format_samples([selector])}"
+        remedy = (
+            f"write {source.format_conditions(selector)} in the owner's path{format_ignore_alternative([selector])}"
+        )
         has_co_owners = [VALUE_SEPARATOR in join_row_owners(row) for sheet in source.sheets for row in sheet.rows]
         most_have_co_owners = sum(has_co_owners) * 2 > len(has_co_owners)
-        yield ImportIssue(message, remedy, stops=bool(source.sheets[0].records) or most_have_co_owners)
+        yield ImportIssue(message, remedy, is_blocking=bool(source.sheets[0].records_path) or most_have_co_owners)
 
 
-def _check_party_details(source: SourceFields, owner_columns: Sequence[str]) -> Iterator[ImportIssue]:
+def _check_party_details(source: ColumnOverview, owner_columns: Sequence[str]) -> Iterator[ImportIssue]:
     """Report an unread role, date, flag or first name beside an owner's name."""
     party_elements = {*owner_columns, *(column.rpartition("/")[0] for column in owner_columns)} - {""}
     for column in owner_columns:
@@ -293,16 +307,16 @@ def _check_party_details(source: SourceFields, owner_columns: Sequence[str]) -> 
         if re.search(OWNER_PATTERN, normalise_column_name(grandparent.rpartition("/")[2])):
             party_elements.add(grandparent)
 
-    for column, values in source.unused.items():
+    for column, values in source.unused_columns.items():
         parent, _, key = column.rpartition("/")
         field = _guess_detail_field(key, values)
-        if parent not in party_elements or not field or field in source.fields:
+        if parent not in party_elements or not field or field in source.mapped_fields:
             continue
         if _is_redundant_detail(source, field, column, owner_columns):
             continue
 
-        message = f"not read, but it may say which parties own the right: {source.samples([column])}"
-        needs_records = field == "owner_rank" and not source.sheets[0].records
+        message = f"not read, but it may say which parties own the right: {source.format_samples([column])}"
+        needs_records = field == "owner_rank" and not source.sheets[0].records_path
         remedy_suffix = (" and 'records: PATH'" if needs_records else "") + format_ignore_alternative([column])
         issue = source.ask_for_column(message, field, [column], remedy_suffix)
         yield downgrade_unless_evident(issue, source, field, [column])
@@ -316,9 +330,9 @@ def _guess_detail_field(key: str, values: Sequence[str]) -> str:
     return "role" if any(UNRELATED_SUBJECT.fullmatch(normalise_words(text)) for text in values) else ""
 
 
-def _is_redundant_detail(source: SourceFields, field: str, column: str, owner_columns: Sequence[str]) -> bool:
+def _is_redundant_detail(source: ColumnOverview, field: str, column: str, owner_columns: Sequence[str]) -> bool:
     """Return whether reading this detail of the parties would leave the owners as they are."""
-    values = source.unused[column]
+    values = source.unused_columns[column]
     if len(values) == 1:
         are_all_owners = guess_column_field(values[0]) == "owner" if field == "role" else parse_yes_or_no(values[0])
         if are_all_owners:
@@ -326,23 +340,23 @@ def _is_redundant_detail(source: SourceFields, field: str, column: str, owner_co
     if field == "owner_rank":
         return any(_co_owners_share_date(sheet, column, owner_columns) for sheet in source.sheets)
     if field == "first_name":  # the owners' names may already include it
-        owner_texts = (" ".join(source.values.get(owner_column, ())) for owner_column in owner_columns)
+        owner_texts = (" ".join(source.samples_by_column.get(owner_column, ())) for owner_column in owner_columns)
         return any(normalise_words(values[0]) in normalise_words(text) for text in owner_texts)
     return False
 
 
-def _check_later_notices(source: SourceFields) -> Iterator[ImportIssue]:
+def _check_later_notices(source: ColumnOverview) -> Iterator[ImportIssue]:
     """Report an unread date that differs among the rows of one number.
 
     Such rows are read as co-owners, which is wrong if they are notices of different days.
     """
-    if not source.fields.isdisjoint(("published", *_PARTY_DETAIL_PATTERNS)):
+    if not source.mapped_fields.isdisjoint(("published", *_PARTY_DETAIL_PATTERNS)):
         return
 
     for sheet in source.sheets:
-        varying_columns = sheet.unused if sheet.is_xml else sheet.repeating
+        varying_columns = sheet.unused_columns if sheet.is_xml else sheet.multi_valued_columns
         date_columns = [column for column in source.list_unused_date_columns() if column in varying_columns]
-        if not sheet.is_table or not date_columns or {"status", "filed"}.isdisjoint(sheet.columns.values()):
+        if not sheet.is_table or not date_columns or {"status", "filed"}.isdisjoint(sheet.field_by_column.values()):
             continue
 
         rights_and_owners = {
@@ -350,25 +364,28 @@ def _check_later_notices(source: SourceFields) -> Iterator[ImportIssue]:
         }
         rows_add_owners = len(rights_and_owners) > len({right for right, _ in rights_and_owners})
         notice_dates = [column for column in date_columns if _NOTICE_DATE.search(normalise_column_name(column))]
-        samples = source.samples(date_columns)
+        samples = source.format_samples(date_columns)
         message = f"records with one number differ, and this may show which is the newest: {samples}"
         if rows_add_owners and notice_dates:
             issue = source.ask_for_column(message, "published", notice_dates, format_ignore_alternative(notice_dates))
             yield downgrade_unless_evident(issue, source, "published", notice_dates)
         elif rows_add_owners or not sheet.is_xml:
-            yield ImportIssue(message, "name it as 'published' in 'columns' if it does", stops=False)
+            yield ImportIssue(message, "name it as 'published' in 'columns' if it does", is_blocking=False)
 
 
-def _co_owners_share_date(sheet: Sheet, date_column: str, owner_columns: Sequence[str]) -> bool:
+def _co_owners_share_date(sheet: RegisterSheet, date_column: str, owner_columns: Sequence[str]) -> bool:
     """Return whether all co-owners of each right have the same date in this column."""
-    filled_columns = sheet.counts.keys() & owner_columns
-    if len(filled_columns) != 1 or date_column not in sheet.counts:
+    filled_columns = sheet.value_counts.keys() & owner_columns
+    if len(filled_columns) != 1 or date_column not in sheet.value_counts:
         return False
 
     (owner_column,) = filled_columns
-    if owner_column not in sheet.repeating:
+    if owner_column not in sheet.multi_valued_columns:
         return True
-    return date_column not in sheet.repeating and sheet.counts[date_column] == sheet.counts[owner_column]
+    return (
+        date_column not in sheet.multi_valued_columns
+        and sheet.value_counts[date_column] == sheet.value_counts[owner_column]
+    )
 
 
 def _strip_ordinal(column: str) -> str:

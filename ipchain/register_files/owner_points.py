@@ -1,7 +1,8 @@
 """Find ambiguities in the owners' names of a register: where one name ends, and whether a text is a name at all.
 
-`find_owner_text_issues` raises issues about a whole column. `find_doubt_in_record` and `find_doubts_across_records`
-find the single records whose owners are unclear. `owner_places` deals with columns that are not read.
+`find_owner_text_issues` raises issues about a whole column. `find_ambiguity_in_record` and
+`find_ambiguities_across_records` find the single records whose owners are unclear. `owner_places` deals with columns
+that are not read.
 """
 
 import re
@@ -25,7 +26,7 @@ from ipchain.register_files.parties import (
     split_owner_text,
     strip_address,
 )
-from ipchain.register_files.records import MAX_PARTIES, TAKE, VALUE_SEPARATOR, Hints, ImportIssue, Names, Row
+from ipchain.register_files.records import MAX_PARTIES, TAKE, VALUE_SEPARATOR, Hints, ImportIssue, Names, RegisterRow
 from ipchain.register_files.tables import quote_for_scenario
 
 _AND_OTHERS: Final = re.compile(r"(?i) (?:et\.? al\.?|and others|y otr[oa]s?|e outr[oa]s?|[他외] ?\d*[名명]?)$")
@@ -59,18 +60,18 @@ _MAY_BE_SEVERAL: Final = "this may be one owner or several"
 _MAY_BE_TWO_SPELLINGS: Final = "one owner may stand here in two spellings"
 
 
-class OwnerDoubt(NamedTuple):
+class OwnerAmbiguity(NamedTuple):
     """Why the owners of a record are unclear, and a guess at who they are."""
 
-    why: str
-    guess: Names = ()
+    reason: str
+    likely_owners: Names = ()
 
 
-def join_row_owners(row: Row) -> str:
+def join_row_owners(row: RegisterRow) -> str:
     """Return the owners and applicants of a row, joined by `VALUE_SEPARATOR`."""
     return VALUE_SEPARATOR.join(
         part["owner"]
-        for part in (row.fields, *row.more)
+        for part in (row.fields, *row.subrecords)
         if "owner" in part and part.get("role", "owner") in {"owner", "applicant"}
     )
 
@@ -92,7 +93,9 @@ def find_owner_text_issues(cells: Collection[str], hints: Hints, *, has_items: b
         message = f"the name '{truncate(names_with_address[0], 100)}' seems to have an address"
         remedy = "say 'owner_address: yes' to leave it out, or else 'owner_address: no'"
         has_owner_with_two_addresses = len(set(map(strip_address, names_with_address))) < len(names_with_address)
-        yield ImportIssue(message, remedy, stops=has_owner_with_two_addresses, likely=Hints(owner_address=True))
+        yield ImportIssue(
+            message, remedy, is_blocking=has_owner_with_two_addresses, likely_hints=Hints(owner_address=True)
+        )
     if hints.owner_address or most_have_address:
         names = dict.fromkeys(map(strip_address, names))
 
@@ -119,7 +122,7 @@ def _check_unsplit_lists(names: Collection[str], max_tolerated: int) -> Iterator
     other_separator = NO_SEPARATOR if separator in {";", "|"} else '";"'
     alternative = "settle each text in 'owners'" if clear_lists else f"'owner_separator: {other_separator}'"
     likely = Hints(owner_separator=separator) if len(clear_lists) > max_tolerated else None
-    yield ImportIssue(message, f"{remedy}, or else {alternative}", stops=bool(likely), likely=likely)
+    yield ImportIssue(message, f"{remedy}, or else {alternative}", is_blocking=bool(likely), likely_hints=likely)
 
 
 def _check_false_co_owners(
@@ -146,19 +149,21 @@ def _build_co_owner_issue(
 ) -> ImportIssue:
     example = " and ".join(repr(truncate(name)) for name in suspects[0][:6])
     message = f"the co-owners {example} may be {suspicion}, as in {len(suspects) - 1:,} more lists"
-    return ImportIssue(message, f"{remedy}; 'unclear_owners: {TAKE}' takes them as different parties", likely=likely)
+    return ImportIssue(
+        message, f"{remedy}; 'unclear_owners: {TAKE}' takes them as different parties", likely_hints=likely
+    )
 
 
 def build_unclear_owners_issue(count: int) -> ImportIssue:
     """Build the note that tells the user how to resolve many unclear texts at once."""
     remedy = f"--write-mapping lists them to correct, and 'unclear_owners: {TAKE}' takes them as they are printed"
-    return ImportIssue(f"unclear texts of owners: {count:,}", remedy, stops=False)
+    return ImportIssue(f"unclear texts of owners: {count:,}", remedy, is_blocking=False)
 
 
-def find_doubt_in_record(texts: Names, owners: Names) -> OwnerDoubt | None:
-    """Find a doubt that one record raises on its own, or return None. `owners` are the names read from `texts`."""
+def find_ambiguity_in_record(texts: Names, owners: Names) -> OwnerAmbiguity | None:
+    """Find an ambiguity that one record shows on its own, or None. `owners` are the names read from `texts`."""
     if any(_AND_OTHERS.search(name[-12:]) for name in owners):
-        return OwnerDoubt("not all owners are named")
+        return OwnerAmbiguity("not all owners are named")
     if len(owners) < 2:
         return None
 
@@ -170,13 +175,13 @@ def find_doubt_in_record(texts: Names, owners: Names) -> OwnerDoubt | None:
         return None
     latest_date = max(date_by_text.values())
     latest_owners = tuple(text.removesuffix(latest_date) for text, day in date_by_text.items() if day == latest_date)
-    return OwnerDoubt("those with an earlier date may be former owners", latest_owners)
+    return OwnerAmbiguity("those with an earlier date may be former owners", latest_owners)
 
 
-def find_doubts_across_records(
+def find_ambiguities_across_records(
     owner_lists: Collection[Names], hints: Hints, split_lists: Collection[Names], *, has_items: bool
-) -> Iterator[tuple[Names, OwnerDoubt]]:
-    """Compare the owners of all records, and yield the unclear ones with their doubt.
+) -> Iterator[tuple[Names, OwnerAmbiguity]]:
+    """Compare the owners of all records, and yield the unclear ones with their ambiguity.
 
     `split_lists` are those that came from splitting one text at a separator. `has_items` means that the file has an
     element for each owner.
@@ -193,34 +198,38 @@ def find_doubts_across_records(
     split_persons = set(_find_split_persons(co_owner_lists, sole_owners))
     lists_with_variants = _find_spelling_variants(co_owner_lists, has_items=has_items)
 
-    def find_doubt(owners: Names) -> OwnerDoubt | None:
+    def find_doubt(owners: Names) -> OwnerAmbiguity | None:
         unconfirmed = [name for name in owners if name not in confirmed_names]
         if any(map(_PLACEHOLDER_NAME.fullmatch, unconfirmed)):
-            return OwnerDoubt("this may be no name")
+            return OwnerAmbiguity("this may be no name")
         if any(map(_is_garbled, unconfirmed)):
-            return OwnerDoubt("a change of encoding may have damaged the name", tuple(map(_repair_encoding, owners)))
+            return OwnerAmbiguity(
+                "a change of encoding may have damaged the name", tuple(map(_repair_encoding, owners))
+            )
         if any(map(_OPEN_BRACKET.search, unconfirmed)):
-            return OwnerDoubt("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in owners))
+            return OwnerAmbiguity("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in owners))
         if any(name in possible_lists for name in owners):
-            return OwnerDoubt(
+            return OwnerAmbiguity(
                 _MAY_BE_SEVERAL, tuple(part for name in owners for part in possible_lists.get(name, (name,)))
             )
         if any(map(_ANY_SHARE.search, unconfirmed)):
-            return OwnerDoubt(
+            return OwnerAmbiguity(
                 "a share may be left in the name", tuple(_ANY_SHARE.sub("", name).strip() for name in owners)
             )
         if any(map(_TAX_NUMBER.match, unconfirmed)):
-            return OwnerDoubt("a number may be left in the name", tuple(_TAX_NUMBER.sub("", name) for name in owners))
+            return OwnerAmbiguity(
+                "a number may be left in the name", tuple(_TAX_NUMBER.sub("", name) for name in owners)
+            )
         if hints.owner_address and any(map(_may_have_an_address, unconfirmed)):
-            return OwnerDoubt(
+            return OwnerAmbiguity(
                 "an address may be left in the name", tuple(re.split(r",| ?\(", name)[0] for name in owners)
             )
         if owners in lists_with_variants:
-            return OwnerDoubt(_MAY_BE_TWO_SPELLINGS, _drop_repeated_parties(owners))
+            return OwnerAmbiguity(_MAY_BE_TWO_SPELLINGS, _drop_repeated_parties(owners))
         if owners not in split_lists:
             return None
         if owners in split_persons or not _are_separate_names(owners, hints.owner_separator, known_names):
-            return OwnerDoubt(_MAY_BE_SEVERAL, owners)
+            return OwnerAmbiguity(_MAY_BE_SEVERAL, owners)
         return None
 
     for owners in owner_lists:

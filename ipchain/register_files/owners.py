@@ -14,10 +14,10 @@ from ipchain.register_files.cells import is_blank, parse_country, parse_text
 from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.dates import DateReader, infer_date_order
 from ipchain.register_files.owner_points import (
-    OwnerDoubt,
+    OwnerAmbiguity,
     build_unclear_owners_issue,
-    find_doubt_in_record,
-    find_doubts_across_records,
+    find_ambiguities_across_records,
+    find_ambiguity_in_record,
 )
 from ipchain.register_files.parties import (
     SHARE_SUFFIX,
@@ -36,7 +36,7 @@ from ipchain.register_files.records import (
     InvalidField,
     Names,
     ParsedRight,
-    Sheet,
+    RegisterSheet,
 )
 from ipchain.register_files.tables import quote_for_scenario
 from ipchain.suggestions import format_short_list
@@ -58,17 +58,19 @@ _MAX_KEY_LENGTH: Final = 1_000
 
 
 class OwnerReader:
-    """Reads the owners record by record. After the last one, `unclear` compares them all to find ambiguous ones.
+    """Reads the owners record by record. After the last one, `find_unclear_owners` compares them all.
 
     `notes` is an ordered set, to which the reader adds its assumptions.
     """
 
-    def __init__(self, sheets: Sequence[Sheet], hints: Hints, today: date, notes: dict[str, None]) -> None:
+    def __init__(self, sheets: Sequence[RegisterSheet], hints: Hints, today: date, notes: dict[str, None]) -> None:
         self._hints = hints
         self._notes = notes
 
-        column_by_field = {field: column for sheet in sheets for column, field in sheet.columns.items()}
-        samples = [text for sheet in sheets for text in sheet.values.get(column_by_field.get("owner", ""), ())]
+        column_by_field = {field: column for sheet in sheets for column, field in sheet.field_by_column.items()}
+        samples = [
+            text for sheet in sheets for text in sheet.samples_by_column.get(column_by_field.get("owner", ""), ())
+        ]
         share_count = sum(SHARE_SUFFIX.search(text) is not None for text in samples)
         two_country_count = sum(bool(re.search(f"{_COUNTRY} ?{_COUNTRY}$", text)) for text in samples)
         self._has_shares = share_count > max(1, len(samples) // 2)
@@ -79,7 +81,7 @@ class OwnerReader:
 
         date_order = hints.dates
         if not date_order and "owner_rank" in column_by_field:
-            parts = (part for sheet in sheets for row in sheet.rows for part in (row.fields, *row.more))
+            parts = (part for sheet in sheets for row in sheet.rows for part in (row.fields, *row.subrecords))
             date_order = infer_date_order(part["owner_rank"] for part in parts if "owner_rank" in part)
         self._dates = DateReader(date_order, today, is_stated=bool(hints.dates))
         self._policy = _choose_policy(sheets, hints)
@@ -92,7 +94,7 @@ class OwnerReader:
         """The owners of other offices' records in the same files."""
         self._split_owners: set[Names] = set()
         """The co-owners that came from splitting one text at a separator."""
-        self.guesses: dict[str, Names] = {}
+        self.likely_owners: dict[str, Names] = {}
         """The likely owners for each unclear text."""
 
     def read(self, parts: Sequence[Fields], fallback_owners: Names = ()) -> tuple[Names, str]:
@@ -108,7 +110,7 @@ class OwnerReader:
 
         texts = tuple(text for party in present_parties for text in _list_full_names(party))
         if any("is_below" in party for party in present_parties) and not self._find_override(texts):
-            doubt = OwnerDoubt("a row without a number stands below it, and may name a co-owner", texts)
+            doubt = OwnerAmbiguity("a row without a number stands below it, and may name a co-owner", texts)
             raise self._build_fault(texts, doubt)
 
         if self._hints.old_reading:
@@ -147,7 +149,7 @@ class OwnerReader:
         raise InvalidField("owner", "", "the record has no owner", remedy)
 
     def add_foreign_owners(self, parts: Sequence[Fields]) -> None:
-        """Remember the owners of another office's record. They help to judge other names, but raise no doubts."""
+        """Remember the owners of another office's record. They help to judge other names, but are not checked."""
         texts = (
             name
             for part in parts
@@ -157,8 +159,8 @@ class OwnerReader:
         if names := _clean_names(map(strip_address, texts) if self._hints.owner_address else texts):
             self._foreign_owners[_merge_spellings(names)] = None
 
-    def unclear(self, rights: Sequence[ParsedRight]) -> dict[Names, InvalidField]:
-        """Return the fault for each list of owners whose records must be refused as unclear.
+    def find_unclear_owners(self, rights: Sequence[ParsedRight]) -> dict[Names, InvalidField]:
+        """Return the error for each list of owners whose records must be refused as unclear.
 
         Unless the policy is to refuse them, the result is empty and at most a note is added.
         """
@@ -170,7 +172,7 @@ class OwnerReader:
 
         owner_lists = self._all_owners | self._foreign_owners
         unconfirmed = self._all_owners.keys() - self._confirmed_owners
-        doubts = find_doubts_across_records(
+        doubts = find_ambiguities_across_records(
             owner_lists, self._hints, self._split_owners, has_items=self._has_element_per_owner
         )
         faults = {
@@ -179,13 +181,15 @@ class OwnerReader:
             if owners in unconfirmed
         }
         if self._policy == REFUSE:
-            if len(self.guesses) > 1:
-                self._notes[str(build_unclear_owners_issue(len(self.guesses)))] = None
+            if len(self.likely_owners) > 1:
+                self._notes[str(build_unclear_owners_issue(len(self.likely_owners)))] = None
             return faults
 
         if tolerated := [faults[right.owners] for right in rights if right.owners in faults]:
             first = tolerated[0]
-            message = f"{len(tolerated):,} taken with unclear owners, first '{truncate(first.value, 100)}': {first.why}"
+            message = (
+                f"{len(tolerated):,} taken with unclear owners, first '{truncate(first.value, 100)}': {first.reason}"
+            )
             self._notes[f"{message}; say 'unclear_owners: {REFUSE}' to see each, or '{TAKE}' if they are right"] = None
         return {}
 
@@ -208,7 +212,7 @@ class OwnerReader:
             return override
         if owners and _SERIALISED_DATA.match(owners[0]):
             raise InvalidField("owner", owners[0], "this is a program's data, not a name", "export the names, or JSON")
-        if self._policy != TAKE and (doubt := find_doubt_in_record(texts, owners)):
+        if self._policy != TAKE and (doubt := find_ambiguity_in_record(texts, owners)):
             raise self._build_fault(texts, doubt)
         return owners
 
@@ -222,7 +226,7 @@ class OwnerReader:
             text = SHARE_SUFFIX.sub("", text).strip()
         name = strip_address_checked(text) if self._hints.owner_address else text
         if name is None:
-            raise self._build_fault((text,), OwnerDoubt("names and addresses cannot be told apart"))
+            raise self._build_fault((text,), OwnerAmbiguity("names and addresses cannot be told apart"))
         if self._has_two_countries:
             name = re.sub(rf"(?<=.){_COUNTRY}$", "", name)
         return (name.rstrip(", ") or name,)
@@ -239,17 +243,17 @@ class OwnerReader:
         self._confirmed_owners.add(owners)
         return owners
 
-    def _build_fault(self, texts: Names, doubt: OwnerDoubt) -> InvalidField:
+    def _build_fault(self, texts: Names, doubt: OwnerAmbiguity) -> InvalidField:
         """Build the fault for unclear owners, and keep the guess if the text can be a key in `owners`."""
         text = _join_texts(texts)
         key = quote_for_scenario(text, _MAX_KEY_LENGTH)
         if len(key) > _MAX_KEY_LENGTH:
-            return InvalidField("owner", text, doubt.why, "write only the names, with ';' between them")
-        self.guesses[text] = doubt.guess
-        return InvalidField("owner", text, doubt.why, f"say who they are: 'owners: {{{key}: [NAMES]}}'")
+            return InvalidField("owner", text, doubt.reason, "write only the names, with ';' between them")
+        self.likely_owners[text] = doubt.likely_owners
+        return InvalidField("owner", text, doubt.reason, f"say who they are: 'owners: {{{key}: [NAMES]}}'")
 
 
-def _choose_policy(sheets: Sequence[Sheet], hints: Hints) -> str:
+def _choose_policy(sheets: Sequence[RegisterSheet], hints: Hints) -> str:
     """Return `TAKE` or `REFUSE` for records with unclear owners, or an empty string to import them with a note."""
     if hints.old_reading or all(sheet.is_standard for sheet in sheets):
         return TAKE

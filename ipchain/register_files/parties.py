@@ -82,7 +82,7 @@ _QUOTED_LIST: Final = re.compile(rf"\[\s*(?:{_QUOTED}[,\s]*)*\]")
 NO_SEPARATOR: Final = "none"
 
 
-class PartyColumn:
+class PartyColumnReader:
     """Splits the cells of one column into names, by the conventions that its `heading` and `cells` show.
 
     A cell holds one name, unless `is_list` is set or the user gave a `separator`.
@@ -217,7 +217,7 @@ def split_names(separator: str, text: str) -> list[str]:
 
 def parse_party_names(text: str, separator: str = "", *, is_list: bool = True) -> str:
     """Return the names in one element of an XML or JSON file, joined by `VALUE_SEPARATOR`."""
-    return VALUE_SEPARATOR.join(PartyColumn("", (), separator, is_list=is_list).read(text)[0])
+    return VALUE_SEPARATOR.join(PartyColumnReader("", (), separator, is_list=is_list).read(text)[0])
 
 
 def split_owner_text(text: str) -> list[str]:
@@ -316,11 +316,14 @@ def _may_hide_party(address: str, text: str) -> bool:
 
 
 class SeparatorEvidence(NamedTuple):
-    """The names that `separator` may divide into several parties. Each `sure` one has at least two complete names."""
+    """The names that `separator` may divide into several parties.
+
+    Each of the `certain_splits` has at least two complete names.
+    """
 
     separator: str
-    sure: list[str]
-    possible: list[str]
+    certain_splits: list[str]
+    possible_splits: list[str]
 
 
 def takes_first_name(column: str, owner_columns: Iterable[str]) -> bool:
@@ -343,8 +346,10 @@ def rank_separators(names: Collection[str]) -> list[SeparatorEvidence]:
     listings = [_collect_evidence(separator, names) for separator in (*_SEPARATORS, *_RARE_SEPARATORS)]
 
     def rank(listing: SeparatorEvidence) -> tuple[int, bool, int]:
-        is_weak = not listing.sure or listing.separator == ","  # a comma is the most likely to be part of a name
-        return -len(listing.sure), is_weak, -len(listing.possible)
+        is_weak = (
+            not listing.certain_splits or listing.separator == ","
+        )  # a comma is the most likely to be part of a name
+        return -len(listing.certain_splits), is_weak, -len(listing.possible_splits)
 
     return sorted(listings, key=rank)
 
@@ -358,9 +363,9 @@ def _collect_evidence(separator: str, names: Collection[str]) -> SeparatorEviden
         is_bilingual = separator == "/" and len({part[:5] for part in parts}) == 1
         is_phrase = separator in {"and", "&"} and re.search(r"(?i)\bco(?:mpany|\.)? (?:and|&) ", name)
         if complete_count > 1 and not (is_bilingual or is_phrase):
-            listing.sure.append(name)
+            listing.certain_splits.append(name)
         elif separator in _SEPARATORS and sum(not is_one_word(part) for part in parts) > 1:
-            listing.possible.append(name)
+            listing.possible_splits.append(name)
     return listing
 
 

@@ -16,16 +16,16 @@ from ipchain.register_files.records import (
     VALUE_SEPARATOR,
     Fields,
     InvalidField,
-    Row,
-    Sheet,
+    RegisterRow,
+    RegisterSheet,
     UnreadableRegister,
 )
 from ipchain.register_files.safe_xml import MAX_NESTING_DEPTH, build_too_deep_error
 from ipchain.register_files.xml_paths import normalise_xml_name
 from ipchain.suggestions import format_short_list
 
-Steps = tuple[str, ...]
-Chain = tuple[tuple[Any, int, list[Any]], ...]
+PathSteps = tuple[str, ...]
+ElementChain = tuple[tuple[Any, int, list[Any]], ...]
 """The elements from a record down to a value, each with its position (from 1) and the list that it is in."""
 
 MAX_PATH_NODES: Final = 20_000
@@ -73,7 +73,7 @@ def _normalise_step(name: str) -> str:
     return prefix + normalise_xml_name(name)
 
 
-def path_matches(path: str, steps: Steps) -> bool:
+def path_matches(path: str, steps: PathSteps) -> bool:
     """Return whether a path matches the element at these steps. Its conditions are not checked here."""
     patterns = [name for name, _, _ in _parse_path(path)]
     if path.count("../") != steps.count(".."):
@@ -117,14 +117,14 @@ def _format_scalar(value: object) -> str:
     )
 
 
-class Condition(NamedTuple):
+class PathCondition(NamedTuple):
     """A path's `[key=value]` for the element at `depth`. Without a value, the key is a position or `last`."""
 
     depth: int
     key: str
     value: str
 
-    def holds(self, chain: Chain) -> bool:
+    def is_met_along(self, chain: ElementChain) -> bool:
         """Return whether the element at this condition's depth, on the way to a value, satisfies it."""
         element, position, siblings = chain[self.depth]
         is_at_position = self.key == str(position) or (self.key == _LAST and position == len(siblings))
@@ -140,38 +140,38 @@ class Condition(NamedTuple):
         )
 
 
-def _resolve_conditions(path: str, steps: Steps) -> tuple[Condition, ...]:
+def _resolve_conditions(path: str, steps: PathSteps) -> tuple[PathCondition, ...]:
     """Return the conditions of a path that matches these steps, each with its depth, the innermost first."""
     depths = [depth for depth, name in enumerate(steps) for part in name.split(".") if part]
     pairs = zip(reversed(depths), reversed(_parse_path(path)), strict=False)
-    return tuple(Condition(depth, key, value) for depth, (_, key, value) in pairs if key)
+    return tuple(PathCondition(depth, key, value) for depth, (_, key, value) in pairs if key)
 
 
 class PathNode:
     """A node in the tree of all paths that occur in the records, with statistics on the values found there."""
 
-    def __init__(self, steps: Steps) -> None:
+    def __init__(self, steps: PathSteps) -> None:
         self.steps = steps
         self.path = "/".join(steps)
         self.children: dict[str, PathNode] = {}
-        self.values: dict[str, None] = {}
+        self.sample_values: dict[str, None] = {}
         """The first distinct values, as an ordered set."""
         self.is_list = False
-        self.repeats = False
+        self.has_multiple_values = False
         """Whether a single record has different values here."""
-        self.count = 0
+        self.value_count = 0
         """The total number of values here."""
-        self.records = 0
+        self.record_count = 0
         """The number of records with a value here."""
-        self.last_record = 0
+        self.last_record_number = 0
         self.first_text = ""
         """The ordinal of the latest record with a value here, and its first value."""
-        self.wanted: list[tuple[str, int, str, tuple[Condition, ...]]] = []
+        self.matching_mappings: list[tuple[str, int, str, tuple[PathCondition, ...]]] = []
         """The mapped paths that match here, as (field, rank among its alternatives, path, conditions)."""
 
-    def below(self) -> list["PathNode"]:
+    def list_subtree(self) -> list["PathNode"]:
         """List this node and all its descendants, depth first."""
-        return [self, *(node for child in self.children.values() for node in child.below())]
+        return [self, *(node for child in self.children.values() for node in child.list_subtree())]
 
 
 class PathMatch(NamedTuple):
@@ -179,9 +179,9 @@ class PathMatch(NamedTuple):
 
     rank: int
     text: str
-    steps: Steps
-    chain: Chain
-    conditions: tuple[Condition, ...]
+    steps: PathSteps
+    chain: ElementChain
+    conditions: tuple[PathCondition, ...]
 
 
 class PathReader:
@@ -191,31 +191,31 @@ class PathReader:
     """
 
     def __init__(
-        self, columns: Sequence[tuple[str, str]] = (), parts: Collection[Steps] = (), separator: str = ""
+        self, columns: Sequence[tuple[str, str]] = (), parts: Collection[PathSteps] = (), separator: str = ""
     ) -> None:
         self.root = PathNode(())
         self.paths = [
             (field, rank, path) for field, column in columns for rank, path in enumerate(split_alternatives(column))
         ]
-        self._parts = parts
+        self._nested_element_paths = parts
         self._owner_separator = separator
         self._matched_paths: set[str] = set()
         self._node_count = 0
         self._file = ""
         self._hits_by_field: dict[str, list[PathMatch]] = {}
 
-    def read(self, file: str, number: int, record: object) -> Row:
+    def read(self, file: str, number: int, record: object) -> RegisterRow:
         """Read one record into a row. Raises UnreadableRegister if it is too deep or has too many distinct paths."""
         self._file = file
         hits_by_field: dict[str, list[PathMatch]] = {}
         self._hits_by_field = hits_by_field
-        self.root.records += 1
+        self.root.record_count += 1
         self._walk(self.root, record, ())
 
-        row = Row(file, number, {})
+        row = RegisterRow(file, number, {})
         for field, hits in hits_by_field.items():
             if len(hits) > _MAX_REPEATS:
-                row.fault = InvalidField(field, hits[0].text, "the list is too long", "shorten it")
+                row.error = InvalidField(field, hits[0].text, "the list is too long", "shorten it")
                 del hits[1:]
             hits[:] = [hit for hit in hits if hit.rank == 0 or not any(_supersedes(rival, hit) for rival in hits)]
 
@@ -228,33 +228,35 @@ class PathReader:
             _set_field(row, field, hits)
         return row
 
-    def describe(self, sheet: Sheet) -> None:
+    def store_statistics(self, sheet: RegisterSheet) -> None:
         """Store in the sheet what was found at each path, and which field each path is read as."""
-        sheet.found |= self._matched_paths
-        for node in self.root.below()[1:]:
-            if node.values:
-                sheet.values[node.path] = list(node.values)
-                sheet.counts[node.path] = node.count
-                if node.records < self.root.records and ".." not in node.steps:
-                    sheet.gaps.add(node.path)
-                if node.repeats:
-                    sheet.repeating.add(node.path)
-                if node.repeats and len(node.steps) > 1 and _is_selector(node.steps[-1]):
+        sheet.matched_paths |= self._matched_paths
+        for node in self.root.list_subtree()[1:]:
+            if node.sample_values:
+                sheet.samples_by_column[node.path] = list(node.sample_values)
+                sheet.value_counts[node.path] = node.value_count
+                if node.record_count < self.root.record_count and ".." not in node.steps:
+                    sheet.columns_with_gaps.add(node.path)
+                if node.has_multiple_values:
+                    sheet.multi_valued_columns.add(node.path)
+                if node.has_multiple_values and len(node.steps) > 1 and _is_selector(node.steps[-1]):
                     sheet.selectors.append(node.path)
 
-            if node.children and not node.values:
+            if node.children and not node.sample_values:
                 continue
-            number_first = sorted(node.wanted, key=lambda mapping: mapping[0] != "number")
+            number_first = sorted(node.matching_mappings, key=lambda mapping: mapping[0] != "number")
             for field, _, path, _ in number_first:
-                sheet.columns.setdefault(node.path, field)
-                sheet.met.setdefault(path, []).extend([node.path] if node.values else [])
+                sheet.field_by_column.setdefault(node.path, field)
+                sheet.columns_by_path.setdefault(path, []).extend([node.path] if node.sample_values else [])
 
-    def _add_parts(self, row: Row, field: str, hits: Sequence[PathMatch], details: dict[str, list[PathMatch]]) -> None:
+    def _add_parts(
+        self, row: RegisterRow, field: str, hits: Sequence[PathMatch], details: dict[str, list[PathMatch]]
+    ) -> None:
         """Add a part to `row.more` for each owner, licensee or class."""
-        row.more += tuple(self._build_part(field, hit, details, is_alone=len(hits) == 1) for hit in hits)
+        row.subrecords += tuple(self._build_part(field, hit, details, is_alone=len(hits) == 1) for hit in hits)
         if field == "owner" and _lacks_a_name(hits):
             remedy = "write it, or name both places: 'columns: {owner: NAME | OTHER}'"
-            row.fault = InvalidField(field, hits[0].text, "another party of this list has no name there", remedy)
+            row.error = InvalidField(field, hits[0].text, "another party of this list has no name there", remedy)
 
     def _build_part(self, field: str, hit: PathMatch, details: dict[str, list[PathMatch]], *, is_alone: bool) -> Fields:
         """Combine one owner, licensee or class with the details from the same list item."""
@@ -269,7 +271,7 @@ class PathReader:
             del part["first_name"]
         return part
 
-    def _walk(self, node: PathNode, element: object, chain: Chain) -> None:
+    def _walk(self, node: PathNode, element: object, chain: ElementChain) -> None:
         """Visit an element and its descendants: update the statistics of their nodes, and collect the hits."""
         if len(chain) > MAX_NESTING_DEPTH:
             raise build_too_deep_error(self._file)
@@ -288,18 +290,18 @@ class PathReader:
         text = _format_scalar(element)
         if not text:
             return
-        if node.last_record != self.root.records:
-            node.records += 1
-            node.last_record = self.root.records
+        if node.last_record_number != self.root.record_count:
+            node.record_count += 1
+            node.last_record_number = self.root.record_count
             node.first_text = text
         elif text != node.first_text:
-            node.repeats = True
-        node.count += 1
-        if len(node.values) < MAX_SAMPLE_VALUES:
-            node.values[text[:200]] = None
+            node.has_multiple_values = True
+        node.value_count += 1
+        if len(node.sample_values) < MAX_SAMPLE_VALUES:
+            node.sample_values[text[:200]] = None
 
-        for field, rank, path, conditions in node.wanted:
-            if not conditions or all(condition.holds(chain) for condition in conditions):
+        for field, rank, path, conditions in node.matching_mappings:
+            if not conditions or all(condition.is_met_along(chain) for condition in conditions):
                 self._matched_paths.add(path)
                 self._hits_by_field.setdefault(field, []).append(PathMatch(rank, text, node.steps, chain, conditions))
 
@@ -315,14 +317,14 @@ class PathReader:
 
         # A path to an element also matches all its child elements, so it is right only if there is just one.
         if not name.startswith("@"):
-            node.wanted = [mapping for mapping in parent.wanted if not mapping[2].startswith(".")]
+            node.matching_mappings = [mapping for mapping in parent.matching_mappings if not mapping[2].startswith(".")]
         for field, rank, path in self.paths:
-            if path_matches(path, node.steps) and ("/" in path or parent.steps not in self._parts):
-                node.wanted.append((field, rank, path, _resolve_conditions(path, node.steps)))
+            if path_matches(path, node.steps) and ("/" in path or parent.steps not in self._nested_element_paths):
+                node.matching_mappings.append((field, rank, path, _resolve_conditions(path, node.steps)))
         return node
 
 
-def _set_field(row: Row, field: str, hits: Sequence[PathMatch]) -> None:
+def _set_field(row: RegisterRow, field: str, hits: Sequence[PathMatch]) -> None:
     """Set a field of the row. Different values for a field that can have only one refuse the record."""
     texts = list(dict.fromkeys(hit.text for hit in hits))
     if field in LIST_FIELDS or field == "publication":
@@ -332,7 +334,7 @@ def _set_field(row: Row, field: str, hits: Sequence[PathMatch]) -> None:
     row.fields[field] = texts[0]
     if len(texts) > 1 and field not in {"published", "words"}:
         remedy = f"name one place in 'columns'{_suggest_paths(hits)}, or other 'records'"
-        row.fault = InvalidField(field, " / ".join(texts), "the record gives this field twice", remedy)
+        row.error = InvalidField(field, " / ".join(texts), "the record gives this field twice", remedy)
 
 
 def _is_selector(name: str) -> bool:

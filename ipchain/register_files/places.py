@@ -23,7 +23,7 @@ from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import (
     Hints,
     ImportIssue,
-    Sheet,
+    RegisterSheet,
 )
 from ipchain.register_files.statuses import is_dead_status, parse_right_kind, parse_status
 from ipchain.register_files.tables import quote_for_scenario
@@ -60,57 +60,63 @@ DOCUMENT_TYPES: Final = frozenset({"granted patent", "patent application"})
 _ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)$")
 
 
-class SourceFields:
+class ColumnOverview:
     """The columns of all sheets of a register.
 
-    `values` has the sample values of every column, and `used` the field of each column that is read. `unused` has the
-    non-blank samples of the columns that are neither read nor ignored. `gaps` are the columns that some records leave
-    empty.
+    `samples_by_column` covers every column, and `field_by_column` those that are read. `unused_columns` has the
+    non-blank samples of the columns that are neither read nor ignored. `columns_with_gaps` are empty in some records.
     """
 
-    def __init__(self, sheets: Sequence[Sheet], hints: Hints, office: str, today: date) -> None:
+    def __init__(self, sheets: Sequence[RegisterSheet], hints: Hints, office: str, today: date) -> None:
         self.sheets = sheets
         self.hints = hints
         self.office = office
         self.today = today
-        self.values = {column: values for sheet in sheets for column, values in sheet.values.items()}
-        self.used = {column: field for sheet in sheets for column, field in sheet.columns.items()}
-        self.gaps = {column for sheet in sheets for column in sheet.gaps}
-        self.fields = set(self.used.values())
+        self.samples_by_column = {
+            column: values for sheet in sheets for column, values in sheet.samples_by_column.items()
+        }
+        self.field_by_column = {column: field for sheet in sheets for column, field in sheet.field_by_column.items()}
+        self.columns_with_gaps = {column for sheet in sheets for column in sheet.columns_with_gaps}
+        self.mapped_fields = set(self.field_by_column.values())
         self.kinds = {row.fields.get("kind") or hints.kind or "mark" for sheet in sheets for row in sheet.rows}
-        self.choices: dict[str, Sequence[str]] = {}
+        self.candidates_by_field: dict[str, Sequence[str]] = {}
         """The candidate columns of each field that the user is asked to map."""
 
-        self.unused: dict[str, list[str]] = {}
+        self.unused_columns: dict[str, list[str]] = {}
         for sheet in sheets:
-            for column in sheet.unused:
-                samples = [text for text in sheet.values.get(column, ()) if not is_blank(text)]
+            for column in sheet.unused_columns:
+                samples = [text for text in sheet.samples_by_column.get(column, ()) if not is_blank(text)]
                 if samples and not is_ignored(column, hints):
-                    self.unused[column] = samples
+                    self.unused_columns[column] = samples
 
-    def of(self, field: str) -> Sequence[str]:
+    def list_columns_for(self, field: str) -> Sequence[str]:
         """List the candidate columns of a field, or else the first column that is read as that field."""
-        return self.choices.get(field) or [column for column in self.used if self.used[column] == field][:1]
+        return (
+            self.candidates_by_field.get(field)
+            or [column for column in self.field_by_column if self.field_by_column[column] == field][:1]
+        )
 
     def list_unused_date_columns(self) -> list[str]:
         """List the unused columns that hold dates of the right itself."""
-        date_columns = (column for column, values in self.unused.items() if all(map(DATE_PATTERN.match, values[:5])))
+        date_columns = (
+            column for column, values in self.unused_columns.items() if all(map(DATE_PATTERN.match, values[:5]))
+        )
         return [column for column in date_columns if not UNRELATED_SUBJECT.search(normalise_column_name(column))]
 
-    def likely(self, field: str) -> list[str]:
+    def list_likely_columns(self, field: str) -> list[str]:
         """List the unused columns with a usual name of the field, or else those whose name or values resemble it."""
         columns = [
             column
-            for column in self.unused
+            for column in self.unused_columns
             if not UNRELATED_SUBJECT.search(normalise_column_name(column)) or field == "licensee"
         ]
         if field == "status" and not any(self._looks_like(field, column) for column in columns):
             columns += [
                 column
-                for column in self.unused
+                for column in self.unused_columns
                 if re.search("(?:event|histor).*status$", normalise_column_name(column))
             ]
-        columns = [column for column in columns if may_hold_field(field, column, self.unused[column])]
+        columns = [column for column in columns if may_hold_field(field, column, self.unused_columns[column])]
 
         by_name = [
             column
@@ -120,7 +126,7 @@ class SourceFields:
         return by_name or [column for column in columns if self._looks_like(field, column)]
 
     def _looks_like(self, field: str, column: str) -> bool:
-        values = self.unused[column]
+        values = self.unused_columns[column]
         words = normalise_column_name(column)
         name_matches = re.search(FIELD_NAME_PATTERNS[field], words) is not None
         are_dates = sum(bool(DATE_PATTERN.match(text)) for text in values) * 2 > len(values)
@@ -145,14 +151,14 @@ class SourceFields:
                 return name_matches and (field not in DATE_FIELD_LABELS or are_dates)
 
     def _looks_like_status(self, column: str, *, name_matches: bool) -> bool:
-        values = self.unused[column]
-        if "publication" in self.fields and holds_kind_codes(column, values):
+        values = self.unused_columns[column]
+        if "publication" in self.mapped_fields and holds_kind_codes(column, values):
             return False
         if name_matches or DOCUMENT_TYPES.issubset(map(normalise_words, values)):
             return True
 
         stands_for_date = (
-            guess_column_field(column) in DATE_FIELD_LABELS and "expires" not in self.fields
+            guess_column_field(column) in DATE_FIELD_LABELS and "expires" not in self.mapped_fields
         )  # `Expired: yes`
         has_flag_name = stands_for_date or re.search(
             f"{FIELD_NAME_PATTERNS['ended']}|granted|active|valid", normalise_column_name(column)
@@ -161,30 +167,32 @@ class SourceFields:
             return True
 
         statuses = [
-            text for text in values if any(map(str.isalpha, text)) and (self.state(text) or is_dead_status(text))
+            text
+            for text in values
+            if any(map(str.isalpha, text)) and (self.resolve_state(text) or is_dead_status(text))
         ]
         return len(statuses) * 3 >= len(values)
 
     def _looks_like_kind(self, column: str, *, name_matches: bool) -> bool:
-        values = self.unused[column]
-        kinds = [kind for kind in map(self.kind, values) if kind]
+        values = self.unused_columns[column]
+        kinds = [kind for kind in map(self.resolve_kind, values) if kind]
         if self._has_only_marks():  # there, `Design` is a figurative mark
             return len(kinds) * 2 >= len(values) and set(kinds) not in ({Kind.DESIGN}, {Kind.TRADE_MARK})
 
-        has_kind_codes = "publication" in self.fields or holds_kind_codes(column, values)
+        has_kind_codes = "publication" in self.mapped_fields or holds_kind_codes(column, values)
         return len(kinds) * 3 >= len(values) or (name_matches and len(values) > 1 and not has_kind_codes)
 
     def _has_only_marks(self) -> bool:
-        return set(map(self.kind, self.kinds)) == {Kind.TRADE_MARK}
+        return set(map(self.resolve_kind, self.kinds)) == {Kind.TRADE_MARK}
 
-    def state(self, word: str) -> str:
+    def resolve_state(self, word: str) -> str:
         """Return the state that a status word means, by the user's `statuses` or by usage. Empty if it is unknown."""
         mapped_states = (
             state for status, state in self.hints.statuses if normalise_words(status) == normalise_words(word)
         )
         return next(mapped_states, "") or parse_status(word, self.office)
 
-    def kind(self, word: str) -> Kind | None:
+    def resolve_kind(self, word: str) -> Kind | None:
         """Return the kind of right that a word means, by the user's `kinds` or by usage. None if it is unknown."""
         return parse_right_kind(dict(self.hints.kinds).get(word) or KIND_SYNONYMS.get(normalise_words(word), word))
 
@@ -192,38 +200,40 @@ class SourceFields:
         self, message: str, field: str, candidates: Sequence[str], remedy_suffix: str = ""
     ) -> ImportIssue:
         """Build the issue that asks for a field's column, and keep the candidates. A single one becomes the guess."""
-        self.choices[field] = candidates
-        path = self.exact(candidates[0]) if len(candidates) == 1 else ""
+        self.candidates_by_field[field] = candidates
+        path = self.build_exact_path(candidates[0]) if len(candidates) == 1 else ""
         example = quote_for_scenario(path) if path else "NAME"
         guess = ((field, path),) if path else ()
         return ImportIssue(message, f"name it with 'columns: {{{field}: {example}}}'{remedy_suffix}", guess, field)
 
-    def samples(self, columns: Iterable[str], max_columns: int = 12, values: int = 3) -> str:
+    def format_samples(self, columns: Iterable[str], max_columns: int = 12, values: int = 3) -> str:
         """Format the columns with their first `values` values, and with how to choose among the items of a list."""
 
         def format_sample(column: str) -> str:
-            texts = ", ".join(f"'{truncate(text, 30 + values)}'" for text in self.values.get(column, ())[:values])
-            selectors = self.selectors(column)
-            advice = f"; to choose, write {self.conditions(selectors[0])}" if selectors else ""
+            texts = ", ".join(
+                f"'{truncate(text, 30 + values)}'" for text in self.samples_by_column.get(column, ())[:values]
+            )
+            selectors = self.list_selectors(column)
+            advice = f"; to choose, write {self.format_conditions(selectors[0])}" if selectors else ""
             return f"{truncate(column, 200)} ({texts}{advice})"
 
         return format_short_list(map(format_sample, columns), max_columns)
 
-    def selectors(self, column: str) -> list[str]:
+    def list_selectors(self, column: str) -> list[str]:
         """List the paths, such as `party/role`, that distinguish the items of the lists around this column."""
         selectors = (selector for sheet in self.sheets for selector in sheet.selectors[:100] if selector != column)
         return [selector for selector in selectors if f"{column}/".startswith(selector.rpartition("/")[0] + "/")]
 
-    def conditions(self, selector: str) -> str:
+    def format_conditions(self, selector: str) -> str:
         """Format the ways to choose list items by a selector, such as `party[role=holder]`."""
         *_, parent, key = selector.split("/")
-        return parent + " or ".join(f"[{key}={truncate(value)}]" for value in self.values[selector][:8])
+        return parent + " or ".join(f"[{key}={truncate(value)}]" for value in self.samples_by_column[selector][:8])
 
-    def exact(self, column: str) -> str:
+    def build_exact_path(self, column: str) -> str:
         """Return a path that matches only this column, anchored with `./` if it also occurs deeper in a record."""
         if column[0] == ".":
             return column
-        occurs_deeper = any(f"/{column}/" in f"{path}/" for path in self.values)
+        occurs_deeper = any(f"/{column}/" in f"{path}/" for path in self.samples_by_column)
         return f"./{column}" if occurs_deeper else column
 
 

@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.register_files.cells import parse_country, parse_yes_or_no
 from ipchain.register_files.guessing import UNRELATED_SUBJECT, normalise_column_name
-from ipchain.register_files.records import VALUE_SEPARATOR, Fields, Sheet
+from ipchain.register_files.records import VALUE_SEPARATOR, Fields, RegisterSheet
 
 _CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{3,20})?\(?([ABCEPSTUY]\d?|D\d)\)?")
 _LINK: Final = re.compile(r"^(?:https?://[\w.]+/)?patent/([A-Z]{2}[A-Z\d]{4,20})(?:/[a-z]{2})?/?$")
@@ -55,12 +55,12 @@ def holds_kind_codes(column: str, values: Sequence[str]) -> bool:
     return code_count * 2 > len(values)
 
 
-def replace_links_with_numbers(sheet: Sheet) -> None:
+def replace_links_with_numbers(sheet: RegisterSheet) -> None:
     """Replace Google Patents links, such as `patent/US12990001B2/en`, with the document numbers in them."""
-    for column, field in sheet.columns.items():
-        samples = sheet.values.get(column, ())
+    for column, field in sheet.field_by_column.items():
+        samples = sheet.samples_by_column.get(column, ())
         if field in {"number", "publication"} and any(map(_LINK.fullmatch, samples)):
-            sheet.values[column] = [_LINK.sub(r"\1", text) for text in samples]
+            sheet.samples_by_column[column] = [_LINK.sub(r"\1", text) for text in samples]
             for row in sheet.rows:
                 _replace_links(row.fields)
 

@@ -20,7 +20,7 @@ from msgspec.structs import replace
 
 from ipchain.problems import truncate
 from ipchain.register_files import cells, publications
-from ipchain.register_files.archives import Unpacker
+from ipchain.register_files.archives import ArchiveUnpacker
 from ipchain.register_files.columns import DATE_FIELDS, POSSIBLE_DATE_FIELDS, normalise_words
 from ipchain.register_files.contradictions import describe_contradictions
 from ipchain.register_files.dates import DateReader, infer_date_order
@@ -29,7 +29,7 @@ from ipchain.register_files.guessing import infer_sheet_kind, normalise_column_n
 from ipchain.register_files.headings import apply_headings
 from ipchain.register_files.joining import JoinedRecord, SheetJoiner, read_registration_number
 from ipchain.register_files.nested import is_json, read_nested_sheet, read_outline
-from ipchain.register_files.open_points import ImportSurvey, OpenPoints
+from ipchain.register_files.open_points import ImportSurvey, UnresolvedImportIssues
 from ipchain.register_files.owner_points import join_row_owners
 from ipchain.register_files.owners import OwnerReader
 from ipchain.register_files.particulars import parse_particulars
@@ -42,6 +42,7 @@ from ipchain.register_files.records import (
     NO_STATE,
     OLD_READING_NOTE,
     VALUE_SEPARATOR,
+    DuplicateRecord,
     Fields,
     File,
     Hints,
@@ -51,9 +52,8 @@ from ipchain.register_files.records import (
     Names,
     ParsedRight,
     Refusal,
-    Repeat,
-    Row,
-    Sheet,
+    RegisterRow,
+    RegisterSheet,
     UnreadableRegister,
 )
 from ipchain.register_files.safe_xml import is_xml
@@ -70,7 +70,7 @@ from ipchain.register_files.statuses import (
     translate_state,
 )
 from ipchain.register_files.tables import (
-    NoHeader,
+    MissingHeader,
     has_records,
     quote_for_scenario,
     read_delimited_sheet,
@@ -103,7 +103,7 @@ _MUST_AGREE: Final = tuple(
 """The fields in which two notices about one right must not differ."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
-_US_CLASSES: Final = re.compile(rf"\b(?:{'|'.join(sorted(OFFICE_CONVENTIONS['US'].other_classes))})\b")
+_US_CLASSES: Final = re.compile(rf"\b(?:{'|'.join(sorted(OFFICE_CONVENTIONS['US'].national_classes))})\b")
 """The USPTO's own classes of certification marks and collective membership marks."""
 _OFFICE_BY_COLUMN: Final = {
     "ip right type": "AU", "gained registration status date": "AU", "cfh status cd": "US", "serial no": "US",
@@ -117,7 +117,7 @@ RecordDates = Mapping[str, date | None]
 
 
 @dataclass(frozen=True, slots=True)
-class FileRead:
+class ColumnUsage:
     """How one table, or all XML files, were read: the field of each column, and the columns that were not used."""
 
     name: str
@@ -126,22 +126,22 @@ class FileRead:
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class ImportResult:
     """The result of reading a register.
 
-    `taken` has the imported rights. Their `state` is what the file's status says; the calendar may still change it.
+    The `state` of each `imported` right is what the file's status says; the calendar may still change it.
     """
 
-    files: tuple[FileRead, ...]
+    files: tuple[ColumnUsage, ...]
     notes: tuple[str, ...]
     refused: tuple[Refusal, ...]
-    repeated: tuple[Repeat, ...]
-    taken: tuple[ParsedRight, ...]
+    duplicates: tuple[DuplicateRecord, ...]
+    imported: tuple[ParsedRight, ...]
 
 
 def read_register(
     files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, *, office: str, shared_with: Sequence[str] = ()
-) -> Reading:
+) -> ImportResult:
     """Read the register of `office`, which may be empty, as of the legal date `today`. Raises UnreadableRegister.
 
     Records of the offices in `shared_with` are skipped, because those offices read the same files.
@@ -152,11 +152,11 @@ def read_register(
     try:
         notes: list[str] = []
         survey = _survey_files(files, hints, office, today, notes)
-        if survey.points:
+        if survey.blocking_issues:
             survey.add_minor_issues()
             if sum(len(sheet.rows) for sheet in survey.sheets) <= _MAX_TRIAL_ROWS:
                 _add_trial_issues(survey, files, law, today, office)
-            raise OpenPoints(survey.sheets[0].name, survey.points)
+            raise UnresolvedImportIssues(survey.sheets[0].name, survey.blocking_issues)
         return _read_records(survey, law, today, office, shared_with, notes)
     finally:
         if was_collecting:
@@ -173,45 +173,47 @@ def survey_register(files: Sequence[File], hints: Hints, law: OfficeLaw, today: 
 
 def _add_trial_issues(survey: ImportSurvey, files: Sequence[File], law: OfficeLaw, today: date, office: str) -> None:
     """Import the files as if the user had accepted the guesses, and add the issues that this would raise."""
-    hints = survey.agreed()
+    hints = survey.build_guessed_hints()
     if hints is None:
         return
     with suppress(UnreadableRegister):
         trial = _survey_files(files, hints, office, today, [])
-        survey.add((*trial.points, *trial.lesser))
-        refined_hints = survey.agreed()
+        survey.add_issues((*trial.blocking_issues, *trial.minor_issues))
+        refined_hints = survey.build_guessed_hints()
         if refined_hints and refined_hints != hints:  # the guessed columns have raised new issues
             trial = _survey_files(files, refined_hints, office, today, [])
-        if not {"number", "registration_number"}.isdisjoint(trial.used.values()):
+        if not {"number", "registration_number"}.isdisjoint(trial.field_by_column.values()):
             survey.add_refusals(_read_records(trial, law, today, office, (), []).refused, trial)
 
 
 def _read_records(
     survey: ImportSurvey, law: OfficeLaw, today: date, office: str, shared_with: Sequence[str], notes: list[str]
-) -> Reading:
+) -> ImportResult:
     hints = survey.hints
     stateless_statuses = [word for word, state in hints.statuses if state == NO_STATE]
     joiner = SheetJoiner(survey.sheets, office, hints.kind, stateless_statuses)
-    sheets = (*joiner.main, *joiner.joined)
+    sheets = (*joiner.main_sheets, *joiner.secondary_sheets)
     reader = _RecordReader(sheets, hints, law, today, office)
 
     results: list[ParsedRight | Refusal] = []
-    for record in joiner.records(None if hints.old_reading else reader.read_publication_date):
-        if shared_with and cells.parse_country(record.first.fields.get("office", "")) in shared_with:
+    for record in joiner.join_records(None if hints.old_reading else reader.read_publication_date):
+        if shared_with and cells.parse_country(record.first_row.fields.get("office", "")) in shared_with:
             _read_owners_only(reader.owners, record, is_foreign=True)
             continue
         try:
             results.append(reader.read(record))
         except InvalidField as fault:
-            results.append(_build_refusal(record.first, record.number, fault))
-            _read_owners_only(reader.owners, record, is_foreign=fault.name == "office")
+            results.append(_build_refusal(record.first_row, record.number, fault))
+            _read_owners_only(reader.owners, record, is_foreign=fault.field == "office")
         if len(results) > MAX_RECORDS:
             raise UnreadableRegister(f"the register has more than {MAX_RECORDS:,} records", "take a part of it")
     if not results:
         raise UnreadableRegister(f"{sheets[0].name} has no record", "export the register with its rows")
 
-    faults_by_owners = reader.owners.unclear([result for result in results if isinstance(result, ParsedRight)])
-    survey.likely_owners = reader.owners.guesses
+    faults_by_owners = reader.owners.find_unclear_owners(
+        [result for result in results if isinstance(result, ParsedRight)]
+    )
+    survey.likely_owners = reader.owners.likely_owners
     rights = []
     refusals = []
     for result in results:
@@ -225,13 +227,15 @@ def _read_records(
     for sheet in sheets:
         notes += sheet.notes if sheet.is_xml else sheet.notes[:5]
     notes += [
-        *map(str, survey.lesser),
+        *map(str, survey.minor_issues),
         *joiner.notes,
         *reader.list_notes(),
         *describe_contradictions(rights, law, today),
     ]
-    files = tuple(FileRead(sheet.name, sheet.columns, tuple(dict.fromkeys(sheet.unused))) for sheet in sheets)
-    return Reading(files, tuple(dict.fromkeys(notes)), tuple(refusals), tuple(joiner.repeated), tuple(rights))
+    files = tuple(
+        ColumnUsage(sheet.name, sheet.field_by_column, tuple(dict.fromkeys(sheet.unused_columns))) for sheet in sheets
+    )
+    return ImportResult(files, tuple(dict.fromkeys(notes)), tuple(refusals), tuple(joiner.duplicates), tuple(rights))
 
 
 def _read_owners_only(reader: OwnerReader, record: JoinedRecord, *, is_foreign: bool) -> None:
@@ -248,9 +252,9 @@ def _read_owners_only(reader: OwnerReader, record: JoinedRecord, *, is_foreign: 
             reader.read(parts)
 
 
-def _build_refusal(origin: Row | ParsedRight, number: str, fault: InvalidField) -> Refusal:
+def _build_refusal(origin: RegisterRow | ParsedRight, number: str, fault: InvalidField) -> Refusal:
     value = fault.value.replace(VALUE_SEPARATOR, "; ")[:200]
-    return Refusal(origin.file, origin.row, number, fault.name, value, fault.why, fault.remedy)
+    return Refusal(origin.file, origin.row, number, fault.field, value, fault.reason, fault.remedy)
 
 
 def _survey_files(files: Sequence[File], hints: Hints, office: str, today: date, notes: list[str]) -> ImportSurvey:
@@ -265,7 +269,9 @@ def _survey_files(files: Sequence[File], hints: Hints, office: str, today: date,
         raise header_errors[0]
     notes += [f"not read: {error.message}" for error in header_errors[:5]]
 
-    numbered = [sheet for sheet in sheets if not {"number", "registration_number"}.isdisjoint(sheet.columns.values())]
+    numbered = [
+        sheet for sheet in sheets if not {"number", "registration_number"}.isdisjoint(sheet.field_by_column.values())
+    ]
     notes += [f"{sheet.name} is not read: it has no number" for sheet in sheets if sheet not in numbered]
     usable_sheets = numbered or sheets
     if hints.old_reading:
@@ -282,11 +288,11 @@ def _survey_files(files: Sequence[File], hints: Hints, office: str, today: date,
     error = header_errors[0]
     assert error.sheet
     survey = ImportSurvey([error.sheet], hints, office, today)
-    survey.points.insert(0, ImportIssue(error.message.removeprefix(f"{error.sheet.name}: "), error.remedy))
+    survey.blocking_issues.insert(0, ImportIssue(error.message.removeprefix(f"{error.sheet.name}: "), error.remedy))
     return survey
 
 
-def _assign_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterator[str]:
+def _assign_kinds(sheets: Sequence[RegisterSheet], hints: Hints, office: str) -> Iterator[str]:
     """Give each row the kind of right that its file shows, and yield a note where that may surprise the user."""
     kind_by_word = KIND_SYNONYMS | {normalise_words(word): kind for word, kind in hints.kinds}
     prefix_kinds = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
@@ -295,9 +301,11 @@ def _assign_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
     is_kind_known = hints.kind or any(map(infer_sheet_kind, sheets))
     for sheet in sheets:
         # A patent gazette has utility models too, so a kind outside the records is only a default, like the hint.
-        has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.columns.items())
-        has_titles = any(field == "words" and "title" in normalise_words(name) for name, field in sheet.columns.items())
-        may_hold_other_kinds = sheet.records or hints.columns or hints.status or has_titles
+        has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.field_by_column.items())
+        has_titles = any(
+            field == "words" and "title" in normalise_words(name) for name, field in sheet.field_by_column.items()
+        )
+        may_hold_other_kinds = sheet.records_path or hints.columns or hints.status or has_titles
         sheet_kind = "" if has_kinds or hints.kind else infer_sheet_kind(sheet)
 
         for row in sheet.rows:
@@ -322,7 +330,7 @@ def _assign_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
                 yield f"where the file says {row_kind.value}, that counts and not 'kind: {hints.kind}'"
 
 
-def _note_unused_prefixes(sheets: Sequence[Sheet], prefixes: Sequence[str]) -> Iterator[str]:
+def _note_unused_prefixes(sheets: Sequence[RegisterSheet], prefixes: Sequence[str]) -> Iterator[str]:
     """Yield a note if the user's `kinds` has number prefixes that no number begins with."""
     unused_patterns = []
     for prefix in prefixes:
@@ -334,17 +342,17 @@ def _note_unused_prefixes(sheets: Sequence[Sheet], prefixes: Sequence[str]) -> I
         yield f"no number begins with {patterns} of 'kinds'; only a '*' at the end stands for other signs"
 
 
-def _read_sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Sheet], list[NoHeader]]:
+def _read_sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[RegisterSheet], list[MissingHeader]]:
     """Parse all files into sheets. Also return the errors of the files that are not a register."""
-    sheets: list[Sheet] = []
-    header_errors: list[NoHeader] = []
+    sheets: list[RegisterSheet] = []
+    header_errors: list[MissingHeader] = []
     xml_files: list[File] = []
     json_files: list[File] = []
     total_rows = 0
     total_cells = 0
-    for name, content in Unpacker().files(files):
+    for name, content in ArchiveUnpacker().unpack_files(files):
         book = Workbook(name, content, old_reading=hints.old_reading) if isinstance(content, dict) else content
-        tables = book.sheets(partial(has_records, hints)) if isinstance(book, Workbook) else ((name, book),)
+        tables = book.iter_sheets(partial(has_records, hints)) if isinstance(book, Workbook) else ((name, book),)
         for title, table in tables:
             if isinstance(table, bytes) and is_xml(table):
                 xml_files.append((title, table))
@@ -369,11 +377,11 @@ def _read_sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list
                     sheet = read_delimited_sheet(title, table, hints)
                 else:
                     assert isinstance(book, Workbook)
-                    sheet = read_workbook_sheet(title, table, hints, counts_from_1904=book.counts_from_1904)
+                    sheet = read_workbook_sheet(title, table, hints, counts_from_1904=book.uses_1904_dates)
                     for row in sheet.rows:
-                        row.headings = (book.title_of(title),)
+                        row.headings = (book.get_sheet_title(title),)
                 sheets.append(sheet)
-            except NoHeader as error:
+            except MissingHeader as error:
                 header_errors.append(error)
 
     if xml_files:
@@ -395,7 +403,7 @@ def _measure_table(table: bytes | Sequence[TableRow]) -> tuple[int, int]:
 class _RecordReader:
     """Turns the texts of each joined record into a `ParsedRight`, and collects notes on what it assumed."""
 
-    def __init__(self, sheets: Sequence[Sheet], hints: Hints, law: OfficeLaw, today: date, office: str) -> None:
+    def __init__(self, sheets: Sequence[RegisterSheet], hints: Hints, law: OfficeLaw, today: date, office: str) -> None:
         self._hints = hints
         self._law = law
         self._today = today
@@ -403,7 +411,7 @@ class _RecordReader:
         self._notes: dict[str, None] = {}  # an ordered set
         self.owners = OwnerReader(sheets, hints, today, self._notes)
 
-        columns = [(column, field) for sheet in sheets for column, field in sheet.columns.items()]
+        columns = [(column, field) for sheet in sheets for column, field in sheet.field_by_column.items()]
         column_by_field = {field: column for column, field in columns}
         self._mapped_fields = set(column_by_field)
         self._office_column = column_by_field.get("office", "office")
@@ -429,7 +437,7 @@ class _RecordReader:
             "registered" in row.fields or read_registration_number(row.fields) for sheet in sheets for row in sheet.rows
         )
         self._has_unread_grants = any(
-            "grant" in normalise_column_name(column) for sheet in sheets for column in sheet.unused
+            "grant" in normalise_column_name(column) for sheet in sheets for column in sheet.unused_columns
         )
 
         self._date_readers: dict[str, DateReader] = {}  # by file
@@ -450,7 +458,7 @@ class _RecordReader:
     def _note(self, assumption: str) -> None:
         self._notes[assumption] = None
 
-    def read_publication_date(self, row: Row) -> date | None:
+    def read_publication_date(self, row: RegisterRow) -> date | None:
         """Return the date of a row's publication, or None if it is missing or unreadable."""
         try:
             return self._date_readers[row.file].read("published", row.fields.get("published", ""))
@@ -461,7 +469,7 @@ class _RecordReader:
         """Read a record, and merge its further notices. Raises InvalidField, also if the notices disagree."""
         owners_from_notice: Names = ()
         for notice in record.notices:
-            if join_row_owners(notice.first) and not join_row_owners(record.first):
+            if join_row_owners(notice.first_row) and not join_row_owners(record.first_row):
                 owners_from_notice = self._read_notice(notice).owners
                 break
 
@@ -475,12 +483,12 @@ class _RecordReader:
         try:
             return self._read_right(notice, fallback_owners)
         except InvalidField as fault:
-            raise fault.at(f"row {notice.first.row}") from None
+            raise fault.with_location(f"row {notice.first_row.row}") from None
 
     def _read_right(self, record: JoinedRecord, fallback_owners: Names) -> ParsedRight:
-        if record.fault:
-            raise record.fault
-        main_row = record.first
+        if record.error:
+            raise record.error
+        main_row = record.first_row
         parts = _list_current_parts(record)
         fields, file_by_field = _collect_single_fields(parts)
         kind = self._read_kind(fields)
@@ -626,7 +634,7 @@ class _RecordReader:
             return False
         if not published or not law.is_known or published >= self._today:
             return False
-        if law.term_over(published, law.most or law.term) >= self._today:
+        if law.compute_day_after_term(published, law.most or law.term) >= self._today:
             return False
         self._note("whatever 'status' says, a right has ended if its longest term has passed since its publication")
         return True
@@ -768,8 +776,8 @@ class _RecordReader:
             self._note("an extension is left out, because the term or its start is unknown")
             return None
 
-        law = law.for_right(filed or term_start, registered or term_start)
-        last_day = law.term_over(term_start, law.most or law.term) - timedelta(law.counts_last_day)
+        law = law.apply_transitional_law(filed or term_start, registered or term_start)
+        last_day = law.compute_day_after_term(term_start, law.most or law.term) - timedelta(law.counts_last_day)
         if expires and abs(expires - last_day).days > 1:
             self._note("an expiry date that is not the end of the longest term counts before an extension")
             return None
@@ -936,19 +944,19 @@ _cached_kind_of: Final = lru_cache(maxsize=256)(parse_right_kind)
 _SINGLE_VALUED_FIELDS: Final = frozenset(("kind", "office", "status", "state", "words", "extension", *_RIGHT_DATES))
 
 
-def _detect_status_office(sheets: Sequence[Sheet], status_words: set[str]) -> str:
+def _detect_status_office(sheets: Sequence[RegisterSheet], status_words: set[str]) -> str:
     """Detect whose status words the files use, from their column names or statuses. Empty if nothing shows it."""
     for sheet in sheets:
-        for column in sheet.columns:
+        for column in sheet.field_by_column:
             if office := _OFFICE_BY_COLUMN.get(normalise_words(column)):
                 return office
     return "AU" if status_words >= {"protected", "accepted", "published"} else ""
 
 
-def _build_date_reader(sheet: Sheet, hints: Hints, today: date) -> DateReader:
+def _build_date_reader(sheet: RegisterSheet, hints: Hints, today: date) -> DateReader:
     """Build a sheet's date reader, with the order of day and month that is stated or that its dates prove."""
-    date_fields = set(sheet.columns.values()).intersection(POSSIBLE_DATE_FIELDS)
-    parts = (part for row in sheet.rows for part in (row.fields, *row.more))
+    date_fields = set(sheet.field_by_column.values()).intersection(POSSIBLE_DATE_FIELDS)
+    parts = (part for row in sheet.rows for part in (row.fields, *row.subrecords))
     texts = {part[name] for part in parts for name in date_fields if name in part}
     stated_order = hints.dates or sheet.date_order
     order = stated_order or infer_date_order(texts)
@@ -982,16 +990,16 @@ def _list_current_parts(record: JoinedRecord) -> list[tuple[str, Fields]]:
     """
     parts = []
     for row in record.rows:
-        if row.fault:
-            raise row.fault.at(f"{row.file}, row {row.row}")
+        if row.error:
+            raise row.error.with_location(f"{row.file}, row {row.row}")
         fields = row.fields
         is_current = _is_current(fields)
-        if not is_current and row is record.first:
+        if not is_current and row is record.first_row:
             fields = {name: text for name, text in fields.items() if name not in {"owner", "classes", "licensee"}}
-        if is_current or row is record.first:
+        if is_current or row is record.first_row:
             parts.append((row.file, fields))
-        if row.more:
-            parts += [(row.file, more) for more in row.more if _is_current(more)]
+        if row.subrecords:
+            parts += [(row.file, more) for more in row.subrecords if _is_current(more)]
     return parts
 
 

@@ -1,7 +1,7 @@
 """The data types and size limits that the readers of register files share.
 
-Files are read into `Sheet`s of `Row`s of text, guided by the user's `Hints`. Each record then becomes a `ParsedRight`
-or a `Refusal`.
+Files are read into `RegisterSheet`s of `RegisterRow`s of text, guided by the user's `Hints`. Each record then becomes a
+`ParsedRight` or a `Refusal`.
 """
 
 import re
@@ -114,27 +114,27 @@ Fields = dict[str, str]
 class UnreadableRegister(UsageError):
     """The register as a whole cannot be read. `message` names the file and the cause, and `remedy` what to do."""
 
-    def __init__(self, message: str, remedy: str, further: tuple[str, ...] = ()) -> None:
+    def __init__(self, message: str, remedy: str, further_lines: tuple[str, ...] = ()) -> None:
         super().__init__(f"{message}; {remedy}")
-        self.__notes__ = list(further)
+        self.__notes__ = list(further_lines)
         self.message = message
         self.remedy = remedy
-        self.further = further
+        self.further_lines = further_lines
 
 
 class InvalidField(Exception):
-    """A value of the field `name` that is unreadable or ambiguous. Its record is refused."""
+    """A value of `field` that is unreadable or ambiguous. Its record is refused."""
 
-    def __init__(self, name: str, value: str, why: str, remedy: str) -> None:
-        super().__init__(name, value, why, remedy)
-        self.name = name
+    def __init__(self, field: str, value: str, reason: str, remedy: str) -> None:
+        super().__init__(field, value, reason, remedy)
+        self.field = field
         self.value = value
-        self.why = why
+        self.reason = reason
         self.remedy = remedy
 
-    def at(self, location: str) -> "InvalidField":
-        """Return a copy whose reason names the row in which the fault lies."""
-        return InvalidField(self.name, self.value, f"{location}: {self.why}", self.remedy)
+    def with_location(self, location: str) -> "InvalidField":
+        """Return a copy whose reason names the row with the invalid value."""
+        return InvalidField(self.field, self.value, f"{location}: {self.reason}", self.remedy)
 
 
 @reads_old_pickles
@@ -169,80 +169,81 @@ class Hints:
     """`REFUSE` or `TAKE`, for a record whose owners are ambiguous."""
 
 
-class Row(Struct, gc=False):
-    """One row of a table, or one record of an XML file with its parties, classes and licences in `more`.
+class RegisterRow(Struct, gc=False):
+    """One row of a table, or one record of an XML file with its parties, classes and licences in `subrecords`.
 
-    `row` is the row number as a spreadsheet shows it; in XML, records count from 1. A `fault` refuses the record.
+    `row` is the row number as a spreadsheet shows it; in XML, records count from 1. A record with an `error` is
+    refused.
     """
 
     file: str
     row: int
     fields: Fields
-    more: tuple[Fields, ...] = ()
-    fault: InvalidField | None = None
+    subrecords: tuple[Fields, ...] = ()
+    error: InvalidField | None = None
     headings: tuple[str, ...] = ()
     """The names of the worksheet, lists or sections that contain the record, the outermost first."""
 
 
-class Sheet(Struct):
-    """The rows of one table, or the records of XML or JSON files. `columns` has the field of each column that is read.
+class RegisterSheet(Struct):
+    """The rows of one table, or the records of XML or JSON files. `field_by_column` covers the columns that are read.
 
     In XML and JSON, for which `is_xml` is set, the name of a column is its path.
     """
 
     name: str
-    columns: dict[str, str]
-    unused: list[str]
-    rows: list[Row]
+    field_by_column: dict[str, str]
+    unused_columns: list[str]
+    rows: list[RegisterRow]
     is_xml: bool = False
     date_order: str = ""
     """The order of day and month that the header states."""
     notes: list[str] = []
-    values: dict[str, list[str]] = {}
+    samples_by_column: dict[str, list[str]] = {}
     """The first distinct values of each column, as samples."""
-    records: str = ""
+    records_path: str = ""
     """In JSON and non-standard XML: the path of the element that holds one record."""
-    guessed: tuple[tuple[str, str], ...] = ()
+    guessed_paths: tuple[tuple[str, str], ...] = ()
     """The (field, path) pairs that were guessed."""
-    met: dict[str, list[str]] = {}
+    columns_by_path: dict[str, list[str]] = {}
     """For each mapped or guessed path, the columns with values that it matches."""
-    gaps: set[str] = set()
+    columns_with_gaps: set[str] = set()
     """The columns that some records leave empty."""
-    found: set[str] = set()
+    matched_paths: set[str] = set()
     """The mapped or guessed paths that yielded a value."""
-    counts: dict[str, int] = {}
+    value_counts: dict[str, int] = {}
     """The total number of values in each column."""
-    repeating: set[str] = set()
+    multi_valued_columns: set[str] = set()
     """The columns in which one record has different values. In a table, a record is all rows with one number."""
     selectors: list[str] = []
     """The paths that distinguish the items of a list, such as `names/name/@lang`."""
     is_standard: bool = False
-    conflicting_owners: list[str] = []
+    conflicting_owner_columns: list[str] = []
     """Columns with different owners, whose names do not say whether these are co-owners."""
 
     @property
     def is_table(self) -> bool:
         """Whether the sheet is a table, or JSON or XML whose records are flat and were found by a path."""
-        return not self.is_xml or bool(self.records and "/" not in "".join(self.columns))
+        return not self.is_xml or bool(self.records_path and "/" not in "".join(self.field_by_column))
 
 
 class ImportIssue(NamedTuple):
-    """A problem for the user to resolve: its message (`said`) and its `remedy`.
+    """A problem for the user to resolve, with its remedy.
 
-    `guess` has (field, column) pairs, if only one choice is likely. Each `topic` is raised once. An issue whose `stops`
-    is False becomes a note, or is listed below those that stop the import.
+    `guessed_columns` has (field, column) pairs, if only one choice is likely. Each `topic` is raised once. An issue
+    that is not blocking becomes a note, or is listed below those that stop the import.
     """
 
-    said: str
+    message: str
     remedy: str
-    guess: tuple[tuple[str, str], ...] = ()
+    guessed_columns: tuple[tuple[str, str], ...] = ()
     topic: str = ""
-    stops: bool = True
-    likely: Hints | None = None
+    is_blocking: bool = True
+    likely_hints: Hints | None = None
     """The likely hints about the owners' separator or address."""
 
     def __str__(self) -> str:
-        return f"{self.said}; {self.remedy}"
+        return f"{self.message}; {self.remedy}"
 
 
 class Licence(Struct, frozen=True, gc=False):
@@ -313,7 +314,7 @@ class Refusal(Struct, frozen=True):
         return f"{self.file}, row {self.row}: {self.field} '{truncate(self.value)}': {self.why}; {self.remedy}"
 
 
-class Repeat(Struct, frozen=True):
+class DuplicateRecord(Struct, frozen=True):
     """A record that is skipped because it duplicates, or is superseded by, the one in `repeats_row`."""
 
     file: str

@@ -11,8 +11,8 @@ from datetime import date
 from itertools import chain
 from typing import Final, NamedTuple
 
-from ipchain.register_files.cells import number_key
-from ipchain.rights.extracts import UNKNOWN_OFFICE, Earlier, Extract
+from ipchain.register_files.cells import normalise_number_for_name
+from ipchain.rights.extracts import UNKNOWN_OFFICE, ReferencedFiling, RegisterExtract
 from ipchain.rights.lifecycle import Phase
 
 NOT_CARRIED: Final[Mapping[str, str]] = {
@@ -72,19 +72,19 @@ class St96File(NamedTuple):
 
     name: str
     content: bytes
-    rights: int
+    right_count: int
 
 
 class St96Export(NamedTuple):
-    """The exported files. `not_carried` counts the rights that lost a fact, by the keys of `NOT_CARRIED`."""
+    """The exported files. `loss_counts` counts the rights that lost a fact, by the keys of `NOT_CARRIED`."""
 
     files: tuple[St96File, ...]
-    not_carried: Counter[str]
+    loss_counts: Counter[str]
 
 
-def export_st96(extracts: Iterable[Extract], on: date, names: Mapping[str, str]) -> St96Export:
+def export_st96(extracts: Iterable[RegisterExtract], on: date, names: Mapping[str, str]) -> St96Export:
     """Export the rights as of the day `on`. `names` has the name of each party whose name is not its id."""
-    registers: dict[tuple[str, str], list[Extract]] = {}
+    registers: dict[tuple[str, str], list[RegisterExtract]] = {}
     for extract in extracts:
         registers.setdefault((extract.office, extract.kind), []).append(extract)
 
@@ -102,7 +102,7 @@ def export_st96(extracts: Iterable[Extract], on: date, names: Mapping[str, str])
     return St96Export(tuple(files), losses)
 
 
-def find_export_losses(extract: Extract, names: Mapping[str, str]) -> set[str]:
+def find_export_losses(extract: RegisterExtract, names: Mapping[str, str]) -> set[str]:
     """Return the keys of `NOT_CARRIED` that apply to this right."""
     owners = [owner for owner, _, _ in extract.owners]
     sole_owner = owners[0] if len(owners) == 1 else None
@@ -125,16 +125,16 @@ def find_export_losses(extract: Extract, names: Mapping[str, str]) -> set[str]:
     return {*extract.remarks, *lost_interests, *(code for code, is_lost in is_lost_by_code.items() if is_lost)}
 
 
-def assign_export_numbers(rights: Sequence[Extract]) -> Iterator[str]:
+def assign_export_numbers(rights: Sequence[RegisterExtract]) -> Iterator[str]:
     """Yield the number of each right in one file. A name that would collide with another number gets a suffix."""
-    used_keys = {number_key(extract.number) for extract in rights if extract.number}
+    used_keys = {normalise_number_for_name(extract.number) for extract in rights if extract.number}
     for extract in rights:
         number = extract.number or extract.right
         suffix = 1
-        while not extract.number and number_key(number) in used_keys:
+        while not extract.number and normalise_number_for_name(number) in used_keys:
             suffix += 1
             number = f"{extract.right}.{suffix}"
-        used_keys.add(number_key(number))
+        used_keys.add(normalise_number_for_name(number))
         yield number
 
 
@@ -188,7 +188,7 @@ def _format_body(prefix: str, category: str, bag: str, items: Iterable[str], ide
     yield f"</{bag}></{prefix}:TransactionData></{prefix}:TransactionContentBag></{body}>\n"
 
 
-_NumberedRights = Sequence[tuple[Extract, str]]
+_NumberedRights = Sequence[tuple[RegisterExtract, str]]
 
 
 class _Writer:
@@ -220,7 +220,7 @@ class _Writer:
         yield from (f"{self._format_patent(extract, number)}\n" for extract, number in rights)
         yield "</pat:PatentLegalStatusData>\n"
 
-    def _format_mark(self, extract: Extract, number: str) -> str:
+    def _format_mark(self, extract: RegisterExtract, number: str) -> str:
         words = (_leaf(f"tmk:Mark{variant}VerbalElementText", extract.words) for variant in ("", "Significant"))
         classes = (
             _nest("tmk:GoodsServicesClassification", _NICE, _leaf("tmk:ClassNumber", nice_class))
@@ -231,8 +231,8 @@ class _Writer:
             _nest("tmk:GoodsServicesClassificationBag", *classes),
             _nest("tmk:ClassDescriptionBag", *map(_format_class_description, extract.classes)),
         )
-        status, status_date = _find_challenged_status(extract) or (_MARK_STATUS[extract.state], extract.since)
-        ended_on = extract.since if extract.phase is Phase.ENDED else None
+        status, status_date = _find_challenged_status(extract) or (_MARK_STATUS[extract.state], extract.state_since)
+        ended_on = extract.state_since if extract.phase is Phase.ENDED else None
         basic_mark = _format_basic_mark(extract.basic_mark) if extract.basic_mark else ""
         return _nest(
             "tmk:Trademark",
@@ -254,7 +254,7 @@ class _Writer:
             _nest("tmk:MarkRecordBag", *self._format_recordals("tmk", extract, number)),
         )
 
-    def _format_design(self, extract: Extract, number: str) -> str:
+    def _format_design(self, extract: RegisterExtract, number: str) -> str:
         owners = self._format_owners("dgn:Applicant", extract)
         status = _DESIGN_STATUS.get(extract.state) or _NEAREST_DESIGN_STATUS[extract.state]
         office = _format_office("com:IPOfficeCode", extract.office)
@@ -265,7 +265,7 @@ class _Writer:
             _leaf("dgn:DesignTitleText", extract.words),
             _leaf("com:ExpiryDate", extract.last_day),
             _leaf("dgn:DesignCurrentStatusCategory", status),
-            _leaf("dgn:DesignCurrentStatusDate", extract.since),
+            _leaf("dgn:DesignCurrentStatusDate", extract.state_since),
             # The schema demands a class, and the ledger has none for designs.
             _nest("com:DesignClassificationBag/com:NationalDesignClassificationBag", office, _NO_CLASS),
             _format_priority("dgn", extract),
@@ -283,7 +283,7 @@ class _Writer:
             attributes=_VERSION,
         )
 
-    def _format_patent(self, extract: Extract, number: str) -> str:
+    def _format_patent(self, extract: RegisterExtract, number: str) -> str:
         return _nest(
             "pat:PatentLegalStatus",
             _nest(
@@ -297,7 +297,7 @@ class _Writer:
             _nest("pat:StatusEventDataBag", *self._format_patent_events(extract)),
         )
 
-    def _format_patent_events(self, extract: Extract) -> list[str]:
+    def _format_patent_events(self, extract: RegisterExtract) -> list[str]:
         """Format the ST.27 events: filing, grant, the event behind the present state, and what is on record today."""
         priority_claim = ""
         if extract.priority:
@@ -317,7 +317,7 @@ class _Writer:
             events.append(_format_event(codes, extract.registered_on))
         if extract.state in _LAST_EVENT:
             codes = _LAST_EVENT[extract.state]
-            events.append(_format_event(codes, extract.since))
+            events.append(_format_event(codes, extract.state_since))
 
         # No event states the present owner, so owners, licences and term each become an event on the day of export.
         state_code, _, stage, _ = codes
@@ -332,15 +332,15 @@ class _Writer:
                 events.append(_format_event((state_code, stage, stage, key_event), self._export_day, event_data))
         return events
 
-    def _format_owners(self, tag: str, extract: Extract) -> str:
+    def _format_owners(self, tag: str, extract: RegisterExtract) -> str:
         return _nest(f"{tag}Bag", *(self._format_party(tag, party) for party, _, _ in extract.owners))
 
     def _format_party(self, tag: str, party: str) -> str:
         return _nest(f"{tag}/com:Contact/com:Name", _leaf("com:EntityName", self._names.get(party, party)))
 
-    def _format_recordals(self, prefix: str, extract: Extract, number: str) -> Iterator[str]:
+    def _format_recordals(self, prefix: str, extract: RegisterExtract, number: str) -> Iterator[str]:
         """Yield a recordal for each licence and pledge of a mark or design."""
-        days = [licence.begins for licence, _ in extract.licences]
+        days = [licence.begins_on for licence, _ in extract.licences]
         days += (interest.entered_on for interest in extract.interests if interest.sort == "pledge")
         if not days:
             return
@@ -356,19 +356,19 @@ class _Writer:
                 _nest(f"{prefix}:LicenceBag", licence_element),
             )
 
-    def _format_licences(self, prefix: str, extract: Extract) -> Iterator[str]:
+    def _format_licences(self, prefix: str, extract: RegisterExtract) -> Iterator[str]:
         """Yield the licences and then the pledges, which ST.96 treats as a category of licence."""
         for licence, ended_on in extract.licences:
-            is_sublicence = licence.parent and prefix != "pat"
+            is_sublicence = licence.parent_number and prefix != "pat"
             yield _nest(
                 f"{prefix}:Licence",
                 _leaf("com:LicenceIdentifier", licence.number),
                 _leaf("com:LicenceCategory", "Exclusive" if licence.exclusive else "NonExclusive"),
                 _leaf("com:SublicenceIndicator", "true" if is_sublicence else None),
-                _leaf("com:RelatedLicenceIdentifier", licence.parent or None),
+                _leaf("com:RelatedLicenceIdentifier", licence.parent_number or None),
                 _format_limitation(prefix, licence.goods),
                 _leaf("com:TerritoryLimitationText", " ".join(licence.territory)),
-                _leaf("com:PeriodLimitationStartDate", licence.begins),
+                _leaf("com:PeriodLimitationStartDate", licence.begins_on),
                 _leaf("com:PeriodLimitationEndDate", ended_on or licence.until),
                 _leaf("com:LicenceStatusCategory", "Expired" if ended_on else "Valid"),
                 _nest(f"{prefix}:LicenseeBag", self._format_party(f"{prefix}:Licensee", licence.licensee)),
@@ -398,18 +398,18 @@ def _format_boolean(value: object) -> str:
     return "true" if value else "false"
 
 
-def _format_file_reference(extract: Extract, number: str) -> str:
+def _format_file_reference(extract: RegisterExtract, number: str) -> str:
     return _leaf("com:ApplicantFileReference", extract.right if extract.number else number)
 
 
-def _format_publication(prefix: str, extract: Extract) -> str:
+def _format_publication(prefix: str, extract: RegisterExtract) -> str:
     publication_date = _leaf("com:PublicationDate", extract.published_on)
     if not publication_date:
         return ""
     return _nest(f"{prefix}:PublicationBag/{prefix}:Publication", _GAZETTE, publication_date)
 
 
-def _find_challenged_status(extract: Extract) -> tuple[str, date] | None:
+def _find_challenged_status(extract: RegisterExtract) -> tuple[str, date] | None:
     """Return the status of a registered mark with a pending challenge, and the day it began. None if there is none."""
     for ground, status in _CHALLENGED_MARK_STATUS.items():
         days = [day for challenge_ground, day in extract.challenges if challenge_ground == ground]
@@ -438,7 +438,7 @@ def _format_limitation(prefix: str, classes: Sequence[int]) -> str:
     return indicator + _nest("tmk:GoodsServicesLimitation", category, descriptions)
 
 
-def _format_priority(prefix: str, extract: Extract) -> str:
+def _format_priority(prefix: str, extract: RegisterExtract) -> str:
     if extract.priority is None:
         return ""
     is_partial = prefix == "tmk" and "partial-priority" in extract.remarks
@@ -451,7 +451,7 @@ def _format_priority(prefix: str, extract: Extract) -> str:
     )
 
 
-def _format_basic_mark(basic: Earlier) -> str:
+def _format_basic_mark(basic: ReferencedFiling) -> str:
     return _nest(
         "tmk:BasicRegistrationApplicationBag/tmk:BasicRegistrationApplication",
         _format_office("com:RegistrationOfficeCode", basic.office),

@@ -31,10 +31,10 @@ from ipchain.register_files.columns import (
     normalise_words,
 )
 from ipchain.register_files.dates import convert_1904_serial
-from ipchain.register_files.delimited import MAX_TITLE_ROWS, Table, TableRow, read_table
+from ipchain.register_files.delimited import MAX_TITLE_ROWS, DelimitedTable, TableRow, read_table
 from ipchain.register_files.guessing import may_hold_field
 from ipchain.register_files.number_formats import apply_number_formats
-from ipchain.register_files.parties import PartyColumn, takes_first_name
+from ipchain.register_files.parties import PartyColumnReader, takes_first_name
 from ipchain.register_files.paths import split_alternatives
 from ipchain.register_files.publications import holds_kind_codes
 from ipchain.register_files.records import (
@@ -46,8 +46,8 @@ from ipchain.register_files.records import (
     Fields,
     Hints,
     InvalidField,
-    Row,
-    Sheet,
+    RegisterRow,
+    RegisterSheet,
     UnreadableRegister,
 )
 from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead_status, is_ended_state, parse_right_kind, parse_status
@@ -76,20 +76,20 @@ _MAX_COLUMNS: Final = 1_000
 _TOP_BYTES: Final = 64 << 10
 
 
-class NoHeader(UnreadableRegister):
+class MissingHeader(UnreadableRegister):
     """No row of the file is a register's header. `sheet` is the table read with its first widest row as the header."""
 
-    sheet: Sheet | None = None
+    sheet: RegisterSheet | None = None
 
 
-def read_delimited_sheet(name: str, raw: bytes, hints: Hints) -> Sheet:
+def read_delimited_sheet(name: str, raw: bytes, hints: Hints) -> RegisterSheet:
     """Read delimited text. A large file must have its header and a record near the top. Raises UnreadableRegister."""
     if len(raw) > _TOP_BYTES:
         _check_top_has_record(name, raw, hints)
     header_tests = _build_header_tests(hints)
     encoding = hints.encoding or _guess_legacy_encoding(name, raw, header_tests[0])
 
-    def build_error(lines: Sequence[str]) -> NoHeader:
+    def build_error(lines: Sequence[str]) -> MissingHeader:
         rows: Sequence[TableRow] = ()
         with suppress(ScenarioError):
             table = read_table(raw, name, _may_be_header, encoding=encoding, allow_stray_quotes=True)
@@ -128,15 +128,17 @@ def _check_top_has_record(name: str, raw: bytes, hints: Hints) -> None:
 
     try:
         is_empty = not read_delimited_sheet(name, raw[: line_end or _TOP_BYTES], hints).rows
-    except NoHeader:
+    except MissingHeader:
         raise
     except UnreadableRegister:
         return  # the full text may reveal its encoding, or the meaning of a column
     if is_empty:
-        raise NoHeader(f"{name} has no record in its first {_TOP_BYTES >> 10} KiB", "delete the empty rows")
+        raise MissingHeader(f"{name} has no record in its first {_TOP_BYTES >> 10} KiB", "delete the empty rows")
 
 
-def read_workbook_sheet(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False) -> Sheet:
+def read_workbook_sheet(
+    name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False
+) -> RegisterSheet:
     """Read a sheet of a workbook, which may use Excel's 1904 date system. Raises UnreadableRegister."""
     header_index = _find_header_index(rows, hints)
     if header_index is None:
@@ -152,7 +154,7 @@ def read_workbook_sheet(name: str, rows: Sequence[TableRow], hints: Hints, *, co
     sheet = _build_sheet(name, header, body, hints, {})
     if not hints.old_reading:
         # Whether a cell's number format applies depends on its field, so the sheet may have to be built twice.
-        displayed_rows, notes = apply_number_formats(name, header, body, sheet.columns)
+        displayed_rows, notes = apply_number_formats(name, header, body, sheet.field_by_column)
         if displayed_rows != body:
             sheet = _build_sheet(name, header, displayed_rows, hints, {})
         sheet.notes[:0] = notes
@@ -187,7 +189,7 @@ def _find_header_index(rows: Sequence[TableRow], hints: Hints) -> int | None:
 
 def _continues_header(header: TableRow, below: TableRow) -> bool:
     """Return whether the row below belongs to the header: it shares a merged cell with it, and has no digits."""
-    is_merged = any(cell and cell == below.cell(column) for column, cell in enumerate(header.cells))
+    is_merged = any(cell and cell == below.get_cell(column) for column, cell in enumerate(header.cells))
     return is_merged and not any(re.search(r"\d", cell) for cell in below.cells)
 
 
@@ -211,11 +213,11 @@ def _may_be_header(cells: Sequence[str]) -> bool:
     return len(cells) > 2 and not re.search(r"\d{4}", " ".join(cells))
 
 
-def _build_no_header_error(name: str, first_line: str, rows: Sequence[TableRow], hints: Hints) -> NoHeader:
+def _build_no_header_error(name: str, first_line: str, rows: Sequence[TableRow], hints: Hints) -> MissingHeader:
     if not first_line:
-        return NoHeader(f"{name} is empty", "export the register again")
+        return MissingHeader(f"{name} is empty", "export the register again")
     message = f"{name}: no row names the columns of a register; it begins with '{truncate(first_line, 100)}'"
-    error = NoHeader(message, f"{_suggest_mapping('number')}, or add a row of names if the table has none")
+    error = MissingHeader(message, f"{_suggest_mapping('number')}, or add a row of names if the table has none")
     if rows[1:]:
         header_index = rows.index(max(rows[:MAX_TITLE_ROWS], key=lambda row: len(row.cells)))
         with suppress(UnreadableRegister):
@@ -314,70 +316,74 @@ def _preview_encodings(raw: bytes) -> Iterator[tuple[str, str]]:
                 yield encoding, truncate(word_start + match[0])
 
 
-def _find_misaligned_rows(table: Table) -> dict[int, InvalidField]:
+def _find_misaligned_rows(table: DelimitedTable) -> dict[int, InvalidField]:
     """Return an error, by row number, for each row whose cells cannot be matched to the columns."""
     rows = table.rows
     column_count = len(table.header.cells)
-    widths = Counter(row.width for row in rows)
+    widths = Counter(row.raw_cell_count for row in rows)
     if widths.keys() == {column_count}:
         return {}
 
     commonest_width = widths.most_common(1)[0][0] if rows else 0
-    max_width = max(table.header.width, commonest_width)
+    max_width = max(table.header.raw_cell_count, commonest_width)
     # Some programs omit the empty cells at the end of every row.
-    short_rows = [row for row in rows if row.width < column_count]
-    is_ragged = not any(row.width > len(row.cells) for row in rows) and len(short_rows) * 100 > len(rows)
+    short_rows = [row for row in rows if row.raw_cell_count < column_count]
+    is_ragged = not any(row.raw_cell_count > len(row.cells) for row in rows) and len(short_rows) * 100 > len(rows)
 
     errors = {}
     for row in rows:
-        if row.width > max_width or len(row.cells) > table.header.width:
+        if row.raw_cell_count > max_width or len(row.cells) > table.header.raw_cell_count:
             remedy = f"put quotes around a text that holds '{truncate(table.separator)}'"
-        elif row.width < column_count and (not is_ragged or (row is rows[-1] and len(short_rows) == 1)):
+        elif row.raw_cell_count < column_count and (not is_ragged or (row is rows[-1] and len(short_rows) == 1)):
             remedy = "complete the row; the file may be cut off"
         else:
             continue
-        reason = f"the row has {row.width} cells, and the header {column_count}"
-        errors[row.number] = InvalidField("row", table.separator.join(row.cells), reason, remedy)
+        reason = f"the row has {row.raw_cell_count} cells, and the header {column_count}"
+        errors[row.row_number] = InvalidField("row", table.separator.join(row.cells), reason, remedy)
     return errors
 
 
 def _build_sheet(
     name: str, header: TableRow, rows: Sequence[TableRow], hints: Hints, row_errors: dict[int, InvalidField]
-) -> Sheet:
+) -> RegisterSheet:
     """Map the columns to fields, and convert the rows. `row_errors` holds errors found earlier, by row number."""
     if len(header.cells) > _MAX_COLUMNS or len(header.cells) * len(rows) > MAX_TOTAL_CELLS:
         message = f"{name} has more than {_MAX_COLUMNS:,} columns or {MAX_TOTAL_CELLS:,} cells"
         raise UnreadableRegister(message, "export the columns that you need")
 
-    columns = _Columns(name, header.cells, rows, hints)
+    columns = _ColumnMapper(name, header.cells, rows, hints)
     date_order = _find_date_order(header.cells)
-    sheet = Sheet(name, columns.map_used_headings(), columns.list_unused_headings(), [], date_order=date_order)
+    sheet = RegisterSheet(name, columns.map_used_headings(), columns.list_unused_headings(), [], date_order=date_order)
     sheet.notes = columns.notes
-    sheet.conflicting_owners = columns.find_conflicting_owners()
+    sheet.conflicting_owner_columns = columns.find_conflicting_owners()
 
     for column, heading in enumerate(header.cells):
-        needs_all_rows = sheet.columns.get(heading) in {"status", "kind"} or heading in sheet.unused
+        needs_all_rows = sheet.field_by_column.get(heading) in {"status", "kind"} or heading in sheet.unused_columns
         sample = rows if needs_all_rows else rows[:_SAMPLE_ROWS]
-        distinct_texts = dict.fromkeys(row.cell(column) for row in sample)
+        distinct_texts = dict.fromkeys(row.get_cell(column) for row in sample)
         if "" in distinct_texts:
-            sheet.gaps.add(heading)
-        sheet.values[heading] = [text[:200] for text in islice(filter(None, distinct_texts), MAX_SAMPLE_VALUES)]
+            sheet.columns_with_gaps.add(heading)
+        sheet.samples_by_column[heading] = [
+            text[:200] for text in islice(filter(None, distinct_texts), MAX_SAMPLE_VALUES)
+        ]
 
     if not hints.old_reading:
-        sheet.repeating = columns.find_varying_headings(rows)
+        sheet.multi_valued_columns = columns.find_varying_headings(rows)
         row_errors = row_errors | columns.find_rows_of_second_table(rows)
 
     for row in rows:
         if _is_total_or_remark(row):
             text = truncate(" ".join(row.cells)[:200].strip())
             if row is not rows[-1] or not _TOTAL_ROW.fullmatch(normalise_words(text)):
-                sheet.notes.append(f"{name}, row {row.number} is no record: '{text}'")
+                sheet.notes.append(f"{name}, row {row.row_number} is no record: '{text}'")
             continue
         try:
-            sheet.rows.append(Row(name, row.number, columns.read_fields(row.cells), (), row_errors.get(row.number)))
+            sheet.rows.append(
+                RegisterRow(name, row.row_number, columns.read_fields(row.cells), (), row_errors.get(row.row_number))
+            )
         except InvalidField as error:
             fields = columns.read_fields(row.cells, is_strict=False)
-            sheet.rows.append(Row(name, row.number, fields, (), row_errors.get(row.number, error)))
+            sheet.rows.append(RegisterRow(name, row.row_number, fields, (), row_errors.get(row.row_number, error)))
     return sheet
 
 
@@ -420,7 +426,7 @@ def _find_date_order(header: Sequence[str]) -> str:
     return DAY_FIRST if is_day_first else MONTH_FIRST
 
 
-class _Columns:
+class _ColumnMapper:
     """Decides which field each column of a table holds, and reads rows accordingly.
 
     Columns are identified by index. If several hold the same field, the one with the lowest rank wins.
@@ -466,7 +472,7 @@ class _Columns:
         self._flag_classes = tuple(map(str, self._class_by_flag_column.values()))
         self._parsed_flags: dict[str, bool | None] = {"": False}
 
-        self._party_readers: dict[str, PartyColumn] = {}
+        self._party_readers: dict[str, PartyColumnReader] = {}
         for field in ("owner", "licensee"):
             if field in by_field:
                 columns = [column for _, column in by_field[field]]
@@ -507,9 +513,9 @@ class _Columns:
 
     def _build_party_reader(
         self, field: str, columns: Sequence[int], rows: Sequence[TableRow], hints: Hints
-    ) -> PartyColumn:
-        cells = (row.cell(column) for row in rows for column in columns)
-        return PartyColumn(
+    ) -> PartyColumnReader:
+        cells = (row.get_cell(column) for row in rows for column in columns)
+        return PartyColumnReader(
             " ".join(self._header[column] for column in columns),
             list(filter(None, cells)),
             hints.owner_separator if field == "owner" else "",
@@ -556,11 +562,13 @@ class _Columns:
         column_of = {self._header[column]: column for column in self._meanings}
         for index, row in enumerate(rows):
             headings = column_of.keys() & row.cells
-            is_rearranged = len(headings) > 2 and any(row.cell(column_of[heading]) != heading for heading in headings)
-            if is_rearranged and not any(re.search(r"\d", row.cell(column)) for column in self._meanings):
-                reason = f"row {row.number} begins another table"
+            is_rearranged = len(headings) > 2 and any(
+                row.get_cell(column_of[heading]) != heading for heading in headings
+            )
+            if is_rearranged and not any(re.search(r"\d", row.get_cell(column)) for column in self._meanings):
+                reason = f"row {row.row_number} begins another table"
                 error = InvalidField("row", ", ".join(row.cells), reason, "give each table a file or sheet of its own")
-                return dict.fromkeys((later_row.number for later_row in rows[index:]), error)
+                return dict.fromkeys((later_row.row_number for later_row in rows[index:]), error)
         return {}
 
     def find_varying_headings(self, rows: Sequence[TableRow]) -> set[str]:
@@ -574,10 +582,10 @@ class _Columns:
         first_row_by_number: dict[str, TableRow] = {}
         varying_columns: set[int] = set()
         for row in rows:
-            first_row = first_row_by_number.setdefault(row.cell(number_column), row)
+            first_row = first_row_by_number.setdefault(row.get_cell(number_column), row)
             if first_row is row:
                 continue
-            if any(first_row.cell(column) != row.cell(column) for column in owner_and_status_columns):
+            if any(first_row.get_cell(column) != row.get_cell(column) for column in owner_and_status_columns):
                 cell_pairs = enumerate(zip(first_row.cells, row.cells, strict=False))
                 varying_columns.update(column for column, (first_cell, cell) in cell_pairs if first_cell != cell)
         return {heading for column, heading in enumerate(self._header) if column in varying_columns}
@@ -699,7 +707,7 @@ class _Columns:
 
     def _is_row_counter(self, column: int) -> bool:
         """Return whether the column starts with 1, 2, 3, ignoring decimals."""
-        first_values = [row.cell(column).partition(",")[0].partition(".")[0] for row in self._first_rows]
+        first_values = [row.get_cell(column).partition(",")[0].partition(".")[0] for row in self._first_rows]
         return first_values == ["1", "2", "3"]
 
     def _drop_yes_no_dates(self) -> None:
@@ -856,7 +864,7 @@ class _Columns:
 
     def _sample_pairs(self, left_column: int, right_column: int) -> set[tuple[str, str]]:
         """Return the distinct, normalised pairs of values in two columns, from sampled rows that have both."""
-        pairs = ((row.cell(left_column), row.cell(right_column)) for row in self._sample)
+        pairs = ((row.get_cell(left_column), row.get_cell(right_column)) for row in self._sample)
         return {
             (normalise_words(left[:200]), normalise_words(right[:200]))
             for left, right in pairs
@@ -864,4 +872,4 @@ class _Columns:
         }
 
     def _sample_values(self, column: int) -> list[str]:
-        return [text[:200] for row in self._sample if (text := row.cell(column))]
+        return [text[:200] for row in self._sample if (text := row.get_cell(column))]

@@ -99,7 +99,7 @@ class Workbook:
                 raise UnreadableRegister(f"{name} has too many texts or styles", _SAVE_AS_CSV)
 
         settings = [attributes for _, attributes in book_elements]
-        self.counts_from_1904: Final = any(setting.get("date1904") in {"1", "true"} for setting in settings)
+        self.uses_1904_dates: Final = any(setting.get("date1904") in {"1", "true"} for setting in settings)
         self._awaits_calculation = any(setting.get("fullCalcOnLoad") in {"1", "true"} for setting in settings)
 
         shared_strings = self._shared_parts.get("sharedStrings", b"")
@@ -107,7 +107,7 @@ class Workbook:
         self._shared_string_sizes = list(map(len, shared_strings.split(string_tag[0] if string_tag else b"<si")))[1:]
         self._formats = {} if old_reading else self._read_number_formats()
 
-    def sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[tuple[str, list[TableRow]]]:
+    def iter_sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[tuple[str, list[TableRow]]]:
         """Yield the name and the non-empty rows of each visible sheet.
 
         A long sheet is read in full only if `has_records` accepts its top section.
@@ -137,8 +137,8 @@ class Workbook:
             name = f"{self._name}/{truncate(title)}" if len(rows_by_sheet) > 1 else self._name
             yield name, rows
 
-    def title_of(self, sheet: str) -> str:
-        """Return the title for a name that `sheets` yielded. A workbook's only sheet is named after the file."""
+    def get_sheet_title(self, sheet: str) -> str:
+        """Return the title for a name from `iter_sheets`. A workbook's only sheet is named after the file."""
         return sheet[len(self._name) + 1 :] or next(iter(self._titles.values()))
 
     def _read_part(self, path: str) -> bytes:
@@ -243,7 +243,7 @@ class Workbook:
 
         paths = [f"worksheets/{index}.xml" for index in range(len(sheets))]
         sheet_elements = "".join(f'<sheet name="{index}" r:id="{path}"/>' for index, path in enumerate(paths))
-        book = f'<workbookPr date1904="{self.counts_from_1904:d}"/><sheets>{sheet_elements}</sheets>'
+        book = f'<workbookPr date1904="{self.uses_1904_dates:d}"/><sheets>{sheet_elements}</sheets>'
 
         buffer = io.BytesIO()
         with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as package:

@@ -107,21 +107,24 @@ IGNORABLE_RECORDALS: Final = re.compile(
 class OfficeConventions(Struct, frozen=True):
     """How an office's use of a standard differs from the norm.
 
-    `party_types`: former owners are listed too. Each party has a type number, from 10 up; the highest owns the right.
-    `legal_forms`: `LegalEntityName` holds a legal form such as CORPORATION, not a name.
-    `other_classes`: national classes that are listed among the Nice classes.
-    `backdates`: the registration date is the priority date.
+    `has_party_types`: former owners are listed too. Each party has a type number, from 10 up; the highest owns the
+    right.
+    `has_legal_form_as_name`: `LegalEntityName` holds a legal form such as CORPORATION, not a name.
+    `national_classes` are listed among the Nice classes.
+    `backdates_registration`: the registration date is the priority date.
     """
 
-    party_types: bool = False
-    legal_forms: bool = False
-    other_classes: frozenset[str] = frozenset()
-    backdates: bool = False
+    has_party_types: bool = False
+    has_legal_form_as_name: bool = False
+    national_classes: frozenset[str] = frozenset()
+    backdates_registration: bool = False
 
 
 OFFICE_CONVENTIONS: Final = {
-    "US": OfficeConventions(party_types=True, legal_forms=True, other_classes=frozenset({"A", "B", "200"})),
-    **dict.fromkeys(("MY", "SG"), OfficeConventions(backdates=True)),
+    "US": OfficeConventions(
+        has_party_types=True, has_legal_form_as_name=True, national_classes=frozenset({"A", "B", "200"})
+    ),
+    **dict.fromkeys(("MY", "SG"), OfficeConventions(backdates_registration=True)),
 }
 ACTIVE_CLASS: Final = "6"
 CORRESPONDENT: Final = "70"

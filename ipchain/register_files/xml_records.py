@@ -20,7 +20,7 @@ from ipchain.register_files.nested import (
     read_outline,
 )
 from ipchain.register_files.parties import parse_party_names
-from ipchain.register_files.paths import MAX_PATH_NODES, PathNode, PathReader, Steps, path_matches
+from ipchain.register_files.paths import MAX_PATH_NODES, PathNode, PathReader, PathSteps, path_matches
 from ipchain.register_files.records import (
     FIELDS,
     MAX_RECORDS,
@@ -30,12 +30,12 @@ from ipchain.register_files.records import (
     File,
     Hints,
     InvalidField,
-    Row,
-    Sheet,
+    RegisterRow,
+    RegisterSheet,
     UnreadableRegister,
 )
 from ipchain.register_files.safe_xml import MAX_NESTING_DEPTH, build_too_deep_error, parse_xml, split_xml_documents
-from ipchain.register_files.tables import NoHeader
+from ipchain.register_files.tables import MissingHeader
 from ipchain.register_files.xml_paths import (
     PARTY_SCOPES,
     RECORD_ELEMENTS,
@@ -45,7 +45,7 @@ from ipchain.register_files.xml_paths import (
     is_legally_relevant,
     normalise_xml_name,
 )
-from ipchain.register_files.xml_rows import Node, Notes, RowMaker, read_party_name
+from ipchain.register_files.xml_rows import ImportNotes, ScopeNode, XmlRowBuilder, read_party_name
 
 _PLAIN_RECORDS: Final = {
     **dict.fromkeys(("mark", "marque", "marca", "marke", "record", "row"), ("right", "")),
@@ -78,7 +78,9 @@ _WORK_PER_RECORD: Final = 20_000
 """Limits on parsing, counted in tags, attributes and runs of 32 bytes: an initial budget, and more for each record."""
 
 
-def read_xml_sheets(files: Sequence[File], hints: Hints, office: str, others: list[NoHeader]) -> list[Sheet]:
+def read_xml_sheets(
+    files: Sequence[File], hints: Hints, office: str, others: list[MissingHeader]
+) -> list[RegisterSheet]:
     """Read the records of all XML files, and add an error to `others` for each file that has none.
 
     Files that follow no standard are read like JSON, unless the element of a record, or of its number, is known.
@@ -92,9 +94,9 @@ def read_xml_sheets(files: Sequence[File], hints: Hints, office: str, others: li
     for name, raw in files:
         try:
             reader.read(name, raw)
-        except NoHeader as error:
+        except MissingHeader as error:
             others.append(error)
-    return reader.sheets()
+    return reader.build_sheets()
 
 
 def _needs_nested_reader(outline: PathNode, hints: Hints) -> bool:
@@ -102,12 +104,12 @@ def _needs_nested_reader(outline: PathNode, hints: Hints) -> bool:
     records = find_records_node(outline, hints)
     known_records = [
         place
-        for place in outline.below()[1:]
+        for place in outline.list_subtree()[1:]
         if normalise_xml_name(place.steps[-1]) in RECORD_ELEMENTS | _PLAIN_RECORDS
         and "tgroup" not in place.steps  # the rows of a table in running text
         and place.steps[-1] != "bibliographic-data"  # in ST.36, only a part of a record
     ]
-    leaves = [child for name, child in records.children.items() if not name.startswith("@") and child.values]
+    leaves = [child for name, child in records.children.items() if not name.startswith("@") and child.sample_values]
     leaf_names = [leaf.steps[-1] for leaf in leaves]
     number_path = dict(hints.columns).get("number", "")
     is_flat = any(path_matches(number_path, (name,)) or _guess_target(name, "")[0] == "number" for name in leaf_names)
@@ -115,11 +117,17 @@ def _needs_nested_reader(outline: PathNode, hints: Hints) -> bool:
 
     if is_flat or (known_records and records.is_list and has_status):
         # Inside such a record, an element like `mark` is a field and not a record.
-        has_custom_records = records.is_list and bool(known_records) and set(known_records) <= set(records.below()[1:])
+        has_custom_records = (
+            records.is_list and bool(known_records) and set(known_records) <= set(records.list_subtree()[1:])
+        )
     else:
-        has_custom_records = len(records.below()) > 2 and all(len(place.below()) <= 2 for place in known_records)
+        has_custom_records = len(records.list_subtree()) > 2 and all(
+            len(place.list_subtree()) <= 2 for place in known_records
+        )
 
-    enclosing_lists = (place for place in outline.below() if place.is_list and records in place.below()[1:])
+    enclosing_lists = (
+        place for place in outline.list_subtree() if place.is_list and records in place.list_subtree()[1:]
+    )
     has_owner = hints.owner or any(
         normalise_xml_name(name) in _PLAIN_LISTS or "owner" in _guess_target(name, "")[0] for name in records.children
     )
@@ -139,38 +147,38 @@ class _RecordsFound(Exception):
 class _PathRule:
     """How to treat the elements at one path. It is worked out once, and cached in the parent's `children`.
 
-    `scope` is empty outside records, and `-` for skipped elements. `word` is the element's normalised name, and `path`
-    is relative to the element that opened the scope. The text goes into `field`, where the lowest `rank` wins.
-    `opens`: the element starts a new scope. `is_inline`: it is markup within a text. `is_guessed`: it follows no
-    standard. `doubt` is the name of an unknown element that may affect the right.
+    `scope` is empty outside records, and `-` for skipped elements. `element_name` is normalised, and `path` is relative
+    to the element that opened the scope. The text goes into `field`, where the lowest `rank` wins. `is_inline`: the
+    element is markup within a text. `is_guessed`: it follows no standard. `unknown_element` is the name of an element
+    that is not understood and may affect the right.
     """
 
     __slots__ = (
         "attributes",
         "children",
-        "doubt",
+        "element_name",
         "field",
         "is_guessed",
         "is_inline",
-        "opens",
+        "opens_scope",
         "path",
         "rank",
         "scope",
         "steps",
-        "word",
+        "unknown_element",
     )  # fmt: skip
 
-    def __init__(self, scope: str, word: str, path: tuple[str, ...] = (), *, is_guessed: bool = False) -> None:
+    def __init__(self, scope: str, element_name: str, path: tuple[str, ...] = (), *, is_guessed: bool = False) -> None:
         self.scope = scope
-        self.word = word
+        self.element_name = element_name
         self.path = path
         self.is_guessed = is_guessed
         self.field = ""
         self.rank = 0.0
-        self.doubt = ""
-        self.opens = False
+        self.unknown_element = ""
+        self.opens_scope = False
         self.is_inline = False
-        self.steps: Steps = ()
+        self.steps: PathSteps = ()
         """The names of all elements from the right down to this one, as a user writes them in a path."""
         self.children: dict[str, _PathRule] = {}
         self.attributes: dict[str, str] = {}
@@ -183,8 +191,8 @@ class XmlReader:
         self._user_fields = {normalise_xml_name(name): field for field, name in hints.columns}
         self._hints = hints
         self._is_old_reading = hints.old_reading
-        self._known_paths: set[Steps] = set()
-        self._paths_in_parts: set[Steps] = set()
+        self._known_paths: set[PathSteps] = set()
+        self._paths_in_parts: set[PathSteps] = set()
         user_columns = () if self._is_old_reading else hints.columns
         self._user_paths = PathReader(user_columns, self._paths_in_parts, hints.owner_separator)
         self._user_path_steps = {
@@ -194,14 +202,14 @@ class XmlReader:
         self._wants_tree = not self._is_old_reading
         """Each record is also built as a tree for the user's paths, unless its standard settles everything."""
 
-        self._sheet = Sheet("", {}, [], [], is_xml=True)
-        self._notes = Notes()
-        self._maker = RowMaker(office, self._notes, old_reading=self._is_old_reading)
+        self._sheet = RegisterSheet("", {}, [], [], is_xml=True)
+        self._notes = ImportNotes()
+        self._row_builder = XmlRowBuilder(office, self._notes, old_reading=self._is_old_reading)
         self._has_states = False
 
         self._roots = {is_standard: _PathRule("", "", is_guessed=not is_standard) for is_standard in (False, True)}
         self._plain_records = dict(_PLAIN_RECORDS)
-        self._guessed_record_word = ""
+        self._guessed_record_element = ""
         """The first unknown element of the file that contains a number."""
         self._skip_rules = [_PathRule("-", "") for _ in range(MAX_NESTING_DEPTH + 1)]
 
@@ -210,7 +218,7 @@ class XmlReader:
         self._record_count = 0
         self._rule_stack: list[_PathRule] = []
         self._text: list[str] = []
-        self._open_nodes: list[Node] = []
+        self._open_nodes: list[ScopeNode] = []
         self._headings = XmlHeadings()
         self._language_penalty = 0.0
         self._doubts: dict[str, None] = {}
@@ -223,9 +231,9 @@ class XmlReader:
 
         # Parties and recordals outside any right, and records that supersede others
         self._first_of_transaction = 0
-        self._transaction_nodes: list[Node] = []
-        self._parties: dict[str, Node] = {}
-        self._recordals: dict[str, list[Node]] = {}
+        self._transaction_nodes: list[ScopeNode] = []
+        self._parties: dict[str, ScopeNode] = {}
+        self._recordals: dict[str, list[ScopeNode]] = {}
         self._changes: dict[int, str] = {}
         """By row index: `delete`, `update`, or the date of the record's last change."""
 
@@ -233,30 +241,32 @@ class XmlReader:
         """Add the records of a file. Raises UnreadableRegister."""
         self._file = name
         self._record_count = 0
-        self._notes.place = (name, 1)
+        self._notes.current_record = (name, 1)
         count_before = len(self._parties) + len(self._recordals)
         try:
             self._parse(raw, self._roots[_is_standard(raw)])
         except _RecordsFound:
-            self._plain_records[self._guessed_record_word] = ("right", "")
+            self._plain_records[self._guessed_record_element] = ("right", "")
             self._roots[False].children.clear()
             self._parse(raw, self._roots[False], may_guess=False)
         if not self._record_count and count_before == len(self._parties) + len(self._recordals):
             message = f"{name} has no element for a right, such as Trademark or case-file"
-            raise NoHeader(message, "export it as WIPO ST.96 or as 'CSV UTF-8', or say 'columns: {number: ELEMENT}'")
+            raise MissingHeader(
+                message, "export it as WIPO ST.96 or as 'CSV UTF-8', or say 'columns: {number: ELEMENT}'"
+            )
         sheet = self._sheet
         sheet.name = f"{sheet.name.partition(' and ')[0]} and others" if sheet.name else name
 
     def _parse(self, raw: bytes, root: _PathRule, *, may_guess: bool = True) -> None:
         def check_progress(chunk: bytes) -> None:
-            if may_guess and self._guessed_record_word and not self._record_count and not self._open_nodes:
+            if may_guess and self._guessed_record_element and not self._record_count and not self._open_nodes:
                 raise _RecordsFound
             self._work += chunk.count(b"<") + chunk.count(b"=") + len(chunk) // 32 + 20
             if self._work > _FREE_WORK + _WORK_PER_RECORD * self._numbered_count:
                 message = f"with {self._file}, the XML has over a million elements and hardly a right among them"
                 raise UnreadableRegister(message, "name only the files of the register, those with the rights first")
 
-        self._guessed_record_word = ""
+        self._guessed_record_element = ""
         self._transaction_nodes = []
         self._tree = XmlTreeBuilder(self._file)
         for document, lines_above in split_xml_documents(raw):
@@ -268,37 +278,39 @@ class XmlReader:
             check_progress(b"")
             self._end_transaction()
 
-    def sheets(self) -> list[Sheet]:
+    def build_sheets(self) -> list[RegisterSheet]:
         """Resolve references between the files, and return their records as one sheet, or no sheet if none."""
         sheet = self._sheet
         if self._changes:
             sheet.rows = self._drop_superseded(sheet.rows)
 
         for row in sheet.rows:
-            self._notes.place = (row.file, row.row)
-            habits = self._maker.habits(row.fields)
+            self._notes.current_record = (row.file, row.row)
+            habits = self._row_builder.get_conventions(row.fields)
             if self._recordals:
                 recordals = self._recordals.pop(row.fields.get("number", ""), None)
                 if recordals:
-                    row.more += tuple(self._maker.interests(recordals, habits))
-            for part in row.more:
+                    row.subrecords += tuple(self._row_builder.list_interests(recordals, habits))
+            for part in row.subrecords:
                 if "key" in part and part["key"] in self._parties:
-                    for owner in self._maker.owners([self._parties[part["key"]]], habits):
+                    for owner in self._row_builder.list_owners([self._parties[part["key"]]], habits):
                         part.update(owner, role=part["role"])
                 elif "key" in part:
                     self._notes.add("an owner is named by the office's key; add the files of applicants for the names")
-            self._maker.check_transfer(row.more)
+            self._row_builder.check_transfer(row.subrecords)
         for number in self._recordals:
-            self._notes.doubt(f"entries on '{truncate(number)}', which is not in the files")
+            self._notes.add_not_understood(f"entries on '{truncate(number)}', which is not in the files")
 
-        if self._has_states and "status" not in sheet.columns.values():
-            sheet.columns["its dates and attributes"] = "status"
+        if self._has_states and "status" not in sheet.field_by_column.values():
+            sheet.field_by_column["its dates and attributes"] = "status"
         if any("publication" in row.fields for row in sheet.rows):
-            sheet.columns["publication-reference"] = "publication"
-        self._user_paths.describe(sheet)
-        sheet.unused += [path for path in sheet.values if tuple(path.split("/")) not in self._known_paths]
-        sheet.unused = [path for path in sheet.unused if path not in sheet.columns]
-        sheet.notes = self._notes.lines()
+            sheet.field_by_column["publication-reference"] = "publication"
+        self._user_paths.store_statistics(sheet)
+        sheet.unused_columns += [
+            path for path in sheet.samples_by_column if tuple(path.split("/")) not in self._known_paths
+        ]
+        sheet.unused_columns = [path for path in sheet.unused_columns if path not in sheet.field_by_column]
+        sheet.notes = self._notes.format_lines()
         return [sheet] if self._numbered_count or sheet.rows else []
 
     # ---- for each element ---------------------------------------------------------------------------
@@ -308,16 +320,16 @@ class XmlReader:
         rule = parent.children.get(tag) or self._add_rule(parent, tag)
         self._rule_stack.append(rule)
         if rule.is_inline:
-            self._text.append(" " * (rule.word == "br"))
+            self._text.append(" " * (rule.element_name == "br"))
             return
         if self._wants_tree and self._is_in_tree(rule):
-            self._tree.text("".join(self._text))
+            self._tree.add_text("".join(self._text))
             self._tree.start(tag, attributes)
         self._text.clear()
         if not rule.scope:
             self._headings.start(tag, attributes)
-        if rule.opens:
-            self._open_nodes.append(Node(rule.scope, rule.word, {}, {}, []))
+        if rule.opens_scope:
+            self._open_nodes.append(ScopeNode(rule.scope, rule.element_name, {}, {}, []))
         self._language_penalty = 0.0
         if attributes and rule.scope not in {"", "-"}:
             self._read_attributes(rule, attributes)
@@ -328,7 +340,7 @@ class XmlReader:
             return bool(self._tree.steps) or rule.scope in _RIGHT_SCOPES
         if not self._tree.steps:
             return False
-        outermost_skipped = next(ancestor.word for ancestor in self._rule_stack if ancestor.scope == "-")
+        outermost_skipped = next(ancestor.element_name for ancestor in self._rule_stack if ancestor.scope == "-")
         return outermost_skipped in self._user_path_steps
 
     def _read_attributes(self, rule: _PathRule, attributes: dict[str, str]) -> None:
@@ -349,8 +361,8 @@ class XmlReader:
         rule = self._rule_stack[-1]
         record = None
         if self._wants_tree and not rule.is_inline and self._is_in_tree(rule):
-            self._tree.text("".join(self._text))
-            record = self._tree.end(is_record=rule.opens and rule.scope in _RIGHT_SCOPES)
+            self._tree.add_text("".join(self._text))
+            record = self._tree.end(is_record=rule.opens_scope and rule.scope in _RIGHT_SCOPES)
         self._rule_stack.pop()
         if rule.is_inline:
             return
@@ -358,14 +370,14 @@ class XmlReader:
         if not rule.scope:
             self._headings.end("" if rule.children else "".join(self._text))
         if self._text:
-            text = "".join(self._text).strip() if rule.field or rule.doubt else ""
+            text = "".join(self._text).strip() if rule.field or rule.unknown_element else ""
             if text and rule.field:
                 self._store(rule, rule.field, rule.rank + self._language_penalty, text)
             elif text and text.lower() not in _FALSE_WORDS:
-                self._doubts[rule.doubt] = None
+                self._doubts[rule.unknown_element] = None
             self._text.clear()
 
-        if rule.opens:
+        if rule.opens_scope:
             node = self._open_nodes.pop()
             if record is not None and rule.scope in _RIGHT_SCOPES:
                 self._apply_user_paths(node, record)
@@ -374,24 +386,24 @@ class XmlReader:
                 hints = self._hints
                 is_unsettled = rule.is_guessed or "status" not in node.fields
                 self._wants_tree = bool(is_unsettled or hints.columns or hints.status or hints.owner)
-        elif rule.word == "transactiondata" and not rule.scope:
+        elif rule.element_name == "transactiondata" and not rule.scope:
             self._end_transaction()
 
-    def _apply_user_paths(self, right: Node, record: object) -> None:
+    def _apply_user_paths(self, right: ScopeNode, record: object) -> None:
         """Replace what the standard's paths found with what the user's paths find."""
         row = self._user_paths.read(self._file, self._record_count + 1, record)
-        overridden = {field for part in (row.fields, *row.more) for field in part}
+        overridden = {field for part in (row.fields, *row.subrecords) for field in part}
         if "owner" in overridden:
             overridden.add("applicant")
 
         dropped_scopes = overridden - {"publication"}
-        for node in (right, *right.of("version")):
+        for node in (right, *right.list_children("version")):
             node.children = [child for child in node.children if child.scope not in dropped_scopes]
-        right.children += (Node("mapped", "", part) for part in row.more)
+        right.children += (ScopeNode("mapped", "", part) for part in row.subrecords)
         right.fields = {field: text for field, text in right.fields.items() if field not in overridden} | row.fields
 
-        errors = (node.fault for node in (right, *right.of("owner", "applicant")))
-        right.fault = row.fault or next((error for error in errors if error and error.name not in overridden), None)
+        errors = (node.error for node in (right, *right.list_children("owner", "applicant")))
+        right.error = row.error or next((error for error in errors if error and error.field not in overridden), None)
 
     def _store(self, rule: _PathRule, field: str, rank: float, text: str) -> None:
         """Store a text in the innermost open node. If the field is already set: replace, append or record an error."""
@@ -400,14 +412,14 @@ class XmlReader:
         ranks = node.ranks
         if field in {"owner", "name"} and not self._is_old_reading:
             separator = self._hints.owner_separator if rule.scope in {"owner", "applicant", *_RIGHT_SCOPES} else ""
-            if separator or (rule.is_guessed and (field == "owner" or rule.opens)):
+            if separator or (rule.is_guessed and (field == "owner" or rule.opens_scope)):
                 text = parse_party_names(text, separator)
 
         if field not in fields or rank < ranks[field]:
             fields[field], ranks[field] = text, rank
-        elif field in _LIST_FIELDS or (rule.word == "freeformatnameline" and rank == ranks[field]):
+        elif field in _LIST_FIELDS or (rule.element_name == "freeformatnameline" and rank == ranks[field]):
             if len(fields[field]) > _MAX_LIST_LENGTH:
-                self._open_nodes[0].fault = InvalidField(field, fields[field], "the list is too long", "shorten it")
+                self._open_nodes[0].error = InvalidField(field, fields[field], "the list is too long", "shorten it")
             else:
                 fields[field] += f"{VALUE_SEPARATOR if field in _LIST_FIELDS else ' '}{text}"
         elif rank > ranks[field] or text == fields[field]:
@@ -416,18 +428,18 @@ class XmlReader:
             fields[field] += VALUE_SEPARATOR + text
         elif field == "name" and rule.is_guessed:
             remedy = f"name the place of the owners, such as 'columns: {{owner: {'/'.join(rule.steps)}}}'"
-            node.fault = InvalidField("owner", f"{fields[field]} / {text}", "one party has two names", remedy)
+            node.error = InvalidField("owner", f"{fields[field]} / {text}", "one party has two names", remedy)
         elif field == "published":
             fields[field] = min(fields[field], text)
         elif node.scope != "ST.36 patent" and (
             field in _UNIQUE_FIELDS or (rank >= _GUESSED_RANK and node.scope == "right")
         ):
             reason = "the record gives this field twice"
-            node.fault = InvalidField(field, f"{fields[field]} / {text}", reason, "take one of the two away")
+            node.error = InvalidField(field, f"{fields[field]} / {text}", reason, "take one of the two away")
 
     # ---- for each scope -----------------------------------------------------------------------------
 
-    def _close(self, node: Node) -> None:
+    def _close(self, node: ScopeNode) -> None:
         if self._open_nodes:
             parent = self._open_nodes[-1]
             parent.children.append(node)
@@ -438,19 +450,19 @@ class XmlReader:
         elif node.scope in TRANSACTION_LEVEL_SCOPES.values():
             self._transaction_nodes.append(node)
         else:
-            designs = node.of("right") if node.word == "designapplication" else []
+            designs = node.list_children("right") if node.element_name == "designapplication" else []
             for number, design in enumerate(designs, 1):
                 self._add_row(_inherit_from_application(design, node, number if len(designs) > 1 else 0))
             if not designs:
                 self._add_row(node)
 
-    def _add_row(self, right: Node) -> None:
+    def _add_row(self, right: ScopeNode) -> None:
         self._record_count += 1
-        self._notes.place = (self._file, self._record_count)
+        self._notes.current_record = (self._file, self._record_count)
         fields = right.fields
         rows = self._sheet.rows
 
-        _, kind = RECORD_ELEMENTS.get(right.word) or self._plain_records[right.word]
+        _, kind = RECORD_ELEMENTS.get(right.element_name) or self._plain_records[right.element_name]
         if kind:
             fields.setdefault("kind", kind)
         if "design" in fields:
@@ -461,7 +473,7 @@ class XmlReader:
         if "reference" in fields and fields["reference"] == fields.get("number"):
             fields["is_name"] = "yes"
 
-        parts = [*(node.fields for node in right.of("mapped")), *self._maker.parts(right)]
+        parts = [*(node.fields for node in right.list_children("mapped")), *self._row_builder.build_subrecords(right)]
         if self._is_old_reading:
             fields.pop("publication", None)
             fields.pop("extension", None)
@@ -473,8 +485,8 @@ class XmlReader:
         if operation in {"delete", "update"} or "changed" in fields:
             self._changes[len(rows)] = operation or fields["changed"]
         row_fields = {name: text for name, text in fields.items() if name in _ROW_FIELDS}
-        headings = () if self._sheet.is_standard else self._headings.current()
-        rows.append(Row(self._file, self._record_count, row_fields, tuple(parts), right.fault, headings))
+        headings = () if self._sheet.is_standard else self._headings.list_current()
+        rows.append(RegisterRow(self._file, self._record_count, row_fields, tuple(parts), right.error, headings))
 
         self._numbered_count += "number" in fields or "registration_number" in fields
         self._part_count += len(parts)
@@ -484,7 +496,7 @@ class XmlReader:
 
     def _note_doubts(self) -> None:
         for name in self._doubts:
-            self._notes.doubt(name)
+            self._notes.add_not_understood(name)
         self._doubts.clear()
 
     def _end_transaction(self) -> None:
@@ -492,16 +504,16 @@ class XmlReader:
         self._note_doubts()
         rows = self._sheet.rows
         only_row = rows[-1] if len(rows) == self._first_of_transaction + 1 else None
-        habits = self._maker.habits(only_row.fields if only_row else {})
+        habits = self._row_builder.get_conventions(only_row.fields if only_row else {})
 
         parties = [node for node in self._transaction_nodes if node.scope != "recordal"]
         for party in parties:
             if read_party_name(party, habits) and "key" in party.fields:
                 self._parties[party.fields["key"]] = party
-        if only_row and not any("owner" in part for part in only_row.more):
-            only_row.more = (*self._maker.owners(parties, habits), *only_row.more)
+        if only_row and not any("owner" in part for part in only_row.subrecords):
+            only_row.subrecords = (*self._row_builder.list_owners(parties, habits), *only_row.subrecords)
         elif not only_row and any("key" not in party.fields for party in parties):
-            self._notes.doubt("a party beside the rights, without a key")
+            self._notes.add_not_understood("a party beside the rights, without a key")
 
         default_number = only_row.fields.get("number", "") if only_row else ""
         for node in self._transaction_nodes:
@@ -512,12 +524,12 @@ class XmlReader:
         self._transaction_nodes = []
         self._first_of_transaction = len(rows)
 
-    def _drop_superseded(self, rows: list[Row]) -> list[Row]:
+    def _drop_superseded(self, rows: list[RegisterRow]) -> list[RegisterRow]:
         """Return the rows without those that are deleted, or replaced by a newer version."""
         current_index: dict[tuple[str | None, ...], int] = {}
         dropped = set()
         for index, row in enumerate(rows):
-            self._notes.place = (row.file, row.row)
+            self._notes.current_record = (row.file, row.row)
             key = tuple(map(row.fields.get, ("kind", "office", "number")))
             change = self._changes.get(index, "")
             earlier_index = current_index.get(key)
@@ -554,7 +566,7 @@ class XmlReader:
         parent.children[tag] = rule
 
         self._sheet.is_standard |= rule.scope in _RIGHT_SCOPES and not rule.is_guessed
-        if parent.scope not in {"", "-"} and not (rule.opens and rule.scope in _RIGHT_SCOPES):
+        if parent.scope not in {"", "-"} and not (rule.opens_scope and rule.scope in _RIGHT_SCOPES):
             rule.steps = (*parent.steps, name)
         if rule.field or (rule.scope not in _RIGHT_SCOPES and not rule.is_guessed):
             self._known_paths.add(rule.steps)
@@ -571,14 +583,14 @@ class XmlReader:
 
         is_of_right = rule.scope not in {*PARTY_SCOPES, "recordal", "classes"}
         if field in FIELDS:
-            opener = next(ancestor for ancestor in reversed((*self._rule_stack, rule)) if ancestor.opens)
-            column = name if is_of_right or opener is rule else f"{opener.word}/{name}"
-            is_taken = self._sheet.columns.get(column, field) != field and not self._is_old_reading
+            opener = next(ancestor for ancestor in reversed((*self._rule_stack, rule)) if ancestor.opens_scope)
+            column = name if is_of_right or opener is rule else f"{opener.element_name}/{name}"
+            is_taken = self._sheet.field_by_column.get(column, field) != field and not self._is_old_reading
             if is_taken:
                 column = "/".join(rule.steps)
-            self._sheet.columns[column] = field
+            self._sheet.field_by_column[column] = field
         elif is_of_right and parent.scope and len(rule.path) == 1 and not rule.field:
-            self._sheet.unused.append(name)
+            self._sheet.unused_columns.append(name)
 
     def _build_rule_in_record(self, parent: _PathRule, name: str, word: str) -> _PathRule:
         is_wrapper = is_container(word) or (parent.is_guessed and word in _PLAIN_LISTS)
@@ -591,8 +603,8 @@ class XmlReader:
         ):
             return self._get_skip_rule(parent, path)
 
-        is_text = parent.field == "words" and parent.word != "indicationproduct"
-        is_text &= parent.word not in self._user_path_steps or self._is_old_reading
+        is_text = parent.field == "words" and parent.element_name != "indicationproduct"
+        is_text &= parent.element_name not in self._user_path_steps or self._is_old_reading
         if parent.is_inline or parent.rank < 0 or is_text or (parent.field and word in INLINE_ELEMENTS):
             rule.is_inline = True
             return rule
@@ -613,7 +625,7 @@ class XmlReader:
         rule.field = target.removeprefix("+")
         # A recordal's kind decides whether it is understood, so unknown elements deeper inside it raise no doubt.
         is_unknown = not target and not is_wrapper and (parent.scope != "recordal" or len(path) == 1)
-        rule.doubt = parent.doubt or (name if is_unknown and is_legally_relevant(word) else "")
+        rule.unknown_element = parent.unknown_element or (name if is_unknown and is_legally_relevant(word) else "")
         return rule
 
     def _get_skip_rule(self, parent: _PathRule, path: tuple[str, ...]) -> _PathRule:
@@ -623,25 +635,27 @@ class XmlReader:
     def _build_rule_outside_records(self, parent: _PathRule, name: str, word: str) -> _PathRule:
         if word in RECORD_ELEMENTS:
             scope = RECORD_ELEMENTS[word][0]
-            is_standard = scope != "right" or parent.word in _STANDARD_PARENTS or not parent.is_guessed
+            is_standard = scope != "right" or parent.element_name in _STANDARD_PARENTS or not parent.is_guessed
             return _build_opening_rule(scope, word, is_guessed=not is_standard)
         is_text = not self._is_old_reading and any(
-            ancestor.word in {"tgroup", "description"} for ancestor in self._rule_stack
+            ancestor.element_name in {"tgroup", "description"} for ancestor in self._rule_stack
         )
         if word in self._plain_records and not is_text and (parent.is_guessed or word == "patent"):
             return _build_opening_rule("right", word, is_guessed=True)
         if word in TRANSACTION_LEVEL_SCOPES:
             return _build_opening_rule(TRANSACTION_LEVEL_SCOPES[word], word, is_guessed=False)
         if parent.is_guessed and (self._user_fields.get(word) or _guess_target(name, word)[0]) == "number":
-            self._guessed_record_word = self._guessed_record_word or parent.word
+            self._guessed_record_element = self._guessed_record_element or parent.element_name
         rule = _PathRule("", word, is_guessed=parent.is_guessed)
-        rule.doubt = parent.doubt or (name if parent.word == "transactiondata" and is_legally_relevant(word) else "")
+        rule.unknown_element = parent.unknown_element or (
+            name if parent.element_name == "transactiondata" and is_legally_relevant(word) else ""
+        )
         return rule
 
 
 def _build_opening_rule(scope: str, word: str, *, is_guessed: bool) -> _PathRule:
     rule = _PathRule(scope, word, is_guessed=is_guessed)
-    rule.opens = True
+    rule.opens_scope = True
     rule.field, rule.rank = find_path_target(scope, ())
     return rule
 
@@ -656,11 +670,11 @@ def _guess_target(name: str, word: str) -> tuple[str, int]:
     return meaning.field, meaning.rank + _GUESSED_RANK
 
 
-def _inherit_from_application(design: Node, application: Node, position: int) -> Node:
+def _inherit_from_application(design: ScopeNode, application: ScopeNode, position: int) -> ScopeNode:
     """Complete a design with its application's data. `position` counts from 1, and is 0 for an only design."""
     fields: Fields = {**application.fields, **design.fields}
     if position:
         fields.setdefault("design", str(position))
     own_scopes = {child.scope for child in design.children} | {"right"}
     children = [*design.children, *(child for child in application.children if child.scope not in own_scopes)]
-    return Node("right", design.word, fields, {}, children, design.fault or application.fault)
+    return ScopeNode("right", design.element_name, fields, {}, children, design.error or application.error)

@@ -22,38 +22,38 @@ from ipchain.suggestions import format_short_list
 _normalise: Final = lru_cache(maxsize=1024)(normalise_words)
 _SPELLINGS: Final = ("original", "docdba", "docdb")
 _NAME_PARTS: Final = ("first_name", "middle_name", "last_name", "second_last_name")
-_NO_HABITS: Final = codes.OfficeConventions()
+_DEFAULT_CONVENTIONS: Final = codes.OfficeConventions()
 _OFFICE_CODES: Final = re.compile(rf"[A-Z]{{2}}(?:[ ,;{VALUE_SEPARATOR}]+[A-Z]{{2}})*")
 _MAX_NOTES: Final = 30
 _MAX_INTERESTS: Final = 200
 
 
-class Node(Struct, gc=False):
+class ScopeNode(Struct, gc=False):
     """The parsed contents of one scope (a right, a party, a recordal): its fields, their ranks, and its nested scopes.
 
-    `word` is the element's normalised name. `fault` is an error for which the record will be refused.
+    `element_name` is normalised. A record with an `error` will be refused.
     """
 
     scope: str
-    word: str
+    element_name: str
     fields: Fields = {}
     ranks: dict[str, float] = {}
-    children: list["Node"] = []
-    fault: InvalidField | None = None
+    children: list["ScopeNode"] = []
+    error: InvalidField | None = None
 
-    def of(self, *scopes: str) -> list["Node"]:
+    def list_children(self, *scopes: str) -> list["ScopeNode"]:
         """Return the children that have one of these scopes."""
         return [child for child in self.children if child.scope in scopes]
 
 
-class Notes:
+class ImportNotes:
     """Collects what was assumed or not understood, with a count and the first occurrence of each note.
 
-    `place` is the file and the number of the record being read.
+    `current_record` is the file and the number of the record being read.
     """
 
     def __init__(self) -> None:
-        self.place = ("", 0)
+        self.current_record = ("", 0)
         self._counts: Counter[str] = Counter()
         self._first_location: dict[str, tuple[str, int]] = {}
 
@@ -62,13 +62,13 @@ class Notes:
         if len(self._first_location) > 100 * _MAX_NOTES and text not in self._first_location:
             text = "further things are not understood"
         self._counts[text] += 1
-        self._first_location.setdefault(text, self.place)
+        self._first_location.setdefault(text, self.current_record)
 
-    def doubt(self, subject: str) -> None:
+    def add_not_understood(self, subject: str) -> None:
         """Note something that is not understood and may affect the owner, the status or a licence."""
         self.add(f"not understood: {subject}")
 
-    def lines(self) -> list[str]:
+    def format_lines(self) -> list[str]:
         """Format one line for each of the first notes, and one line for all the rest."""
         notes = list(self._first_location.items())
         lines = []
@@ -82,25 +82,25 @@ class Notes:
         return lines
 
 
-class RowMaker:
+class XmlRowBuilder:
     """Converts parsed nodes into the fields of rows. `office` is the default for records that name none.
 
     With `old_reading`, records are interpreted as in version 0.2.
     """
 
-    def __init__(self, office: str, notes: Notes, *, old_reading: bool = False) -> None:
+    def __init__(self, office: str, notes: ImportNotes, *, old_reading: bool = False) -> None:
         self._office = office
         self._notes = notes
         self._is_old_reading = old_reading
 
-    def habits(self, fields: Fields) -> codes.OfficeConventions:
+    def get_conventions(self, fields: Fields) -> codes.OfficeConventions:
         """Return the conventions of the record's office."""
-        return codes.OFFICE_CONVENTIONS.get(fields.get("office", self._office), _NO_HABITS)
+        return codes.OFFICE_CONVENTIONS.get(fields.get("office", self._office), _DEFAULT_CONVENTIONS)
 
-    def parts(self, right: Node) -> list[Fields]:
+    def build_subrecords(self, right: ScopeNode) -> list[Fields]:
         """Complete the fields of a right, and return its parties, classes, licences and claims."""
         fields = right.fields
-        habits = self.habits(fields)
+        habits = self.get_conventions(fields)
         if right.scope == "ST.36 patent":
             non_statuses = codes.NO_STATUS[:1] if self._is_old_reading else codes.NO_STATUS
             if fields.get("status") in non_statuses:
@@ -110,26 +110,26 @@ class RowMaker:
                 fields.pop("registration_number", None)
                 fields |= {"state": "examination", "published": fields.pop("registered", fields["not_granted"])}
 
-        recordals = right.of("recordal")
+        recordals = right.list_children("recordal")
         if recordals and "state_code" in recordals[0].fields:
             recordals = self._apply_events(right, recordals)
         if "kind" in fields:
             fields["kind"] = codes.KIND_SYNONYMS.get(_normalise(fields["kind"]), fields["kind"])
         self._derive_state(right, recordals)
 
-        parts = self.owners(right.of("owner", "applicant"), habits)
-        if licensees := right.of("licensee"):
-            recordals += [Node("recordal", "", licensee.fields, {}, [licensee]) for licensee in licensees]
+        parts = self.list_owners(right.list_children("owner", "applicant"), habits)
+        if licensees := right.list_children("licensee"):
+            recordals += [ScopeNode("recordal", "", licensee.fields, {}, [licensee]) for licensee in licensees]
         if recordals:
-            parts += self.interests(recordals, habits)
-        parts += _collect_classes(right.of("classes"), habits)
-        parts += (basic_mark.fields for basic_mark in right.of("basic"))
+            parts += self.list_interests(recordals, habits)
+        parts += _collect_classes(right.list_children("classes"), habits)
+        parts += (basic_mark.fields for basic_mark in right.list_children("basic"))
         parts += self._list_priorities(right, habits)
         return parts
 
     # ---- state --------------------------------------------------------------------------------------
 
-    def _derive_state(self, right: Node, recordals: Sequence[Node]) -> None:
+    def _derive_state(self, right: ScopeNode, recordals: Sequence[ScopeNode]) -> None:
         """Set the right's `state` from its status, dates and recordals, and make its `ended` date consistent."""
         fields = right.fields
         status = _normalise(fields.get("status", ""))
@@ -163,7 +163,7 @@ class RowMaker:
             elif state in {"withdrawn", "refused", "cancelled", "surrendered"} and "status_date" in fields:
                 fields.setdefault("ended", fields["status_date"])
 
-    def _apply_events(self, right: Node, events: list[Node]) -> list[Node]:
+    def _apply_events(self, right: ScopeNode, events: list[ScopeNode]) -> list[ScopeNode]:
         """Apply the ST.27 legal status events to the right in date order, and return those about licences."""
         fields = right.fields
         licence_events = []
@@ -174,7 +174,7 @@ class RowMaker:
             if code.startswith("S"):  # licensing
                 licence_events.append(event)
             elif "licence_territory" in details and details["licence_territory"] != fields.get("office"):
-                self._notes.doubt(f"event {truncate(code)}, which counts in some states only")
+                self._notes.add_not_understood(f"event {truncate(code)}, which counts in some states only")
                 continue
 
             if code.startswith("F"):  # grant
@@ -191,12 +191,12 @@ class RowMaker:
             if "fee_due" in details:
                 field = "expires" if _is_true(details, "is_last_term") else "fee_due"
                 fields[field] = details["fee_due"]
-            right.children += event.of("priority")
+            right.children += event.list_children("priority")
 
             if details.get("share") == "Partial":
-                self._notes.doubt("a partial transfer")
+                self._notes.add_not_understood("a partial transfer")
                 continue
-            new_owners = event.of("owner", "applicant")
+            new_owners = event.list_children("owner", "applicant")
             if new_owners and code not in codes.NOT_RECORDED:
                 right.children = [child for child in right.children if child.scope not in {"owner", "applicant"}]
                 right.children += new_owners
@@ -204,7 +204,7 @@ class RowMaker:
 
     # ---- owners -------------------------------------------------------------------------------------
 
-    def owners(self, parties: Sequence[Node], habits: codes.OfficeConventions) -> list[Fields]:
+    def list_owners(self, parties: Sequence[ScopeNode], habits: codes.OfficeConventions) -> list[Fields]:
         """Return the fields of each owner or applicant. A party without a name keeps its `key`, for a later lookup."""
         if len(parties) > 1:
             spellings = _SPELLINGS[:1] if self._is_old_reading else _SPELLINGS
@@ -215,9 +215,9 @@ class RowMaker:
             details = party.fields
             name = read_party_name(party, habits)
             rank = details.get("party_type", "")
-            if not rank and habits.party_types and len(details.get("sequence", "")) == 2:
+            if not rank and habits.has_party_types and len(details.get("sequence", "")) == 2:
                 rank = details["sequence"]
-            if rank == codes.CORRESPONDENT or (details.get("designation") == "us-only" and not habits.party_types):
+            if rank == codes.CORRESPONDENT or (details.get("designation") == "us-only" and not habits.has_party_types):
                 continue
             part = {"owner": name or details.get("key", ""), "role": party.scope}
             if not name and "key" in details:
@@ -229,7 +229,7 @@ class RowMaker:
             parts.append(part)
 
         # If a record numbers its owners from 1, then 10 is a sequence number and not a party type.
-        if habits.party_types and any(len(party.fields.get("sequence", "")) == 1 for party in parties):
+        if habits.has_party_types and any(len(party.fields.get("sequence", "")) == 1 for party in parties):
             for part in parts:
                 part.pop("owner_rank", None)
         return parts
@@ -238,59 +238,63 @@ class RowMaker:
         """Add a note if the newest transfer names someone who is not a listed owner. The list of owners prevails."""
         transferees = {normalise_words(part["transferee"]) for part in parts if part.get("transferee")}
         if transferees and not transferees <= {normalise_words(part["owner"]) for part in parts if "owner" in part}:
-            self._notes.doubt("the newest transfer names a party that is not listed as an owner")
+            self._notes.add_not_understood("the newest transfer names a party that is not listed as an owner")
 
     # ---- licences and pledges -----------------------------------------------------------------------
 
-    def interests(self, recordals: Sequence[Node], habits: codes.OfficeConventions) -> list[Fields]:
+    def list_interests(self, recordals: Sequence[ScopeNode], habits: codes.OfficeConventions) -> list[Fields]:
         """Return the licences and pledges that these recordals leave in force, then the latest transferees."""
         in_force: list[Fields] = []
-        transferees: Sequence[Node] = ()
+        transferees: Sequence[ScopeNode] = ()
         for recordal in sorted(recordals, key=lambda node: node.fields.get("day", "")):
             details = recordal.fields
             if len(in_force) > _MAX_INTERESTS:
-                self._notes.doubt(f"the entries after {_MAX_INTERESTS} licences and pledges")
+                self._notes.add_not_understood(f"the entries after {_MAX_INTERESTS} licences and pledges")
                 break
             if _is_security(recordal):
                 self._apply_security(recordal, in_force, habits)
                 continue
 
             if not _is_known(recordal):
-                self._notes.doubt(f"an entry '{truncate(details['what'], 80)}'")
+                self._notes.add_not_understood(f"an entry '{truncate(details['what'], 80)}'")
             elif details.get("share", "").startswith("Partial"):
-                self._notes.doubt("a partial transfer")
+                self._notes.add_not_understood("a partial transfer")
             else:
-                transferees = recordal.of("owner") or transferees
+                transferees = recordal.list_children("owner") or transferees
 
             is_licence = (
-                recordal.of("licensee") or "licence_event" in details or recordal.word in {"licence", "license"}
+                recordal.list_children("licensee")
+                or "licence_event" in details
+                or recordal.element_name in {"licence", "license"}
             )
-            licences = recordal.of("recordal")
+            licences = recordal.list_children("recordal")
             if not licences and is_licence:
                 licences = [recordal]
             for licence in licences:
-                self._apply_licence({**details, **licence.fields}, licence.of("licensee"), in_force, habits)
+                self._apply_licence({**details, **licence.fields}, licence.list_children("licensee"), in_force, habits)
             if details.get("event", "").startswith("S") and not licences:
-                self._notes.doubt(f"event {truncate(details['event'])}, which names no licensee")
+                self._notes.add_not_understood(f"event {truncate(details['event'])}, which names no licensee")
         return [*in_force, *({"transferee": read_party_name(party, habits)} for party in transferees)]
 
-    def _apply_security(self, recordal: Node, in_force: list[Fields], habits: codes.OfficeConventions) -> None:
+    def _apply_security(self, recordal: ScopeNode, in_force: list[Fields], habits: codes.OfficeConventions) -> None:
         """Add the pledges that a USPTO assignment grants to `in_force`, or remove those that it releases."""
         details = recordal.fields
         if not codes.RELEASE.search(_normalise(details["what"])):
-            pledgees = (read_party_name(party, habits) for party in recordal.of("owner"))
+            pledgees = (read_party_name(party, habits) for party in recordal.list_children("owner"))
             in_force += ({"pledgee": name, "pledge_date": details.get("day", "")} for name in pledgees)
             return
-        releasing_parties = {normalise_words(read_party_name(party, habits)) for party in recordal.of("assignor")}
+        releasing_parties = {
+            normalise_words(read_party_name(party, habits)) for party in recordal.list_children("assignor")
+        }
         remaining = [
             interest for interest in in_force if normalise_words(interest.get("pledgee", "")) not in releasing_parties
         ]
         if len(remaining) == len(in_force):
-            self._notes.doubt("a release by a party that holds no security")
+            self._notes.add_not_understood("a release by a party that holds no security")
         in_force[:] = remaining
 
     def _apply_licence(
-        self, details: Fields, licensees: Sequence[Node], in_force: list[Fields], habits: codes.OfficeConventions
+        self, details: Fields, licensees: Sequence[ScopeNode], in_force: list[Fields], habits: codes.OfficeConventions
     ) -> None:
         """Update `in_force` with a recordal that grants, amends or ends a licence or pledge."""
         names_or_keys = (read_party_name(party, habits) or party.fields.get("key") for party in licensees)
@@ -341,15 +345,17 @@ class RowMaker:
         limitation = _normalise(details.get("limitation", "false"))
         if limitation == "remove from list" or (limitation not in {"false", "0"} and "licence_classes" not in details):
             part.pop("licence_classes", None)
-            self._notes.doubt("the limits of a licence's goods; it is taken for all")
+            self._notes.add_not_understood("the limits of a licence's goods; it is taken for all")
         if _OFFICE_CODES.fullmatch(details.get("licence_territory", "")):
             part["licence_territory"] = details["licence_territory"]
         elif "licence_territory" in details:
-            self._notes.doubt("a licence's territory in words; it is taken for the whole")
+            self._notes.add_not_understood("a licence's territory in words; it is taken for the whole")
         if "period" in details and "licence_end" not in details:
-            self._notes.doubt("a licence's period in words; it is taken without an end")
+            self._notes.add_not_understood("a licence's period in words; it is taken without an end")
         if status not in codes.IN_FORCE:
-            self._notes.doubt(f"a licence's status '{truncate(details['licence_status'])}'; it is taken as in force")
+            self._notes.add_not_understood(
+                f"a licence's status '{truncate(details['licence_status'])}'; it is taken as in force"
+            )
         if (
             _is_true(details, "is_sublicence")
             or "sub" in f"{details.get('licence_event')} {details.get('category')}".lower()
@@ -359,36 +365,36 @@ class RowMaker:
 
     # ---- priorities ---------------------------------------------------------------------------------
 
-    def _list_priorities(self, right: Node, habits: codes.OfficeConventions) -> Iterator[Fields]:
+    def _list_priorities(self, right: ScopeNode, habits: codes.OfficeConventions) -> Iterator[Fields]:
         """Yield the priority claims that cover the whole right and have not failed."""
         fields = right.fields
-        claims = right.of("priority")
+        claims = right.list_children("priority")
         for claim in claims:
             status = _normalise(claim.fields.get("claim_status", ""))
             if _is_true(claim.fields, "is_partial") or status == "partially refused":
                 self._notes.add("a priority for a part of the goods is left out")
             elif status not in codes.FAILED_CLAIMS:
                 yield claim.fields
-        if habits.backdates and not claims and fields.get("registered", "9") < fields.get("filed", ""):
+        if habits.backdates_registration and not claims and fields.get("registered", "9") < fields.get("filed", ""):
             yield {"priority_date": fields["registered"]}
 
 
-def read_party_name(party: Node, habits: codes.OfficeConventions) -> str:
+def read_party_name(party: ScopeNode, habits: codes.OfficeConventions) -> str:
     """Return a party's name; empty if it has none, or only a key. This also normalises the party's `key` in place."""
     details = party.fields
-    if party.word == "partyidentifier":
+    if party.element_name == "partyidentifier":
         details["key"] = details.pop("name", details.get("key", ""))
     elif details.get("key", "").startswith("http"):
         details["key"] = details["key"].rpartition("/")[2]
     name = details.get("name") or " ".join(details[part] for part in _NAME_PARTS if part in details)
-    if name or habits.legal_forms:
+    if name or habits.has_legal_form_as_name:
         return name
     return details.get("legal_name", "")
 
 
 def _deduplicate_parties(
-    parties: Sequence[Node], habits: codes.OfficeConventions, spellings: Sequence[str]
-) -> list[Node]:
+    parties: Sequence[ScopeNode], habits: codes.OfficeConventions, spellings: Sequence[str]
+) -> list[ScopeNode]:
     """Drop key-only references to parties that are also named, and all but the preferred spelling of the names.
 
     The EPO repeats each party in its own spellings. `spellings` lists them in order of preference.
@@ -406,41 +412,41 @@ def _deduplicate_parties(
     return distinct_parties
 
 
-def _flatten_st36(right: Node) -> None:
+def _flatten_st36(right: ScopeNode) -> None:
     """Move the newest version of each list, and the dates of the publications, up into the right itself."""
-    newest: dict[str, Node] = {}
-    for version in right.of("version"):
-        newest_so_far = newest.setdefault(version.word, version)
+    newest: dict[str, ScopeNode] = {}
+    for version in right.list_children("version"):
+        newest_so_far = newest.setdefault(version.element_name, version)
         if version.fields.get("changed", "") > newest_so_far.fields.get("changed", "9"):
-            newest[version.word] = version
+            newest[version.element_name] = version
     right.children += (child for version in newest.values() for child in version.children)
 
-    publications = (node.fields for node in right.of("publication"))
+    publications = (node.fields for node in right.list_children("publication"))
     for publication in sorted(publications, key=lambda fields: fields.get("day", "")):
         if "code" in publication:
             right.fields["publication"] = max(publication["code"], right.fields.get("publication", ""))
         if "day" not in publication:
             continue
         kind_code = publication.get("code", "")
-        if right.word == "uspatentgrant" or kind_code.startswith("B"):
+        if right.element_name == "uspatentgrant" or kind_code.startswith("B"):
             right.fields.setdefault("registered", publication["day"])
             right.fields.setdefault("registration_number", publication.get("document", ""))
         elif kind_code.startswith("A"):
             right.fields.setdefault("published", publication["day"])
-        if right.word == "exchangedocument":  # there is one such record for each publication
+        if right.element_name == "exchangedocument":  # there is one such record for each publication
             right.fields["changed"] = publication["day"]
 
 
-def _collect_classes(nodes: Sequence[Node], habits: codes.OfficeConventions) -> list[Fields]:
+def _collect_classes(nodes: Sequence[ScopeNode], habits: codes.OfficeConventions) -> list[Fields]:
     """Collect the Nice classes into one part. If the record marks some as active, take only those."""
     entries = list(_find_nice_classes(nodes))
     active_entries = [entry for entry in entries if entry.get("class_status") == codes.ACTIVE_CLASS]
     numbers = (number for entry in active_entries or entries for number in entry["classes"].split(VALUE_SEPARATOR))
-    nice_classes = dict.fromkeys(number for number in numbers if number not in habits.other_classes)
+    nice_classes = dict.fromkeys(number for number in numbers if number not in habits.national_classes)
     return [{"classes": VALUE_SEPARATOR.join(nice_classes)}] if nice_classes else []
 
 
-def _find_nice_classes(nodes: Sequence[Node]) -> Iterator[Fields]:
+def _find_nice_classes(nodes: Sequence[ScopeNode]) -> Iterator[Fields]:
     for node in nodes:
         if _normalise(node.fields.get("class_system", "nice")).startswith(("nice", "niz", "ncl")):
             if "classes" in node.fields:
@@ -458,12 +464,14 @@ def _is_true(fields: Fields, name: str) -> bool:
     return fields.get(name, "").lower() in {"true", "1"}
 
 
-def _is_known(recordal: Node) -> bool:
+def _is_known(recordal: ScopeNode) -> bool:
     kind = _normalise(recordal.fields.get("what", ""))
     return not kind or bool(codes.IGNORABLE_RECORDALS.fullmatch(kind))
 
 
-def _is_security(recordal: Node) -> bool:
+def _is_security(recordal: ScopeNode) -> bool:
     """Return whether the recordal is an assignment that grants or releases a security interest."""
     conveyance = _normalise(recordal.fields.get("what", ""))
-    return recordal.word == "assignment" and bool(codes.SECURITY.search(conveyance) or codes.RELEASE.search(conveyance))
+    return recordal.element_name == "assignment" and bool(
+        codes.SECURITY.search(conveyance) or codes.RELEASE.search(conveyance)
+    )

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.markdown import EARLY_END_MESSAGES
-from ipchain.report.summary import CheckWord, Summary, VerdictWord, shows_violation
+from ipchain.report.summary import CheckVerdictName, RunVerdictName, Summary, shows_violation
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.sentence import Section
 
@@ -28,7 +28,7 @@ class CheckResult(NamedTuple):
 
     id: str
     kind: str
-    verdict: CheckWord
+    verdict: CheckVerdictName
     is_required: bool
 
 
@@ -48,7 +48,7 @@ def find_run_alerts(summary: Summary, strict_flag: str = "--strict") -> list[Ale
 
 
 def warn_of_unexpected_failure(
-    register: RegisterState, verdict: VerdictWord, checks: Sequence[CheckResult], strict_flag: str = "--strict"
+    register: RegisterState, verdict: RunVerdictName, checks: Sequence[CheckResult], strict_flag: str = "--strict"
 ) -> Iterator[Alert]:
     """Warn of a register that split, broke a guarantee or stalled, unless that was expected or fails the verdict."""
     if register == "whole" or verdict == "does-not-hold" or _is_expected(register, checks):

@@ -13,13 +13,13 @@ from ipchain.sentences.localized import LocalizedText
 
 def caption_step(step: Step, scenario: Scenario, names: RunNames) -> LocalizedText:
     """Return the caption of a step."""
-    generated = names.written(partial(format_step_caption, step.verb, step.act, readers=step.readers))
+    generated = names.build_localized_text(partial(format_step_caption, step.verb, step.act, readers=step.readers))
     return _choose(generated, step.say, scenario)
 
 
 def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:
     """Return the caption of a fault."""
-    return _choose(names.written(partial(format_fault_caption, fault)), fault.say, scenario)
+    return _choose(names.build_localized_text(partial(format_fault_caption, fault)), fault.say, scenario)
 
 
 def _choose(generated: LocalizedText, authored: str, scenario: Scenario) -> LocalizedText:

@@ -13,7 +13,7 @@ from ipchain.report.register_tables import PartyNames
 from ipchain.report.run_tables import TABLES_NEEDING_EVENTS, build_run_tables
 from ipchain.report.summary import Summary
 from ipchain.report.tables import Format, Table, encode_table
-from ipchain.rights.extracts import Extract
+from ipchain.rights.extracts import RegisterExtract
 from ipchain.sentences.amounts import format_count
 from ipchain.suggestions import format_short_list
 
@@ -21,11 +21,11 @@ ExportFormat = Literal["csv", "jsonl", "parquet", "st96"]
 
 
 class ExportFile(NamedTuple):
-    """One file of an export. `holds` describes its content to the user."""
+    """One file of an export, with a description of its content for the user."""
 
     name: str
     content: bytes
-    holds: str
+    description: str
 
 
 class Export(NamedTuple):
@@ -83,14 +83,14 @@ def _describe_table(table: Table) -> str:
     return f"{format_count(len(table.rows), 'row')}, one for each {table.grain}; {len(table.columns)} columns"
 
 
-def build_st96_export(extracts: Sequence[Extract], on: date, names: PartyNames) -> Export:
+def build_st96_export(extracts: Sequence[RegisterExtract], on: date, names: PartyNames) -> Export:
     """Build one ST.96 file for each office and kind of right, with notes on the data that the files omit."""
     if not extracts:
         return Export((), ("not written: no register holds a right",))
 
     documents, omission_counts = export_st96(extracts, on, names)
     files = [
-        ExportFile(document.name, document.content, f"{format_count(document.rights, 'right')} as of {on}")
+        ExportFile(document.name, document.content, f"{format_count(document.right_count, 'right')} as of {on}")
         for document in documents
     ]
     notes = [

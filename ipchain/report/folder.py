@@ -32,7 +32,7 @@ PROVENANCE: Final = "provenance.json"
 """The only file that differs between identical runs: it holds clock times and machine details."""
 
 
-class PlaceTaken(Exception):
+class FolderNameTaken(Exception):
     """Another process took this folder name; the caller must choose again."""
 
 
@@ -54,12 +54,12 @@ def prepare_runs_folder(runs: Path, alternative: str = OTHER_RUNS_FOLDER) -> Non
 class FolderTarget(NamedTuple):
     """A folder to write: either its name is free, or it is to be replaced.
 
-    `passed` are the folders that were skipped because they hold other results under the same name.
+    `skipped_folders` hold other results under the same name.
     """
 
     folder: Path
     is_free: bool
-    passed: tuple[Path, ...]
+    skipped_folders: tuple[Path, ...]
 
 
 WriteOutcome = Literal["new", "identical", "replaced", "beside"]
@@ -67,15 +67,15 @@ WriteOutcome = Literal["new", "identical", "replaced", "beside"]
 
 
 def write_folder(target: FolderTarget, contents: FolderContents) -> WriteOutcome:
-    """Write or replace the folder. Raises PlaceTaken and ComputerError."""
+    """Write or replace the folder. Raises FolderNameTaken and ComputerError."""
     if not target.is_free:
         return "identical" if replace_folder(target.folder, contents) else "replaced"
-    write_new(target.folder, contents)
-    return "beside" if target.passed else "new"
+    write_new_folder(target.folder, contents)
+    return "beside" if target.skipped_folders else "new"
 
 
-def write_new(folder: Path, contents: FolderContents) -> None:
-    """Write a folder that does not exist yet. Raises PlaceTaken, or ComputerError with nothing left behind."""
+def write_new_folder(folder: Path, contents: FolderContents) -> None:
+    """Write a folder that does not exist yet. Raises FolderNameTaken, or ComputerError with nothing left behind."""
     with translate_os_errors(folder), _stage_folder(folder, contents) as staged:
         _rename_to_free(staged, folder)
 
@@ -92,7 +92,7 @@ def replace_folder(folder: Path, contents: FolderContents) -> bool:
         try:
             folder.rename(old_folder)
         except FileNotFoundError as error:
-            raise PlaceTaken from error
+            raise FolderNameTaken from error
         try:
             _rename_to_free(staged, folder)
         except BaseException:
@@ -103,7 +103,7 @@ def replace_folder(folder: Path, contents: FolderContents) -> bool:
         return is_unchanged
 
 
-def point_latest(runs: Path, name: str) -> None:
+def update_latest_link(runs: Path, name: str) -> None:
     """Point `latest` at this run: with a symbolic link, or with a line in `latest.txt` where links are not allowed."""
     with translate_os_errors(runs):
         temporary = runs / f".{LATEST}.{os.getpid()}"
@@ -160,7 +160,7 @@ def _rename_to_free(staged: Path, folder: Path) -> None:
         staged.rename(folder)
     except OSError as error:
         if os.path.lexists(folder):
-            raise PlaceTaken from error
+            raise FolderNameTaken from error
         raise
 
 

@@ -74,35 +74,36 @@ def format_folder_name(name: str, seed: int | None, number: int = 1) -> str:
 
 
 class RunIdentity(Struct, frozen=True):
-    """What tells runs apart.
+    """The values that distinguish one run from another.
 
-    `code` is the digest of ipchain's code, and `inputs` has the digest of each file that the scenario names.
+    `made_from` are the run's inputs, `code` is the digest of ipchain's code, and `input_digests` has the digest of each
+    file that the scenario names.
     """
 
     made_from: MadeFrom
     trace_sha256: str
-    complete: bool
+    is_complete: bool
     code: str
-    inputs: dict[str, str]
+    input_digests: dict[str, str]
 
-    def replaces(self, folder: Path) -> bool:
+    def may_replace(self, folder: Path) -> bool:
         """Return whether this run may replace the folder: it holds the same run, or an interrupted attempt at it."""
         stored = _read_identity(folder)
-        if stored is None or stored.made_from != self.made_from or stored.inputs != self.inputs:
+        if stored is None or stored.made_from != self.made_from or stored.input_digests != self.input_digests:
             return False
-        if not stored.complete:
+        if not stored.is_complete:
             return True
         has_trace_hash = self.trace_sha256 != ""  # a live run has none
-        return self.complete and has_trace_hash and stored.trace_sha256 == self.trace_sha256
+        return self.is_complete and has_trace_hash and stored.trace_sha256 == self.trace_sha256
 
     def contradicts(self, folder: Path) -> bool:
         """Return whether the folder holds a complete run with the same code and inputs but a different trace."""
         stored = _read_identity(folder)
-        if stored is None or not stored.complete or stored.trace_sha256 == self.trace_sha256:
+        if stored is None or not stored.is_complete or stored.trace_sha256 == self.trace_sha256:
             return False
         return msgspec.structs.replace(stored, trace_sha256=self.trace_sha256) == self
 
-    def differs(self, skipped_folders: Sequence[Path]) -> Differs | None:
+    def describe_difference(self, skipped_folders: Sequence[Path]) -> Differs | None:
         """Say how this run differs from the one in the last of these folders. None if there are no folders."""
         if not skipped_folders:
             return None
@@ -136,14 +137,14 @@ def _list_differences(stored: RunIdentity | None, run: RunIdentity) -> tuple[str
     stored_fields = msgspec.structs.asdict(stored.made_from)
     new_fields = msgspec.structs.asdict(run.made_from)
     names = [name for name, value in new_fields.items() if stored_fields[name] != value and name != "has_code"]
-    if stored.inputs != run.inputs:
+    if stored.input_digests != run.input_digests:
         names.append("inputs")
     # Every other change also changes the resolved scenario, so it is named only when it differs alone.
     if names != ["resolved_sha256"]:
         names = [name for name in names if name != "resolved_sha256"]
     if not names and stored.code != run.code:
         names.append("code")
-    if stored.complete != run.complete:
+    if stored.is_complete != run.is_complete:
         names.append("ended")
 
     if names:

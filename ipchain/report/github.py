@@ -15,7 +15,7 @@ if TYPE_CHECKING:  # `ipchain check` imports this module, and needs no checkers
     from ipchain.report.summary import Summary
 
 
-def is_github(environment: Mapping[str, str]) -> bool:
+def is_github_actions(environment: Mapping[str, str]) -> bool:
     """Return whether the process runs inside a GitHub Actions job."""
     return environment.get("GITHUB_ACTIONS", "").lower() == "true"
 

@@ -23,7 +23,7 @@ from msgspec import Struct
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.markdown import describe_expectations, format_verdict, list_answer_lines
 from ipchain.report.provenance import format_command_for_summary
-from ipchain.report.summary import CheckWord, Judged, Summary, shows_violation
+from ipchain.report.summary import CheckVerdictName, Judged, Summary, shows_violation
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.visible_text import escape_controls
 
@@ -45,16 +45,17 @@ _COUNT_PATHS: Final = {
 
 
 class JUnitCase(Struct, frozen=True, kw_only=True):
-    """One check of a run, or of a comparison's cell. `why` is shown unless it holds, and `output` if it does.
+    """One check of a run, or of a comparison's cell.
 
-    `is_needed` means that the check is required. An alert's message is `observed` alone, without the verdict.
+    If the check holds, the case shows `output`, and otherwise the explanation `why`. An alert's message is `observed`
+    alone, without the verdict.
     """
 
     id: str
     file: str
     line: int
-    verdict: CheckWord
-    is_needed: bool
+    verdict: CheckVerdictName
+    is_required: bool
     observed: str
     why: Sequence[str]
     output: str = ""
@@ -66,7 +67,7 @@ class JUnitSuite(Struct, frozen=True):
 
     summary: Summary
     file: str
-    took_us: int | None = None
+    wall_time_us: int | None = None
 
 
 def format_junit(suites: Iterable[JUnitSuite]) -> bytes:
@@ -88,7 +89,7 @@ def build_alert_case(alert: Alert, file: str, *details: str) -> JUnitCase:
         file=file,
         line=0,
         verdict="not-tested" if alert.is_error else "does-not-hold",
-        is_needed=alert.is_error,
+        is_required=alert.is_error,
         observed=alert.message,
         why=(alert.message, *details),
         is_alert=True,
@@ -148,10 +149,10 @@ def _build_case_element(suite_name: str, case: JUnitCase) -> Element:
     if case.line:
         element.set("line", str(case.line))
     if case.verdict != "holds":
-        tag, prefix = _OUTCOMES[case.is_needed, case.verdict]
+        tag, prefix = _OUTCOMES[case.is_required, case.verdict]
         message = case.observed if case.is_alert else f"{prefix}: {case.observed}"
         outcome = SubElement(element, tag, message=escape_controls(message))
-        if case.is_needed:
+        if case.is_required:
             outcome.set("type", case.verdict)
         outcome.text = "\n".join(escape_controls(line) for line in case.why if line)
     elif case.output:
@@ -179,7 +180,7 @@ def _build_run_suite(suite: JUnitSuite) -> Element:
         details = (properties.get("answer", ""), f"reproduce: {format_command_for_summary(summary, suite.file)}")
         cases.append(build_alert_case(alert, suite.file, *details))
     return build_suite_element(
-        f"{origin.scenario} [seed={origin.seed}]", properties, cases, _format_output(summary), suite.took_us
+        f"{origin.scenario} [seed={origin.seed}]", properties, cases, _format_output(summary), suite.wall_time_us
     )
 
 
@@ -200,7 +201,7 @@ def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
         file=suite.file,
         line=check.line,
         verdict=check.verdict,
-        is_needed=decides_verdict(check.severity, strict=suite.summary.strict) and not check.is_idle,
+        is_required=decides_verdict(check.severity, strict=suite.summary.strict) and not check.is_idle,
         observed=check.observed,
         why=tuple(_explain_check(check, suite)),
         output=_format_output(suite.summary) if shows_violation(check.kind, check.verdict) else "",

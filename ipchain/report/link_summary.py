@@ -6,7 +6,7 @@ from msgspec import Meta, Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.interop.layers import compute_interoperability_score
-from ipchain.metrics.packets import JOURNEY_STAGES, Direction, list_directions
+from ipchain.metrics.packets import JOURNEY_STAGES, LinkDirection, list_directions
 from ipchain.report.metric_summary import Measured
 
 
@@ -50,29 +50,33 @@ class LinkMeasured(Struct, frozen=True, kw_only=True):
 
 def measure_links(run: RunFacts) -> tuple[LinkMeasured, ...]:
     """Measure both directions of every link between ledgers. Empty if the scenario has no links."""
-    return tuple(map(_measure_direction, list_directions(run.scenario, run.journeys))) if run.scenario.links else ()
+    return (
+        tuple(map(_measure_direction, list_directions(run.scenario, run.packet_journeys))) if run.scenario.links else ()
+    )
 
 
-def _measure_direction(direction: Direction) -> LinkMeasured:
-    layer_score = compute_interoperability_score(direction.layers)
+def _measure_direction(direction: LinkDirection) -> LinkMeasured:
+    layer_score = compute_interoperability_score(direction.layer_counts)
     weakest_layer = None
-    if layer_score.link is not None and layer_score.weakest != 1:
-        weakest_layer = layer_score.link.value
+    if layer_score.weakest_layer is not None and layer_score.lowest_rate != 1:
+        weakest_layer = layer_score.weakest_layer.value
     return LinkMeasured(
         link=direction.link.id,
         sender=direction.sender.name,
         receiver=direction.receiver.name,
         sent=len(direction.journeys),
-        answered=sum(journey.taken_at is not None for journey in direction.journeys),
+        answered=sum(journey.received_at is not None for journey in direction.journeys),
         recognised=sum(journey.has_effect for journey in direction.journeys),
         layers=tuple(
             LayerPassed(layer=counts.layer.value, reached=counts.reached, passed=counts.passed)
-            for counts in direction.layers
+            for counts in direction.layer_counts
         ),
         weakest_layer=weakest_layer,
-        crossing_us={part: round(mean) for part, mean in zip(JOURNEY_STAGES, direction.mean_parts_us, strict=False)},
-        fewest_to_lie=direction.fewest_to_lie,
-        fewest_to_stop=direction.fewest_to_stop,
+        crossing_us={
+            part: round(mean) for part, mean in zip(JOURNEY_STAGES, direction.mean_stage_durations_us, strict=False)
+        },
+        fewest_to_lie=direction.min_offices_to_forge,
+        fewest_to_stop=direction.min_offices_to_halt,
         proof=direction.link.proof,
         legal_gap=sum(journey.is_legal_gap for journey in direction.journeys),
     )

@@ -12,20 +12,20 @@ from ipchain.answers.model import Answer, StepLine, join_sentences
 from ipchain.report.document.blocks import (
     AuthorText,
     Block,
-    Bullets,
+    BulletList,
     Code,
-    Command,
     Content,
     Details,
     Heading,
-    Lines,
     Paragraph,
+    SentenceLines,
+    ShellCommand,
     Strong,
     Table,
     Verbatim,
 )
 from ipchain.report.document.markdown import render_markdown
-from ipchain.report.measures import MeasureLine, name_topic
+from ipchain.report.measures import MeasureLine, get_topic_label
 from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import (
     SIMULATED_NOTE,
@@ -33,9 +33,9 @@ from ipchain.report.summary import (
     Judged,
     Measured,
     PlayedLive,
+    RunVerdictName,
     StepTaken,
     Summary,
-    VerdictWord,
 )
 from ipchain.report.timeline.layout import format_for_markdown
 from ipchain.sentences.amounts import format_count
@@ -50,7 +50,7 @@ from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
 
-VERDICT_LABELS: Final[dict[VerdictWord, str]] = {
+VERDICT_LABELS: Final[dict[RunVerdictName, str]] = {
     "holds": "HOLDS",
     "does-not-hold": "DOES NOT HOLD",
     "not-tested": "NOT TESTED",
@@ -118,7 +118,7 @@ def describe_lateness(live: PlayedLive) -> str:
 
 
 def format_verdict(summary: Summary) -> str:
-    """Return the verdict in capitals, or SPLIT, BROKEN or STALLED if it would hide that the register failed."""
+    """Return the verdict in capitals, or SPLIT, BROKEN or STALLED if the verdict would hide a failed register."""
     if summary.has_failed and summary.verdict != "does-not-hold":
         return "BROKEN" if summary.answer is None else summary.answer.register.upper()
     return VERDICT_LABELS[summary.verdict]
@@ -137,10 +137,10 @@ def list_opening_lines(answer: Answer, language: Language = ENGLISH) -> Iterator
     A failure of the register and each question with its reply count as answers. The lines that explain one follow it.
     """
     layout = lay_out_answer(answer)
-    if layout.opening:
-        yield True, join_sentences(layout.opening, language)
-    if layout.law is not None:
-        yield False, _format_labelled(answer_clause("label-law").stored(), (layout.law,), language)
+    if layout.failure_texts:
+        yield True, join_sentences(layout.failure_texts, language)
+    if layout.legal_ground is not None:
+        yield False, _format_labelled(answer_clause("label-law").localize(), (layout.legal_ground,), language)
     for question in layout.questions:
         yield True, join_sentences((question.question, *question.answer), language)
         yield from ((False, _format_labelled(label, texts, language)) for label, texts in question.lines())
@@ -190,8 +190,8 @@ def describe_failure_counts(states: Mapping[str, int], total: int, language: Lan
 def describe_check_counts(summary: Summary) -> str:
     """Count the checks that hold, as in `8 of 9 expectations hold`, and name the guarantees that broke."""
     counts = _count_holding_checks(summary)
-    if summary.broken:
-        return counts + "; " + english("broke", checks=", ".join(map(escape_controls, summary.broken)))
+    if summary.broken_guarantee_ids:
+        return counts + "; " + english("broke", checks=", ".join(map(escape_controls, summary.broken_guarantee_ids)))
 
     failed_ids = [check.id for check in summary.checks if check.built_in and check.verdict == "does-not-hold"]
     if failed_ids:
@@ -224,19 +224,19 @@ def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterat
         if summary.timeline is not None:
             yield from format_for_markdown(summary.timeline, language)
         yield from _format_grounds(answer, language)
-        yield Bullets([_format_measure(line, language) for line in summary.measures])
+        yield BulletList([_format_measure(line, language) for line in summary.measures])
 
     verdict_line = (Strong(format_verdict(summary)), f" · {describe_expectations(summary, language)}.")
-    yield Lines([verdict_line, *map(Verbatim, _list_remarks(summary))])
-    yield Lines([Verbatim(text) for text in (_describe_setup(summary), summary.promise, *summary.cautions)])
+    yield SentenceLines([verdict_line, *map(Verbatim, _list_remarks(summary))])
+    yield SentenceLines([Verbatim(text) for text in (_describe_setup(summary), summary.promise, *summary.cautions)])
     yield Paragraph(AuthorText(translate_text(summary.description, language)))
     yield from _build_tables(summary, language)
 
     origin = summary.made_from
     yield Heading("How to reproduce this run", level=2)
-    yield Command(format_command_for_summary(summary, file))
+    yield ShellCommand(format_command_for_summary(summary, file))
     trace = [("trace ", Code(summary.trace_sha256))] if summary.trace_sha256 else []
-    yield Bullets([f"ipchain {origin.ipchain}", *trace, ("scenario file ", Code(origin.scenario_sha256))])
+    yield BulletList([f"ipchain {origin.ipchain}", *trace, ("scenario file ", Code(origin.scenario_sha256))])
 
 
 def _describe_setup(summary: Summary) -> str:
@@ -266,20 +266,20 @@ def _build_tables(summary: Summary, language: Language) -> Iterator[Block]:
 def _format_grounds(answer: Answer, language: Language) -> Iterator[Block]:
     """Format the grounds and causes of each answer, then the remarks. With several questions, each is repeated."""
     layout = lay_out_answer(answer)
-    if layout.law is not None:
-        yield Paragraph(_format_labelled(answer_clause("label-law").stored(), (layout.law,), language))
+    if layout.legal_ground is not None:
+        yield Paragraph(_format_labelled(answer_clause("label-law").localize(), (layout.legal_ground,), language))
     for question in layout.questions:
         wording = Paragraph(question.question.in_language(language))
         if len(layout.questions) > 1 and question.lines():
             yield wording
         yield from (Paragraph(_format_labelled(label, texts, language)) for label, texts in question.lines())
         if further := [ground.in_language(language) for ground in question.further]:
-            yield Details(Verbatim(question.fold().in_language(language)), (wording, Bullets(further)))
+            yield Details(Verbatim(question.fold().in_language(language)), (wording, BulletList(further)))
     yield from (Paragraph(remark.in_language(language)) for remark in (*answer.left_out, *layout.remarks))
 
 
 def _format_measure(line: MeasureLine, language: Language) -> str:
-    return answer_clause("labelled", label=name_topic(line.topic), text=line.text).text(language)
+    return answer_clause("labelled", label=get_topic_label(line.topic), text=line.text).text(language)
 
 
 def _list_remarks(summary: Summary) -> Iterator[str]:
@@ -345,7 +345,7 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
     failures = describe_failed_registers(summaries, language)
     note = summaries[0].note if summaries else SIMULATED_NOTE
     yield Heading("Scenarios", level=1)
-    yield Lines((failures and Strong(failures), f"{holding_count} of {len(runs)} runs hold.", Verbatim(note)))
+    yield SentenceLines((failures and Strong(failures), f"{holding_count} of {len(runs)} runs hold.", Verbatim(note)))
 
     rows = [
         (

@@ -37,27 +37,27 @@ def describe_measures(run: RunFacts) -> tuple[MeasureLine, ...]:
     return (
         *_describe_each_ledger(run, "consensus", _describe_consensus),
         *_describe_each_ledger(run, "interoperability", _describe_interoperability),
-        *([MeasureLine("interoperability", _describe_links(run).stored())] if run.parts else []),
+        *([MeasureLine("interoperability", _describe_links(run).localize())] if run.ledgers else []),
         *_describe_each_ledger(run, "governance", _describe_governance),
     )
 
 
-def name_topic(topic: Topic) -> Sentence:
-    """Return the label of a line."""
+def get_topic_label(topic: Topic) -> Sentence:
+    """Return the label for this topic's line of metrics."""
     return say(topic)
 
 
 def _describe_each_ledger(run: RunFacts, topic: Topic, describe: Callable[[RunFacts], Sentence]) -> list[MeasureLine]:
-    if not run.parts:
-        return [MeasureLine(topic, describe(run).stored())]
-    clauses = (say("on-ledger", ledger=name, clause=describe(ledger)) for name, ledger in run.parts.items())
-    return [MeasureLine(topic, clause.stored()) for clause in clauses]
+    if not run.ledgers:
+        return [MeasureLine(topic, describe(run).localize())]
+    clauses = (say("on-ledger", ledger=name, clause=describe(ledger)) for name, ledger in run.ledgers.items())
+    return [MeasureLine(topic, clause.localize()) for clause in clauses]
 
 
 def _join_metrics(clauses: Sequence[Sentence]) -> Sentence:
     """Join the clauses. The metrics that were not measured share the last one."""
     measured = [clause for clause in clauses if clause.key != "not-measured"]
-    missing = tuple(clause.facts["metric"] for clause in clauses if clause.key == "not-measured")
+    missing = tuple(clause.arguments["metric"] for clause in clauses if clause.key == "not-measured")
     return join_clauses((*measured, say("several-not-measured", metrics=missing) if missing else None))
 
 
@@ -148,7 +148,7 @@ def _describe_majority(electorate: Electorate, chamber: Chamber, names: RunNames
         quota = chamber.quota if own_quota else electorate.rule.quota
         return say("more-than-cast" if more_than else "of-cast", quota=str(quota))
     is_weighted = any(weight != 1 for _, weight in chamber.weights)
-    needed = electorate.needed(chamber, chamber.total)
+    needed = electorate.count_needed_votes(chamber, chamber.total)
     return say("weighted-votes" if is_weighted else "votes", needed=Count(needed), total=Count(chamber.total))
 
 
@@ -173,4 +173,4 @@ def _find_blockers(turns: Sequence[Electorate]) -> tuple[int, frozenset[OfficeId
     """Return the size of the smallest blocking coalition in any turn, and the offices that can block alone."""
     games = [build_blocking_game(electorate) for electorate in turns]
     veto_players = frozenset(office for game in games for office in game.veto_players)
-    return min(game.fewest_to_block for game in games), veto_players
+    return min(game.smallest_blocking_size for game in games), veto_players

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.constitution import KINDS, Constitution, build_electorate
-from ipchain.governance.power import compute_power_over_turns, mean_shapley_shubik
-from ipchain.metrics.entries import Entries
+from ipchain.governance.power import compute_mean_shapley_shubik, compute_power_over_turns
+from ipchain.metrics.entries import FinalEntries
 from ipchain.metrics.leadership import Leadership
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.report.costs import tabulate_office_payments
@@ -49,14 +49,14 @@ _OFFICE_COLUMNS = (
 
 def build_series_table(run: RunFacts) -> Table:
     """Build a table with a row for each office and each second that was simulated, wholly or in part."""
-    entries = run.apply_fold(Entries())
+    entries = run.apply_fold(FinalEntries())
     submission_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
     decision_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
-    for now, request in run.events(Requested):
+    for now, request in run.list_events(Requested):
         if request.verb not in VERBS_WITHOUT_ENTRY:
             submission_times.setdefault(request.office, []).append(now)
-            if (request.office, request.request) in run.at_home:
-                insort(decision_times[request.office], run.at_home[request.office, request.request][0])
+            if (request.office, request.request) in run.executions_at_signer:
+                insort(decision_times[request.office], run.executions_at_signer[request.office, request.request][0])
     message_counts = Counter[tuple[OfficeId, int]]()
     for now, event in run.trace:
         if type(event) is Sent:
@@ -65,11 +65,11 @@ def build_series_table(run: RunFacts) -> Table:
     def build_row(office: OfficeId, second: int) -> tuple[Value, ...]:
         start_us = second * SECOND
         end_us = start_us + SECOND
-        commit_times = entries.moments(office)
+        commit_times = entries.get_final_times(office)
         submitted_by_end = bisect_left(submission_times[office], end_us)
         committed_by_end = bisect_left(commit_times, end_us)
 
-        lag = max(0, bisect_left(entries.anywhere, end_us) - committed_by_end)
+        lag = max(0, bisect_left(entries.first_final_times, end_us) - committed_by_end)
         backlog = submitted_by_end - bisect_left(decision_times[office], end_us)
         submitted = submitted_by_end - bisect_left(submission_times[office], start_us)
         committed = committed_by_end - bisect_left(commit_times, start_us)
@@ -84,7 +84,7 @@ def build_series_table(run: RunFacts) -> Table:
 def _list_simulated_seconds(run: RunFacts) -> Iterator[int]:
     """Yield the seconds of the run, except those that lie wholly within a skipped idle period."""
     next_second = 0
-    for now, skip in run.events(QuietSkipped):
+    for now, skip in run.list_events(QuietSkipped):
         yield from range(next_second, now // SECOND + 1)
         next_second = max(now // SECOND + 1, skip.until // SECOND)
     yield from range(next_second, run.end_us // SECOND + 1)
@@ -92,24 +92,24 @@ def _list_simulated_seconds(run: RunFacts) -> Iterator[int]:
 
 def build_offices_table(run: RunFacts) -> Table:
     """Build a table with a row for each office: its votes and power, its activity, its faults and its costs."""
-    entries = run.apply_fold(Entries())
+    entries = run.apply_fold(FinalEntries())
     power = _compute_voting_power(run.scenario.governance.constitution)
     costs = tabulate_office_payments(run.result)
-    requests = Counter(event.office for _, event in run.events(Requested))
+    requests = Counter(event.office for _, event in run.list_events(Requested))
     stops = Counter(event.office for _, event in run.trace.only(OfficeStopped) if type(event) is OfficeStopped)
     faults = Counter(office for fault in run.faults for office in fault.targets)
-    equivocations = Counter(event.against for _, event in run.events(Contradicted))
+    equivocations = Counter(event.against for _, event in run.list_events(Contradicted))
     rows: tuple[tuple[Value, ...], ...] = tuple(
         (
             code,
             office.name,
             *power.get(code, (0, 0.0)),  # an office that is no member at the start has no vote
-            len(entries.moments(code)),
+            len(entries.get_final_times(code)),
             requests[code],
             stops[code],
             faults[code],
             equivocations[code],
-            run.led_us[code],
+            run.time_as_leader_us[code],
             *map(costs[code].get, OFFICE_COST_METRICS),
         )
         for code, office in run.profiles.items()
@@ -120,7 +120,7 @@ def build_offices_table(run: RunFacts) -> Table:
 def _is_leader(leadership: Leadership, office: OfficeId, moment: Micros) -> bool:
     return any(
         reign.office == office and reign.since <= moment and (reign.until is None or moment < reign.until)
-        for reign in leadership.reigns
+        for reign in leadership.tenures
     )
 
 
@@ -130,7 +130,7 @@ def _compute_voting_power(constitution: Constitution) -> dict[OfficeId, tuple[in
     kind = next((kind for kind in KINDS if kind not in kinds_with_own_rule), next(iter(KINDS)))
     powers = compute_power_over_turns(constitution, kind)
     votes = dict(count_votes(constitution))
-    return {office: (votes.get(office, 0), float(share)) for office, share in mean_shapley_shubik(powers)}
+    return {office: (votes.get(office, 0), float(share)) for office, share in compute_mean_shapley_shubik(powers)}
 
 
 def count_votes(constitution: Constitution) -> Iterator[tuple[OfficeId, int]]:

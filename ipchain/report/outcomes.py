@@ -20,7 +20,7 @@ class _Outcome(NamedTuple):
     name: str
     value: str
     is_built_in: bool = False
-    is_idle: bool = False
+    had_nothing_to_check: bool = False
     """True for a built-in check that found nothing to check."""
 
 
@@ -64,7 +64,7 @@ def encode_cell_verdicts(summary: ComparisonSummary) -> str:
 
 def _is_equivalent(before: _Outcome, after: _Outcome) -> bool:
     return before.value == after.value or all(
-        outcome.is_idle or outcome.value == "holds" for outcome in (before, after)
+        outcome.had_nothing_to_check or outcome.value == "holds" for outcome in (before, after)
     )
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from typing import Final, NamedTuple, TextIO, TypeVar
 
-from ipchain.experiment.runner import Observer, Progress
+from ipchain.experiment.runner import Progress, RunObserver
 from ipchain.names import MINUTE, SECOND, Micros
 from ipchain.scenario.checking.estimate import format_rough_time
 from ipchain.sentences.amounts import format_count
@@ -85,7 +85,7 @@ class RunDisplay(NamedTuple):
     """The callbacks that display one run. Only the display of a live run observes events."""
 
     on_progress: OnProgress
-    observer: Observer | None = None
+    observer: RunObserver | None = None
 
 
 def ignore_progress(_progress: Progress) -> None:

@@ -33,7 +33,7 @@ class Invocation(Struct, frozen=True):
 
     command: tuple[str, ...]
     began_at: datetime
-    took_us: int
+    wall_time_us: int
 
 
 class Stopwatch:
@@ -43,7 +43,7 @@ class Stopwatch:
         self._began_at = datetime.now(UTC)
         self._began_ns = monotonic_ns()
 
-    def invocation(self, *command: str) -> Invocation:
+    def build_invocation(self, *command: str) -> Invocation:
         """Describe the invocation of this command, with the time that it has taken so far."""
         elapsed_us = (monotonic_ns() - self._began_ns) // 1000
         return Invocation(command, self._began_at, elapsed_us)
@@ -111,7 +111,7 @@ def encode_provenance(
         trace_sha256=trace_sha256,
         reproducible=bool(trace_sha256),
         began_at=invocation.began_at.astimezone(UTC).isoformat(timespec="seconds"),
-        took_us=invocation.took_us,
+        took_us=invocation.wall_time_us,
         files_sha256=dict(files_sha256),
     )
     return encode_json_file(record)

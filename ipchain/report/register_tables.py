@@ -6,8 +6,8 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.report.tables import Column, Table, Value
-from ipchain.rights.accounts import Account
-from ipchain.rights.extracts import Earlier, Extract
+from ipchain.rights.accounts import DutyAccount
+from ipchain.rights.extracts import ReferencedFiling, RegisterExtract
 
 _KEY_COLUMNS: Final = (
     Column("office", "text", "whose register it is"),
@@ -79,13 +79,13 @@ PartyNames = Mapping[str, str]
 """Names by party id, for the parties whose name differs from their id."""
 
 
-def build_rights_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
+def build_rights_table(extracts: Sequence[RegisterExtract], names: PartyNames) -> Table:
     """Build a table with one row for each right in each register that holds it."""
     rows = tuple(_build_right_row(extract, names) for extract in extracts)
     return Table("rights", "right x register", _RIGHT_COLUMNS, rows)
 
 
-def _build_right_row(extract: Extract, names: PartyNames) -> tuple[Value, ...]:
+def _build_right_row(extract: RegisterExtract, names: PartyNames) -> tuple[Value, ...]:
     owners = "; ".join(names.get(party, party) for party, _, _ in extract.owners)
     shares = "; ".join(str(Fraction(numerator, denominator)) for _, numerator, denominator in extract.owners)
     priority_date = extract.priority.filed_on if extract.priority else None
@@ -95,7 +95,7 @@ def _build_right_row(extract: Extract, names: PartyNames) -> tuple[Value, ...]:
         extract.kind,
         extract.number,
         extract.state,
-        _format_date(extract.since),
+        _format_date(extract.state_since),
         extract.words,
         _join_with_spaces(extract.classes),
         owners,
@@ -114,7 +114,7 @@ def _build_right_row(extract: Extract, names: PartyNames) -> tuple[Value, ...]:
     )
 
 
-def build_licences_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
+def build_licences_table(extracts: Sequence[RegisterExtract], names: PartyNames) -> Table:
     """Build a table with one row for each licence, even if ended, in each register that has it or that it covers."""
     rows = tuple(
         (
@@ -127,10 +127,10 @@ def build_licences_table(extracts: Sequence[Extract], names: PartyNames) -> Tabl
             licence.exclusive,
             _join_with_spaces(licence.territory),
             _join_with_spaces(licence.goods),
-            _format_date(licence.begins),
+            _format_date(licence.begins_on),
             _format_date(licence.until),
             _format_date(ended_on),
-            licence.parent or None,
+            licence.parent_number or None,
         )
         for extract in extracts
         for licence, ended_on in extract.licences
@@ -138,7 +138,7 @@ def build_licences_table(extracts: Sequence[Extract], names: PartyNames) -> Tabl
     return Table("licences", "licence x register", _LICENCE_COLUMNS, rows)
 
 
-def build_interests_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
+def build_interests_table(extracts: Sequence[RegisterExtract], names: PartyNames) -> Table:
     """Build a table with one row for each pledge, seizure and insolvency that is in force."""
     rows = tuple(
         (
@@ -157,7 +157,7 @@ def build_interests_table(extracts: Sequence[Extract], names: PartyNames) -> Tab
     return Table("interests", "pledge, seizure or insolvency", _INTEREST_COLUMNS, rows)
 
 
-def build_duties_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
+def build_duties_table(extracts: Sequence[RegisterExtract], names: PartyNames) -> Table:
     """Build a table with one row for each creditor of each duty that a register tracks."""
     rows: list[tuple[Value, ...]] = []
     for extract in extracts:
@@ -166,7 +166,7 @@ def build_duties_table(extracts: Sequence[Extract], names: PartyNames) -> Table:
     return Table("duties", "duty x creditor", _DUTY_COLUMNS, tuple(rows))
 
 
-def _build_duty_row(account: Account, creditor: str, owed: int | None, names: PartyNames) -> tuple[Value, ...]:
+def _build_duty_row(account: DutyAccount, creditor: str, owed: int | None, names: PartyNames) -> tuple[Value, ...]:
     return (
         account.office,
         account.right,
@@ -197,5 +197,5 @@ def _join_with_spaces(values: Sequence[object]) -> str:
     return " ".join(map(str, values))
 
 
-def _format_earlier_filing(filing: Earlier | None) -> str:
+def _format_earlier_filing(filing: ReferencedFiling | None) -> str:
     return f"{filing.office} {filing.number}" if filing else ""

@@ -12,9 +12,9 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
-from ipchain.governance.fit import Fit
+from ipchain.governance.fit import ConstitutionFit
 from ipchain.metrics.following import build_fit_matrix
-from ipchain.metrics.identities import Identities
+from ipchain.metrics.identities import IdentityMetrics
 from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.identities import Enrol
 
@@ -95,20 +95,24 @@ def measure_fits(result: Result) -> tuple[FitMeasured, ...]:
             test=cell.test,
             at_start=_convert_fit(cell.at_start),
             at_end=_convert_fit(cell.at_end),
-            sender_quota=_format_quota(cell.remedies.raised if cell.remedies else None),
-            receiver_quota=_format_quota(cell.remedies.lowered if cell.remedies else None),
-            asked=cell.asked,
-            followed=cell.followed,
+            sender_quota=_format_quota(cell.remedies.raised_sender_quota if cell.remedies else None),
+            receiver_quota=_format_quota(cell.remedies.lowered_receiver_quota if cell.remedies else None),
+            asked=cell.received_count,
+            followed=cell.followed_count,
         )
         for cell in build_fit_matrix(result.scenario, result.trace.compact)
     )
 
 
-def _convert_fit(fit: Fit | None) -> FitCounted | None:
+def _convert_fit(fit: ConstitutionFit | None) -> FitCounted | None:
     if fit is None:
         return None
     return FitCounted(
-        members=fit.members, needed=fit.needed, fewest=fit.fewest, winning=str(fit.winning), followed=str(fit.followed)
+        members=fit.member_count,
+        needed=fit.required_yes_count,
+        fewest=fit.smallest_winning_size,
+        winning=str(fit.winning_count),
+        followed=str(fit.followed_count),
     )
 
 
@@ -125,15 +129,15 @@ def measure_registry(result: Result) -> RegistryMeasured | None:
     scenario = result.scenario
     if not (scenario.ledgers and scenario.registry):
         return None
-    identities = Identities(scenario, result.trace.compact)
+    identities = IdentityMetrics(scenario, result.trace.compact)
     prefix = f"did:ipchain:{scenario.registry}"
     offices = next(ledger.offices for ledger in scenario.ledgers if ledger.name == scenario.registry)
     revocations = tuple(
         KeyRevoked(
             office=revocation.office,
-            at_us=revocation.at,
-            entries_after_us=_compute_delays(revocation.at, revocation.for_entries),
-            proofs_after_us=_compute_delays(revocation.at, revocation.for_proofs),
+            at_us=revocation.revoked_at,
+            entries_after_us=_compute_delays(revocation.revoked_at, revocation.entry_cutoffs),
+            proofs_after_us=_compute_delays(revocation.revoked_at, revocation.proof_cutoffs),
         )
         for revocation in identities.revocations.values()
     )
@@ -145,18 +149,18 @@ def measure_registry(result: Result) -> RegistryMeasured | None:
             party=step.act.party,
             identifiers={
                 ledger: f"{prefix}:holder-{enrolments[step.id].holder}" if step.id in enrolments else None
-                for ledger, enrolments in identities.named.items()
+                for ledger, enrolments in identities.holder_identifiers.items()
             },
         )
         for step in scenario.steps
-        if isinstance(step.act, Enrol) and step.id in identities.named[scenario.registry]
+        if isinstance(step.act, Enrol) and step.id in identities.holder_identifiers[scenario.registry]
     )
     return RegistryMeasured(
         ledger=scenario.registry,
         offices={office: f"{prefix}:{office}" for office in offices},
         revocations=revocations,
         holders=holders,
-        pairs_joined=identities.pairs.joined,
-        pairs_true=identities.pairs.true,
-        pairs_right=identities.pairs.right,
+        pairs_joined=identities.linkage_pairs.joined_count,
+        pairs_true=identities.linkage_pairs.true_count,
+        pairs_right=identities.linkage_pairs.correct_count,
     )

@@ -53,13 +53,13 @@ class ResultFolder:
         try:
             return decode(content)
         except _DECODING_ERRORS as error:
-            raise self.invalid(file, str(error)) from error
+            raise self.build_invalid_file_error(file, str(error)) from error
 
-    def invalid(self, file: str, problem: str) -> DamagedRun:
+    def build_invalid_file_error(self, file: str, problem: str) -> DamagedRun:
         """Build the error for a file that has the right checksum but cannot be used."""
         return DamagedRun(f"{self.path / file} is damaged, or of another version of ipchain: {problem}; {RERUN_ADVICE}")
 
-    def inputs(self) -> tuple[tuple[str, bytes], ...]:
+    def read_inputs(self) -> tuple[tuple[str, bytes], ...]:
         """Read and verify the copies of the files that the stored scenario refers to. Return names and contents.
 
         The first release did not store them, so files that the user added are accepted without a checksum.
@@ -75,7 +75,7 @@ class ResultFolder:
                 raise DamagedRun(f"{self.path / name} was changed or removed after the run")
         return tuple((name.removeprefix(INPUTS), content) for name, content in inputs.items())
 
-    def stored_registers(self) -> bytes:
+    def read_stored_registers(self) -> bytes:
         """Read and validate the parsed records of the register files. Empty without holdings, and before 0.4.0."""
         if PARSED_REGISTERS not in self.checksums.files_sha256:
             return b""
@@ -89,9 +89,9 @@ class ResultFolder:
     @cached_property
     def checksums(self) -> Checksums:
         """The digests of the files, and of the code that wrote them."""
-        return self.provenance(Checksums)
+        return self.read_provenance(Checksums)
 
-    def provenance(self, kind: type[Decoded]) -> Decoded:
+    def read_provenance(self, kind: type[Decoded]) -> Decoded:
         """Decode `provenance.json` as this type. It is the only file without a checksum."""
         if not (self.path / PROVENANCE).exists():
             raise DamagedRun(f"{self.path} has no {PROVENANCE}, so its files cannot be verified")

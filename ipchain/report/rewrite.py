@@ -28,7 +28,7 @@ DEFAULT_READER: Final[Reader] = "member"
 _PageData = ComparisonPageData | ledgers.LedgersData | RunData
 
 
-def write_page_again(path: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
+def regenerate_report(path: Path, language: Language | None, reader: Reader, into: Path | None) -> Path:
     """Write the report of the folder `path`, and return the report's path. `language` defaults to the original's.
 
     For a run with several ledgers, each ledger's report is written too. If `into` names another destination, only the
@@ -69,7 +69,7 @@ def write_page_again(path: Path, language: Language | None, reader: Reader, into
             # Failing on the data of a run that this code wrote is a bug. Other data may be invalid.
             if data_file == FILE and folder.checksums.code_sha256 == code_sha256():
                 raise
-            raise folder.invalid(data_file, "its contents are invalid") from error
+            raise folder.build_invalid_file_error(data_file, "its contents are invalid") from error
         with translate_os_errors(destination, "another file with --output"):
             if data_file == ledgers.FILE:
                 destination.parent.mkdir(parents=True, exist_ok=True)

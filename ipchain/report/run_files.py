@@ -32,7 +32,7 @@ from ipchain.report.folder import (
     PARSED_REGISTERS,
     SUMMARY,
     FolderContents,
-    PlaceTaken,
+    FolderNameTaken,
     WriteOutcome,
     write_folder,
 )
@@ -145,21 +145,21 @@ def write_run_folder(
     resolved_yaml = dump_resolved_yaml(result.scenario).encode()
     origin = collect_run_inputs(result, resolved_yaml)
     inputs = {INPUTS + name: hashlib.sha256(raw).hexdigest() for name, raw in list_files_to_store(result.scenario)}
-    identity = RunIdentity(origin, result.digest, result.complete, code_sha256(), inputs)
+    identity = RunIdentity(origin, result.digest, result.is_complete, code_sha256(), inputs)
 
     run = RunFacts(result)
     causes = causes or find_all_causes(run)
     while True:
-        target = choose_folder(runs, result.scenario.name, result.seed, identity.replaces)
-        differs = identity.differs(target.passed)
-        contradicts_earlier_run = any(map(identity.contradicts, target.passed))
+        target = choose_folder(runs, result.scenario.name, result.seed, identity.may_replace)
+        differs = identity.describe_difference(target.skipped_folders)
+        contradicts_earlier_run = any(map(identity.contradicts, target.skipped_folders))
         summary = summarise(result, origin, differs, run, causes)
         pages, diagram, page_error = _try_render_pages(run, summary, language)
         needs_trace = keep_trace or page_error is not None
         files = _list_run_files(result, summary, resolved_yaml, pages, language, keep_trace=needs_trace)
         try:
             outcome = write_folder(target, append_provenance(files, invocation, result.scenario, result.digest))
-        except PlaceTaken:
+        except FolderNameTaken:
             continue  # another process took the folder's name
 
         if page_error is not None:
@@ -179,7 +179,7 @@ def _try_render_pages(
     """Return the pages and their data by file name, the diagram of a violation, and the error if rendering failed."""
     try:
         diagram = explain_violation(run.result)
-        render = _render_several_ledgers if run.parts else _render_single_ledger
+        render = _render_several_ledgers if run.ledgers else _render_single_ledger
         return render(run, summary, language, diagram), diagram, None
     except Exception as error:  # noqa: BLE001 - the caller raises it once the other files are saved
         return {}, None, error
@@ -200,7 +200,7 @@ def _render_several_ledgers(
 
     data = ledgers.collect_ledgers_data(run, summary, language, diagram)
     pages = {PAGE: render_ledgers_page(data, language), ledgers.FILE: ledgers.encode_ledgers_data(data)}
-    for name, ledger_run in run.parts.items():
+    for name, ledger_run in run.ledgers.items():
         ledger_summary = summarise(ledger_run.result, summary.made_from, None, ledger_run)
         ledger_diagram = diagram if diagram and diagram.ledger == name else None
         files = _render_single_ledger(ledger_run, ledger_summary, language, ledger_diagram)

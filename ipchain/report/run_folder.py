@@ -38,16 +38,15 @@ EVENTS: Final = "data/events.jsonl"
 
 @dataclass(frozen=True, slots=True)
 class SavedRun:
-    """A stored run.
+    """A stored run. `timed_events` are its events with their times, or None if they were not kept.
 
-    `records` are its events with their times, or None if they were not kept. In a run with several ledgers, `parts` has
-    the run of each by ledger name.
+    `runs_by_ledger` is filled only in a run with several ledgers.
     """
 
     summary: Summary
     scenario: Scenario
-    records: Sequence[tuple[Micros, Event]] | None
-    parts: Mapping[str, "SavedRun"] = field(default_factory=dict)
+    timed_events: Sequence[tuple[Micros, Event]] | None
+    runs_by_ledger: Mapping[str, "SavedRun"] = field(default_factory=dict)
 
 
 def read_run(folder: Path, *, reads_holdings: bool = True) -> SavedRun:
@@ -76,11 +75,11 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
         name,
         file,
         files.read(file, bytes),
-        files.inputs(),
+        files.read_inputs(),
         list_legacy_overrides(files),
         allow_large=True,
         reads_holdings=reads_holdings,
-        stored_registers=files.stored_registers() if reads_holdings else b"",
+        stored_registers=files.read_stored_registers() if reads_holdings else b"",
     )
     try:
         return load_as_recorded(text)
@@ -93,7 +92,7 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
 def list_legacy_overrides(files: ResultFolder) -> tuple[str, ...]:
     """List the overrides that make the register files of a run of version 0.1 or 0.2 parse as they did then."""
     text = files.read("scenario.resolved.yaml", bytes)
-    if b"holdings:" not in text or not files.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
+    if b"holdings:" not in text or not files.read_provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
         return ()
     return tuple(_find_legacy_overrides(parse_with_repairs(text, "stored", allow_large=True).tree, ""))
 
@@ -114,12 +113,12 @@ def load_scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...],
     """Load the stored scenario to run it again. Raises DamagedRun, and ScenarioError without --allow-code."""
     files = ResultFolder(folder)
     source = files.read("scenario.yaml", bytes)
-    provenance = files.provenance(Provenance)
+    provenance = files.read_provenance(Provenance)
 
     # Another build may have other defaults, so it gets the resolved file, which states them all.
     if provenance.code_sha256 == code_sha256():
-        text = ScenarioText(name, provenance.scenario_path, source, files.inputs(), overrides, allow_large=True)
-        text = replace(text, stored_registers=files.stored_registers())
+        text = ScenarioText(name, provenance.scenario_path, source, files.read_inputs(), overrides, allow_large=True)
+        text = replace(text, stored_registers=files.read_stored_registers())
         try:
             return load_cell(text, cell) if cell else load_text(text)
         except ScenarioError:

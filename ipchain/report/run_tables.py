@@ -160,20 +160,20 @@ def build_run_tables(summary: Summary, run: RunFacts | None) -> tuple[Table, ...
         build_decisions_table,
     )
     event_tables = [build_table_across_ledgers(build_table, run) for build_table in builders]
-    if run.parts:
+    if run.ledgers:
         event_tables.append(build_packets_table(run))
     register_tables = (
-        build_table(run.registers.extracts, run.registers.names) for build_table in REGISTER_TABLE_BUILDERS
+        build_table(run.registers.extracts, run.registers.party_names) for build_table in REGISTER_TABLE_BUILDERS
     )
     return build_runs_table(summary), *event_tables, build_expectations_table(summary), *register_tables
 
 
 def build_table_across_ledgers(build_table: Callable[[RunFacts], Table], run: RunFacts) -> Table:
     """Build a table with the rows of all ledgers of the run. The events table also has the events between ledgers."""
-    if not run.parts:
+    if not run.ledgers:
         return build_table(run)
     between_ledgers = {"": run} if build_table is build_events_table else {}
-    facts_by_ledger = between_ledgers | run.parts
+    facts_by_ledger = between_ledgers | run.ledgers
     return merge_ledger_tables({name: build_table(facts) for name, facts in facts_by_ledger.items()})
 
 
@@ -181,7 +181,7 @@ def build_packets_table(run: RunFacts) -> Table:
     """Build a table with one row for each packet between ledgers, in the order of sending."""
     links = {link.id: link for link in run.scenario.links}
     rows: list[tuple[Value, ...]] = []
-    for journey in run.journeys:
+    for journey in run.packet_journeys:
         packet = journey.sent
         rows.append(
             (
@@ -195,7 +195,7 @@ def build_packets_table(run: RunFacts) -> Table:
                 packet.from_office,
                 packet.to_office,
                 journey.sent_at,
-                journey.taken_at,
+                journey.received_at,
                 journey.settled_at,
                 journey.reason or journey.settled_as,
                 " ".join(journey.signers),
@@ -240,21 +240,21 @@ def build_runs_table(summary: Summary) -> Table:
 def build_requests_table(run: RunFacts) -> Table:
     """Build a table with one row for each request of a step or of background load, in the order of submission."""
     submitted: dict[tuple[OfficeId, str], tuple[Micros, Requested]] = {}
-    for now, event in run.events(Requested):
+    for now, event in run.list_events(Requested):
         submitted.setdefault((event.office, event.request), (now, event))
     ledger_requests = [key for key, (_, event) in submitted.items() if event.verb not in VERBS_WITHOUT_ENTRY]
-    timings = dict(zip(ledger_requests, run.timings, strict=True))
+    timings = dict(zip(ledger_requests, run.request_timings, strict=True))
 
     rows: list[tuple[Value, ...]] = []
     for key, (now, event) in submitted.items():
         result: tuple[Value, ...] = (None, None, "", "")
         if (timing := timings.get(key)) is not None:
-            _, entry = run.at_home.get(key, (None, None))
+            _, entry = run.executions_at_signer.get(key, (None, None))
             outcome_and_reason = (entry.outcome, entry.reason) if entry else ("", "")
-            result = (timing.decided, timing.everywhere, *outcome_and_reason)
-        elif (step := run.results.get(event.request)) is not None:
+            result = (timing.decided_at, timing.last_executed_at, *outcome_and_reason)
+        elif (step := run.step_results.get(event.request)) is not None:
             result = (step.decided_us, None, step.outcome, step.reason)
-        faults = " ".join(span.fault.id for span in run.faults if span.is_on(event.due))
+        faults = " ".join(span.fault.id for span in run.faults if span.is_active_at(event.due))
         rows.append((event.request, event.step, event.verb, event.right, event.office, event.due, now, *result, faults))
     return Table("requests", "request", _REQUEST_COLUMNS, tuple(rows))
 

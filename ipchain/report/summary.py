@@ -59,16 +59,16 @@ SIMULATED_NOTE: Final = "Simulated, no legal effect."
 TERRITORIAL_NOTE: Final = Section("ledgers")["territorial"]
 LIVE_NOTE: Final = "Live, not reproducible bit by bit; invented requests, no legal effect."
 
-CheckWord = Literal["holds", "does-not-hold", "not-tested"]
-VerdictWord = Literal[CheckWord, "nothing-to-judge"]
+CheckVerdictName = Literal["holds", "does-not-hold", "not-tested"]
+RunVerdictName = Literal[CheckVerdictName, "nothing-to-judge"]
 
-WORD_BY_FINDING: Final[dict[Finding, CheckWord]] = {
+CHECK_VERDICT_BY_FINDING: Final[dict[Finding, CheckVerdictName]] = {
     Finding.HOLDS: "holds",
     Finding.DOES_NOT_HOLD: "does-not-hold",
     Finding.NOT_TESTED: "not-tested",
 }
 
-_WORST_FIRST: Final[tuple[VerdictWord, ...]] = ("does-not-hold", "not-tested", "holds", "nothing-to-judge")
+_WORST_FIRST: Final[tuple[RunVerdictName, ...]] = ("does-not-hold", "not-tested", "holds", "nothing-to-judge")
 
 Hash = Annotated[str, Meta(description="SHA-256 in hexadecimal", pattern="^[0-9a-f]{64}$")]
 HashOrNone = Annotated[str, Meta(pattern="^([0-9a-f]{64})?$")]
@@ -107,7 +107,7 @@ INVARIANT_CHECK_KINDS: Final = frozenset({"always", "never"})
 """The kinds of check that fail when a guarantee is violated. A check of the kind `violates` holds in that case."""
 
 
-def shows_violation(kind: str, verdict: CheckWord) -> bool:
+def shows_violation(kind: str, verdict: CheckVerdictName) -> bool:
     """Return whether a check saw a guarantee violated, even if the overall verdict does not depend on it."""
     if kind == "violates":
         return verdict == "holds"
@@ -120,7 +120,7 @@ class Judged(Struct, frozen=True, kw_only=True):
     id: str
     kind: str
     severity: Literal["must", "should"]
-    verdict: CheckWord
+    verdict: CheckVerdictName
     required: Annotated[str, Meta(description="what must be, as a sentence")]
     observed: Annotated[str, Meta(description="what was, as a sentence")]
     checks: Annotated[int, Meta(description="how often the statement was evaluated")]
@@ -198,7 +198,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     fits: Annotated[tuple[FitMeasured, ...], Meta(description="how well the constitutions of the ledgers fit")] = ()
     registry: Annotated[RegistryMeasured | None, Meta(description="null without a registry of identities")] = None
     made_from: MadeFrom
-    verdict: VerdictWord
+    verdict: RunVerdictName
     strict: Annotated[bool, Meta(description="true when every 'should' was judged as a 'must'")]
     ended: Annotated[
         Literal["completed", "interrupted", "budget", "halted", "late"],
@@ -233,11 +233,11 @@ class Summary(Struct, frozen=True, kw_only=True):
     def has_failed(self) -> bool:
         """Whether the register split, violated a guarantee or stalled, whatever the verdict."""
         if self.answer is None:
-            return bool(self.broken)
+            return bool(self.broken_guarantee_ids)
         return self.answer.register != "whole"
 
     @property
-    def broken(self) -> tuple[str, ...]:
+    def broken_guarantee_ids(self) -> tuple[str, ...]:
         """The ids of the guarantees that were violated without failing the run."""
         if self.verdict == "does-not-hold":
             return ()
@@ -249,7 +249,7 @@ class Summaries(Struct, frozen=True, kw_only=True):
 
     schema: Literal["ipchain.summaries/1"]
     note: str
-    verdict: VerdictWord
+    verdict: RunVerdictName
     runs: tuple[Summary, ...]
 
 
@@ -310,7 +310,7 @@ def _summarise_ledger(result: Result) -> LedgerRun:
         offices=tuple(office.code for office in scenario.offices),
         model=scenario.consensus.name,
         governance=scenario.governance.model,
-        verdict=WORD_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
+        verdict=CHECK_VERDICT_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
         trace_sha256=result.digest,
         metrics=tuple(map(_summarise_metric, result.measurements)),
     )
@@ -325,7 +325,7 @@ def summarise(
     scenario = result.scenario
     ledger_scenarios = split_by_ledger(scenario)
     expectation_findings = [verdict.finding for verdict in result.verdicts if not verdict.built_in]
-    ledger_runs = run.parts.values() or (run,)
+    ledger_runs = run.ledgers.values() or (run,)
     lost_vote_messages = (
         notice
         for ledger in ledger_runs
@@ -347,7 +347,7 @@ def summarise(
         fits=measure_fits(result),
         registry=measure_registry(result),
         made_from=origin,
-        verdict=WORD_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
+        verdict=CHECK_VERDICT_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
         strict=result.strict,
         ended=result.ended,
         ended_at_us=result.ended_at_us,
@@ -358,7 +358,7 @@ def summarise(
         promise=describe_tolerance_by_ledger(scenario),
         cautions=(*_merge_cautions(ledger_scenarios), *map(str, describe_costs(result))),
         expectations=Counts(*(expectation_findings.count(finding) for finding in Finding)),
-        steps=tuple(_summarise_step(step, run.results[step.id]) for step in scenario.steps),
+        steps=tuple(_summarise_step(step, run.step_results[step.id]) for step in scenario.steps),
         checks=tuple(_summarise_check(verdict) for verdict in _sort_expectations_first(result.verdicts)),
         metrics=tuple(_summarise_metric(measurement) for measurement in result.measurements),
         messages=dict(sorted(result.trace.counts.items())),
@@ -369,7 +369,7 @@ def summarise(
         lost_votes=tuple(vote for ledger in ledger_runs for vote in ledger.lost_votes),
         notices=tuple(map(str, (*lost_vote_messages, *describe_skipped_time(skipped_us, result.ended_at_us)))),
         skipped_us=skipped_us,
-        timeline=build_timeline(run, draft.steps, answer.step),
+        timeline=build_timeline(run, draft.step_outcomes, answer.step),
         measures=describe_measures(run),
     )
 
@@ -385,7 +385,7 @@ def _sum_skipped_time(ledger: Result) -> Micros | None:
 def combine_summaries(runs: Sequence[Summary]) -> Summaries:
     """Combine several summaries into one document, whose verdict is the worst of theirs."""
     verdicts = {run.verdict for run in runs}
-    worst: VerdictWord = next((verdict for verdict in _WORST_FIRST if verdict in verdicts), "nothing-to-judge")
+    worst: RunVerdictName = next((verdict for verdict in _WORST_FIRST if verdict in verdicts), "nothing-to-judge")
     note = runs[0].note if runs else SIMULATED_NOTE
     return Summaries(schema=BATCH_FORMAT, note=note, verdict=worst, runs=tuple(runs))
 
@@ -409,7 +409,7 @@ def _summarise_check(verdict: Verdict) -> Judged:
         id=verdict.id,
         kind=verdict.kind,
         severity="must" if verdict.severity == "must" else "should",
-        verdict=WORD_BY_FINDING[verdict.finding],
+        verdict=CHECK_VERDICT_BY_FINDING[verdict.finding],
         required=str(verdict.required),
         observed=str(verdict.observed),
         checks=verdict.checks,

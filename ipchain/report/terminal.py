@@ -13,7 +13,7 @@ from ipchain.answers.model import Answer
 from ipchain.diagram.model import Diagram
 from ipchain.names import Micros
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.document.blocks import Block, Hanging, Paragraph, Span
+from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
 from ipchain.report.folder import PAGE, WriteOutcome
 from ipchain.report.markdown import (
@@ -26,8 +26,8 @@ from ipchain.report.markdown import (
     describe_run_mode,
     format_verdict,
 )
-from ipchain.report.measures import MeasureLine, name_topic
-from ipchain.report.summary import Judged, Summary, VerdictWord, shows_violation
+from ipchain.report.measures import MeasureLine, get_topic_label
+from ipchain.report.summary import Judged, RunVerdictName, Summary, shows_violation
 from ipchain.report.terminal_answer import (
     compute_id_width,
     format_answers,
@@ -36,7 +36,7 @@ from ipchain.report.terminal_answer import (
     format_remarks,
     format_steps,
 )
-from ipchain.report.timeline.condense import condense
+from ipchain.report.timeline.condense import condense_timeline
 from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal
 from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.model import Scenario
@@ -49,14 +49,14 @@ from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
 
-VERDICT_TONES: Final[dict[VerdictWord, Tone]] = {
+VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
     "holds": "good",
     "does-not-hold": "bad",
     "not-tested": "doubt",
     "nothing-to-judge": "doubt",
 }
 
-_SHORT_VERDICT_LABELS: Final[dict[VerdictWord, str]] = {**VERDICT_LABELS, "does-not-hold": "NOT HELD"}
+_SHORT_VERDICT_LABELS: Final[dict[RunVerdictName, str]] = {**VERDICT_LABELS, "does-not-hold": "NOT HELD"}
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _TOPIC_WIDTH: Final = len("Interoperability")
 _MAX_TIMELINE_ROWS: Final = 20
@@ -114,7 +114,7 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
 
     yield from _format_measures(summary.measures, run.language)
     if head:
-        yield Hanging("  ", Span(head.text, "faint"))
+        yield HangingLine("  ", StyledText(head.text, "faint"))
     yield _format_duration_and_cautions(run, verbose=verbose)
     yield from _format_closing_notes(run)
 
@@ -164,7 +164,7 @@ def format_quiet_run(run: PrintableRun) -> Iterator[Block]:
         yield Paragraph(f"  {warning.message}", "bad")
 
 
-def format_conclusion(runs: Sequence[PrintableRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
+def format_conclusion(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
     """Format the last lines of the output: the verdict and the exit code, then any failure of a register."""
     if len(runs) == 1:
         yield from _conclude_single_run(runs[0], exit_code)
@@ -183,7 +183,7 @@ def _conclude_single_run(run: PrintableRun, exit_code: int) -> Iterator[Block]:
         yield Paragraph(summary.answer.sentences[0].in_language(run.language), "bad")
 
 
-def _conclude_batch(runs: Sequence[PrintableRun], verdict: VerdictWord, exit_code: int) -> Iterator[Block]:
+def _conclude_batch(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
     summaries = [run.summary for run in runs]
     passed_count = sum(summary.verdict == "holds" for summary in summaries)
     register_failures = describe_failed_registers(summaries, runs[0].language)
@@ -199,7 +199,7 @@ def _conclude_batch(runs: Sequence[PrintableRun], verdict: VerdictWord, exit_cod
         yield build_labelled_line(f"{label:<16}", VERDICT_TONES[verdict], f"{tally}        exit {exit_code}")
 
 
-def _choose_batch_label(summaries: Sequence[Summary], verdict: VerdictWord) -> str:
+def _choose_batch_label(summaries: Sequence[Summary], verdict: RunVerdictName) -> str:
     """Choose the label of the overall verdict. Unless a check failed, the first failed register gives it."""
     if verdict == "does-not-hold":
         return VERDICT_LABELS[verdict]
@@ -220,7 +220,7 @@ def _end_section(blocks: Sequence[Block]) -> Sequence[Block]:
 def _format_timeline_and_grounds(summary: Summary, language: Language, *, verbose: int) -> Iterator[Block]:
     timeline = summary.timeline
     if timeline is not None and not verbose:
-        timeline = condense(timeline, _MAX_TIMELINE_ROWS)
+        timeline = condense_timeline(timeline, _MAX_TIMELINE_ROWS)
     if timeline:
         yield from format_for_terminal(timeline, language, more="" if verbose else english("more-rows"))
     yield from format_grounds(summary.answer, timeline, language, verbose=verbose)
@@ -258,7 +258,7 @@ def _format_failed_steps(timeline: Timeline | None, language: Language) -> Itera
     for row in timeline.rows:
         if row.kind == "step" and row.tone in ("refused", "open"):
             time = format_run_time(row.at_us)
-            yield format_labelled_text(time, Span(row.text.in_language(language), STEP_TONES[row.tone]))
+            yield format_labelled_text(time, StyledText(row.text.in_language(language), STEP_TONES[row.tone]))
 
 
 def _select_checks(summary: Summary, *, verbose: int) -> list[Judged]:
@@ -274,16 +274,16 @@ def _format_checks(checks: Sequence[Judged], *, verbose: int, explain_failures: 
     for check in checks:
         yield _format_check(check, id_width)
         if verbose or (explain_failures and check.verdict == "does-not-hold"):
-            yield Hanging(Span("              required: ", "faint"), Span(check.required, "faint"))
+            yield HangingLine(StyledText("              required: ", "faint"), StyledText(check.required, "faint"))
         if verbose > 1 and check.why:
-            yield Hanging(Span("              why: ", "faint"), Span(check.why, "faint"))
+            yield HangingLine(StyledText("              why: ", "faint"), StyledText(check.why, "faint"))
 
 
-def _format_check(check: Judged, id_width: int) -> Hanging:
+def _format_check(check: Judged, id_width: int) -> HangingLine:
     is_expected_violation = check.verdict == "holds" and shows_violation(check.kind, check.verdict)
     verdict_label = "BROKE" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
     tone = "bad" if is_expected_violation else VERDICT_TONES[check.verdict]
-    label = (Span(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.id):<{id_width}}  ")
+    label = (StyledText(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.id):<{id_width}}  ")
 
     suffix = ""
     if check.verdict != "holds":
@@ -291,19 +291,19 @@ def _format_check(check: Judged, id_width: int) -> Hanging:
             suffix += "  (should)"
         if check.line:
             suffix += f"  line {check.line}"
-    return Hanging(label, (check.observed, Span(suffix, "faint")))
+    return HangingLine(label, (check.observed, StyledText(suffix, "faint")))
 
 
 def _format_measures(lines: Sequence[MeasureLine], language: Language) -> Iterator[Block]:
     """Format the main metrics. Only the first line of each topic is labelled."""
     previous_topic = ""
     for line in lines:
-        label = "" if line.topic == previous_topic else name_topic(line.topic).text(language)
+        label = "" if line.topic == previous_topic else get_topic_label(line.topic).text(language)
         previous_topic = line.topic
         yield format_labelled_text(label, line.text.in_language(language), _TOPIC_WIDTH)
 
 
-def _format_duration_and_cautions(run: PrintableRun, *, verbose: int) -> Hanging:
+def _format_duration_and_cautions(run: PrintableRun, *, verbose: int) -> HangingLine:
     summary = run.summary
     ended_at = format_run_time(summary.ended_at_us)
     planned_duration = format_run_time(summary.duration_us)
@@ -314,12 +314,12 @@ def _format_duration_and_cautions(run: PrintableRun, *, verbose: int) -> Hanging
         sentence = english("ran", extent=extent, took=wall_time)
     else:
         sentence = english("ran-more", extent=extent, took=wall_time)
-    return Hanging("  ", Span(" ".join((sentence, *summary.cautions, summary.note)), "faint"))
+    return HangingLine("  ", StyledText(" ".join((sentence, *summary.cautions, summary.note)), "faint"))
 
 
 def _format_notices(summary: Summary) -> Iterator[Block]:
     for notice in summary.notices:
-        yield Hanging("  ", Span(notice, "doubt"))
+        yield HangingLine("  ", StyledText(notice, "doubt"))
 
 
 def _format_closing_notes(run: PrintableRun) -> Iterator[Block]:

@@ -5,9 +5,9 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.answers.layout import GROUNDS_SHOWN, QuestionLayout, lay_out_answer, lay_out_question
+from ipchain.answers.layout import MAX_VISIBLE_GROUNDS, QuestionLayout, lay_out_answer, lay_out_question
 from ipchain.answers.model import Answer, Asked, StepLine, join_sentences
-from ipchain.report.document.blocks import Block, Content, Hanging, Span
+from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText
 from ipchain.report.document.terminal import count_columns
 from ipchain.report.timeline.layout import STEP_TONES, list_footnotes
 from ipchain.report.timeline.model import Timeline
@@ -34,8 +34,8 @@ def format_answers(answer: Answer | None, language: Language) -> Iterator[Block]
     if answer is None:
         return
     layout = lay_out_answer(answer)
-    for sentence in layout.opening:
-        yield Hanging("", Span(sentence.in_language(language), "bad"))
+    for sentence in layout.failure_texts:
+        yield HangingLine("", StyledText(sentence.in_language(language), "bad"))
     for explanation in layout.questions:
         yield from _format_question(explanation, language)
 
@@ -55,9 +55,9 @@ def format_grounds(
         if verbose:
             grounds = _expand_grounds(explanation)
         else:
-            grounds = replace(explanation, because=question.because[:GROUNDS_SHOWN])
+            grounds = replace(explanation, main_grounds=question.because[:MAX_VISIBLE_GROUNDS])
         if len(layout.questions) > 1 and grounds.lines():
-            yield Hanging("  ", explanation.question.in_language(language))
+            yield HangingLine("  ", explanation.question.in_language(language))
         yield from _format_explanation(grounds, language)
     yield from format_remarks(answer.left_out + layout.remarks, language)
 
@@ -66,7 +66,7 @@ def format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iter
     """Format each remark as a note."""
     for remark in remarks:
         label = answer_clause("label-note").text(language)
-        yield format_labelled_text(label, Span(remark.in_language(language), "doubt"))
+        yield format_labelled_text(label, StyledText(remark.in_language(language), "doubt"))
 
 
 def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
@@ -74,15 +74,15 @@ def format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Bloc
     time_width = max((len(step.when.en) for step in steps), default=0)
     id_width = compute_id_width(step.step for step in steps)
     for step in steps:
-        time = Span(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
-        outcome = Span(step.became.in_language(language), STEP_TONES[step.tone])
-        yield Hanging((time, f"{escape_controls(step.step):<{id_width}}  "), outcome)
+        time = StyledText(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
+        outcome = StyledText(step.became.in_language(language), STEP_TONES[step.tone])
+        yield HangingLine((time, f"{escape_controls(step.step):<{id_width}}  "), outcome)
 
 
-def format_labelled_text(label: str, text: Content, label_width: int = _LABEL_WIDTH) -> Hanging:
+def format_labelled_text(label: str, text: Content, label_width: int = _LABEL_WIDTH) -> HangingLine:
     """Format a text with a faint label in the left margin."""
     padding = " " * (label_width - count_columns(label))
-    return Hanging(Span(f"  {label}{padding}  ", "faint"), text)
+    return HangingLine(StyledText(f"  {label}{padding}  ", "faint"), text)
 
 
 def compute_id_width(ids: Iterable[str]) -> int:
@@ -92,8 +92,8 @@ def compute_id_width(ids: Iterable[str]) -> int:
 
 
 def _format_question(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
-    yield Hanging("", explanation.question.in_language(language))
-    yield Hanging("", Span(join_sentences(explanation.answer, language), "strong"))
+    yield HangingLine("", explanation.question.in_language(language))
+    yield HangingLine("", StyledText(join_sentences(explanation.answer, language), "strong"))
 
 
 def _format_explanation(explanation: QuestionLayout, language: Language) -> Iterator[Block]:
@@ -106,6 +106,6 @@ def _format_explanation(explanation: QuestionLayout, language: Language) -> Iter
 
 def _expand_grounds(explanation: QuestionLayout) -> QuestionLayout:
     """Include all grounds, followed by the ids of the steps on which the answer rests."""
-    main_grounds = explanation.because[:GROUNDS_SHOWN]
-    step_ids = explanation.because[GROUNDS_SHOWN:]
-    return replace(explanation, because=(*main_grounds, *explanation.further, *step_ids))
+    main_grounds = explanation.main_grounds[:MAX_VISIBLE_GROUNDS]
+    step_ids = explanation.main_grounds[MAX_VISIBLE_GROUNDS:]
+    return replace(explanation, main_grounds=(*main_grounds, *explanation.further, *step_ids))

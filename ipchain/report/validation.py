@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final, TextIO
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.validation.rows import Measurement, Progress, Quantity, Rerun, Row
+from ipchain.experiment.validation.rows import Progress, PublishedMeasurement, Quantity, ValidationResult, ValidationRow
 from ipchain.names import SECOND, Micros
-from ipchain.report.document.blocks import Block, Paragraph, Span, Table
+from ipchain.report.document.blocks import Block, Paragraph, StyledText, Table
 from ipchain.report.document.terminal import BLANK, Tone, align_table, build_labelled_line
 from ipchain.report.progress import build_line_printer
 from ipchain.sentences.amounts import format_count
@@ -23,39 +23,43 @@ _TONES: Final[Mapping[Finding, Tone]] = {
 _COLUMN_HEADINGS: Final = ("published", "ours", "deviation", "tolerance")
 
 
-def format_measurement_heading(measurement: Measurement) -> Iterator[Block]:
+def format_measurement_heading(measurement: PublishedMeasurement) -> Iterator[Block]:
     """Format the heading of a measurement, with its source and conditions."""
     yield Paragraph(f"{measurement.name}  {measurement.title}", "strong")
     yield Paragraph(f"    Source: {measurement.source}.", "faint")
     yield Paragraph(f"    How: {measurement.conditions}.", "faint")
 
 
-def build_validation_progress(stream: TextIO, measurement: Measurement) -> Callable[[Row | Progress], None]:
+def build_validation_progress(
+    stream: TextIO, measurement: PublishedMeasurement
+) -> Callable[[ValidationRow | Progress], None]:
     """Build a callback that prints a measurement's progress at growing intervals."""
     finished_rows = 0
 
-    def describe(update: Row | Progress, elapsed_us: Micros) -> str:
-        row_progress = f", {update.done} of {update.parts} parts of the next" if isinstance(update, Progress) else ""
+    def describe(update: ValidationRow | Progress, elapsed_us: Micros) -> str:
+        row_progress = (
+            f", {update.done_count} of {update.total_count} parts of the next" if isinstance(update, Progress) else ""
+        )
         return f"{format_count(finished_rows, 'figure')}{row_progress} after {format_wall_time(elapsed_us)}"
 
     print_if_due = build_line_printer(stream, f"  {measurement.name}", describe, first_us=10 * SECOND)
 
-    def on_progress(update: Row | Progress) -> None:
+    def on_progress(update: ValidationRow | Progress) -> None:
         nonlocal finished_rows
-        if isinstance(update, Row):
+        if isinstance(update, ValidationRow):
             finished_rows += 1
         print_if_due(update)
 
     return on_progress
 
 
-def format_measurement_result(rerun: Rerun, took_us: Micros) -> Iterator[Block]:
+def format_measurement_result(rerun: ValidationResult, took_us: Micros) -> Iterator[Block]:
     """Format the table of one measurement, then its verdict."""
     heading, *lines = align_table(Table(("", *_COLUMN_HEADINGS), [_format_cells(row) for row in rerun.rows]))
     yield heading
     for line, row in zip(lines, rerun.rows, strict=True):
-        verdict = Span("" if row.finding is Finding.HOLDS else f"  {row.finding.value}", _TONES[row.finding])
-        yield Paragraph((line, verdict, Span(row.remark and f"  {row.remark}", "faint")))
+        verdict = StyledText("" if row.finding is Finding.HOLDS else f"  {row.finding.value}", _TONES[row.finding])
+        yield Paragraph((line, verdict, StyledText(row.remark and f"  {row.remark}", "faint")))
 
     passed_count = sum(row.finding is Finding.HOLDS for row in rerun.rows)
     tally = f"  {passed_count} of {len(rerun.rows)} figures, {format_wall_time(took_us)}"
@@ -63,17 +67,17 @@ def format_measurement_result(rerun: Rerun, took_us: Micros) -> Iterator[Block]:
     yield BLANK
 
 
-def format_validation_conclusion(reruns: Sequence[Rerun]) -> Paragraph:
+def format_validation_conclusion(reruns: Sequence[ValidationResult]) -> Paragraph:
     """Format the last line, which lists the measurements by verdict."""
     spans = []
     for finding in Finding:
         names = ", ".join(rerun.measurement.name for rerun in reruns if rerun.finding is finding)
         if names:
-            spans.append(Span(f"{finding.value}: {names}    ", _TONES[finding]))
+            spans.append(StyledText(f"{finding.value}: {names}    ", _TONES[finding]))
     return Paragraph(tuple(spans))
 
 
-def convert_reruns_to_json(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
+def convert_reruns_to_json(reruns: Sequence[ValidationResult]) -> list[dict[str, object]]:
     """Convert the results to JSON values."""
     return [
         {
@@ -84,12 +88,12 @@ def convert_reruns_to_json(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
             "verdict": rerun.finding.value,
             "rows": [
                 {
-                    "what": row.what,
+                    "what": row.label,
                     "published": row.published,
-                    "ours": row.ours,
+                    "ours": row.measured,
                     "unit": row.unit,
                     "deviation": row.deviation,
-                    "tolerance": row.allowed,
+                    "tolerance": row.tolerance,
                     "verdict": row.finding.value,
                     "remark": row.remark,
                 }
@@ -100,9 +104,15 @@ def convert_reruns_to_json(reruns: Sequence[Rerun]) -> list[dict[str, object]]:
     ]
 
 
-def _format_cells(row: Row) -> tuple[str, ...]:
+def _format_cells(row: ValidationRow) -> tuple[str, ...]:
     deviation = "" if row.deviation is None else f"{100 * row.deviation:+.1f} %"
-    return (row.what, _format_value(row.published, row.unit), _format_value(row.ours, row.unit), deviation, row.allowed)
+    return (
+        row.label,
+        _format_value(row.published, row.unit),
+        _format_value(row.measured, row.unit),
+        deviation,
+        row.tolerance,
+    )
 
 
 def _format_value(value: Quantity, unit: str) -> str:

@@ -21,14 +21,20 @@ from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.interop import certificate_file
 from ipchain.interop.certificate import NOT_PROVEN
-from ipchain.interop.certificate_file import MAX_FILE_BYTES, CertificateFile, Extract, NotRead, read_certificate
+from ipchain.interop.certificate_file import (
+    MAX_FILE_BYTES,
+    CertificateExtract,
+    CertificateFile,
+    UnreadableCertificate,
+    read_certificate,
+)
 from ipchain.interop.consortium_keys import (
     OTHER_NETWORK,
     SIGNER_CHANGED,
     ConsortiumKeys,
     check_certificate_file,
     list_valid_vouchers,
-    read_keys,
+    parse_keys_file,
 )
 from ipchain.interop.extract_check import decode_right_action, find_act_about_right
 from ipchain.names import OfficeId
@@ -51,7 +57,7 @@ say: Final = Section("verification")
 
 _MAX_TEXT_LENGTH: Final = 200
 _MAX_LISTED_ITEMS: Final = 50
-_ALTERED_FILE_REASONS: Final = frozenset({certificate_file.CUT_SHORT, certificate_file.DAMAGED})
+_ALTERED_FILE_REASONS: Final = frozenset({certificate_file.FILE_TRUNCATED, certificate_file.DAMAGED})
 _DATE_FIELD: Final = re.compile(r".*_on|day|until")
 """Matches the names of the fields of acts that hold a date as its ordinal."""
 
@@ -109,7 +115,7 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
     """Check the bytes of a certificate file against those of a keys file or a consortium file."""
     try:
         file = read_certificate(certificate)
-    except NotRead as error:
+    except UnreadableCertificate as error:
         verdict: Verdict = "not-genuine" if error.reason in _ALTERED_FILE_REASONS else "unreadable"
         return _reject(verdict, error.reason)
 
@@ -136,7 +142,7 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
     content = file.certificate.entry.content
     action = decode_right_action(content)
     act = action and find_act_about_right(action, file.extract.right)
-    is_demonstration = trusted_keys.is_of_a_run
+    is_demonstration = trusted_keys.is_simulated
     sections = (
         (say("would-show" if is_demonstration else "shows"), tuple(_describe_proven_facts(file, trusted_keys, act))),
         (say("word", issuer=file.certificate.issuer), tuple(_describe_extract(file.extract))),
@@ -172,10 +178,10 @@ def _parse_keys(raw: bytes) -> tuple[ConsortiumKeys, str]:
     """Parse a keys file or a consortium file. Return the keys, and the fingerprint to confirm with their source."""
     text = decode_text(raw)
     if text.lstrip().startswith("{"):
-        keys = read_keys(raw)
+        keys = parse_keys_file(raw)
         return keys, compute_keys_fingerprint(keys)
     consortium = parse_consortium(raw, "the consortium file")
-    return export_initial_keys(consortium.history, consortium.scenario), consortium.fingerprint
+    return export_initial_keys(consortium.key_history, consortium.scenario), consortium.fingerprint
 
 
 def compute_keys_fingerprint(keys: ConsortiumKeys) -> str:
@@ -198,7 +204,7 @@ def _describe_proven_facts(file: CertificateFile, keys: ConsortiumKeys, act: Str
     block_facts = {"height": height, "network": _sanitize(keys.network)}
     if model.proves:
         voters = certified_by(certificate.proof)
-        seats = keys.seats_at(height)
+        seats = keys.get_validator_set(height)
         voters_share = _describe_share(voters, seats.weights, keys)
         yield say("sealed" if seats.hub else "final", **block_facts, offices=voters, share=voters_share)
     else:
@@ -209,7 +215,7 @@ def _describe_proven_facts(file: CertificateFile, keys: ConsortiumKeys, act: Str
     is_byzantine_tolerant = model.trust == "may lie"
     yield say("took-effect" if is_byzantine_tolerant else "said-effect", offices=vouchers, share=vouchers_share)
     yield say("against-the-ledger")
-    if keys.history().is_contestable_at(content.office, height):
+    if keys.build_history().is_contestable_at(content.office, height):
         yield say("contested", office=content.office)
 
 
@@ -225,7 +231,7 @@ def _describe_share(offices: Iterable[OfficeId], weights: Mapping[OfficeId, int]
     return say(sentence_key, part=sum(weights[office] for office in offices), all=total_weight)
 
 
-def _describe_extract(extract: Extract) -> Iterator[Sentence]:
+def _describe_extract(extract: CertificateExtract) -> Iterator[Sentence]:
     """Describe the register extract, which rests on the issuer's word alone."""
     right = _quote(extract.right)
     day = format_date(_to_date(extract.day))
@@ -270,7 +276,7 @@ def _describe_keys(
     file: CertificateFile, keys: ConsortiumKeys, keys_fingerprint: str, reason: str
 ) -> Iterator[Sentence]:
     yield say("checked-with", network=_sanitize(keys.network), fingerprint=keys_fingerprint)
-    if keys.is_of_a_run:
+    if keys.is_simulated:
         yield say("keys-of-a-run")
         return
     yield say("keys-separately")
@@ -328,7 +334,7 @@ def _build_json_facts(
     facts = {
         "network": keys.network,
         "model": keys.model,
-        "keys": {"fingerprint": keys_fingerprint, "height": keys.height, "of_a_run": keys.is_of_a_run},
+        "keys": {"fingerprint": keys_fingerprint, "height": keys.height, "of_a_run": keys.is_simulated},
         "issuer": certificate.issuer,
         "as_of": _to_date(content.legal_date),
         "entry": {
@@ -337,7 +343,7 @@ def _build_json_facts(
             "reference": content.reference,
             "act": content.kind,
             "particulars": _collect_fields(act),
-            "contested": keys.history().is_contestable_at(content.office, certificate.header.height),
+            "contested": keys.build_history().is_contestable_at(content.office, certificate.header.height),
         },
         "block": {"height": certificate.header.height, "signed_by": certified_by(certificate.proof)},
         "vouched_by": list_valid_vouchers(file, keys),

@@ -11,7 +11,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.names import OfficeId, RightId
-from ipchain.rights.duties import CURRENCY, Schedule, find_next_instalment
+from ipchain.rights.duties import CURRENCY, DutySchedule, find_next_instalment
 from ipchain.rights.items import RENEWAL_FEE, Duty, Royalty
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.lifecycle import State
@@ -27,7 +27,7 @@ instalment is to come, and `unknown` if its dates are. A royalty is `running` or
 """
 
 
-class Account(Struct, frozen=True):
+class DutyAccount(Struct, frozen=True):
     """The account of one duty. An amount of None is unknown.
 
     `owed` lists what each creditor can claim today; the creditor of a fee is the office. `amount` and the dates are
@@ -56,9 +56,9 @@ class Account(Struct, frozen=True):
     overpaid: int = 0
 
 
-def list_accounts(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
+def list_accounts(right: Right, law: OfficeLaw, on: date) -> Iterator[DutyAccount]:
     """Yield the right's accounts in the register of this law's office, in order of entry."""
-    part = right.part(law.office, on)
+    part = right.find_part(law.office, on)
     for duty in right.items.duties:
         if duty.office != law.office:
             continue
@@ -66,12 +66,12 @@ def list_accounts(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
             if royalty_balance := compute_royalty_balance(duty, right, on, law.profile):
                 yield _build_royalty_account(duty, duty.royalty, right, royalty_balance)
         elif part is not None and right.kind in law.kinds:
-            schedule = Schedule(duty.name, right, replace(part, lapse=None), law)
-            if schedule.exists:
+            schedule = DutySchedule(duty.name, right, replace(part, lapse=None), law)
+            if schedule.is_imposed:
                 yield _build_fee_account(duty, schedule, part, on)
 
 
-def _build_fee_account(duty: Duty, schedule: Schedule, part: RegisterPart, on: date) -> Account:
+def _build_fee_account(duty: Duty, schedule: DutySchedule, part: RegisterPart, on: date) -> DutyAccount:
     """Build the account of a fee. Nothing is owed once the part has ended, because a fee is not a debt."""
     right = schedule.right
     instalment = find_next_instalment(duty, schedule)
@@ -80,13 +80,13 @@ def _build_fee_account(duty: Duty, schedule: Schedule, part: RegisterPart, on: d
     ]
     total_paid = None if None in paid_amounts else sum(filter(None, paid_amounts))
     is_known = schedule.is_known or not part.is_live
-    account = Account(
+    account = DutyAccount(
         office=duty.office,
         right=right.id,
         duty=duty.name,
         reference=duty.reference,
         state="none" if is_known else "unknown",
-        debtors=tuple(party for party, _, _ in right.title.owners()),
+        debtors=tuple(party for party, _, _ in right.title.list_owners()),
         owed=((duty.office, 0 if is_known else None),),
         currency=schedule.law.value(CURRENCY) or "",
         paid=total_paid,
@@ -96,7 +96,7 @@ def _build_fee_account(duty: Duty, schedule: Schedule, part: RegisterPart, on: d
 
     if duty.name == RENEWAL_FEE:
         has_expired = not part.has_lapsed and part.state in {State.EXPIRED, State.CEASED}
-        is_missed = has_expired and part.stays[-1].since > instalment.last_day
+        is_missed = has_expired and part.status_history[-1].since > instalment.last_day
     else:
         is_missed = part.has_lapsed and part.lapse is not None and part.lapse.duty == duty.name
     if not part.is_live and not is_missed:
@@ -109,22 +109,22 @@ def _build_fee_account(duty: Duty, schedule: Schedule, part: RegisterPart, on: d
         amount=instalment.amount,
         surcharge=instalment.surcharge,
         due_on=instalment.due_on,
-        plain_until=instalment.plain_until,
+        plain_until=instalment.surcharge_free_until,
         last_day=instalment.last_day,
     )
     if is_missed:
-        ended_on = right.for_office(part.office, on, schedule.law.profile).ended_on(part)
+        ended_on = right.narrow_to_office(part.office, on, schedule.law.profile).find_end_date(part)
         return replace(account, state="missed", ended_on=ended_on)
     if on < instalment.due_on:
         return replace(account, state="upcoming")
-    state = "due" if on <= instalment.plain_until else "overdue"
+    state = "due" if on <= instalment.surcharge_free_until else "overdue"
     return replace(account, state=state, owed=((duty.office, instalment.compute_price(on)),))
 
 
-def _build_royalty_account(duty: Duty, royalty: Royalty, right: Right, current: RoyaltyBalance) -> Account:
+def _build_royalty_account(duty: Duty, royalty: Royalty, right: Right, current: RoyaltyBalance) -> DutyAccount:
     """Build the account of a royalty, assuming that each creditor has received its share of every payment."""
     outlasted_right = current.right_ended_on is not None and current.right_ended_on <= (current.stopped_on or date.max)
-    return Account(
+    return DutyAccount(
         office=duty.office,
         right=right.id,
         duty=duty.name,

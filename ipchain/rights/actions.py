@@ -18,7 +18,7 @@ from msgspec import Struct, field
 
 from ipchain.encoding import decode, decode_by_verb, encode, encode_trimmed, size_bytes, trim_empty_fields
 from ipchain.errors import EncodingError
-from ipchain.identity.confidential import Length
+from ipchain.identity.confidential import TermLength
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX, ConfidentialAction
 
@@ -106,8 +106,8 @@ class RoyaltyTerms(Struct, frozen=True, array_like=True):
 
     amount: int
     currency: str
-    every: Length
-    beyond: Length = (0, 0, 0)
+    every: TermLength
+    beyond: TermLength = (0, 0, 0)
     shared: bool | None = None
 
 

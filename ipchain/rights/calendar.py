@@ -31,7 +31,7 @@ class ClosingDays(Struct, frozen=True):
     weekend: frozenset[int] = frozenset()
     days: frozenset[date] = frozenset()
 
-    def working_day(self, day: date) -> date:
+    def find_working_day(self, day: date) -> date:
         """Return this day if the office is open on it, or else the next on which it is."""
         while day < LAST_DAY and (day.weekday() in self.weekend or day in self.days):
             day = day_after(day)
@@ -40,7 +40,7 @@ class ClosingDays(Struct, frozen=True):
 
 def compute_last_day(start: date, length: Term, closing: ClosingDays) -> date:
     """Return the last day of a time limit of this length, which is triggered by an event on `start`."""
-    return closing.working_day(add_term(start, length))
+    return closing.find_working_day(add_term(start, length))
 
 
 @lru_cache(maxsize=1024)

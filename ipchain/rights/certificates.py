@@ -21,7 +21,7 @@ OUTDATED_REASONS: Final = ("right-ended", "owner-changed", "goods-handed-on")
 
 
 def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """Let an owner certify a batch under a live right, or its holder hand it on. An empty `by` stands for either."""
+    """Let an owner certify a batch of goods under a live right, or its holder transfer it. `by` may be empty."""
     if not case.law.has(clauses.CERTIFICATES):
         return Refused("unreadable")
     if not part.is_live:
@@ -29,7 +29,7 @@ def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart
     if not act.goods or not act.to:
         return Refused("name-missing")
 
-    batch = right.batch(act.goods)
+    batch = right.find_goods_batch(act.goods)
     if batch is None:
         if act.by and not right.title.share_of(act.by):
             return Refused("not-owner")
@@ -52,23 +52,25 @@ def find_outdated_reason(
     if position is None:
         return ""
 
-    issuers_part = right.part(issuer, on)
+    issuers_part = right.find_part(issuer, on)
     corrections = {correction.at for correction in right.corrections}
     has_acted_since = any(later.office == issuer and later not in corrections for later in right.history[position:])
     if issuers_part is None:
-        parts = right.parts_on(on)
+        parts = right.list_parts_on(on)
     else:
         # If the issuer's part had ended and it certifies another register's entry, it speaks of the whole right.
-        had_ended = not issuers_part.is_live and issuers_part.stays[-1].since <= entered_on and not has_acted_since
+        had_ended = (
+            not issuers_part.is_live and issuers_part.status_history[-1].since <= entered_on and not has_acted_since
+        )
         concerns_whole_right = had_ended and right.history[position - 1].office != issuer
-        parts = right.parts_on(on) if concerns_whole_right else (issuers_part,)
+        parts = right.list_parts_on(on) if concerns_whole_right else (issuers_part,)
 
     if parts and not any(part.is_live for part in parts):
-        ended_on = max(part.stays[-1].since for part in parts)
+        ended_on = max(part.status_history[-1].since for part in parts)
         if position < len(right.history) or ended_on > entered_on:
             return "right-ended"
     if isinstance(act, HandOver):
-        batch = right.batch(act.goods)
+        batch = right.find_goods_batch(act.goods)
         is_latest_hand_over = batch is not None and batch.at.entry == entry
         return "" if is_latest_hand_over else "goods-handed-on"
     return "owner-changed" if retitled > position else ""

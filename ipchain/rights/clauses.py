@@ -28,16 +28,16 @@ class Clause(Struct, frozen=True):
     """
 
     name: str
-    since: str = FIRST_EDITION
+    first_edition: str = FIRST_EDITION
     articles: Mapping[str, str] = {}
 
-    def article(self, kind: str) -> str:
+    def get_article(self, kind: str) -> str:
         """Return the treaty article for this kind of right, or "" if there is none."""
         return self.articles.get(kind, self.articles.get("", ""))
 
-    def is_in(self, law: str) -> bool:
+    def is_in_version(self, law: str) -> bool:
         """Return whether this version of the law has the clause. A version's text begins with its edition."""
-        return self.since <= law
+        return self.first_edition <= law
 
 
 # ---- the ledger ---------------------------------------------------------------------------------

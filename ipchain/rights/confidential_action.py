@@ -10,7 +10,7 @@ from msgspec import Struct
 
 from ipchain.encoding import decode, encode
 from ipchain.errors import EncodingError
-from ipchain.identity.confidential import Contents, Fingerprint
+from ipchain.identity.confidential import DepositFingerprint, SealedContents
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 
@@ -20,18 +20,18 @@ class ConfidentialAction(Struct, frozen=True, array_like=True, tag=82):
 
     verb: str
     action: bytes
-    contents: Contents | Fingerprint
+    contents: SealedContents | DepositFingerprint
 
 
-CONFIDENTIAL_PREFIX: Final = encode(ConfidentialAction("", b"", Contents(b"", (), b"")))[:2]
+CONFIDENTIAL_PREFIX: Final = encode(ConfidentialAction("", b"", SealedContents(b"", (), b"")))[:2]
 """The first bytes of a `ConfidentialAction` payload. No plain action starts with them."""
 
 
 class BoundContents(Struct, frozen=True):
-    """The confidential contents of an entry. `about` holds the bytes that bind them to that entry."""
+    """The confidential contents of an entry, with the bytes that bind them to that entry."""
 
-    about: bytes
-    contents: Contents | Fingerprint
+    binding: bytes
+    contents: SealedContents | DepositFingerprint
 
 
 def encode_binding(office: OfficeId, reference: str, verb: str, action: bytes) -> bytes:

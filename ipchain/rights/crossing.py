@@ -27,7 +27,7 @@ from ipchain.rights.lifecycle import Event
 from ipchain.rights.parts import open_part
 from ipchain.rights.right import CrossLedgerState, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
-from ipchain.rights.title import Title, Token, sole_title
+from ipchain.rights.title import ShareToken, Title, build_sole_title
 
 Cargo = Literal["extension", "licence", "title"]
 
@@ -45,7 +45,7 @@ class LicenceTerms(Struct, frozen=True, array_like=True):
     licensor: PartyId
     licensee: PartyId
     exclusive: bool
-    begins: int
+    begins_on: int
     until: int
     may_sublicense: bool
     is_sublicence: bool
@@ -87,7 +87,7 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
         return Refused("unknown-right")
     if right.title_place == "moving":
         return Refused("title-in-transit")
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     if part is None:
         return Refused("no-part-here")
     if not part.allows(_EVENT_BY_CARGO[cargo]):
@@ -99,11 +99,16 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
     terms = None
     match cargo:
         case "extension":
-            if right.origin != case.office and right.part(right.origin, case.today) is not None:
+            if right.origin != case.office and right.find_part(right.origin, case.today) is not None:
                 return Refused("not-office-of-origin")
-            if to in abroad.asked or to in abroad.offices or right.part(to, case.today) or right.designation(to):
+            if (
+                to in abroad.awaited_offices
+                or to in abroad.remote_offices
+                or right.find_part(to, case.today)
+                or right.find_designation(to)
+            ):
                 return Refused("already-extended")
-            abroad = replace(abroad, asked=(*abroad.asked, to))
+            abroad = replace(abroad, awaited_offices=(*abroad.awaited_offices, to))
         case "licence":
             licence = next((candidate for candidate in right.licences if candidate.entry.hex() == entry), None)
             if licence is None:
@@ -112,16 +117,16 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContex
                 return Refused("outside-territory")
             terms = build_licence_terms(licence)
         case "title":
-            if abroad.title != "here":
+            if abroad.title_place != "here":
                 return Refused("title-elsewhere")
             if is_frozen_anywhere(right, case.today):
                 return Refused("frozen")
             if reason := check_title_unencumbered(right, case):
                 return Refused(reason)
-            abroad = replace(abroad, title="moving", moves=abroad.moves + 1)
+            abroad = replace(abroad, title_place="moving", title_move_count=abroad.title_move_count + 1)
 
-    right = replace(right, abroad=abroad)
-    return Entered(right.entered(case.at)), build_dossier(right, case.today, terms)
+    right = replace(right, cross_ledger=abroad)
+    return Entered(right.with_history_entry(case.at)), build_dossier(right, case.today, terms)
 
 
 def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
@@ -130,13 +135,13 @@ def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: RuleContext, *, t
     assert right is not None, dossier
     abroad = get_cross_ledger_state(right)
     if cargo == "extension":
-        abroad = replace(abroad, asked=tuple(office for office in abroad.asked if office != to))
+        abroad = replace(abroad, awaited_offices=tuple(office for office in abroad.awaited_offices if office != to))
     # The title may have come back, and even left again, before this answer arrived.
-    if cargo == "title" and abroad.title == "moving" and abroad.moves == dossier.moves:
-        abroad = replace(abroad, title="elsewhere" if taken else "here")
-    if taken and right.part(to, case.today) is None:
-        abroad = replace(abroad, offices=tuple(sorted({*abroad.offices, to})))
-    return Entered(replace(right, abroad=abroad).entered(case.at))
+    if cargo == "title" and abroad.title_place == "moving" and abroad.title_move_count == dossier.moves:
+        abroad = replace(abroad, title_place="elsewhere" if taken else "here")
+    if taken and right.find_part(to, case.today) is None:
+        abroad = replace(abroad, remote_offices=tuple(sorted({*abroad.remote_offices, to})))
+    return Entered(replace(right, cross_ledger=abroad).with_history_entry(case.at))
 
 
 def check_title_unencumbered(right: Right, case: RuleContext) -> str:
@@ -166,10 +171,10 @@ def build_licence_terms(licence: Licence) -> LicenceTerms:
         licensor=licence.licensor,
         licensee=licence.licensee,
         exclusive=licence.exclusive,
-        begins=licence.begins.toordinal(),
+        begins_on=licence.begins_on.toordinal(),
         until=0 if licence.until is None else licence.until.toordinal(),
         may_sublicense=licence.may_sublicense,
-        is_sublicence=bool(licence.parent),
+        is_sublicence=bool(licence.parent_number),
         goods=licence.goods,
     )
 
@@ -179,18 +184,18 @@ def build_dossier(right: Right, today: date, licence: LicenceTerms | None) -> Do
     abroad = get_cross_ledger_state(right)
     return Dossier(
         right=right.id,
-        filing=abroad.filing,
+        filing=abroad.filing_entry,
         kind=right.kind.value,
         origin=right.origin,
         filed_on=right.filed_on.toordinal(),
         sent_on=today.toordinal(),
         words=right.words,
-        scope=right.scope,
+        scope=right.nice_classes,
         ipc=right.ipc,
         documents=right.documents,
         tokens=flatten_title(right.title),
-        moves=abroad.moves,
-        offices=tuple(sorted({*abroad.offices, *(part.office for part in right.live_parts(today))})),
+        moves=abroad.title_move_count,
+        offices=tuple(sorted({*abroad.remote_offices, *(part.office for part in right.list_live_parts(today))})),
         licence=licence,
     )
 
@@ -209,7 +214,7 @@ def judge_dossier(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
         if cargo == "licence":
             return Refused("unknown-right")
         right = described_right
-    elif get_cross_ledger_state(right).filing != dossier.filing or right.kind is not described_right.kind:
+    elif get_cross_ledger_state(right).filing_entry != dossier.filing or right.kind is not described_right.kind:
         return Refused("right-exists")
     elif right.title_place == "elsewhere":
         has_newer_title = _sum_token_versions(described_right.title) > _sum_token_versions(right.title)
@@ -222,7 +227,7 @@ def judge_dossier(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
         ruling = _take_title(dossier, described_right, case, right)
     else:
         ruling = _open_part(dossier, case, right)
-    return ruling if isinstance(ruling, Refused) else Entered(ruling.right.entered(case.at))
+    return ruling if isinstance(ruling, Refused) else Entered(ruling.right.with_history_entry(case.at))
 
 
 def build_licence_request(name: RightId, terms: LicenceTerms, office: OfficeId, today: date) -> License:
@@ -238,12 +243,12 @@ def build_licence_request(name: RightId, terms: LicenceTerms, office: OfficeId, 
         term_days=terms.until and terms.until - today.toordinal(),
         sublicence=terms.may_sublicense,
         part_of=terms.goods,
-        signed_on=min(terms.begins, today.toordinal()),
+        signed_on=min(terms.begins_on, today.toordinal()),
     )
 
 
 def _open_part(dossier: Dossier, case: RuleContext, right: Right) -> Ruling:
-    if right.part(case.office, case.today) is not None or right.designation(case.office) is not None:
+    if right.find_part(case.office, case.today) is not None or right.find_designation(case.office) is not None:
         return Refused("already-extended")
     if reason := case.law.check_kind(right.kind):
         return Refused(reason)
@@ -255,13 +260,13 @@ def _open_part(dossier: Dossier, case: RuleContext, right: Right) -> Ruling:
 
 def check_licence_recognition(terms: LicenceTerms, case: RuleContext, right: Right) -> str:
     """Return the reason why this office will not even examine another ledger's licence, or "" if it will."""
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     abroad = get_cross_ledger_state(right)
     if part is None:
         return "no-part-here"
-    if abroad.title == "moving":
+    if abroad.title_place == "moving":
         return "title-in-transit"
-    if (terms.entry, case.office) in abroad.recognised:
+    if (terms.entry, case.office) in abroad.recognised_licences:
         return "already-recognised"
     if not part.allows(Event.LICENSE):
         return "life-cycle"
@@ -273,32 +278,32 @@ def check_licence_recognition(terms: LicenceTerms, case: RuleContext, right: Rig
 def _recognise_licence(terms: LicenceTerms, case: RuleContext, right: Right) -> Ruling:
     if reason := check_licence_recognition(terms, case, right):
         return Refused(reason)
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     assert part is not None, right.id
     abroad = get_cross_ledger_state(right)
 
     # The sender vouches that its licensor was an owner then, unless this ledger has the title and knows better.
-    trusts_sender = not terms.is_sublicence and abroad.title == "elsewhere"
-    assumed_right = replace(right, title=sole_title(terms.licensor)) if trusts_sender else right
+    trusts_sender = not terms.is_sublicence and abroad.title_place == "elsewhere"
+    assumed_right = replace(right, title=build_sole_title(terms.licensor)) if trusts_sender else right
     request = build_licence_request(right.id, terms, case.office, case.today)
     ruling = record_licence(request, case, assumed_right, part)
     if isinstance(ruling, Refused):
         return ruling
-    abroad = replace(abroad, recognised=(*abroad.recognised, (terms.entry, case.office)))
-    return Entered(replace(ruling.right, title=right.title, abroad=abroad))
+    abroad = replace(abroad, recognised_licences=(*abroad.recognised_licences, (terms.entry, case.office)))
+    return Entered(replace(ruling.right, title=right.title, cross_ledger=abroad))
 
 
 def _take_title(dossier: Dossier, described_right: Right, case: RuleContext, right: Right) -> Ruling:
     abroad = get_cross_ledger_state(right)
-    if abroad.title == "here" or dossier.moves <= abroad.moves:
+    if abroad.title_place == "here" or dossier.moves <= abroad.title_move_count:
         return Refused("right-exists")
     if is_frozen_anywhere(right, case.today):
         return Refused("frozen")
 
-    offices = {*abroad.offices, *dossier.offices} - {case.office, *(part.office for part in right.parts)}
-    abroad = replace(abroad, title="here", moves=dossier.moves, offices=tuple(sorted(offices)))
-    right = replace(right, title=described_right.title, scope=described_right.scope, abroad=abroad)
-    part = right.part(case.office, case.today)
+    offices = {*abroad.remote_offices, *dossier.offices} - {case.office, *(part.office for part in right.parts)}
+    abroad = replace(abroad, title_place="here", title_move_count=dossier.moves, remote_offices=tuple(sorted(offices)))
+    right = replace(right, title=described_right.title, nice_classes=described_right.nice_classes, cross_ledger=abroad)
+    part = right.find_part(case.office, case.today)
     if part is None:
         return _open_part(dossier, case, right)
     return Entered(right) if part.allows(Event.ASSIGN) else Refused("life-cycle")
@@ -308,7 +313,7 @@ def is_valid_dossier(dossier: Dossier) -> bool:
     """Return whether the right's id, the dates and the numbers of a dossier are valid."""
     days = [dossier.filed_on, dossier.sent_on]
     if dossier.licence is not None:
-        days += (dossier.licence.begins, dossier.licence.until or 1)
+        days += (dossier.licence.begins_on, dossier.licence.until or 1)
     has_valid_numbers = 0 <= dossier.moves < MAX_SHARE_DENOMINATOR and all(
         1 <= nice_class <= 45 for nice_class in dossier.scope
     )
@@ -327,14 +332,14 @@ def _parse_right(dossier: Dossier) -> Right | None:
         origin=dossier.origin,
         filed_on=date.fromordinal(dossier.filed_on),
         words=dossier.words,
-        scope=tuple(sorted(set(dossier.scope))),
+        nice_classes=tuple(sorted(set(dossier.scope))),
         ipc=dossier.ipc,
         documents=dossier.documents,
         priority_of=RightId(""),
         title=title,
         parts=(),
         history=(),
-        abroad=CrossLedgerState(dossier.filing, "elsewhere"),
+        cross_ledger=CrossLedgerState(dossier.filing, "elsewhere"),
     )
 
 
@@ -349,13 +354,13 @@ def parse_title(flat_title: FlatTitle) -> Title | None:
             and 0 < numerator <= denominator <= MAX_SHARE_DENOMINATOR
         ):
             return None
-        tokens.append(Token(number, version, PartyId(owner), Fraction(numerator, denominator)))
+        tokens.append(ShareToken(number, version, PartyId(owner), Fraction(numerator, denominator)))
 
     numbers = [token.number for token in tokens]
     if sum(token.fraction for token in tokens) != 1 or numbers != sorted(set(numbers)):
         return None
     title = Title(tuple(tokens), numbers[-1])
-    return title if all(denominator <= MAX_SHARE_DENOMINATOR for _, _, denominator in title.owners()) else None
+    return title if all(denominator <= MAX_SHARE_DENOMINATOR for _, _, denominator in title.list_owners()) else None
 
 
 def _sum_token_versions(title: Title) -> int:
@@ -365,9 +370,9 @@ def _sum_token_versions(title: Title) -> int:
 
 def get_cross_ledger_state(right: Right) -> CrossLedgerState:
     """Return what this ledger knows about the right on other ledgers."""
-    return right.abroad or CrossLedgerState(right.history[0].entry)
+    return right.cross_ledger or CrossLedgerState(right.history[0].entry)
 
 
 def is_frozen_anywhere(right: Right, today: date) -> bool:
     """Return whether any live part of the right is under a freezing order."""
-    return any(part.frozen_by for part in right.live_parts(today))
+    return any(part.frozen_by for part in right.list_live_parts(today))

@@ -29,21 +29,21 @@ Shares = dict[PartyId, Fraction]
 
 
 class Deal(Struct, frozen=True):
-    """A sale, licence or pledge as one office sees it. `place` is its position in ledger order.
+    """A sale, licence or pledge as one office sees it.
 
-    `share` is 0 unless it is a sale. `recorded_on` is the day on which this office received it, None if it did not.
-    `is_dated` is True if the contract date was stated. `is_entered` is False for a claim. `knew_of` is the reference of
-    an earlier deal of which the grantee had notice. `is_international` is True if it was handed in at the International
-    Bureau and does not count as recorded here.
+    `position` is its index in ledger order. `share` is 0 unless it is a sale. `recorded_on` is the day on which this
+    office received it, None if it did not. `has_stated_date` is True if the contract date was stated. `is_entered` is
+    False for a claim. `knew_of` is the reference of an earlier deal of which the grantee had notice. `is_international`
+    is True if it was submitted to the International Bureau and does not count as recorded here.
     """
 
     reference: str
-    place: int
+    position: int
     verb: Literal["assign", "license", "pledge"]
     grantor: PartyId
     grantee: PartyId
     contract_on: date
-    is_dated: bool
+    has_stated_date: bool
     recorded_on: date | None
     knew_of: str = ""
     share: Fraction = Fraction(0)
@@ -105,7 +105,7 @@ def _drop_empty_shares(shares: Shares) -> Shares:
 def _is_claim(deal: Deal, earlier_deals: Sequence[Deal]) -> bool:
     """Return whether a refused deal was concluded before a sale by its grantor was recorded at this office."""
     sales = (sale for sale in earlier_deals if sale.is_entered and sale.share and sale.grantor == deal.grantor)
-    if not deal.is_dated:
+    if not deal.has_stated_date:
         return any(deal.contract_on < sale.contract_on for sale in sales)
     return any(sale.recorded_on is None or deal.contract_on <= sale.recorded_on for sale in sales)
 
@@ -140,25 +140,25 @@ def _build_deal(act: RecordedAct, index: int, right: Right, office: OfficeId, re
     action = act.action
     if not isinstance(action, Assign | License | Pledge):
         return None
-    if act.refusal not in {"", "not-owner"} or act.divided or not act.owners:
+    if act.refusal not in {"", "not-owner"} or act.divided_right or not act.owners:
         return None
 
     if is_ordinal(action.signed_on):
         contract_on = date.fromordinal(action.signed_on)
     else:
-        contract_on = min(act.asked_on, act.executed_on)
+        contract_on = min(act.requested_on, act.executed_on)
     deal = Deal(
         reference=act.reference,
-        place=index,
+        position=index,
         verb="assign",
         grantor=PartyId(""),
         grantee=PartyId(""),
         contract_on=contract_on,
-        is_dated=bool(action.signed_on),
+        has_stated_date=bool(action.signed_on),
         recorded_on=recorded_on,
         knew_of=action.knew_of,
         is_entered=not act.refusal,
-        is_for_all_goods=not action.part_of or set(right.scope) <= set(action.part_of),
+        is_for_all_goods=not action.part_of or set(right.nice_classes) <= set(action.part_of),
         is_international=recorded_on is None and act.register == INTERNATIONAL_BUREAU,
     )
     match action:

@@ -62,7 +62,7 @@ def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> 
     if reason := check_contract_date(act.signed_on, case):
         return Refused(reason)
 
-    live_parts = right.live_parts(case.today)
+    live_parts = right.list_live_parts(case.today)
     assigned_parts = [live for live in live_parts if live.office in act.territory] if act.territory else live_parts
     assigned_offices = [assigned.office for assigned in assigned_parts]
     if INTERNATIONAL_BUREAU in act.territory or not set(act.territory).issubset(assigned_offices):
@@ -91,10 +91,12 @@ def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> 
     if not act.ordered and part in assigned_parts:
         for mark in _find_associated_marks(right, goods, case, part):
             if mark.title.share_of(act.assignor) and mark.id not in act.together:
-                return Refused("must-move-together", case.law.grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER))
+                return Refused(
+                    "must-move-together", case.law.build_grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER)
+                )
 
     retained_offices = {live.office for live in live_parts} - {*act.territory, INTERNATIONAL_BUREAU}
-    if act.territory and (retained_offices or right.awaiting or right.offices_abroad):
+    if act.territory and (retained_offices or right.pending_designations or right.remote_offices):
         return _assign_parts(assigned_parts, case, updated_right, goods, new_title)
     return _enter_title(case, updated_right, part, goods, new_title)
 
@@ -103,7 +105,7 @@ def award_title(party: PartyId, goods: tuple[int, ...], case: RuleContext, right
     """Transfer the right to the party that won a dispute over the title: for these goods, or all if none are named."""
     if right.title_place != "here" and not right.is_shared:
         return Refused("title-elsewhere" if right.title_place == "elsewhere" else "title-in-transit")
-    if any(live.frozen_by and live.office != case.office for live in right.live_parts(case.today)):
+    if any(live.frozen_by and live.office != case.office for live in right.list_live_parts(case.today)):
         return Refused("frozen")
 
     tokens = tuple(replace(token, version=token.version + 1, owner=party) for token in right.title.tokens)
@@ -120,7 +122,7 @@ def record_change_of_owner(case: RuleContext, right: Right, part: RegisterPart) 
     owners = {token.owner for token in right.title.tokens}
     for mark in _find_associated_marks(right, (), case, part):
         if {token.owner for token in mark.title.tokens} != owners:
-            return Refused("must-move-together", case.law.grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER))
+            return Refused("must-move-together", case.law.build_grounds(clauses.ASSIGNMENT, right.kind, MOVE_TOGETHER))
 
     unrecorded_at = tuple(office for office in right.unrecorded_at if office != case.office)
     return Entered(replace(right, unrecorded_at=unrecorded_at))
@@ -130,14 +132,14 @@ def _exceeds_max_denominator(title: Title) -> bool:
     """Return whether a single share, or the sum of one owner's shares, has too large a denominator."""
     if max(token.fraction.denominator for token in title.tokens) > MAX_SHARE_DENOMINATOR:
         return True
-    return max(denominator for _, _, denominator in title.owners()) > MAX_SHARE_DENOMINATOR
+    return max(denominator for _, _, denominator in title.list_owners()) > MAX_SHARE_DENOMINATOR
 
 
 def _collect_live_goods(right: Right, live_parts: Iterable[RegisterPart]) -> set[int]:
     """Collect the classes that are live in these parts, or all classes if the right may have parts elsewhere."""
-    if right.awaiting or right.offices_abroad:
-        return set(right.scope)
-    return {nice_class for part in live_parts for nice_class in right.classes_in(part)}
+    if right.pending_designations or right.remote_offices:
+        return set(right.nice_classes)
+    return {nice_class for part in live_parts for nice_class in right.list_remaining_classes(part)}
 
 
 def _check_assignee_entitlement(
@@ -148,7 +150,7 @@ def _check_assignee_entitlement(
         return None
     routes = {part.route for part in assigned_parts}
     if not act.territory:
-        routes.update(designation.route for designation in right.awaiting)
+        routes.update(designation.route for designation in right.pending_designations)
 
     for route in sorted(routes):
         if refusal := check_entitlement(route, right.kind, (act.assignee,), act.homes, case.law):
@@ -162,24 +164,24 @@ def _find_associated_marks(
     """Find the marks that, under this office's law, may only be assigned together with these goods of the right."""
     if not case.law.value(MOVE_TOGETHER):
         return ()
-    goods = goods or right.scope
-    assigned_classes = tuple(nice_class for nice_class in right.classes_in(part) if nice_class in goods)
-    return case.ledger.like_marks(replace(right, scope=assigned_classes), case.office)
+    goods = goods or right.nice_classes
+    assigned_classes = tuple(nice_class for nice_class in right.list_remaining_classes(part) if nice_class in goods)
+    return case.ledger.list_identical_marks(replace(right, nice_classes=assigned_classes), case.office)
 
 
 def _assign_parts(
     parts: Sequence[RegisterPart], case: RuleContext, right: Right, goods: tuple[int, ...], title: Title
 ) -> Ruling:
     """Split off these parts, or these goods of them, as a separate right with the new title."""
-    if right.abroad is not None and (right.offices_abroad or not right.is_shared):
+    if right.cross_ledger is not None and (right.remote_offices or not right.is_shared):
         return Refused("parts-abroad")
 
-    names_all_goods = all(set(goods) >= set(right.classes_in(part)) for part in parts)
+    names_all_goods = all(set(goods) >= set(right.list_remaining_classes(part)) for part in parts)
     if names_all_goods:
         goods = ()
     if goods:
         for part in parts:
-            if not set(goods) <= set(right.classes_in(part)):
+            if not set(goods) <= set(right.list_remaining_classes(part)):
                 return Refused("goods-outside-right")
             if refusal := _check_partial_assignment(case.laws[part.office], right):
                 return refusal
@@ -190,23 +192,23 @@ def _assign_parts(
 
 def _enter_title(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
     """Enter a new title to the right, or to these goods of it. The other registers have yet to record the change."""
-    other_offices = {live.office for live in right.live_parts(case.today)} - {case.office}
+    other_offices = {live.office for live in right.list_live_parts(case.today)} - {case.office}
     right = replace(right, unrecorded_at=tuple(sorted({*right.unrecorded_at, *other_offices})))
 
-    covers_whole_right = not goods or set(goods) >= _collect_live_goods(right, right.live_parts(case.today))
+    covers_whole_right = not goods or set(goods) >= _collect_live_goods(right, right.list_live_parts(case.today))
     if covers_whole_right:
         return Entered(replace(right, title=title))
 
     if refusal := _check_partial_assignment(case.law, right):
         return refusal
-    if right.abroad is not None and (right.abroad.offices or right.abroad.asked):
+    if right.cross_ledger is not None and (right.cross_ledger.remote_offices or right.cross_ledger.awaited_offices):
         return Refused("parts-abroad")
     return _divide_right(case, right, part, goods, title)
 
 
 def _check_partial_assignment(law: OfficeLaw, right: Right) -> Refused | None:
     """Refuse an assignment of only some goods, unless the office's law allows it."""
-    grounds = law.grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods")
+    grounds = law.build_grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods")
     if law.value("transfer.partial_goods", right.kind):
         return None
     return Refused("partial-not-allowed", grounds)
@@ -218,25 +220,25 @@ def _divide_right(case: RuleContext, right: Right, part: RegisterPart, goods: tu
     This office divides its own part at once. Every other office with a live part gets a designation, which asks it to
     divide its own.
     """
-    remaining_goods = tuple(nice_class for nice_class in right.scope if nice_class not in goods)
+    remaining_goods = tuple(nice_class for nice_class in right.nice_classes if nice_class not in goods)
     designations = tuple(
         Designation(live.office, case.today, inherits=True)
-        for live in right.live_parts(case.today)
+        for live in right.list_live_parts(case.today)
         if live.office != case.office
     )
     divisional_right = replace(
         right,
         id=_choose_divisional_id(case, right.id),
         origin=case.office,
-        scope=goods,
+        nice_classes=goods,
         title=title,
         unrecorded_at=(),
         parts=(replace(part, number=""),),
-        awaiting=(*designations, *right.awaiting),
+        pending_designations=(*designations, *right.pending_designations),
         history=(*right.history, case.at),
         divided_from=right.id,
     )
-    return Entered(replace(right, scope=remaining_goods), divided=divisional_right)
+    return Entered(replace(right, nice_classes=remaining_goods), divided_right=divisional_right)
 
 
 def _choose_divisional_id(case: RuleContext, parent_id: RightId) -> RightId:
@@ -268,16 +270,16 @@ def record_licence(act: License, case: RuleContext, right: Right, part: Register
     if refusal := _check_licensed_goods(act, case, right):
         return refusal
 
-    live_parts = {live.office: live for live in right.live_parts(case.today)}
+    live_parts = {live.office: live for live in right.list_live_parts(case.today)}
     territory = tuple(sorted(set(act.territory)))
-    if any(office not in live_parts and office not in right.offices_abroad for office in territory):
+    if any(office not in live_parts and office not in right.remote_offices for office in territory):
         return Refused("territory-outside-right")
     covered_parts = [live_parts[office] for office in territory if office in live_parts]
     if is_frozen(act, case, (part, *covered_parts)):
         return Refused("frozen")
     for covered_part in covered_parts:
-        classes = right.classes_in(covered_part)
-        if not set(act.part_of) <= set(classes) or (right.scope and not classes):
+        classes = right.list_remaining_classes(covered_part)
+        if not set(act.part_of) <= set(classes) or (right.nice_classes and not classes):
             return Refused("goods-outside-right")
 
     term = Term(act.term_years, act.term_months, act.term_days)
@@ -288,10 +290,10 @@ def record_licence(act: License, case: RuleContext, right: Right, part: Register
         licensee=act.licensee,
         territory=territory,
         exclusive=act.exclusive,
-        begins=case.today,
+        begins_on=case.today,
         until=None if term == _NO_TERM else add_term(case.today, term),
         may_sublicense=act.sublicence,
-        parent=0,
+        parent_number=0,
         goods=tuple(sorted(set(act.part_of))),
         entry=case.at.entry,
     )
@@ -307,7 +309,7 @@ def record_licence(act: License, case: RuleContext, right: Right, part: Register
     # The International Bureau has no territory, so consent is judged under the laws of the licensed territory.
     disposal_kind = "exclusive_license" if act.exclusive else "license"
     disposal = Disposal(disposal_kind, (act.licensor, act.licensee), [covered.office for covered in covered_parts])
-    consent = right if licence.parent else check_consent(act, disposal, case, right)
+    consent = right if licence.parent_number else check_consent(act, disposal, case, right)
     if isinstance(consent, Refused):
         return consent
     updated_right = consent
@@ -351,9 +353,9 @@ def _check_recordable(act: License, case: RuleContext, right: Right) -> Refused 
 
 def _check_licensed_goods(act: License, case: RuleContext, right: Right) -> Refused | None:
     """Refuse goods outside the right. A licence for only some goods is allowed unless the office's law forbids it."""
-    if not set(act.part_of) <= set(right.scope):
+    if not set(act.part_of) <= set(right.nice_classes):
         return Refused("goods-outside-right")
-    is_partial = bool(act.part_of) and tuple(sorted(set(act.part_of))) != right.scope
+    is_partial = bool(act.part_of) and tuple(sorted(set(act.part_of))) != right.nice_classes
     if is_partial and case.law.value("licence.partial_goods", right.kind) is False:
         return _refuse_under_licence_law("partial-not-allowed", "partial_goods", case, right)
     return None
@@ -375,7 +377,7 @@ def _derive_sublicence(request: Licence, case: RuleContext, right: Right) -> Lic
         # A sub-licence that states no term or no goods inherits those of its parent.
         sublicence = replace(
             request,
-            parent=parent.number,
+            parent_number=parent.number,
             until=parent.until if request.until is None else request.until,
             goods=request.goods or parent.goods,
         )
@@ -395,22 +397,22 @@ def _enter_licence(licence: Licence, case: RuleContext, right: Right) -> Ruling:
     Refuse it instead if one of those is in this register, and the office's law makes that a bar to recordal.
     """
     # A licence that names all goods covers the whole right, like one that names none.
-    licence = replace(licence, goods=() if licence.goods == right.scope else licence.goods)
+    licence = replace(licence, goods=() if licence.goods == right.nice_classes else licence.goods)
 
     # A non-exclusive licence conflicts only with exclusive ones. The rest matter as the parents of sub-licences.
     earlier_licences = tuple(filter(_IS_EXCLUSIVE, right.licences))
-    if licence.exclusive or licence.parent or any(earlier.parent for earlier in earlier_licences):
+    if licence.exclusive or licence.parent_number or any(earlier.parent_number for earlier in earlier_licences):
         earlier_licences = right.licences
     earlier_licences = clip_sublicences(earlier_licences)
 
-    candidates = [earlier for earlier in earlier_licences if earlier.until is None or earlier.begins < earlier.until]
+    candidates = [earlier for earlier in earlier_licences if earlier.until is None or earlier.begins_on < earlier.until]
     conflicts = find_conflicting_licences(licence, candidates)
     numbers_here = {earlier.number for earlier in earlier_licences if earlier.office == case.office}
     if case.law.value("licence.exclusivity_blocks", right.kind) and not numbers_here.isdisjoint(conflicts):
         return _refuse_under_licence_law("exclusive-conflict", "exclusivity_blocks", case, right)
-    return Entered(replace(right, licences=(*right.licences, replace(licence, conflicts=conflicts))))
+    return Entered(replace(right, licences=(*right.licences, replace(licence, conflicting_numbers=conflicts))))
 
 
 def _refuse_under_licence_law(reason: str, fact_key: str, case: RuleContext, right: Right) -> Refused:
     """Build a refusal that cites one fact of the office's law on licences."""
-    return Refused(reason, case.law.grounds(clauses.LICENCE, right.kind, f"licence.{fact_key}"))
+    return Refused(reason, case.law.build_grounds(clauses.LICENCE, right.kind, f"licence.{fact_key}"))

@@ -34,7 +34,9 @@ _REGISTERED_AT_ONCE = (TransitionRow(State.FILED, Event.GRANT, State.REGISTERED,
 
 _OPPOSITION_BEFORE = (
     TransitionRow(State.FILED, Event.PUBLISH, State.PUBLISHED, Role.OFFICE, "Q", "national law"),
-    TransitionRow(State.PUBLISHED, Event.WINDOW_PASSED, State.REGISTERED, Role.CALENDAR, "F", "national law"),
+    TransitionRow(
+        State.PUBLISHED, Event.OPPOSITION_PERIOD_PASSED, State.REGISTERED, Role.CALENDAR, "F", "national law"
+    ),
     TransitionRow(State.PUBLISHED, Event.OPPOSE, State.OPPOSED, Role.OPPONENT, "E", "national law"),
     TransitionRow(
         State.PUBLISHED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "where the window has no stated end"
@@ -86,17 +88,17 @@ DESIGN: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(
     {
         OppositionMode.PRE: LifeCycle(
             "design, opposition before registration",
-            opening=(Event.FILE, Event.PUBLISH),
+            opening_events=(Event.FILE, Event.PUBLISH),
             rows=(*_FILED, *_OPPOSITION_BEFORE, *_PROTECTED),
         ),
         OppositionMode.POST: LifeCycle(
             "design, opposition after registration",
-            opening=(Event.FILE, Event.GRANT),
+            opening_events=(Event.FILE, Event.GRANT),
             rows=(*_FILED, *_REGISTERED_AT_ONCE, *_OPPOSITION_AFTER, *_PROTECTED),
         ),
         OppositionMode.NONE: LifeCycle(
             "design, no opposition",
-            opening=(Event.FILE, Event.GRANT),
+            opening_events=(Event.FILE, Event.GRANT),
             rows=(*_FILED, *_REGISTERED_AT_ONCE, *_PROTECTED),
         ),
     }

@@ -34,34 +34,34 @@ CURRENCY: Final = "fees.currency"
 
 
 class Instalment(Struct, frozen=True):
-    """One payment of a duty. It is accepted from `opens` until `last_day`, without a surcharge until `plain_until`.
+    """One payment of a duty. It is accepted from `opens_on` until `last_day`.
 
-    The surcharge is added once more after each date in `rises`. None means that the office's file does not say.
-    `anniversary` is the date from which the office's law derives `due_on`. `grace_end` is `last_day` before any
-    extension for the office's closing days.
+    The surcharge applies after `surcharge_free_until`, and is added once more after each of `surcharge_rise_dates`.
+    None means that the office's file does not say. `anniversary` is the date from which the office's law derives
+    `due_on`. `grace_end` is `last_day` before any extension for the office's closing days.
     """
 
     anniversary: date
     due_on: date
-    opens: date | None
-    plain_until: date
+    opens_on: date | None
+    surcharge_free_until: date
     last_day: date
     amount: int | None
     surcharge: int | None
-    rises: tuple[date, ...] = ()
+    surcharge_rise_dates: tuple[date, ...] = ()
     grace_end: date | None = None
 
     def compute_price(self, on: date) -> int | None:
         """Compute what must be paid on this day, including surcharges. Return None if that is unknown."""
-        if on <= self.plain_until:
+        if on <= self.surcharge_free_until:
             return self.amount
         if self.amount is None or self.surcharge is None:
             return None
-        surcharge_count = 1 + sum(day < on for day in self.rises)
+        surcharge_count = 1 + sum(day < on for day in self.surcharge_rise_dates)
         return self.amount + surcharge_count * self.surcharge
 
 
-class Schedule(Struct, frozen=True):
+class DutySchedule(Struct, frozen=True):
     """The instalments of the duty `name` for a right's part in one register, under that office's law."""
 
     name: str
@@ -69,35 +69,41 @@ class Schedule(Struct, frozen=True):
     part: RegisterPart
     law: OfficeLaw
 
-    def path(self, key: str) -> str:
+    def get_fact_path(self, key: str) -> str:
         """Return the path at which the office's file states a fact of this duty."""
         return f"registers.{self.right.kind.value}.duties.{self.name}.{key}"
 
-    def fact(self, key: str) -> Any:
+    def find_fact(self, key: str) -> Any:
         """Look up a fact of this duty, under any transitional law for this part. Return None if it is unknown."""
         profile = self.law.profile
         part = self.part
         if not profile.transitions:
-            return self.law.value(self.path(key))
-        fact = profile.for_right(self.right.kind, part.filing_date, part.registered_on).facts.get(self.path(key))
+            return self.law.value(self.get_fact_path(key))
+        fact = profile.for_right(self.right.kind, part.filing_date, part.registered_on).facts.get(
+            self.get_fact_path(key)
+        )
         return fact and fact.value
 
-    def grounds(self, *keys: str, first_day: date | None = None, last_day: date | None = None) -> Grounds:
+    def build_grounds(self, *keys: str, first_day: date | None = None, last_day: date | None = None) -> Grounds:
         """Cite the clause on duties, with these facts of this duty."""
-        paths = map(self.path, keys)
-        return self.law.grounds(clauses.DUTIES, self.right.kind, *paths, first_day=first_day, last_day=last_day)
+        paths = map(self.get_fact_path, keys)
+        return self.law.build_grounds(clauses.DUTIES, self.right.kind, *paths, first_day=first_day, last_day=last_day)
 
     @property
     def is_known(self) -> bool:
         """Whether the office's file says when the duty falls due, or that it never does."""
-        due = self.fact("due")
-        return self.name == RENEWAL_FEE or due == () or None not in (due, self.fact("runs_from"), self.fact("grace"))
+        due = self.find_fact("due")
+        return (
+            self.name == RENEWAL_FEE
+            or due == ()
+            or None not in (due, self.find_fact("runs_from"), self.find_fact("grace"))
+        )
 
     @property
-    def exists(self) -> bool:
+    def is_imposed(self) -> bool:
         """Whether the law imposes this duty. Where the office's file is silent, the kind of right decides."""
         kind = self.right.kind
-        due = self.fact("due")
+        due = self.find_fact("due")
         if not self.law.is_known:
             return True
         is_renewable = self.law.kinds[kind].renewable
@@ -123,12 +129,17 @@ class Schedule(Struct, frozen=True):
         part = self.part
         law = self.law.kinds[self.right.kind]
         expires_on = part.expires_on
-        if not law.renewable or not expires_on or part.shares_term or expires_on >= (part.ends_on or LAST_DAY):
+        if (
+            not law.renewable
+            or not expires_on
+            or part.has_international_term
+            or expires_on >= (part.ends_on or LAST_DAY)
+        ):
             return
 
         due_on = day_before(expires_on)
         last_day = day_before(part.grace_until or expires_on)
-        plain_until = min(self._compute_day(due_on, self.fact("plain_for") or Term(), is_period=True), last_day)
+        plain_until = min(self._compute_day(due_on, self.find_fact("plain_for") or Term(), is_period=True), last_day)
 
         elapsed_years = due_on.year - (part.term_from or part.filed_on).year
         earlier_renewals = elapsed_years // max(law.term.years, 1) - 1
@@ -140,8 +151,8 @@ class Schedule(Struct, frozen=True):
         part = self.part
         granted_on = find_first_protected_day(advance_part(part, LAST_DAY))
         filed_on = self.right.filed_on if part.route == "pct" else part.filed_on
-        start = granted_on if self.fact("runs_from") == "registration" else filed_on
-        owed_while = self.fact("while")
+        start = granted_on if self.find_fact("runs_from") == "registration" else filed_on
+        owed_while = self.find_fact("while")
         if not self.is_known or start is None or (owed_while == "protected" and granted_on is None):
             return
 
@@ -157,8 +168,8 @@ class Schedule(Struct, frozen=True):
 
     def _list_due_terms(self) -> Iterator[Term]:
         """Yield how long after the start each instalment falls due. For a recurring duty this never ends."""
-        stated_terms = self.fact("due")
-        interval = self.fact("every")
+        stated_terms = self.find_fact("due")
+        interval = self.find_fact("every")
         yield from stated_terms
         if stated_terms and interval:
             for times in count(1):
@@ -170,14 +181,14 @@ class Schedule(Struct, frozen=True):
         Every date is counted from `start`, so that a short month does not shift the later ones.
         """
         opens = None
-        if advance_periods := self.fact("opens"):
+        if advance_periods := self.find_fact("opens"):
             advance_period = advance_periods[min(index, len(advance_periods) - 1)]
             opens = self._compute_day(start, combine_terms(term, advance_period, -1))
 
-        surcharge_free_term = combine_terms(term, self.fact("plain_for") or Term())
-        grace_term = combine_terms(term, self.fact("grace") or Term())
+        surcharge_free_term = combine_terms(term, self.find_fact("plain_for") or Term())
+        grace_term = combine_terms(term, self.find_fact("grace") or Term())
         rises = []
-        if self.fact("surcharge_monthly"):
+        if self.find_fact("surcharge_monthly"):
             for months in range(1, grace_term.months - surcharge_free_term.months):
                 rise_term = combine_terms(surcharge_free_term, Term(months=months))
                 rises.append(self._compute_day(start, rise_term, is_period=True))
@@ -186,43 +197,43 @@ class Schedule(Struct, frozen=True):
         return Instalment(
             anniversary=add_term(start, term),
             due_on=self._compute_day(start, term),
-            opens=opens,
-            plain_until=self._compute_day(start, surcharge_free_term, is_period=True),
+            opens_on=opens,
+            surcharge_free_until=self._compute_day(start, surcharge_free_term, is_period=True),
             last_day=self._compute_day(start, grace_term, is_period=True),
             amount=amount,
             surcharge=surcharge,
-            rises=tuple(rises),
+            surcharge_rise_dates=tuple(rises),
             grace_end=self._compute_day(start, grace_term),
         )
 
     def _compute_day(self, start: date, term: Term, *, is_period: bool = False) -> date:
         """Compute the day a term after `start`, as the office counts. The end of a period moves to a working day."""
         day = add_term(start, term)
-        falls_on = self.fact("falls_on")
+        falls_on = self.find_fact("falls_on")
         if falls_on == "month-end":
             day = end_of_month(day)
         elif falls_on == "day-before" and day.day == start.day:
             day = day_before(day)
-        return self.law.closing.working_day(day) if is_period else day
+        return self.law.closing_days.find_working_day(day) if is_period else day
 
     def _compute_amounts(self, index: int) -> tuple[int | None, int | None]:
         """Compute the fee and the surcharge of an instalment. A single stated amount applies to every instalment."""
-        amounts = self.fact("amount") or ()
+        amounts = self.find_fact("amount") or ()
         amount_index = index if len(amounts) > 1 else 0
         amount = amounts[amount_index] + self._sum_class_fees("per_class") if amount_index < len(amounts) else None
 
-        surcharge = self.fact("surcharge")
+        surcharge = self.find_fact("surcharge")
         if isinstance(surcharge, Fraction):
             surcharge = None if amount is None else int(amount * surcharge)
         if surcharge is None:
             return amount, None
         surcharge += self._sum_class_fees("surcharge_per_class")
-        return amount, min(surcharge, self.fact("surcharge_limit") or surcharge)
+        return amount, min(surcharge, self.find_fact("surcharge_limit") or surcharge)
 
     def _sum_class_fees(self, key: str) -> int:
         """Sum the fees for the part's classes. The last stated amount applies to all further classes."""
-        amounts = self.fact(key) or (0,)
-        class_count = max(len(self.right.classes_in(self.part)), 1)
+        amounts = self.find_fact(key) or (0,)
+        class_count = max(len(self.right.list_remaining_classes(self.part)), 1)
         return sum(amounts[min(index, len(amounts) - 1)] for index in range(class_count))
 
 
@@ -231,9 +242,9 @@ def find_tracked_duty(right: Right, office: OfficeId, name: str) -> Duty | None:
     return next((duty for duty in right.items.duties if (duty.office, duty.name) == (office, name)), None)
 
 
-def find_next_instalment(duty: Duty, schedule: Schedule) -> Instalment | None:
+def find_next_instalment(duty: Duty, schedule: DutySchedule) -> Instalment | None:
     """Find the first unpaid instalment, if any. What fell due before the right entered the register counts as paid."""
-    since = max(duty.since, schedule.part.stays[0].since)
+    since = max(duty.since, schedule.part.status_history[0].since)
     return next(schedule.list_unpaid(since), None)
 
 
@@ -257,7 +268,7 @@ def update_lapse_dates(right: Right, case: RuleContext) -> Right:
         if right.kind not in law.kinds or not advance_part(part, case.today).is_live:
             return part
         lapses = (
-            _find_lapse(duty, Schedule(duty.name, right, replace(part, lapse=None), law))
+            _find_lapse(duty, DutySchedule(duty.name, right, replace(part, lapse=None), law))
             for duty in right.items.duties
             if duty.office == part.office and duty.name not in {RENEWAL_FEE, ROYALTY}
         )
@@ -268,7 +279,7 @@ def update_lapse_dates(right: Right, case: RuleContext) -> Right:
     return replace(right, parts=parts, tacit=tuple(map(set_lapse, right.tacit)))
 
 
-def _find_lapse(duty: Duty, schedule: Schedule) -> Lapse | None:
+def _find_lapse(duty: Duty, schedule: DutySchedule) -> Lapse | None:
     """Find the lapse that follows if the next instalment is missed. Return None if no instalment is to come."""
     missed = find_next_instalment(duty, schedule)
     if missed is None:
@@ -281,6 +292,6 @@ def _find_lapse(duty: Duty, schedule: Schedule) -> Lapse | None:
         "last-day": missed.last_day,
     }
     default_date = None if schedule.law.has(clauses.LAPSE_DAY) else missed.last_day
-    last_day_in_force = date_by_rule.get(schedule.fact("counts_from"), default_date)
+    last_day_in_force = date_by_rule.get(schedule.find_fact("counts_from"), default_date)
     effective_from = day_after(last_day_in_force) if last_day_in_force else None
     return Lapse(day_after(missed.last_day), effective_from, duty.name)

@@ -40,7 +40,10 @@ class MarkIndex:
         """Index a new or changed right."""
         if not right.words or right.kind is not Kind.TRADE_MARK:
             return
-        all_offices = (*(part.office for part in right.parts), *(designation.office for designation in right.awaiting))
+        all_offices = (
+            *(part.office for part in right.parts),
+            *(designation.office for designation in right.pending_designations),
+        )
         offices = [office for office in all_offices if office in self._offices]
         if not offices:
             return
@@ -53,44 +56,44 @@ class MarkIndex:
             return
 
         for office in offices:
-            for nice_class in right.scope:
+            for nice_class in right.nice_classes:
                 ids_by_owners = self._further.setdefault((words, office, nice_class), {})
                 right_ids = ids_by_owners.setdefault(_collect_owners(right), [])
                 if not right_ids or right_ids[-1] != right.id:
                     right_ids.append(right.id)
 
-    def earlier(self, later: Right, office: OfficeId, today: date) -> Right | None:
+    def find_earlier_mark(self, later: Right, office: OfficeId, today: date) -> Right | None:
         """Return a mark that conflicts with `later` at this office. `today` must not decrease between calls."""
         if office not in self._offices or later.kind is not Kind.TRADE_MARK:
             return None
-        if self.rank(later, office, today) is None:
+        if self.find_rank_date(later, office, today) is None:
             return None
 
         for nice_class, candidate in self._find_candidates(later, _collect_owners(later), office, today):
             if candidate.id == later.id:
                 continue
             # Of two unanswered designations, the one that is answered first wins.
-            if later.designation(office) and candidate.designation(office):
+            if later.find_designation(office) and candidate.find_designation(office):
                 continue
-            candidate_rank = self.rank(candidate, office, today, nice_class) or date.max
-            later_rank = self.rank(later, office, today, nice_class) or date.min
+            candidate_rank = self.find_rank_date(candidate, office, today, nice_class) or date.max
+            later_rank = self.find_rank_date(later, office, today, nice_class) or date.min
             if candidate_rank <= later_rank:
                 return candidate
         return None
 
-    def rank(self, right: Right, office: OfficeId, today: date, nice_class: int | None = None) -> date | None:
+    def find_rank_date(self, right: Right, office: OfficeId, today: date, nice_class: int | None = None) -> date | None:
         """Return the date from which a mark ranks at this office; None if it is neither live nor designated there.
 
         A priority may cover only some classes, so the rank can be asked for one `nice_class`.
         """
-        part = right.part(office, today)
+        part = right.find_part(office, today)
         if part is None or not part.is_live:
-            designation = right.designation(office)
+            designation = right.find_designation(office)
             if designation is None:
                 return None
-            return right.inherited_rank(designation.ranks_from, nice_class) or designation.asked_on
+            return right.find_inherited_rank_date(designation.ranks_from, nice_class) or designation.asked_on
         if right.basis is not None or part.route:
-            return right.ranks_from(part, nice_class)
+            return right.find_rank_date(part, nice_class)
 
         if right.priority_of and office == right.origin:
             first_filing = self._find(right.priority_of)
@@ -117,16 +120,16 @@ class MarkIndex:
         def find_if_current(right_id: RightId, nice_class: int) -> Right | None:
             """Find an indexed mark, or None if it no longer has these words and this class at the office."""
             right = self._find(right_id)
-            if right is None or nice_class not in right.scope or normalise_mark(right.words) != words:
+            if right is None or nice_class not in right.nice_classes or normalise_mark(right.words) != words:
                 return None
-            if self.rank(right, office, today) is None:
+            if self.find_rank_date(right, office, today) is None:
                 return None
-            part = right.part(office, today)
-            has_lost_class = part and part.is_live and nice_class not in right.classes_in(part)
+            part = right.find_part(office, today)
+            has_lost_class = part and part.is_live and nice_class not in right.list_remaining_classes(part)
             return None if has_lost_class else right
 
-        later_part = later.part(office, today)
-        classes = later.classes_in(later_part) if later_part and later_part.is_live else later.scope
+        later_part = later.find_part(office, today)
+        classes = later.list_remaining_classes(later_part) if later_part and later_part.is_live else later.nice_classes
         for nice_class in classes:
             first_mark = find_if_current(self._first[words], nice_class)
             if first_mark and not _collect_owners(first_mark) <= applicants:

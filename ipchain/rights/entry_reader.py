@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
-from ipchain.identity.confidential import Fingerprint
+from ipchain.identity.confidential import DepositFingerprint
 from ipchain.ledger.interned import interned
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, OfficeId, RightId
@@ -35,7 +35,7 @@ class ParsedEntry(Struct, frozen=True):
     action: Action | None
     is_confidential: bool = False
     received_on: int | None = None
-    fingerprint: Fingerprint | None = None
+    fingerprint: DepositFingerprint | None = None
 
 
 def parse_entry(entry: SignedTransaction) -> ParsedEntry:
@@ -58,7 +58,7 @@ def parse_entry(entry: SignedTransaction) -> ParsedEntry:
     if action and content.payload.startswith(RECEIVED_PREFIX):
         received_on = decode(content.payload, Received).day
     fingerprint = None
-    if envelope and isinstance(envelope.contents, Fingerprint):
+    if envelope and isinstance(envelope.contents, DepositFingerprint):
         fingerprint = envelope.contents
 
     is_confidential = envelope is not None

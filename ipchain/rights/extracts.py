@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId, RightId
 from ipchain.rights import clauses
-from ipchain.rights.accounts import Account, list_accounts
+from ipchain.rights.accounts import DutyAccount, list_accounts
 from ipchain.rights.calendar import day_before
 from ipchain.rights.items import Interest
 from ipchain.rights.law import OfficeLaw
@@ -27,7 +27,7 @@ UNKNOWN_OFFICE: Final = "XX"
 """The WIPO ST.3 code for an unknown office."""
 
 
-class Earlier(Struct, frozen=True, array_like=True, gc=False):
+class ReferencedFiling(Struct, frozen=True, array_like=True, gc=False):
     """An earlier filing: the source of a right's priority, or its basic mark. Without a number, `number` is its id."""
 
     office: str
@@ -35,13 +35,13 @@ class Earlier(Struct, frozen=True, array_like=True, gc=False):
     filed_on: date | None
 
 
-class Extract(Struct, frozen=True, array_like=True, gc=False):
-    """One right in one register. `state` has held since `since`, and `last_day` is the last day of the paid term.
+class RegisterExtract(Struct, frozen=True, array_like=True, gc=False):
+    """One right in one register. It has been in `state` since `state_since`.
 
-    `licences` are recorded in this register or cover its territory, each with the day on which it ended here, if any.
-    `interests` are those in force here. `remarks` are codes for what the other fields do not show
-    (`register_files.st96.NOT_CARRIED`). `challenges` are the pending ones, each as its ground and the day of its
-    request; an imported one has neither.
+    `last_day` is the last day of the paid term. `licences` are recorded in this register or cover its territory, each
+    with the day on which it ended here, if any. `interests` are those in force here. `remarks` are codes for what the
+    other fields do not show (`register_files.st96.NOT_CARRIED`). `challenges` are the pending ones, each as its ground
+    and the day of its request; an imported one has neither.
     """
 
     office: OfficeId
@@ -49,7 +49,7 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
     kind: str
     number: str
     state: str
-    since: date
+    state_since: date
     words: str
     classes: tuple[int, ...]
     owners: Owners
@@ -60,12 +60,12 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
     is_last_term: bool
     origin: OfficeId
     route: str
-    priority: Earlier | None
-    basic_mark: Earlier | None
+    priority: ReferencedFiling | None
+    basic_mark: ReferencedFiling | None
     licences: tuple[tuple[Licence, date | None], ...]
     interests: tuple[Interest, ...]
     remarks: tuple[str, ...]
-    accounts: tuple[Account, ...] = ()
+    accounts: tuple[DutyAccount, ...] = ()
     challenges: tuple[tuple[str, date], ...] = ()
 
     @property
@@ -76,14 +76,14 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
 
 def list_extracts(
     rights: Mapping[RightId, Right], laws: Mapping[OfficeId, OfficeLaw], on: date, only: Iterable[Right] | None = None
-) -> Iterator[Extract]:
+) -> Iterator[RegisterExtract]:
     """Yield an extract for each part in the registers of the offices in `laws`.
 
     The rights are taken in order of entry, unless `only` selects some.
     """
     selected_rights = rights.values() if only is None else only
     for right in selected_rights:
-        for part in right.parts_on(on):
+        for part in right.list_parts_on(on):
             if part.office not in laws:
                 continue
             law = laws[part.office]
@@ -94,9 +94,9 @@ def list_extracts(
 
 def _build_extract(
     right: Right, part: RegisterPart, rights: Mapping[RightId, Right], on: date, law: OfficeLaw
-) -> Extract:
+) -> RegisterExtract:
     office = part.office
-    registered_on = next((stay.since for stay in part.stays if PHASE[stay.state] is Phase.PROTECTED), None)
+    registered_on = next((stay.since for stay in part.status_history if PHASE[stay.state] is Phase.PROTECTED), None)
     has_term = part.phase is Phase.PROTECTED or part.state in {State.EXPIRED, State.CEASED}
     expires_on = part.expires_on if has_term else None
 
@@ -105,12 +105,14 @@ def _build_extract(
     priority = None
     if basis is not None and has_priority and basis.ranks_from:
         first_filing = _describe_earlier_filing(basis.right, None, rights)
-        priority = Earlier(first_filing.office, first_filing.number, basis.ranks_from)
+        priority = ReferencedFiling(first_filing.office, first_filing.number, basis.ranks_from)
 
     international = right.international
     basic_mark = None
     if international is not None and part.route == "madrid":
-        basic_mark = _describe_earlier_filing(international.basis_in or right.id, international.basis, rights)
+        basic_mark = _describe_earlier_filing(
+            international.basic_right_id or right.id, international.basic_mark_office, rights
+        )
 
     pending_challenges = [
         challenge
@@ -120,11 +122,11 @@ def _build_extract(
     grounds_and_dates = tuple(
         (challenge.ground, challenge.asked_on) for challenge in pending_challenges if challenge.by
     )
-    if not grounds_and_dates and part.state in OPPOSED_STATES and part.stays[1:]:
+    if not grounds_and_dates and part.state in OPPOSED_STATES and part.status_history[1:]:
         # Earlier editions of the law keep no item for an opposition.
-        grounds_and_dates = (("opposition", part.stays[-1].since),)
+        grounds_and_dates = (("opposition", part.status_history[-1].since),)
 
-    has_partial_priority = right.kind is Kind.TRADE_MARK and priority and basis and basis.classes != right.scope
+    has_partial_priority = right.kind is Kind.TRADE_MARK and priority and basis and basis.classes != right.nice_classes
     is_transformed = basis and basis.route == "transformation" and office == right.origin
     remarks = {
         "frozen": part.frozen_by,
@@ -134,19 +136,19 @@ def _build_extract(
         "partial-priority": has_partial_priority,
         "transformation": is_transformed,
     }
-    return Extract(
+    return RegisterExtract(
         office=office,
         right=right.id,
         kind=right.kind.value,
         number=part.number,
         state=part.state.value,
-        since=part.stays[-1].since,
+        state_since=part.status_history[-1].since,
         words=right.words,
-        classes=right.classes_in(part),
-        owners=right.title.owners(),
+        classes=right.list_remaining_classes(part),
+        owners=right.title.list_owners(),
         # A national phase has the international filing date (PCT Art. 11(3)).
         filed_on=right.filed_on if part.route == "pct" else part.filed_on,
-        published_on=next((stay.since for stay in part.stays if stay.state is State.PUBLISHED), None),
+        published_on=next((stay.since for stay in part.status_history if stay.state is State.PUBLISHED), None),
         registered_on=registered_on,
         last_day=day_before(expires_on) if expires_on and law.has(clauses.LAST_DAY_COUNTS) else expires_on,
         is_last_term=expires_on is not None and expires_on == part.ends_on,
@@ -163,15 +165,17 @@ def _build_extract(
 
 def _list_licences(right: Right, office: OfficeId, on: date) -> Iterator[tuple[Licence, date | None]]:
     """Yield the licences that are recorded at this office or cover it, each with the day on which it ended there."""
-    part = right.part(office, on)
-    local_right = right.for_part(part) if part else right
+    part = right.find_part(office, on)
+    local_right = right.narrow_to_part(part) if part else right
     for licence in clip_sublicences(right.licences):
         if office == licence.office or office in licence.territory:
             end = local_right.find_licence_end(licence, office, on)
             yield licence, end.day if end else None
 
 
-def _describe_earlier_filing(right_id: RightId, office: OfficeId | None, rights: Mapping[RightId, Right]) -> Earlier:
+def _describe_earlier_filing(
+    right_id: RightId, office: OfficeId | None, rights: Mapping[RightId, Right]
+) -> ReferencedFiling:
     """Describe a right's filing at this office, or by default at its office of origin.
 
     A right that is not on the ledger was named by an import, and its id consists of its office and number.
@@ -179,9 +183,9 @@ def _describe_earlier_filing(right_id: RightId, office: OfficeId | None, rights:
     if right := rights.get(right_id):
         for part in right.parts:
             if part.office == (office or right.origin):
-                return Earlier(part.office, part.number or right_id, part.filed_on)
+                return ReferencedFiling(part.office, part.number or right_id, part.filed_on)
 
     prefix, _, number = right_id.partition("-")
     if len(prefix) == 2:
-        return Earlier(prefix, number, None)
-    return Earlier(office or UNKNOWN_OFFICE, right_id, None)
+        return ReferencedFiling(prefix, number, None)
+    return ReferencedFiling(office or UNKNOWN_OFFICE, right_id, None)

@@ -20,9 +20,9 @@ from ipchain.rights.legal_profile import Kind, OppositionMode
 from ipchain.rights.lifecycle import Event, Phase
 from ipchain.rights.parts import RegisterPart, build_declined_part, defer_office_steps, strike_classes
 from ipchain.rights.reasons import LINK_REASONS, REASONS
-from ipchain.rights.right import Basis, Designation, Right, mark_as_shared
-from ipchain.rights.ruling import Entered, Ledger, Refused, RuleContext, Ruling
-from ipchain.rights.title import sole_title
+from ipchain.rights.right import Designation, EarlierRightClaim, Right, mark_as_shared
+from ipchain.rights.ruling import Entered, Refused, RegisterQueries, RuleContext, Ruling
+from ipchain.rights.title import build_sole_title
 
 _KINDS = {kind.value: kind for kind in Kind}
 _NICE_CLASSES = frozenset(range(1, 46))
@@ -37,7 +37,7 @@ def register(act: Register, case: RuleContext) -> Ruling:
         return Refused(reason)
 
     # Where the law is unknown, a claim of priority or transformation is recorded without examination.
-    basis: Basis | None = None
+    basis: EarlierRightClaim | None = None
     claim_period: Grounds | None = None
     if (act.priority_of or act.transforms) and case.law.is_known:
         if case.law.has(clauses.ROUTES):
@@ -50,7 +50,7 @@ def register(act: Register, case: RuleContext) -> Ruling:
 
     claim_failure = ""
     if basis is not None:
-        claim_failure = basis.lost
+        claim_failure = basis.failure_reason
         transformed_right = case.ledger.right(act.transforms)
         if transformed_right is not None:
             act = replace(act, words=act.words or transformed_right.words, nice_classes=basis.classes)
@@ -61,12 +61,12 @@ def register(act: Register, case: RuleContext) -> Ruling:
         origin=case.office,
         filed_on=case.today,
         words=act.words,
-        scope=tuple(sorted(act.nice_classes)),
+        nice_classes=tuple(sorted(act.nice_classes)),
         ipc=act.ipc,
         documents=act.documents,
         priority_of=RightId("") if claim_failure else act.priority_of,
-        title=sole_title(act.owner),
-        parts=case.ledger.filed_parts(case.office, kind, act.number),
+        title=build_sole_title(act.owner),
+        parts=case.ledger.get_filed_parts(case.office, kind, act.number),
         history=(case.at,),
         basis=basis,
     )
@@ -77,7 +77,7 @@ def register(act: Register, case: RuleContext) -> Ruling:
     if case.ledger.has_earlier_mark(right, case.office):
         part = remove_conflicting_classes(right.parts[0], case, right)
         if part is None:
-            return Refused("earlier-mark", case.law.grounds(clauses.EARLIER_MARKS, kind, EXAMINED))
+            return Refused("earlier-mark", case.law.build_grounds(clauses.EARLIER_MARKS, kind, EXAMINED))
         right = right.with_part(part)
 
     for office, duty_name in act.duties:
@@ -94,7 +94,7 @@ def _check_formalities(act: Register, kind: Kind, case: RuleContext) -> str:
         return "right-exists"
     if len(_NICE_CLASSES.intersection(act.nice_classes)) < len(act.nice_classes):  # unknown, or named twice
         return "class-unknown"
-    if act.number and not case.ledger.number_is_free(case.office, kind, act.number):
+    if act.number and not case.ledger.is_number_free(case.office, kind, act.number):
         return "number-taken"
     return ""
 
@@ -107,7 +107,7 @@ def extend(act: Extend, case: RuleContext, right: Right, part: RegisterPart) -> 
     """
     international = right.international
     has_madrid_registration = (
-        international is not None and international.route == "madrid" and not right.fall(case.today)
+        international is not None and international.route == "madrid" and not right.find_cessation(case.today)
     )
     can_extend_via_madrid = has_madrid_registration and act.route in {"", "madrid"}
     if not part.allows(Event.EXTEND) and not can_extend_via_madrid:
@@ -118,22 +118,22 @@ def extend(act: Extend, case: RuleContext, right: Right, part: RegisterPart) -> 
     neighbours = case.ledger.neighbours
     # Any office here may relay a right that came from another ledger to the offices of other ledgers.
     is_relayed = bool(act.to) and neighbours.laws.keys() >= {right.origin, *act.to}
-    if case.office not in {right.origin, international and international.keeper} and not is_relayed:
+    if case.office not in {right.origin, international and international.renewing_office} and not is_relayed:
         return Refused("not-office-of-origin")
     if not act.to:
         return Refused("nothing-asked")
 
     # Since the edition 2027-01, an office whose part has ended can be designated again.
-    existing_parts = right.live_parts(case.today) if case.law.has(clauses.ROUTES) else right.parts
+    existing_parts = right.list_live_parts(case.today) if case.law.has(clauses.ROUTES) else right.parts
     covered_offices = {
         right.origin,
         *(existing_part.office for existing_part in existing_parts),
-        *(designation.office for designation in right.awaiting),
+        *(designation.office for designation in right.pending_designations),
     }
-    if right.abroad is not None:
-        covered_offices.update(right.abroad.asked, right.abroad.offices)
+    if right.cross_ledger is not None:
+        covered_offices.update(right.cross_ledger.awaited_offices, right.cross_ledger.remote_offices)
     for office in act.to:
-        if office not in case.laws or not neighbours.reaches(office):
+        if office not in case.laws or not neighbours.can_reach(office):
             return Refused("unknown-office")
         if office in covered_offices:
             return Refused("already-extended")
@@ -142,26 +142,28 @@ def extend(act: Extend, case: RuleContext, right: Right, part: RegisterPart) -> 
     extended_right = routes.designate(right, replace(act, route=routes.choose_route_from(case.law, act.route)), case)
     if isinstance(extended_right, Refused):
         return extended_right
-    is_direct = any(not designation.route for designation in extended_right.awaiting if designation.office in act.to)
+    is_direct = any(
+        not designation.route for designation in extended_right.pending_designations if designation.office in act.to
+    )
     if is_direct and not part.allows(Event.EXTEND) and case.law.has(clauses.ENTITLEMENT):
         return Refused("life-cycle")
 
     involved_offices = act.to
     if extended_right.international:
-        involved_offices = (*act.to, extended_right.international.keeper)
+        involved_offices = (*act.to, extended_right.international.renewing_office)
     stays_on_this_ledger = neighbours.laws.keys().isdisjoint(involved_offices)
     return Entered(extended_right if stays_on_this_ledger else mark_as_shared(extended_right))
 
 
 def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
     """Record a designated office's acceptance or refusal of the right. Either opens a part in its register."""
-    designation = right.designation(case.office)
+    designation = right.find_designation(case.office)
     if designation is None:
         return Refused("not-designated")
     if not act.accept and (act.reason not in REASONS or act.reason in LINK_REASONS):
         return Refused("reason-unknown")
     if right.is_tacitly_protected(case.office, case.today):
-        part = right.part(case.office, case.today)
+        part = right.find_part(case.office, case.today)
         if act.accept and part:
             return Entered(right.with_part(part))
         return Refused("refusal-too-late", routes.find_refusal_period(designation, case.law, right.kind))
@@ -169,8 +171,8 @@ def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
     if act.accept and refusal:
         return refusal
 
-    still_awaiting = tuple(pending for pending in right.awaiting if pending is not designation)
-    updated_right = replace(right, awaiting=still_awaiting)
+    still_awaiting = tuple(pending for pending in right.pending_designations if pending is not designation)
+    updated_right = replace(right, pending_designations=still_awaiting)
     part = _open_designated_part(act, case, right, designation)
 
     grounds: Grounds | None = None
@@ -179,7 +181,7 @@ def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
     elif part.is_live:
         grounds = routes.find_entry_period(right, designation, case.law)
     elif not designation.inherits and act.reason in {"", "earlier-mark"}:
-        grounds = case.law.grounds(clauses.EARLIER_MARKS, right.kind, EXAMINED)
+        grounds = case.law.build_grounds(clauses.EARLIER_MARKS, right.kind, EXAMINED)
     return Entered(_end_earlier_items(updated_right, designation, case).with_part(part), grounds=grounds)
 
 
@@ -188,7 +190,9 @@ def obstacle(law: OfficeLaw, right: Right, designation: Designation) -> Refused 
     if reason := law.check_kind(right.kind):
         return Refused(reason)
     if designation.inherits and not law.value("transfer.partial_goods", right.kind):
-        return Refused("partial-not-allowed", law.grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods"))
+        return Refused(
+            "partial-not-allowed", law.build_grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods")
+        )
     entry_period = routes.find_entry_period(right, designation, law)
     if entry_period and entry_period.is_over(designation.asked_on):
         return Refused("route-closed", entry_period)
@@ -199,7 +203,7 @@ def _open_designated_part(act: Answer, case: RuleContext, right: Right, designat
     """Build the part that an answer opens: a new one, a copy of the divided parent's, or a refused one."""
     if act.accept and designation.inherits:
         parent = case.ledger.right(right.divided_from)
-        parent_part = parent.part(case.office, case.today) if parent else None
+        parent_part = parent.find_part(case.office, case.today) if parent else None
         if parent_part is not None:
             return replace(parent_part, number="")
     elif act.accept:
@@ -213,14 +217,16 @@ def _open_designated_part(act: Answer, case: RuleContext, right: Right, designat
             return examined_part
 
     law = case.law.kinds.get(right.kind)
-    cycle = law.cycle if law else LIFE_CYCLE_TABLES[right.kind][OppositionMode.NONE]
+    cycle = law.life_cycle if law else LIFE_CYCLE_TABLES[right.kind][OppositionMode.NONE]
     return build_declined_part(case.office, cycle, case.today)
 
 
-def find_conflicting_classes(right: Right, office: OfficeId, ledger: Ledger) -> tuple[int, ...]:
+def find_conflicting_classes(right: Right, office: OfficeId, ledger: RegisterQueries) -> tuple[int, ...]:
     """Find the Nice classes in which a mark conflicts with an earlier mark at this office."""
     return tuple(
-        nice_class for nice_class in right.scope if ledger.has_earlier_mark(replace(right, scope=(nice_class,)), office)
+        nice_class
+        for nice_class in right.nice_classes
+        if ledger.has_earlier_mark(replace(right, nice_classes=(nice_class,)), office)
     )
 
 
@@ -232,7 +238,7 @@ def remove_conflicting_classes(part: RegisterPart, case: RuleContext, right: Rig
     if not case.ledger.has_earlier_mark(right, case.office):
         return part
     conflicting_classes = find_conflicting_classes(right, case.office, case.ledger)
-    if case.law.has(clauses.PARTIAL_REFUSAL) and conflicting_classes != right.scope:
+    if case.law.has(clauses.PARTIAL_REFUSAL) and conflicting_classes != right.nice_classes:
         return strike_classes(part, conflicting_classes, case.today)
     return None
 

@@ -17,9 +17,9 @@ class Grounds(Struct, frozen=True):
     """Why the law of `office` decides as it does for a right of this `kind`.
 
     `facts` are by their path in the office's file; a fact is None where the file is silent. An act is admissible from
-    `first_day` until `last_day`. `unmoved` is the last day before any extension for days on which the office is closed.
-    For the end of a right, `last_day` is the last day on which it had effect. A day is None if it is irrelevant or
-    unknown.
+    `first_day` until `last_day`. `nominal_last_day` is the last day before any extension for days on which the office
+    is closed. For the end of a right, `last_day` is the last day on which it had effect. A day is None if it is
+    irrelevant or unknown.
     """
 
     clause: Clause
@@ -28,20 +28,20 @@ class Grounds(Struct, frozen=True):
     facts: tuple[tuple[str, Fact[Any] | None], ...] = ()
     first_day: date | None = None
     last_day: date | None = None
-    unmoved: date | None = None
+    nominal_last_day: date | None = None
 
     @property
     def article(self) -> str:
         """The treaty article that contains the clause; empty if there is none."""
-        return self.clause.article(self.kind.value if self.kind else "")
+        return self.clause.get_article(self.kind.value if self.kind else "")
 
     @property
-    def stated(self) -> tuple[Fact[Any], ...]:
+    def stated_facts(self) -> tuple[Fact[Any], ...]:
         """The facts that the office's file states."""
         return tuple(fact for _, fact in self.facts if fact is not None)
 
     @property
-    def missing(self) -> tuple[str, ...]:
+    def missing_paths(self) -> tuple[str, ...]:
         """The paths of the facts that the office's file lacks."""
         return tuple(path for path, fact in self.facts if fact is None)
 

@@ -16,7 +16,7 @@ LONG: Final = 16
 _MAX_CACHED_LISTS: Final = 256
 
 
-class GrowingLists:
+class ListEncodingCache:
     """A cache of the most recently used long lists, each with the encoding of its items."""
 
     __slots__ = ("_cache",)
@@ -24,7 +24,9 @@ class GrowingLists:
     def __init__(self) -> None:
         self._cache: dict[Hashable, tuple[tuple[Any, ...], bytes]] = {}
 
-    def plain(self, key: Hashable, items: tuple[Any, ...], convert: Callable[[Any], Any] = lambda item: item) -> Any:
+    def to_encodable(
+        self, key: Hashable, items: tuple[Any, ...], convert: Callable[[Any], Any] = lambda item: item
+    ) -> Any:
         """Return a value with the same encoding as `tuple(map(convert, items))`. `key` identifies the list."""
         count = len(items)
         if count < LONG:

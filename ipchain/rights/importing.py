@@ -27,10 +27,10 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence, find_conflicting_licences
 from ipchain.rights.lifecycle import State
 from ipchain.rights.parts import RegisterPart, complete_imported_part
-from ipchain.rights.right import Basis, Designation, Right
+from ipchain.rights.right import Designation, EarlierRightClaim, Right
 from ipchain.rights.routes import link_to_basic_mark
-from ipchain.rights.ruling import Imported, Refused, RuleContext
-from ipchain.rights.title import Title, Token, sole_title
+from ipchain.rights.ruling import AcceptedWithoutRight, Refused, RuleContext
+from ipchain.rights.title import ShareToken, Title, build_sole_title
 
 _KINDS: Final = {kind.value: kind for kind in Kind}
 _STATES: Final = {state.value: state for state in State}
@@ -38,7 +38,7 @@ _NICE_CLASSES: Final = frozenset(range(1, 46))
 _LAST_ORDINAL: Final = LAST_DAY.toordinal()
 
 
-def import_rights(act: Import, case: RuleContext) -> Refused | Imported:
+def import_rights(act: Import, case: RuleContext) -> Refused | AcceptedWithoutRight:
     """Enter existing rights in the signing office's register."""
     if not act.holdings:
         return Refused("nothing-asked")
@@ -68,7 +68,7 @@ def import_rights(act: Import, case: RuleContext) -> Refused | Imported:
         else:
             right = _build_right(holding, part, (), case)
         rights.append(right)
-    return Imported(tuple(rights))
+    return AcceptedWithoutRight(tuple(rights))
 
 
 def build_imported_part(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> RegisterPart:
@@ -76,7 +76,9 @@ def build_imported_part(holding: Holding, office: OfficeId, law: KindLaw, today:
     days = (holding.filed_on, holding.published_on, holding.registered_on, holding.expires_on)
     filed_on, published_on, registered_on, expires_on = (date.fromordinal(day) if day else None for day in days)
     return complete_imported_part(
-        RegisterPart(office, get_import_table(law.cycle), _STATES[holding.state], holding.number, filed_on or today),
+        RegisterPart(
+            office, get_import_table(law.life_cycle), _STATES[holding.state], holding.number, filed_on or today
+        ),
         law,
         today,
         published_on=published_on,
@@ -93,12 +95,12 @@ def _check_holding(holding: Holding, existing_right: Right | None, case: RuleCon
     if reason := case.law.check_kind(kind):
         return reason
     if existing_right is not None:
-        awaits_this_office = existing_right.kind is kind and existing_right.designation(case.office) is not None
+        awaits_this_office = existing_right.kind is kind and existing_right.find_designation(case.office) is not None
         if not awaits_this_office:
             return "right-exists"
-    if _STATES.get(holding.state) not in get_import_table(case.law.kinds[kind].cycle).imported:
+    if _STATES.get(holding.state) not in get_import_table(case.law.kinds[kind].life_cycle).importable_states:
         return "life-cycle"
-    if holding.number and not case.ledger.number_is_free(case.office, kind, holding.number):
+    if holding.number and not case.ledger.is_number_free(case.office, kind, holding.number):
         return "number-taken"
     if not holding.right or not holding.owners or not all(holding.owners):
         return "name-missing"
@@ -143,7 +145,9 @@ def _check_particulars(particulars: Particulars, holding: Holding) -> str:
 def _add_particulars(right: Right, particulars: Particulars, case: RuleContext) -> Right:
     """Add the priority, the pledges and the basic mark to a newly imported right."""
     if particulars.ranks_from:
-        basis = Basis("priority", particulars.priority_of, date.fromordinal(particulars.ranks_from), right.scope)
+        basis = EarlierRightClaim(
+            "priority", particulars.priority_of, date.fromordinal(particulars.ranks_from), right.nice_classes
+        )
         right = replace(right, priority_of=particulars.priority_of, basis=basis)
 
     pledges = (
@@ -172,37 +176,37 @@ def _build_right(
     licences: list[Licence] = []
     for imported_licence, classes in zip(holding.licences, chain(licence_goods, repeat(())), strict=False):
         licence = replace(_build_licence(imported_licence, len(licences) + 1, holding, part, case), goods=classes)
-        licences.append(replace(licence, conflicts=find_conflicting_licences(licence, licences)))
+        licences.append(replace(licence, conflicting_numbers=find_conflicting_licences(licence, licences)))
     return Right(
         id=holding.right,
         kind=_KINDS[holding.kind],
         origin=case.office,
         filed_on=part.filed_on,
         words=holding.words,
-        scope=tuple(sorted(holding.nice_classes)),
+        nice_classes=tuple(sorted(holding.nice_classes)),
         ipc=(),
         documents=(),
         priority_of=RightId(""),
         title=_build_title(holding.owners),
         parts=(part,),
         history=(case.at,),
-        awaiting=tuple(Designation(office, part.filed_on) for office in holding.territory),
+        pending_designations=tuple(Designation(office, part.filed_on) for office in holding.territory),
         licences=tuple(licences),
     )
 
 
 def _add_part(right: Right, part: RegisterPart, case: RuleContext) -> Right:
     """Add a further office's part to the right. Title and licences stay as the first office imported them."""
-    awaiting = tuple(designation for designation in right.awaiting if designation.office != case.office)
-    return replace(right, awaiting=awaiting).with_part(part).entered(case.at)
+    awaiting = tuple(designation for designation in right.pending_designations if designation.office != case.office)
+    return replace(right, pending_designations=awaiting).with_part(part).with_history_entry(case.at)
 
 
 def _build_title(owners: tuple[PartyId, ...]) -> Title:
     """Give all owners equal shares, because registers name co-owners without their shares."""
     if len(owners) == 1:
-        return sole_title(owners[0])
+        return build_sole_title(owners[0])
     share = Fraction(1, len(owners))
-    return Title(tuple(Token(number, 1, owner, share) for number, owner in enumerate(owners, 1)), len(owners))
+    return Title(tuple(ShareToken(number, 1, owner, share) for number, owner in enumerate(owners, 1)), len(owners))
 
 
 def _build_licence(terms: HeldLicence, number: int, holding: Holding, part: RegisterPart, case: RuleContext) -> Licence:
@@ -214,9 +218,9 @@ def _build_licence(terms: HeldLicence, number: int, holding: Holding, part: Regi
         licensee=terms.licensee,
         territory=tuple(sorted(set(territory))),
         exclusive=terms.exclusive,
-        begins=date.fromordinal(terms.begins_on) if terms.begins_on else part.filed_on,
+        begins_on=date.fromordinal(terms.begins_on) if terms.begins_on else part.filed_on,
         until=date.fromordinal(terms.until) if terms.until else None,
         may_sublicense=False,
-        parent=0,
+        parent_number=0,
         entry=case.at.entry,
     )

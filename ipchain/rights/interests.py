@@ -33,7 +33,7 @@ def pledge(act: Pledge, case: RuleContext, right: Right, part: RegisterPart) -> 
         return Refused("same-party")
     if reason := check_contract_date(act.signed_on, case):
         return Refused(reason)
-    if not set(act.part_of) <= set(right.classes_in(part)):
+    if not set(act.part_of) <= set(right.list_remaining_classes(part)):
         return Refused("goods-outside-right")
     if is_frozen(act, case, (part,)):
         return Refused("frozen")
@@ -111,11 +111,11 @@ OwnersAct = Assign | License | Pledge | Surrender
 class Disposal(Struct, frozen=True):
     """An owner's disposal of a right, and the offices whose registers it concerns.
 
-    `word` is its key under `consent` in the office files, such as "pledge". `parties` take part in it, and so consent
-    to it; the acting owner comes first. Without parties, all owners act together.
+    `consent_key` is its key under `consent` in the office files, such as "pledge". `parties` take part in it, and so
+    consent to it; the acting owner comes first. Without parties, all owners act together.
     """
 
-    word: str
+    consent_key: str
     parties: tuple[PartyId, ...]
     offices: Collection[OfficeId]
 
@@ -163,7 +163,7 @@ def check_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: 
     for office in offices:
         for role, parties in _list_consent_groups(act, disposal, case, right, office):
             law = case.laws[office]
-            path = resolve_fact_path(f"registers.KIND.consent.{disposal.word}.{role}", right.kind)
+            path = resolve_fact_path(f"registers.KIND.consent.{disposal.consent_key}.{role}", right.kind)
             # A consent that every licence needs is needed for an exclusive one too.
             general_path = path.replace("exclusive_license", "license")
             is_required = law.value(general_path) or law.value(path)
@@ -172,7 +172,7 @@ def check_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: 
                     missing_parties |= silent_parties
                     if grounds is None:
                         deciding_path = general_path if law.value(general_path) else path
-                        grounds = law.grounds(clauses.CONSENT, right.kind, deciding_path)
+                        grounds = law.build_grounds(clauses.CONSENT, right.kind, deciding_path)
             elif is_required is None:
                 # None of the laws consulted lets a licensee block anything but a surrender.
                 could_be_required = role != "licensees" or isinstance(act, Surrender)

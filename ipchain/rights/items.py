@@ -11,7 +11,7 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.identity.confidential import Length
+from ipchain.identity.confidential import TermLength
 from ipchain.names import Digest, OfficeId, PartyId, RightId
 
 CHALLENGE_GROUNDS: Final = ("opposition", "non-use", "invalidity", "title")
@@ -93,16 +93,16 @@ class RecordedUse(Struct, frozen=True, array_like=True):
 
 
 class Royalty(Struct, frozen=True, array_like=True):
-    """The royalty for a licence: `amount` falls due `every` period. `licence` is the entry that recorded the licence.
+    """The royalty for a licence: `amount` falls due once per `period`. `licence` is the entry that recorded it.
 
-    It continues for the period `beyond` after the right has ended. `creditors` are (party, numerator, denominator).
+    It continues for `period_after_end` after the right has ended. `creditors` are (party, numerator, denominator).
     """
 
     licence: Digest
     amount: int
     currency: str
-    every: Length
-    beyond: Length
+    period: TermLength
+    period_after_end: TermLength
     creditors: tuple[tuple[str, int, int], ...]
 
 
@@ -119,18 +119,18 @@ class Duty(Struct, frozen=True, array_like=True):
 class Payment(Struct, frozen=True, array_like=True):
     """A payment of a duty. `amount` is None if what was due was paid, and the office's file does not state how much.
 
-    A fee is paid for the instalment of `due_on`, a royalty for the licence with the reference `of`.
+    A fee is paid for the instalment of `due_on`, a royalty for the licence with `licence_reference`.
     """
 
     office: OfficeId
     reference: str
     duty: str
-    by: PartyId
+    payer: PartyId
     day: date
     amount: int | None
     currency: str
     due_on: date | None = None
-    of: str = ""
+    licence_reference: str = ""
 
 
 class Deposited(Struct, frozen=True, array_like=True):
@@ -190,8 +190,8 @@ class MissingFact(Struct, frozen=True, array_like=True):
     path: str
 
 
-class Items(Struct, frozen=True, array_like=True):
-    """All items of one right, each sort in order of entry."""
+class RightItems(Struct, frozen=True, array_like=True):
+    """All items of one right, each kind in order of entry."""
 
     challenges: tuple[Challenge, ...] = ()
     interests: tuple[Interest, ...] = ()

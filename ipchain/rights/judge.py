@@ -1,6 +1,6 @@
 """Judges an action: runs the checks that all actions share, then the rule for its verb."""
 
-from ipchain.identity.confidential import Fingerprint
+from ipchain.identity.confidential import DepositFingerprint
 from ipchain.rights import clauses
 from ipchain.rights.actions import VERB_OF, Action, Deposit, Erase, HandOut, Import, Publish
 from ipchain.rights.acts import ACTS, ActKind
@@ -11,10 +11,12 @@ from ipchain.rights.law import OfficeLaw
 from ipchain.rights.lifecycle import Event
 from ipchain.rights.right import Right
 from ipchain.rights.royalties import drop_parent_royalties
-from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
+from ipchain.rights.ruling import AcceptedWithoutRight, Entered, Refused, RuleContext, Ruling
 
 
-def judge(act: Action, case: RuleContext, fingerprint: Fingerprint | None = None) -> Ruling | Imported:
+def judge(
+    act: Action, case: RuleContext, fingerprint: DepositFingerprint | None = None
+) -> Ruling | AcceptedWithoutRight:
     """Return the refusal, or the right after the action, without changing any state.
 
     `fingerprint` identifies the confidential contents that are deposited with the action, if any.
@@ -27,12 +29,12 @@ def judge(act: Action, case: RuleContext, fingerprint: Fingerprint | None = None
     return ruling if isinstance(ruling, Refused) else attach_deposit(ruling, act, fingerprint, case)
 
 
-def _check_and_apply(act: Action, case: RuleContext) -> Ruling | Imported:
+def _check_and_apply(act: Action, case: RuleContext) -> Ruling | AcceptedWithoutRight:
     """Run the shared checks and then the verb's rule. A rule gets the right, and the part, only if it needs them."""
     act_kind = ACTS[VERB_OF[type(act)]]
     if not act_kind.is_readable(act, case.law):
         return Refused("unreadable")
-    if act_kind.needs == "nothing":
+    if act_kind.requires == "nothing":
         return act_kind.rule(act, case)
 
     if getattr(act, "ordered", False) and case.at.office not in case.courts:
@@ -41,13 +43,13 @@ def _check_and_apply(act: Action, case: RuleContext) -> Ruling | Imported:
     if right is None:
         is_title_elsewhere = act_kind.moves_title and case.ledger.is_known_elsewhere(act.right)
         return Refused("title-elsewhere" if is_title_elsewhere else "unknown-right")
-    if act_kind.needs == "right":
+    if act_kind.requires == "right":
         return _add_to_history(act_kind.rule(act, case, right), case)
 
-    reason = "" if right.abroad is None else _check_title_location(act_kind, right)
+    reason = "" if right.cross_ledger is None else _check_title_location(act_kind, right)
     if reason:
         return Refused(reason)
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     if part is None:
         is_title_elsewhere = act_kind.moves_title and right.title_place == "elsewhere"
         return Refused("title-elsewhere" if is_title_elsewhere else "no-part-here")
@@ -56,10 +58,10 @@ def _check_and_apply(act: Action, case: RuleContext) -> Ruling | Imported:
     corrects_ended_part = act_kind.event is Event.CORRECT and not part.is_live and case.law.has(clauses.STATED_DAYS)
     if act_kind.event is not None and not part.allows(act_kind.event) and not corrects_ended_part:
         return Refused("life-cycle")
-    if act_kind.permitted_by:
+    if act_kind.permitting_fact:
         prohibition = _find_prohibition(act, act_kind, case, right)
         if prohibition is not None:
-            return Refused(f"not-{act_kind.permitted_by}", prohibition)
+            return Refused(f"not-{act_kind.permitting_fact}", prohibition)
     return _add_to_history(act_kind.rule(act, case, right, part), case)
 
 
@@ -68,13 +70,13 @@ def _find_prohibition(act: Action, act_kind: ActKind, case: RuleContext, right: 
     if getattr(act, "inherited", False):
         return None
     territory = getattr(act, "territory", (case.office,))
-    path = f"registers.KIND.{act_kind.permitted_by}"
-    for part in right.live_parts(case.today):
+    path = f"registers.KIND.{act_kind.permitting_fact}"
+    for part in right.list_live_parts(case.today):
         if territory and part.office not in territory:
             continue
         law = case.laws[part.office]
         if law.value(path, right.kind) is False:
-            return law.grounds(act_kind.clause, right.kind, path)
+            return law.build_grounds(act_kind.clause, right.kind, path)
     return None
 
 
@@ -91,17 +93,17 @@ def _check_title_location(act_kind: ActKind, right: Right) -> str:
     return ""
 
 
-def _add_to_history(ruling: Ruling | Imported, case: RuleContext) -> Ruling | Imported:
+def _add_to_history(ruling: Ruling | AcceptedWithoutRight, case: RuleContext) -> Ruling | AcceptedWithoutRight:
     """Append an accepted entry to the history of its right, and update the right's duties."""
     if not isinstance(ruling, Entered):
         return ruling
     right = ruling.right
-    division = ruling.divided
+    division = ruling.divided_right
     if right.items.duties:
         right = update_lapse_dates(right, case)
         if division is not None:
             division = drop_parent_royalties(division, ruling.right)
-    return Entered(right.entered(case.at), ruling.outcome, division, grounds=ruling.grounds)
+    return Entered(right.with_history_entry(case.at), ruling.outcome, division, grounds=ruling.grounds)
 
 
 def is_court_order(act: Action, law: OfficeLaw) -> bool:
@@ -110,6 +112,6 @@ def is_court_order(act: Action, law: OfficeLaw) -> bool:
     A dealing counts only if it is marked as `ordered`.
     """
     act_kind = ACTS[VERB_OF[type(act)]]
-    if act_kind.is_order:
+    if act_kind.is_court_signable:
         return True
-    return law.has(clauses.ORDERS) and act_kind.needs != "nothing" and getattr(act, "ordered", True)
+    return law.has(clauses.ORDERS) and act_kind.requires != "nothing" and getattr(act, "ordered", True)

@@ -43,21 +43,21 @@ from ipchain.rights.lifecycle import (
     build_dealing_rows,
 )
 from ipchain.rights.patent import PATENT
-from ipchain.rights.trademark import TRADE_MARK
+from ipchain.rights.trademark import TRADE_MARK_CYCLES
 from ipchain.rights.unknown_law import build_unknown_law_cycle
-from ipchain.rights.unregistered import UNREGISTERED
+from ipchain.rights.unregistered import UNREGISTERED_CYCLES
 from ipchain.structs import replaceable
 
 LIFE_CYCLE_TABLES: Final[Mapping[Kind, Mapping[OppositionMode, LifeCycle]]] = MappingProxyType(
     {
-        Kind.TRADE_MARK: TRADE_MARK,
+        Kind.TRADE_MARK: TRADE_MARK_CYCLES,
         Kind.PATENT: PATENT,
         Kind.DESIGN: DESIGN,
         Kind.UTILITY_MODEL: PATENT,
-        Kind.GEOGRAPHICAL_INDICATION: TRADE_MARK,
-        Kind.PLANT_VARIETY: TRADE_MARK,
-        Kind.WORK: UNREGISTERED,
-        Kind.SECRET: UNREGISTERED,
+        Kind.GEOGRAPHICAL_INDICATION: TRADE_MARK_CYCLES,
+        Kind.PLANT_VARIETY: TRADE_MARK_CYCLES,
+        Kind.WORK: UNREGISTERED_CYCLES,
+        Kind.SECRET: UNREGISTERED_CYCLES,
     }
 )
 """The life-cycle tables of each kind. Utility models, geographical indications and plant varieties borrow theirs."""
@@ -67,32 +67,32 @@ LIFE_CYCLE_TABLES: Final[Mapping[Kind, Mapping[OppositionMode, LifeCycle]]] = Ma
 class KindLaw(Struct, frozen=True):
     """One office's law for one kind of right.
 
-    `window` is the opposition period: None if there is no opposition, or no stated end to it. `most` is the longest
-    protection, with all renewals. A term that cannot be renewed lasts `at_least` so long from registration.
-    `transitions` have the values for older rights. `closing` are the days on which the office is closed; it is None
-    before the edition 2027-01, when periods and terms also left out their last day.
-
-    Unless `is_known`, there is no term, and `mode` only means that oppositions are accepted. With `keeps_entered`, a
-    change made by an entry is never mistaken for a date-driven change that was due on the same day.
+    `opposition_period` is None if there is no opposition, or no stated end to it. `most` is the longest protection,
+    with all renewals. `at_least` is the minimum length, from registration, of a term that cannot be renewed. These two
+    are named after their keys in the office file. `transitions` have the values for older rights. `closing_days` is
+    None before the edition 2027-01, when periods and terms also left out their last day.
+    Unless `is_known`, there is no term, and `opposition_mode` only means that oppositions are accepted. With
+    `preserves_entered_changes`, a change made by an entry is never mistaken for a date-driven change that was due on
+    the same day.
     """
 
     kind: Kind
-    mode: OppositionMode
-    window: Term | None
+    opposition_mode: OppositionMode
+    opposition_period: Term | None
     term: Term
     renewable: bool
     grace: Term | None
     most: Term | None
     term_from: TermStart = TermStart.FILING
-    closing: ClosingDays | None = None
+    closing_days: ClosingDays | None = None
     ends: str = "anniversary"
     renewal_opens: Term | None = None
     is_known: bool = True
     at_least: Term | None = None
     transitions: tuple[Transition, ...] = ()
-    keeps_entered: bool = False
+    preserves_entered_changes: bool = False
 
-    def for_right(self, filed_on: date, registered_on: date) -> "KindLaw":
+    def apply_transitional_law(self, filed_on: date, registered_on: date) -> "KindLaw":
         """Apply the transitional terms for a right that was filed and registered on these days."""
         older_terms = {}
         for transition in self.transitions:
@@ -106,23 +106,23 @@ class KindLaw(Struct, frozen=True):
     @property
     def counts_last_day(self) -> bool:
         """Whether periods and terms include their last day (the clause `LAST_DAY_COUNTS`)."""
-        return self.closing is not None
+        return self.closing_days is not None
 
-    def last_day_of(self, over_on: date) -> date:
+    def to_stated_expiry(self, over_on: date) -> date:
         """Convert the first day after a term to the expiry date that the office states."""
         return day_before(over_on) if self.counts_last_day else over_on
 
-    def over_after(self, stated_expiry: date | None) -> date | None:
+    def from_stated_expiry(self, stated_expiry: date | None) -> date | None:
         """Convert an expiry date that the office states to the first day after the term. None stays None."""
         return day_after(stated_expiry) if stated_expiry and self.counts_last_day else stated_expiry
 
-    def period_over(self, start: date, length: Term) -> date:
+    def compute_day_after_period(self, start: date, length: Term) -> date:
         """Return the first day on which an act is too late, for a period that begins with an event on `start`."""
-        if self.closing is None:
+        if self.closing_days is None:
             return add_term(start, length)
-        return day_after(compute_last_day(start, length, self.closing))
+        return day_after(compute_last_day(start, length, self.closing_days))
 
-    def term_over(self, start: date, length: Term) -> date:
+    def compute_day_after_term(self, start: date, length: Term) -> date:
         """Return the first day after a term of protection. Closing days do not move it."""
         anniversary = add_term(start, length)
         if self.ends == "month-end":
@@ -135,21 +135,23 @@ class KindLaw(Struct, frozen=True):
         return anniversary if excludes_anniversary else day_after(anniversary)
 
     @property
-    def cycle(self) -> LifeCycle:
+    def life_cycle(self) -> LifeCycle:
         """The life-cycle table."""
-        return LIFE_CYCLE_TABLES[self.kind][self.mode] if self.is_known else build_unknown_law_cycle(self.kind)
+        return (
+            LIFE_CYCLE_TABLES[self.kind][self.opposition_mode] if self.is_known else build_unknown_law_cycle(self.kind)
+        )
 
 
 @replaceable
 class OfficeLaw(Struct, frozen=True):
-    """One office's law. `kept` are the kinds of right that it registers, `kinds` those whose law is stated."""
+    """One office's law. It keeps a register for `registered_kinds`; `kinds` has those whose law is stated."""
 
     office: OfficeId
-    kept: frozenset[Kind]
+    registered_kinds: frozenset[Kind]
     kinds: Mapping[Kind, KindLaw]
     profile: LegalProfile
     examines_earlier_marks: bool = False
-    closing: ClosingDays = ClosingDays()
+    closing_days: ClosingDays = ClosingDays()
     dated_by: DatedBy = DatedBy("order")
     is_known: bool = True
 
@@ -172,7 +174,7 @@ class OfficeLaw(Struct, frozen=True):
     def values(self) -> Mapping[str, Any]:
         """The values of `LegalProfile.facts` and of the Madrid refusal period, by path. This is for users' programs."""
         paths = (*self.profile.facts, "madrid.refusal_months", "madrid.opposition_after_18")
-        return {path: self.value(path) for path in self.stated(None, *paths)}
+        return {path: self.value(path) for path in self.filter_stated_paths(None, *paths)}
 
     def has(self, clause: clauses.Clause) -> bool:
         """Return whether the clause is part of this law."""
@@ -183,11 +185,11 @@ class OfficeLaw(Struct, frozen=True):
         fact = self.profile.fact(path, kind)
         return None if fact is None else fact.value
 
-    def last_day(self, start: date, length: Term) -> date:
+    def compute_deadline(self, start: date, length: Term) -> date:
         """Return the last day on which this office accepts an act, in a period triggered by an event on `start`."""
-        return compute_last_day(start, length, self.closing)
+        return compute_last_day(start, length, self.closing_days)
 
-    def grounds(
+    def build_grounds(
         self,
         clause: clauses.Clause,
         kind: Kind | None,
@@ -199,26 +201,28 @@ class OfficeLaw(Struct, frozen=True):
         facts = tuple((resolve_fact_path(path, kind), self.profile.fact(path, kind)) for path in paths if self.is_known)
         return Grounds(clause, self.office, kind, facts, first_day, last_day, last_day)
 
-    def period(self, clause: clauses.Clause, kind: Kind | None, start: date, length: Term, *paths: str) -> Grounds:
+    def build_period(
+        self, clause: clauses.Clause, kind: Kind | None, start: date, length: Term, *paths: str
+    ) -> Grounds:
         """Build the grounds of a period that begins with an event on `start`. Cite the weekend if it extends it."""
         nominal_end = add_term(start, length)
-        deadline = self.closing.working_day(nominal_end) if self.has(clauses.LAST_DAY_COUNTS) else nominal_end
-        if deadline != nominal_end and nominal_end.weekday() in self.closing.weekend:
+        deadline = self.closing_days.find_working_day(nominal_end) if self.has(clauses.LAST_DAY_COUNTS) else nominal_end
+        if deadline != nominal_end and nominal_end.weekday() in self.closing_days.weekend:
             paths = (*paths, "calendar.weekend")
-        return replace(self.grounds(clause, kind, *paths, last_day=deadline), unmoved=nominal_end)
+        return replace(self.build_grounds(clause, kind, *paths, last_day=deadline), nominal_last_day=nominal_end)
 
-    def for_part(self, kind: Kind, filed_on: date, registered_on: date) -> "OfficeLaw":
+    def apply_transitional_law(self, kind: Kind, filed_on: date, registered_on: date) -> "OfficeLaw":
         """Return this law with the transitional facts for a part of these dates, so that its grounds cite them."""
         profile = self.profile.for_right(kind, filed_on, registered_on) if self.profile.transitions else self.profile
         return self if profile is self.profile else replace(self, profile=profile)
 
-    def stated(self, kind: Kind | None, *paths: str) -> tuple[str, ...]:
+    def filter_stated_paths(self, kind: Kind | None, *paths: str) -> tuple[str, ...]:
         """Return those of these paths at which the office's file states a fact."""
         return tuple(path for path in paths if self.profile.fact(path, kind))
 
     def check_kind(self, kind: Kind) -> str:
         """Return the reason code for which this office cannot accept a right of the kind, or "" if it can."""
-        if kind not in self.kept:
+        if kind not in self.registered_kinds:
             return "kind-not-kept"
         return "" if kind in self.kinds else "law-not-stated"
 
@@ -232,11 +236,11 @@ def build_office_law(profile: LegalProfile) -> OfficeLaw:
     }
     return OfficeLaw(
         office=profile.office,
-        kept=frozenset(profile.kinds),
+        registered_kinds=frozenset(profile.kinds),
         kinds=MappingProxyType(kinds),
         examines_earlier_marks=profile.earlier_marks is not None and profile.earlier_marks.value,
         profile=profile,
-        closing=build_closing_days(profile),
+        closing_days=build_closing_days(profile),
         dated_by=profile.dated_by if profile.has(clauses.RECEIPT) else DatedBy("order"),
         is_known=profile.is_known,
     )
@@ -259,7 +263,7 @@ def clear_kinds_of_courts(
     """Return the laws with no kinds of right for the courts, because a court keeps no register."""
     if not courts:
         return laws
-    return {code: replace(law, kept=frozenset()) if code in courts else law for code, law in laws.items()}
+    return {code: replace(law, registered_kinds=frozenset()) if code in courts else law for code, law in laws.items()}
 
 
 def parse_law_version(version: str) -> str:
@@ -273,13 +277,13 @@ def _build_kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
     if not profile.is_known:
         return KindLaw(
             kind=kind,
-            mode=OppositionMode.POST,
-            window=None,
+            opposition_mode=OppositionMode.POST,
+            opposition_period=None,
             term=Term(),
             renewable=True,
             grace=None,
             most=None,
-            closing=closing,
+            closing_days=closing,
             is_known=False,
         )
 
@@ -289,25 +293,25 @@ def _build_kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
     ends, renewal_opens, at_least = (profile.fact(f"registers.KIND.protection.{key}", kind) for key in keys)
     return KindLaw(
         kind=kind,
-        mode=opposition.mode.value,
-        window=opposition.window.value if opposition.window else None,
+        opposition_mode=opposition.mode.value,
+        opposition_period=opposition.window.value if opposition.window else None,
         term=protection.term.value,
         renewable=protection.renewable.value,
         grace=protection.grace.value if protection.grace else None,
         most=protection.most.value if protection.most else None,
         term_from=protection.term_from.value if protection.term_from else TermStart.FILING,
-        closing=closing,
+        closing_days=closing,
         ends=ends.value if ends else "anniversary",
         renewal_opens=renewal_opens.value if renewal_opens else None,
         at_least=at_least.value if at_least else None,
         transitions=profile.list_transitions(kind),
-        keeps_entered=profile.has(clauses.STATED_DAYS),
+        preserves_entered_changes=profile.has(clauses.STATED_DAYS),
     )
 
 
 def get_import_table(cycle: LifeCycle) -> LifeCycle:
     """Return the table that replaces `cycle` for a right that is imported, or that stays `filed` until an entry."""
-    return cycle if cycle.imported else _build_import_tables()[cycle.name]
+    return cycle if cycle.importable_states else _build_import_tables()[cycle.name]
 
 
 def _build_import_table(cycle: LifeCycle, family: Mapping[OppositionMode, LifeCycle]) -> LifeCycle:
@@ -321,14 +325,18 @@ def _build_import_table(cycle: LifeCycle, family: Mapping[OppositionMode, LifeCy
     withdrawal = next((row for row in surrenders if PHASE[row.state] is Phase.PENDING), surrenders[0])
     source = "an application that was imported"
     filed_rows = (
-        TransitionRow(State.FILED, Event.DECIDE_FOR, cycle.opened, Role.OFFICE, "D", source),
-        TransitionRow(State.FILED, Event.DECIDE_AGAINST, rows[State.NONE, Event.DECLINE].to, Role.OFFICE, "B", source),
-        TransitionRow(State.FILED, Event.SURRENDER, withdrawal.to, Role.OWNER, "B", source),
+        TransitionRow(State.FILED, Event.DECIDE_FOR, cycle.initial_state, Role.OFFICE, "D", source),
+        TransitionRow(
+            State.FILED, Event.DECIDE_AGAINST, rows[State.NONE, Event.DECLINE].next_state, Role.OFFICE, "B", source
+        ),
+        TransitionRow(State.FILED, Event.SURRENDER, withdrawal.next_state, Role.OWNER, "B", source),
         *build_dealing_rows(State.FILED),
         *build_correction_rows(State.FILED),
     )
     states = frozenset(state for state, _ in rows) - {State.NONE}
-    return LifeCycle(f"{cycle.name}, imported", cycle.opening, (*rows.values(), *filed_rows), imported=states)
+    return LifeCycle(
+        f"{cycle.name}, imported", cycle.opening_events, (*rows.values(), *filed_rows), importable_states=states
+    )
 
 
 @cache

@@ -57,7 +57,7 @@ PLEDGE_EFFECT: Final = "registers.KIND.rank.pledge_effect"
 DealingVerb = Literal["assign", "license", "pledge"]
 
 
-class Route(Enum):
+class RecordalRoute(Enum):
     """How an act reached an office: its own register, the international one, or another office's register only."""
 
     OWN = "own"
@@ -65,7 +65,7 @@ class Route(Enum):
     ELSEWHERE = "elsewhere"
 
 
-class End(Struct, frozen=True):
+class EndOfEffect(Struct, frozen=True):
     """The end of an act: it has no effect from `day` on, for one of the reasons in `END_REASONS`."""
 
     reason: str
@@ -79,8 +79,8 @@ class Dealing(Struct, frozen=True):
 
     `entered_on` is the legal date of the entry that counts at the office. It is None if the entry was refused, and then
     `refusal` is the reason code. `flaw` is a key of `FLAWS`, and `rank` is the effect left against a rival deal.
-    `has_right` is False if the right is neither in the office's register nor designated to it. `by_madrid` is True if
-    it came there as a Madrid designation.
+    `has_right` is False if the right is neither in the office's register nor designated to it. `is_madrid_designation`
+    is True if it came there as a Madrid designation.
     """
 
     verb: DealingVerb
@@ -89,17 +89,17 @@ class Dealing(Struct, frozen=True):
     entered_on: date | None
     refusal: str = ""
     flaw: str = ""
-    end: End | None = None
+    end: EndOfEffect | None = None
     rank: "LegalEffect | None" = None
     has_right: bool = True
-    by_madrid: bool = False
+    is_madrid_designation: bool = False
 
 
 @replaceable
-class Ground(Struct, frozen=True):
-    """A fact of the profile that an answer relies on. `leaf` is its path in the office file."""
+class CitedFact(Struct, frozen=True):
+    """A fact of the profile that an answer relies on, with its path in the office file."""
 
-    leaf: str
+    path: str
     value: str
     source: str
     as_of: date
@@ -112,16 +112,16 @@ class LegalEffect(Struct, frozen=True):
     """The effect of an act at one office.
 
     `effect` is the class of effect of the entry: None if the law states none, or if none applies, as for an extension.
-    `since` is set only if `has_effect` is "yes". `reason` is one of `EFFECT_REASONS`, and `facts` fill the placeholders
-    of its sentence. `grounds` are in order of importance, the deciding one first.
+    `since` is set only if `has_effect` is "yes". `reason` is one of `EFFECT_REASONS`, and `placeholder_values` fill in
+    its sentence. `grounds` are in order of importance, the deciding one first.
     """
 
     effect: Effect | None
     has_effect: HasEffect
     since: date | None
     reason: str
-    facts: tuple[tuple[str, str], ...] = ()
-    grounds: tuple[Ground, ...] = ()
+    placeholder_values: tuple[tuple[str, str], ...] = ()
+    grounds: tuple[CitedFact, ...] = ()
 
 
 UNDER_UNKNOWN_LAW: Final = LegalEffect(None, "unknown", None, "law-unknown")
@@ -167,7 +167,7 @@ EFFECT_REASONS: Final = (
 """Why an act has or lacks effect at an office. Each code is a key in the section `legal` of the language files."""
 
 
-def find_legal_effect(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
+def find_legal_effect(dealing: Dealing, profile: LegalProfile, route: RecordalRoute, today: date) -> LegalEffect:
     """Find the effect of the dealing at the profile's office, on the legal date `today`."""
     if dealing.flaw:
         return build_flawed_effect(dealing.flaw)
@@ -196,7 +196,7 @@ def build_flawed_effect(flaw: str) -> LegalEffect:
     return LegalEffect(None, FLAWS[flaw], None, flaw)
 
 
-def build_ended_effect(end: End, profile: LegalProfile, kind: Kind) -> LegalEffect:
+def build_ended_effect(end: EndOfEffect, profile: LegalProfile, kind: Kind) -> LegalEffect:
     """Build the effect of an act that has ended. If the right expired, cite its term of protection."""
     protection = profile.protection.get(kind) if end.is_expiry else None
     grounds = (build_ground(f"registers.{kind.value}.protection.term", protection.term),) if protection else ()
@@ -212,11 +212,11 @@ def classify_standing(has_effect: str, reason: str) -> Standing:
     return "ended" if reason in END_REASONS else "no-effect"
 
 
-def _find_effect_by_route(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
+def _find_effect_by_route(dealing: Dealing, profile: LegalProfile, route: RecordalRoute, today: date) -> LegalEffect:
     """Decide whether the entry counts as a recordal at this office, and apply the office's law to it."""
     # The international register is authoritative for the owner of a designation (Madrid Protocol Art. 9, Rule 27).
-    if route is not Route.INTERNATIONAL or (dealing.verb == "assign" and dealing.by_madrid):
-        is_recorded = route is not Route.ELSEWHERE and dealing.entered_on is not None
+    if route is not RecordalRoute.INTERNATIONAL or (dealing.verb == "assign" and dealing.is_madrid_designation):
+        is_recorded = route is not RecordalRoute.ELSEWHERE and dealing.entered_on is not None
         return _apply_office_law(dealing, profile, is_recorded=is_recorded, today=today)
     if dealing.verb != "license":
         # The office files say nothing of other dealings that are recorded at the International Bureau.
@@ -247,9 +247,9 @@ def find_effect_class(
     return f"{group}.effect", rules.effect
 
 
-def build_ground(path: str, fact: Fact[object]) -> Ground:
+def build_ground(path: str, fact: Fact[object]) -> CitedFact:
     """Cite the fact at this path as a ground, with its value written as in the office file."""
-    return Ground(path, _format_value(fact.value), fact.source, fact.as_of, fact.confidence, fact.note)
+    return CitedFact(path, _format_value(fact.value), fact.source, fact.as_of, fact.confidence, fact.note)
 
 
 _OPT_OUT_REASONS: Final[Mapping[OptOut | None, str]] = {
@@ -286,22 +286,24 @@ def _apply_office_law(dealing: Dealing, profile: LegalProfile, *, is_recorded: b
     return rules[effect_class.value](dealing, profile, citation, today)
 
 
-_Rule = Callable[[Dealing, LegalProfile, Ground, date], LegalEffect]
+_Rule = Callable[[Dealing, LegalProfile, CitedFact, date], LegalEffect]
 
 
 def _judge_constitutive_recorded(
-    dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+    dealing: Dealing, _profile: LegalProfile, citation: CitedFact, _today: date
 ) -> LegalEffect:
     return LegalEffect(Effect.CONSTITUTIVE, "yes", dealing.entered_on, "made-by-entry", grounds=(citation,))
 
 
 def _judge_third_party_recorded(
-    dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+    dealing: Dealing, _profile: LegalProfile, citation: CitedFact, _today: date
 ) -> LegalEffect:
     return LegalEffect(Effect.THIRD_PARTY, "yes", dealing.entered_on, "against-others-from-entry", grounds=(citation,))
 
 
-def _judge_race_notice_recorded(dealing: Dealing, profile: LegalProfile, citation: Ground, _today: date) -> LegalEffect:
+def _judge_race_notice_recorded(
+    dealing: Dealing, profile: LegalProfile, citation: CitedFact, _today: date
+) -> LegalEffect:
     """Date the effect from the contract if recorded in time, else from the recordal, so an interim buyer wins."""
     time_limit = profile.fact("transfer.record_within", dealing.kind)
     if time_limit is None:
@@ -319,7 +321,7 @@ def _judge_race_notice_recorded(dealing: Dealing, profile: LegalProfile, citatio
 
 
 def _judge_race_notice_unrecorded(
-    dealing: Dealing, profile: LegalProfile, citation: Ground, today: date
+    dealing: Dealing, profile: LegalProfile, citation: CitedFact, today: date
 ) -> LegalEffect:
     time_limit = profile.fact("transfer.record_within", dealing.kind)
     if time_limit is None:
@@ -335,25 +337,25 @@ def _judge_race_notice_unrecorded(
     )
 
 
-def _judge_declaratory(dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date) -> LegalEffect:
+def _judge_declaratory(dealing: Dealing, _profile: LegalProfile, citation: CitedFact, _today: date) -> LegalEffect:
     if dealing.refusal:
         facts = (("refusal", dealing.refusal),)
         return LegalEffect(Effect.DECLARATORY, "unknown", None, "refused-yet-by-contract", facts, (citation,))
     return LegalEffect(Effect.DECLARATORY, "yes", dealing.contract_on, "by-contract", grounds=(citation,))
 
 
-def _judge_informational(_dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date) -> LegalEffect:
+def _judge_informational(_dealing: Dealing, _profile: LegalProfile, citation: CitedFact, _today: date) -> LegalEffect:
     return LegalEffect(Effect.NONE, "no", None, "note-only", grounds=(citation,))
 
 
 def _judge_constitutive_unrecorded(
-    _dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+    _dealing: Dealing, _profile: LegalProfile, citation: CitedFact, _today: date
 ) -> LegalEffect:
     return LegalEffect(Effect.CONSTITUTIVE, "no", None, "not-made-without-entry", grounds=(citation,))
 
 
 def _judge_third_party_unrecorded(
-    _dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+    _dealing: Dealing, _profile: LegalProfile, citation: CitedFact, _today: date
 ) -> LegalEffect:
     return LegalEffect(Effect.THIRD_PARTY, "no", None, "not-against-others-without-entry", grounds=(citation,))
 

@@ -255,7 +255,7 @@ class LegalProfile(Struct, frozen=True):
 
     def has(self, clause: Clause) -> bool:
         """Return whether the clause is part of this law."""
-        return clause.is_in(max(self.edition, EDITION_2027) if self.since_2027 else EDITION_2026)
+        return clause.is_in_version(max(self.edition, EDITION_2027) if self.since_2027 else EDITION_2026)
 
     def under(self, edition: str) -> "LegalProfile":
         """Return the same values under the clauses of another edition."""

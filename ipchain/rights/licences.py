@@ -23,9 +23,10 @@ NO_ENTRY = Digest(b"")
 class Licence(Struct, frozen=True, array_like=True):
     """A licence recorded in the register of `office`. `number` counts the licences of the right from 1.
 
-    `until` is the first day without it, or None if it lasts as long as the right. `parent` is the number of the licence
-    under which it was granted, or 0 if an owner granted it. `conflicts` are the earlier licences with which it
-    conflicts. `goods` are Nice classes, empty for all goods of the right. `entry` is the entry that recorded it.
+    `until` is the first day without it, or None if it lasts as long as the right. `parent_number` is that of the
+    licence under which it was granted, or 0 if an owner granted it. `conflicting_numbers` are those of the earlier
+    licences with which it conflicts. `goods` are Nice classes, empty for all goods of the right. `entry` is the entry
+    that recorded it.
     """
 
     number: int
@@ -34,24 +35,24 @@ class Licence(Struct, frozen=True, array_like=True):
     licensee: PartyId
     territory: tuple[OfficeId, ...]
     exclusive: bool
-    begins: date
+    begins_on: date
     until: date | None
     may_sublicense: bool
-    parent: int
-    conflicts: tuple[int, ...] = ()
+    parent_number: int
+    conflicting_numbers: tuple[int, ...] = ()
     goods: tuple[int, ...] = ()
     entry: Digest = NO_ENTRY
 
-    def runs(self, on: date) -> bool:
+    def is_running_on(self, on: date) -> bool:
         """Return whether the day lies within the licence's term."""
-        return self.begins <= on and (self.until is None or on < self.until)
+        return self.begins_on <= on and (self.until is None or on < self.until)
 
 
 def clip_sublicences(licences: Sequence[Licence]) -> tuple[Licence, ...]:
     """Return the licences with each sub-licence ending no later than its parent, which may have been ended early."""
     by_number: dict[int, Licence] = {}
     for licence in licences:
-        parent_end = by_number[licence.parent].until if licence.parent in by_number else None
+        parent_end = by_number[licence.parent_number].until if licence.parent_number in by_number else None
         ends_in_time = ends_by(licence.until, parent_end)
         by_number[licence.number] = licence if ends_in_time else replace(licence, until=parent_end)
     return tuple(by_number.values())
@@ -59,7 +60,7 @@ def clip_sublicences(licences: Sequence[Licence]) -> tuple[Licence, ...]:
 
 def list_running_licences(licences: Sequence[Licence], on: date) -> tuple[Licence, ...]:
     """List the licences whose term includes this day."""
-    return tuple(licence for licence in clip_sublicences(licences) if licence.runs(on))
+    return tuple(licence for licence in clip_sublicences(licences) if licence.is_running_on(on))
 
 
 def find_conflicting_licences(licence: Licence, others: Sequence[Licence]) -> tuple[int, ...]:
@@ -74,7 +75,7 @@ def find_conflicting_licences(licence: Licence, others: Sequence[Licence]) -> tu
             continue
         if set(licence.territory).isdisjoint(other.territory) or not goods_overlap(licence.goods, other.goods):
             continue
-        if spans_overlap(licence.begins, licence.until, other.begins, other.until):
+        if spans_overlap(licence.begins_on, licence.until, other.begins_on, other.until):
             conflicts.append(other.number)
     return tuple(conflicts)
 
@@ -82,10 +83,10 @@ def find_conflicting_licences(licence: Licence, others: Sequence[Licence]) -> tu
 def find_ancestor_licences(licence: Licence, by_number: dict[int, Licence]) -> frozenset[int]:
     """Find the numbers of the licences under which this one was granted, directly or indirectly."""
     ancestor_numbers: set[int] = set()
-    number = licence.parent
+    number = licence.parent_number
     while number:
         ancestor_numbers.add(number)
-        number = by_number[number].parent if number in by_number else 0
+        number = by_number[number].parent_number if number in by_number else 0
     return frozenset(ancestor_numbers)
 
 
@@ -100,5 +101,5 @@ def lies_within(licence: Licence, parent: Licence) -> bool:
         return False
     if parent.goods and not (licence.goods and set(licence.goods) <= set(parent.goods)):
         return False
-    is_within_term = parent.begins <= licence.begins and ends_by(licence.until, parent.until)
+    is_within_term = parent.begins_on <= licence.begins_on and ends_by(licence.until, parent.until)
     return is_within_term and (parent.exclusive or not licence.exclusive)

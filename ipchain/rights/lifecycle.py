@@ -116,14 +116,19 @@ class Event(Enum):
     USE = "use"
     ENCUMBER = "encumber"
     RESTORE = "restore"
-    WINDOW_PASSED = "window-passed"
+    OPPOSITION_PERIOD_PASSED = "window-passed"
     RENEWAL_MISSED = "renewal-missed"
     GRACE_PASSED = "grace-passed"
     TERM_PASSED = "term-passed"
     DUTY_MISSED = "duty-missed"
 
 
-DATE_DRIVEN_EVENTS: Final = (Event.WINDOW_PASSED, Event.RENEWAL_MISSED, Event.TERM_PASSED, Event.GRACE_PASSED)
+DATE_DRIVEN_EVENTS: Final = (
+    Event.OPPOSITION_PERIOD_PASSED,
+    Event.RENEWAL_MISSED,
+    Event.TERM_PASSED,
+    Event.GRACE_PASSED,
+)
 """The events that a date causes without any entry, in a part whose duties count as fulfilled."""
 
 
@@ -163,29 +168,32 @@ CATEGORIES: Final[Mapping[str, str]] = MappingProxyType(
 
 @replaceable
 class TransitionRow(Struct, frozen=True):
-    """In `state`, `event` leads to `to`. `source` names a rule the row is modelled on, not every office's law."""
+    """In `state`, `event` leads to `next_state`.
+
+    `source` names a rule that the row is modelled on, not every office's law.
+    """
 
     state: State
     event: Event
-    to: State
-    by: Role
+    next_state: State
+    actor: Role
     category: str
     source: str
 
 
 @dataclass(frozen=True, slots=True)
 class LifeCycle:
-    """A transition table. `opening` are the events that happen at once when an office accepts a right.
+    """A transition table. `opening_events` happen at once when an office accepts a right.
 
-    `imported` are the states in which an existing right may be imported.
+    An existing right may be imported in any of `importable_states`.
     """
 
     name: str
-    opening: tuple[Event, ...] = field(hash=False)  # every filing hashes its table; the name is enough
+    opening_events: tuple[Event, ...] = field(hash=False)  # every filing hashes its table; the name is enough
     rows: tuple[TransitionRow, ...] = field(hash=False)
-    imported: frozenset[State] = frozenset()
-    opened: State = field(init=False, hash=False)
-    """The state of a right after the `opening` events."""
+    importable_states: frozenset[State] = frozenset()
+    initial_state: State = field(init=False, hash=False)
+    """The state of a right after the `opening_events` events."""
     _next: Mapping[tuple[State, Event], TransitionRow] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
@@ -197,43 +205,43 @@ class LifeCycle:
             invariant(
                 PHASE[row.state] is not Phase.ENDED
                 or row.event is Event.RESTORE
-                or (row.event is Event.CORRECT and row.to is row.state),
+                or (row.event is Event.CORRECT and row.next_state is row.state),
                 "lifecycle.only-corrections-after-the-end",
                 table=self.name,
                 row=row,
             )
             table[key] = row
         object.__setattr__(self, "_next", table)
-        object.__setattr__(self, "opened", self._find_state_after_opening())
+        object.__setattr__(self, "initial_state", self._find_state_after_opening())
         reached = self._find_reachable_states()
         for row in self.rows:
             invariant(row.state in reached, "lifecycle.every-state-reachable", table=self.name, row=row)
 
-    def row(self, state: State, event: Event) -> TransitionRow | None:
+    def find_row(self, state: State, event: Event) -> TransitionRow | None:
         """Find the row for this event in this state. Return None if the law has no such transition."""
         return self._next.get((state, event))
 
-    def states(self) -> tuple[State, ...]:
+    def list_states(self) -> tuple[State, ...]:
         """List every state of this table in order of first mention, NONE first."""
-        return tuple(dict.fromkeys(state for row in self.rows for state in (row.state, row.to)))
+        return tuple(dict.fromkeys(state for row in self.rows for state in (row.state, row.next_state)))
 
     def _find_state_after_opening(self) -> State:
         state = State.NONE
-        for event in self.opening:
-            row = self.row(state, event)
+        for event in self.opening_events:
+            row = self.find_row(state, event)
             invariant(row is not None, "lifecycle.opening-in-the-table", table=self.name, state=state, event=event)
             assert row is not None
-            state = row.to
+            state = row.next_state
         return state
 
     def _find_reachable_states(self) -> frozenset[State]:
-        reached = {State.NONE, *self.imported}
+        reached = {State.NONE, *self.importable_states}
         has_grown = True
         while has_grown:
             has_grown = False
             for row in self.rows:
-                if row.state in reached and row.to not in reached:
-                    reached.add(row.to)
+                if row.state in reached and row.next_state not in reached:
+                    reached.add(row.next_state)
                     has_grown = True
         return frozenset(reached)
 

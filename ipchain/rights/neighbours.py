@@ -15,45 +15,47 @@ SHAREABLE_GROUPS: Final = ("title", "parts", "licences", "interests", "dealings"
 
 
 class Neighbours(Struct, frozen=True):
-    """The other ledgers as the ledger named `here` sees them.
+    """The other ledgers as the ledger `ledger_name` sees them.
 
-    `here` is empty if the ledger stands alone, or if its edition of the law publishes no records. `seats` are each
-    ledger's member offices. `profiles` and `laws` are those of the offices that are not members here, and `link_to`
-    names the link that leads to each of them, if any. `shares` says for each link which of `SHAREABLE_GROUPS` it
-    publishes.
-
-    If the ledger may still vote for the edition 2027-01, `later` is its view once all its links publish.
+    `ledger_name` is empty if the ledger stands alone, or if its edition of the law publishes no records. `profiles` and
+    `laws` are those of the offices that are not members here, and `link_by_office` names the link that leads to each of
+    them, if any. `shared_groups_by_link` says which of `SHAREABLE_GROUPS` each link publishes.
+    If the ledger may still vote for the edition 2027-01, `after_upgrade` is its view once all its links publish.
     """
 
-    here: str = ""
-    seats: Mapping[str, tuple[OfficeId, ...]] = {}
+    ledger_name: str = ""
+    members_by_ledger: Mapping[str, tuple[OfficeId, ...]] = {}
     profiles: Mapping[OfficeId, LegalProfile] = {}
     laws: Mapping[OfficeId, OfficeLaw] = {}
-    link_to: Mapping[OfficeId, str] = {}
-    shares: Mapping[str, tuple[str, ...]] = {}
-    later: "Neighbours | None" = None
+    link_by_office: Mapping[OfficeId, str] = {}
+    shared_groups_by_link: Mapping[str, tuple[str, ...]] = {}
+    after_upgrade: "Neighbours | None" = None
 
-    def sharing(self, link: str) -> "Neighbours":
+    def with_publishing_link(self, link: str) -> "Neighbours":
         """Return the view after this link has begun to publish too."""
-        final_view = self.later
+        final_view = self.after_upgrade
         assert final_view is not None, link
-        shares = {name: groups for name, groups in final_view.shares.items() if name == link or name in self.shares}
-        link_to = {office: name for office, name in final_view.link_to.items() if name in shares}
-        return replace(final_view, shares=shares, link_to=link_to, later=final_view)
+        shares = {
+            name: groups
+            for name, groups in final_view.shared_groups_by_link.items()
+            if name == link or name in self.shared_groups_by_link
+        }
+        link_to = {office: name for office, name in final_view.link_by_office.items() if name in shares}
+        return replace(final_view, shared_groups_by_link=shares, link_by_office=link_to, after_upgrade=final_view)
 
     @property
     def linked_profiles(self) -> Mapping[OfficeId, LegalProfile]:
         """The legal profiles of the offices to which a link leads."""
-        return {office: self.profiles[office] for office in self.link_to}
+        return {office: self.profiles[office] for office in self.link_by_office}
 
     @property
     def deposit_links(self) -> tuple[str, ...]:
         """The links that share deposits."""
-        return tuple(link for link, groups in self.shares.items() if "deposits" in groups)
+        return tuple(link for link, groups in self.shared_groups_by_link.items() if "deposits" in groups)
 
-    def reaches(self, office: OfficeId) -> bool:
+    def can_reach(self, office: OfficeId) -> bool:
         """Return whether the office is reachable. Only an office of another ledger without a link is not."""
-        return office in self.link_to or office not in self.laws
+        return office in self.link_by_office or office not in self.laws
 
 
 NO_NEIGHBOURS: Final = Neighbours()

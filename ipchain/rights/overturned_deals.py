@@ -23,7 +23,7 @@ def find_overturned_deals(
     segments = list(split_history(right, acts, office)) if claimants else []
     # The owners of record after the correction, if any, that ends each segment.
     corrected_owners = [segment.owners_before for segment in segments[1:]]
-    corrected_owners.append(right.title.owners())
+    corrected_owners.append(right.title.list_owners())
 
     original_owners: Owners = ()
     entered_deals: list[Deal] = []
@@ -40,7 +40,7 @@ def find_overturned_deals(
 
     # A partial assignment is undone if its assignor has won back the right that it split off.
     for act in acts:
-        division = rights.get(RightId(act.divided)) if act.divided else None
+        division = rights.get(RightId(act.divided_right)) if act.divided_right else None
         if division is None or not isinstance(act.action, Assign):
             continue
         if act.action.assignor in _find_successful_claimants(division):

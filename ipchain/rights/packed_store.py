@@ -25,7 +25,7 @@ from ipchain.rights.lifecycle import LifeCycle
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.recorded_dealings import RecordedAct
 from ipchain.rights.right import Right
-from ipchain.rights.title import WHOLE
+from ipchain.rights.title import FULL_SHARE
 from ipchain.rights.unknown_law import build_unknown_law_cycle
 from ipchain.rights.view import Owners
 
@@ -87,7 +87,7 @@ class PackedRights(MutableMapping[RightId, Right]):
         duplicate._names = self._names.copy()
         return duplicate
 
-    def page(self, first: int, count: int, text: str) -> tuple[list[RightId], int | None]:
+    def list_page(self, first: int, count: int, text: str) -> tuple[list[RightId], int | None]:
         """Return up to `count` names from the index `first` on, and the index to continue from, or None at the end.
 
         With a `text`, return only rights that contain it in their name, words, owners or numbers. At most
@@ -107,7 +107,7 @@ class PackedRights(MutableMapping[RightId, Right]):
         if isinstance(stored, bytes) and text not in stored.decode(errors="ignore").casefold():
             return False  # ten times as fast as unpacking
         right = self[name]
-        owners = (party for party, _, _ in right.title.owners())
+        owners = (party for party, _, _ in right.title.list_owners())
         numbers = (part.number for part in right.parts)
         return any(text in value.casefold() for value in (name, right.words, *owners, *numbers))
 
@@ -208,7 +208,7 @@ def _encode_fraction(value: object) -> object:
 
 
 def _decode_fraction(_kind: type, value: Any) -> Fraction:
-    return WHOLE if value == [1, 1] else Fraction(*value)
+    return FULL_SHARE if value == [1, 1] else Fraction(*value)
 
 
 def _find_cycle(name: str) -> LifeCycle | None:

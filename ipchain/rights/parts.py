@@ -27,7 +27,7 @@ GRANT: Final = "grant"
 _BEFORE_REGISTRATION: Final = frozenset({State.FILED, State.PUBLISHED})
 
 
-class Stay(Struct, frozen=True, array_like=True):
+class StatusChange(Struct, frozen=True, array_like=True):
     """One element of a part's status history: a state, and the legal date on which the part entered it."""
 
     state: State
@@ -38,33 +38,30 @@ class Lapse(Struct, frozen=True, array_like=True):
     """The day on which a part lapses unless a duty is fulfilled, and the day the lapse takes legal effect, if known."""
 
     day: date
-    counts_from: date | None
+    effective_from: date | None
     duty: str
 
 
 class RegisterPart(Struct, frozen=True):
     """A right's entry in one register.
 
-    Attributes:
-        opposable_until: The end of the opposition period. None if there is none, or if it has no stated end.
-        expires_on: The end of the paid term.
-        grace_until: The end of the grace period after the paid term. None if there is none.
-        ends_on: The end of the longest possible protection. None if it is unlimited.
-        frozen_by: The authority that has frozen dealings. Empty if none has.
-        stays: The status history, ending with the present state. It follows from entries and dates, so the state root
-            omits it.
-        term_from: The day from which all terms count. This field and the following ones are used since the edition
-            2027-01.
-        route: The route by which a designation came.
-        ranks_from: An earlier priority date that a designation inherits.
-        shares_term: Whether the international registration sets the term.
-        struck: The Nice classes that the part has lost, each with the day on which the proceedings began.
-        lapse: None while the part's duties count as fulfilled.
-        is_revoked: Whether a decision on a challenge has taken all that was left of the part, before its end or after.
-        awaits: The steps `advertise` and `grant`, while the office has yet to enter what is otherwise automatic.
-        international_filing: The international filing date of a national phase (since the edition 2027-02).
-        entered_stays: If an entry began a stay that a date would have begun on the same day, the number of stays up to
-            and including it; else 0 (since the edition 2027-02).
+    `opposable_until`: the end of the opposition period. None if there is none, or if it has no stated end.
+    `expires_on`: the end of the paid term.
+    `grace_until`: the end of the grace period after the paid term. None if there is none.
+    `ends_on`: the end of the longest possible protection. None if it is unlimited.
+    `frozen_by`: the authority that has frozen dealings. Empty if none has.
+    `status_history`: ends with the present state. It follows from entries and dates, so the state root omits it.
+    `term_from`: the day from which all terms count. It and the following fields are used since the edition 2027-01.
+    `route`: the route by which a designation came.
+    `ranks_from`: an earlier priority date that a designation inherits.
+    `has_international_term`: whether the international registration sets the term.
+    `struck_classes`: the Nice classes that the part has lost, each with the day on which the proceedings began.
+    `lapse`: None while the part's duties count as fulfilled.
+    `is_revoked`: whether a decision on a challenge has taken all that was left of the part, before its end or after.
+    `awaits`: the steps `advertise` and `grant`, while the office has yet to enter what is otherwise automatic.
+    `international_filing`: the international filing date of a national phase (since the edition 2027-02).
+    `entered_stays`: if an entry made a status change that a date would have made on the same day, the length of
+    `status_history` up to and including it; else 0 (since the edition 2027-02).
     """
 
     office: OfficeId
@@ -77,12 +74,12 @@ class RegisterPart(Struct, frozen=True):
     grace_until: date | None = None
     ends_on: date | None = None
     frozen_by: str = ""
-    stays: tuple[Stay, ...] = ()
+    status_history: tuple[StatusChange, ...] = ()
     term_from: date | None = None
     route: str = ""
     ranks_from: date | None = None
-    shares_term: bool = False
-    struck: tuple[tuple[int, date], ...] = ()
+    has_international_term: bool = False
+    struck_classes: tuple[tuple[int, date], ...] = ()
     lapse: Lapse | None = None
     is_revoked: bool = False
     awaits: tuple[str, ...] = ()
@@ -107,47 +104,49 @@ class RegisterPart(Struct, frozen=True):
     @property
     def has_lapsed(self) -> bool:
         """Whether the part has ended because a duty was missed."""
-        return self.lapse is not None and not self.is_live and self.stays[-1].since == self.lapse.day
+        return self.lapse is not None and not self.is_live and self.status_history[-1].since == self.lapse.day
 
     @property
-    def has_run_out(self) -> bool:
+    def is_surrendered_or_expired(self) -> bool:
         """Whether the register shows the part as surrendered or expired. A revoked patent shows the same state."""
         return self.state in {State.SURRENDERED, State.EXPIRED, State.CEASED}
 
-    def is_open_to(self, ground: str) -> bool:
-        """Return whether it can be challenged: it is live, or has run out and this ground could end it earlier."""
-        return self.is_live or (self.has_run_out and not self.is_revoked and ground in {"invalidity", "non-use"})
+    def is_challengeable_on(self, ground: str) -> bool:
+        """Return whether it is live, or else surrendered or expired and this ground could end it earlier."""
+        return self.is_live or (
+            self.is_surrendered_or_expired and not self.is_revoked and ground in {"invalidity", "non-use"}
+        )
 
     @property
     def registered_on(self) -> date:
         """The first day of protection. Until then, the end of the opposition period, or else the latest change."""
-        protected_days = (stay.since for stay in self.stays if PHASE[stay.state] is Phase.PROTECTED)
-        return next(protected_days, self.opposable_until or self.stays[-1].since)
+        protected_days = (stay.since for stay in self.status_history if PHASE[stay.state] is Phase.PROTECTED)
+        return next(protected_days, self.opposable_until or self.status_history[-1].since)
 
     @property
     def counts_last_day(self) -> bool:
         """Whether the part was opened under the edition 2027-01 or later. Only such a part stores `term_from`."""
         return self.term_from is not None
 
-    def stated(self, over_on: date | None) -> date | None:
+    def to_stated_expiry(self, over_on: date | None) -> date | None:
         """Convert a stored end to the day that an office states: since the edition 2027-01, the last day before it."""
         return day_before(over_on) if over_on and self.counts_last_day else over_on
 
     def allows(self, event: Event) -> bool:
         """Return whether the life-cycle table permits this event in the present state."""
-        return self.cycle.row(self.state, event) is not None
+        return self.cycle.find_row(self.state, event) is not None
 
 
 def open_part(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> RegisterPart:
     """Open the part of a right that the office enters in its register today."""
-    cycle = law.cycle
-    state = cycle.opened
-    is_published = law.mode is OppositionMode.PRE or PHASE[state] is Phase.PROTECTED
+    cycle = law.life_cycle
+    state = cycle.initial_state
+    is_published = law.opposition_mode is OppositionMode.PRE or PHASE[state] is Phase.PROTECTED
     opposable_until = _compute_opposition_end(law, today) if is_published else None
     # An unopposed application is registered when its opposition period ends. A grant by decision resets the dates.
     registered_on = (opposable_until or today) if PHASE[state] is Phase.PENDING else today
 
-    law = law.for_right(filed_on, registered_on)
+    law = law.apply_transitional_law(filed_on, registered_on)
     starts_on = registered_on if law.term_from is TermStart.REGISTRATION else filed_on
     if law.term_from in {TermStart.DEATH, TermStart.PUBLICATION} or not law.is_known:
         expires_on = grace_until = ends_on = None
@@ -163,7 +162,7 @@ def open_part(office: OfficeId, law: KindLaw, number: str, filed_on: date, today
         expires_on=expires_on,
         grace_until=grace_until,
         ends_on=ends_on,
-        stays=(Stay(state, today),),
+        status_history=(StatusChange(state, today),),
         term_from=starts_on if law.counts_last_day else None,
     )
 
@@ -179,33 +178,33 @@ def defer_office_steps(part: RegisterPart, law: KindLaw, verbs: Collection[str])
     is_published_too_early = part.state is State.PUBLISHED and ADVERTISE in awaits
     is_registered_too_early = part.state is State.REGISTERED and GRANT in awaits
     if is_published_too_early or is_registered_too_early:
-        stays = (Stay(State.FILED, part.stays[0].since),)
-        part = replace(part, cycle=get_import_table(part.cycle), state=State.FILED, stays=stays)
+        stays = (StatusChange(State.FILED, part.status_history[0].since),)
+        part = replace(part, cycle=get_import_table(part.cycle), state=State.FILED, status_history=stays)
     if part.state is State.FILED or ADVERTISE in awaits:
         part = replace(part, opposable_until=None)
 
-    term_from = law.for_right(part.filing_date, part.registered_on).term_from
-    if term_from is TermStart.REGISTRATION and part.state in _BEFORE_REGISTRATION and not part.shares_term:
+    term_from = law.apply_transitional_law(part.filing_date, part.registered_on).term_from
+    if term_from is TermStart.REGISTRATION and part.state in _BEFORE_REGISTRATION and not part.has_international_term:
         part = replace(part, expires_on=None, grace_until=None, ends_on=None)
     return replace(part, awaits=awaits)
 
 
 def apply_publication(part: RegisterPart, law: KindLaw, today: date) -> RegisterPart:
     """Apply the publication that the part awaited. It opens the opposition period, unless that awaits the grant."""
-    if part.allows(Event.PUBLISH) and law.mode is OppositionMode.PRE:
+    if part.allows(Event.PUBLISH) and law.opposition_mode is OppositionMode.PRE:
         part = apply_event(part, law, Event.PUBLISH, today)
     part = replace(part, awaits=tuple(verb for verb in part.awaits if verb != ADVERTISE))
 
-    if law.mode is OppositionMode.PRE:
+    if law.opposition_mode is OppositionMode.PRE:
         return replace(part, opposable_until=_compute_opposition_end(law, today))
-    if part.phase is Phase.PROTECTED and law.mode is OppositionMode.POST:
+    if part.phase is Phase.PROTECTED and law.opposition_mode is OppositionMode.POST:
         return replace(part, opposable_until=_compute_opposition_end(law, today))
     return part
 
 
 def start_first_term(part: RegisterPart, law: KindLaw, starts_on: date) -> RegisterPart:
     """Return the part with a first term that begins on this day."""
-    applicable_law = law.for_right(part.filing_date, part.registered_on)
+    applicable_law = law.apply_transitional_law(part.filing_date, part.registered_on)
     expires_on, grace_until, ends_on = _compute_first_term(applicable_law, starts_on, part.registered_on)
     term_from = starts_on if law.counts_last_day else None
     return replace(part, expires_on=expires_on, grace_until=grace_until, ends_on=ends_on, term_from=term_from)
@@ -226,33 +225,37 @@ def complete_imported_part(
     published after its opposition period waits for a decision.
     """
     if part.phase is Phase.ENDED:
-        protected_stays = (Stay(get_protected_state(part.cycle), registered_on),) if registered_on else ()
-        final_stay = Stay(part.state, min(expires_on or today, today))
-        return replace(part, expires_on=law.over_after(expires_on), stays=(*protected_stays, final_stay))
+        protected_stays = (StatusChange(get_protected_state(part.cycle), registered_on),) if registered_on else ()
+        final_stay = StatusChange(part.state, min(expires_on or today, today))
+        return replace(
+            part, expires_on=law.from_stated_expiry(expires_on), status_history=(*protected_stays, final_stay)
+        )
 
     if part.phase is Phase.PENDING:
         since = published_on or part.filed_on
-        is_opposable = law.mode is OppositionMode.PRE and part.state is State.PUBLISHED
+        is_opposable = law.opposition_mode is OppositionMode.PRE and part.state is State.PUBLISHED
         opposition_end = _compute_opposition_end(law, since) if is_opposable else None
         opposable_until = opposition_end if opposition_end and opposition_end > today else None
         granted_on = opposable_until or today
     else:
         since = granted_on = registered_on or part.filed_on
-        opposable_until = _compute_opposition_end(law, granted_on) if law.mode is OppositionMode.POST else None
-    stays = (Stay(part.state, since),)
+        opposable_until = (
+            _compute_opposition_end(law, granted_on) if law.opposition_mode is OppositionMode.POST else None
+        )
+    stays = (StatusChange(part.state, since),)
 
     # In these two cases no term can be computed, so only the expiry date that the office states counts.
     if not law.is_known:
         term_from = since if law.counts_last_day else None
-        return replace(part, expires_on=law.over_after(expires_on), stays=stays, term_from=term_from)
+        return replace(part, expires_on=law.from_stated_expiry(expires_on), status_history=stays, term_from=term_from)
     if law.term_from in {TermStart.DEATH, TermStart.PUBLICATION}:
         term_end = expires_on and day_after(expires_on)
-        return replace(part, expires_on=term_end, ends_on=term_end, stays=stays, term_from=since)
+        return replace(part, expires_on=term_end, ends_on=term_end, status_history=stays, term_from=since)
 
-    applicable_law = law.for_right(part.filing_date, granted_on)
+    applicable_law = law.apply_transitional_law(part.filing_date, granted_on)
     starts_on = granted_on if applicable_law.term_from is TermStart.REGISTRATION else part.filed_on
     paid_until, _, ends_on = _compute_first_term(applicable_law, starts_on, granted_on)
-    expires_on = law.over_after(expires_on)
+    expires_on = law.from_stated_expiry(expires_on)
     if expires_on is None and part.state is State.IN_GRACE:
         expires_on = today
     elif expires_on is None:
@@ -270,39 +273,39 @@ def complete_imported_part(
         expires_on=expires_on,
         grace_until=grace_until or (expires_on if part.state is State.IN_GRACE else None),
         ends_on=ends_on,
-        stays=stays,
+        status_history=stays,
         term_from=starts_on if law.counts_last_day else None,
     )
 
 
 def get_protected_state(cycle: LifeCycle) -> State:
     """Return the state that this table uses for a protected right that nobody has opposed."""
-    return State.IN_FORCE if cycle.row(State.IN_FORCE, Event.RENEW) else State.REGISTERED
+    return State.IN_FORCE if cycle.find_row(State.IN_FORCE, Event.RENEW) else State.REGISTERED
 
 
 def build_declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> RegisterPart:
     """Build the part of a right that the office refused to accept."""
-    row = cycle.row(State.NONE, Event.DECLINE)
+    row = cycle.find_row(State.NONE, Event.DECLINE)
     invariant(row is not None, "parts.every-table-can-decline", table=cycle.name)
     assert row is not None
-    return RegisterPart(office, cycle, row.to, "", today, stays=(Stay(row.to, today),))
+    return RegisterPart(office, cycle, row.next_state, "", today, status_history=(StatusChange(row.next_state, today),))
 
 
 def apply_event(part: RegisterPart, law: KindLaw, event: Event, today: date) -> RegisterPart:
     """Apply an event that the part's table allows. A grant opens the period for post-grant opposition, if any."""
-    row = part.cycle.row(part.state, event)
+    row = part.cycle.find_row(part.state, event)
     invariant(row is not None, "parts.moves-by-rows", state=part.state, event=event)
     assert row is not None
-    if row.to is part.state:
+    if row.next_state is part.state:
         return part
-    updated_part = enter_state(part, row.to, today)
+    updated_part = enter_state(part, row.next_state, today)
 
     is_grant = part.phase is Phase.PENDING and updated_part.phase is Phase.PROTECTED
     if is_grant:
         updated_part = replace(updated_part, awaits=tuple(verb for verb in part.awaits if verb != GRANT))
         # The term was computed for the expected day of registration. The actual day may change it.
-        expected_law = law.for_right(part.filing_date, part.registered_on)
-        applicable_law = law.for_right(part.filing_date, today)
+        expected_law = law.apply_transitional_law(part.filing_date, part.registered_on)
+        applicable_law = law.apply_transitional_law(part.filing_date, today)
         if applicable_law.term_from is TermStart.REGISTRATION:
             updated_part = start_first_term(updated_part, law, today)
         elif applicable_law.at_least or applicable_law != expected_law:
@@ -310,22 +313,24 @@ def apply_event(part: RegisterPart, law: KindLaw, event: Event, today: date) -> 
         if updated_part.allows(Event.OPPOSE) and ADVERTISE not in updated_part.awaits:
             updated_part = replace(updated_part, opposable_until=_compute_opposition_end(law, today))
 
-    looks_date_driven = law.keeps_entered and rewind_part(updated_part) is not updated_part
+    looks_date_driven = law.preserves_entered_changes and rewind_part(updated_part) is not updated_part
     if looks_date_driven:
-        return replace(updated_part, entered_stays=len(updated_part.stays))
+        return replace(updated_part, entered_stays=len(updated_part.status_history))
     return updated_part
 
 
 def enter_state(part: RegisterPart, state: State, day: date) -> RegisterPart:
     """Put the part into a new state. An act that was received before the last change is dated to that change."""
     if part.counts_last_day:
-        day = max(day, part.stays[-1].since)
-    return replace(part, state=state, stays=(*part.stays, Stay(state, day)))
+        day = max(day, part.status_history[-1].since)
+    return replace(part, state=state, status_history=(*part.status_history, StatusChange(state, day)))
 
 
 def strike_classes(part: RegisterPart, classes: Iterable[int], began_on: date) -> RegisterPart:
     """Strike these Nice classes from the part. `began_on` is the day on which the proceedings began."""
-    return replace(part, struck=(*part.struck, *((number, began_on) for number in sorted(set(classes)))))
+    return replace(
+        part, struck_classes=(*part.struck_classes, *((number, began_on) for number in sorted(set(classes))))
+    )
 
 
 def advance_part(part: RegisterPart, on: date) -> RegisterPart:
@@ -335,21 +340,23 @@ def advance_part(part: RegisterPart, on: date) -> RegisterPart:
         if due is None:
             return part
         event, day = due
-        row = part.cycle.row(part.state, event)
+        row = part.cycle.find_row(part.state, event)
         assert row is not None, (part.state, event)
-        part = replace(part, state=row.to, stays=(*part.stays, Stay(row.to, day)))
+        part = replace(
+            part, state=row.next_state, status_history=(*part.status_history, StatusChange(row.next_state, day))
+        )
 
 
 def rewind_part(part: RegisterPart, day: date = date.min) -> RegisterPart:
     """Undo the part's latest date-driven changes after this day. `advance_part` applies them again."""
-    while len(part.stays) > (part.entered_stays or 1) and part.stays[-1].since > day:
-        previous_part = replace(part, state=part.stays[-2].state, stays=part.stays[:-1])
+    while len(part.status_history) > (part.entered_stays or 1) and part.status_history[-1].since > day:
+        previous_part = replace(part, state=part.status_history[-2].state, status_history=part.status_history[:-1])
         due = _find_due_event(previous_part, LAST_DAY)
         if due is None:
             break
         event, due_on = due
-        row = previous_part.cycle.row(previous_part.state, event)
-        if row is None or Stay(row.to, due_on) != part.stays[-1]:
+        row = previous_part.cycle.find_row(previous_part.state, event)
+        if row is None or StatusChange(row.next_state, due_on) != part.status_history[-1]:
             break
         part = previous_part
     return part
@@ -358,7 +365,7 @@ def rewind_part(part: RegisterPart, day: date = date.min) -> RegisterPart:
 def renew_term(part: RegisterPart, law: KindLaw) -> RegisterPart:
     """Extend the paid term by one term, at most to the longest protection. The part must be in force or in grace."""
     assert part.expires_on is not None, part
-    law = _select_renewal_law(law, law.for_right(part.filing_date, part.registered_on), part.expires_on)
+    law = _select_renewal_law(law, law.apply_transitional_law(part.filing_date, part.registered_on), part.expires_on)
     expires_on = compute_next_expiry(law, part.expires_on, part.term_from)
     if part.ends_on is not None:
         expires_on = min(expires_on, part.ends_on)
@@ -367,7 +374,7 @@ def renew_term(part: RegisterPart, law: KindLaw) -> RegisterPart:
 
 def _select_renewal_law(law: KindLaw, applicable_law: KindLaw, begins_on: date) -> KindLaw:
     """Keep the right's own law, but with the term that a new right would get on the day when the renewal begins."""
-    return replace(applicable_law, term=law.for_right(begins_on, begins_on).term)
+    return replace(applicable_law, term=law.apply_transitional_law(begins_on, begins_on).term)
 
 
 def compute_next_expiry(law: KindLaw, expires_on: date, term_from: date | None) -> date:
@@ -379,39 +386,39 @@ def compute_next_expiry(law: KindLaw, expires_on: date, term_from: date | None) 
     if term_from is not None and term == Term(years=term.years):
         years = day_before(expires_on).year - term_from.year
         for paid_years in (years, years + 1):
-            if law.term_over(term_from, Term(years=max(paid_years, 0))) == expires_on:
-                return law.term_over(term_from, Term(years=paid_years + term.years))
+            if law.compute_day_after_term(term_from, Term(years=max(paid_years, 0))) == expires_on:
+                return law.compute_day_after_term(term_from, Term(years=paid_years + term.years))
     return day_after(add_term(day_before(expires_on), term))
 
 
 def compute_first_renewal_day(law: KindLaw, expires_on: date) -> date:
     """Compute the first day on which renewal can be requested. If the law is silent, the whole current term is open."""
-    return find_earliest_start(law.last_day_of(expires_on), law.renewal_opens or law.term)
+    return find_earliest_start(law.to_stated_expiry(expires_on), law.renewal_opens or law.term)
 
 
 def _compute_opposition_end(law: KindLaw, opens_on: date) -> date | None:
     """Compute the first day after the opposition period. None if there is no opposition, or no stated end to it."""
-    if law.window is None or law.mode is OppositionMode.NONE:
+    if law.opposition_period is None or law.opposition_mode is OppositionMode.NONE:
         return None
-    return law.period_over(opens_on, law.window)
+    return law.compute_day_after_period(opens_on, law.opposition_period)
 
 
 def compute_grace_end(law: KindLaw, expires_on: date, ends_on: date | None) -> date | None:
     """Compute the end of the grace period after a paid term. None if there is none, as after the last possible term."""
     if law.grace is None or not law.renewable or (ends_on is not None and expires_on >= ends_on):
         return None
-    return law.period_over(law.last_day_of(expires_on), law.grace)
+    return law.compute_day_after_period(law.to_stated_expiry(expires_on), law.grace)
 
 
 def _compute_first_term(law: KindLaw, starts_on: date, registered_on: date) -> tuple[date, date | None, date | None]:
     """Return the ends of the first term, of its grace period and of the longest protection."""
-    expires_on = law.term_over(starts_on, law.term)
+    expires_on = law.compute_day_after_term(starts_on, law.term)
     if law.at_least is not None and not law.renewable:
-        expires_on = max(expires_on, law.term_over(registered_on, law.at_least))
+        expires_on = max(expires_on, law.compute_day_after_term(registered_on, law.at_least))
         return expires_on, None, expires_on
     ends_on = None if law.renewable else expires_on
     if law.most is not None:
-        ends_on = law.term_over(starts_on, law.most)
+        ends_on = law.compute_day_after_term(starts_on, law.most)
     return expires_on, compute_grace_end(law, expires_on, ends_on), ends_on
 
 
@@ -420,11 +427,11 @@ def _find_due_event(part: RegisterPart, on: date) -> tuple[Event, date] | None:
     expiry_event = Event.TERM_PASSED if part.grace_until is None else Event.RENEWAL_MISSED
     lapses_on = None if part.lapse is None or not part.allows(Event.DUTY_MISSED) else part.lapse.day
     for event, due_on in (
-        (Event.WINDOW_PASSED, None if GRANT in part.awaits else part.opposable_until),
+        (Event.OPPOSITION_PERIOD_PASSED, None if GRANT in part.awaits else part.opposable_until),
         (expiry_event, part.expires_on),
         (Event.GRACE_PASSED, part.grace_until),
     ):
-        if due_on is not None and due_on <= on and part.cycle.row(part.state, event) is not None:
+        if due_on is not None and due_on <= on and part.cycle.find_row(part.state, event) is not None:
             if lapses_on is not None and lapses_on <= due_on:
                 return Event.DUTY_MISSED, lapses_on
             return event, due_on

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from ipchain.rights import clauses, maintenance
 from ipchain.rights.actions import Pay
 from ipchain.rights.calendar import day_before
-from ipchain.rights.duties import CURRENCY, Instalment, Schedule, find_next_instalment, find_tracked_duty
+from ipchain.rights.duties import CURRENCY, DutySchedule, Instalment, find_next_instalment, find_tracked_duty
 from ipchain.rights.items import (
     DECLARATION,
     EXTENSION_FEE,
@@ -37,7 +37,7 @@ def pay(act: Pay, case: RuleContext, right: Right) -> Ruling:
     if act.duty not in FEES:
         return Refused("no-such-duty")
     if act.currency and case.law.value(CURRENCY) not in {None, act.currency}:
-        return Refused("other-currency", case.law.grounds(clauses.DUTIES, right.kind, CURRENCY))
+        return Refused("other-currency", case.law.build_grounds(clauses.DUTIES, right.kind, CURRENCY))
     if act.duty == RENEWAL_FEE:
         return _pay_renewal_fee(act, case, right)
     return _pay_fee(act, case, right)
@@ -52,13 +52,13 @@ def renew(case: RuleContext, right: Right) -> Ruling:
 
 def _pay_renewal_fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
     renewal = maintenance.renew(case, right)
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     if isinstance(renewal, Refused) or part is None:
         return renewal
 
-    schedule = Schedule(RENEWAL_FEE, right, part, case.law)
+    schedule = DutySchedule(RENEWAL_FEE, right, part, case.law)
     # If the part is unchanged, only the international registration was renewed.
-    is_part_renewed = renewal.right.part(case.office, case.today) != part
+    is_part_renewed = renewal.right.find_part(case.office, case.today) != part
     instalment = next(schedule.list_unpaid(date.min), None) if is_part_renewed else None
     ruling = _record_fee(act, case, renewal.right, schedule, instalment)
     return replace(ruling, grounds=renewal.grounds) if isinstance(ruling, Entered) else ruling
@@ -66,18 +66,18 @@ def _pay_renewal_fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
 
 def _pay_fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
     """Pay a fee other than the renewal fee, or file a declaration of use."""
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     if part is None:
         return Refused("no-part-here")
-    schedule = Schedule(act.duty, right, replace(part, lapse=None), case.law)
+    schedule = DutySchedule(act.duty, right, replace(part, lapse=None), case.law)
     if part.lapse is not None and part.has_lapsed and part.lapse.duty == act.duty:
-        return Refused("life-cycle", schedule.grounds("due", "grace", last_day=day_before(part.lapse.day)))
+        return Refused("life-cycle", schedule.build_grounds("due", "grace", last_day=day_before(part.lapse.day)))
     if not part.is_live:
         return Refused("life-cycle")
 
     duty = find_tracked_duty(right, case.office, act.duty)
-    if not schedule.exists or (act.duty == EXTENSION_FEE and schedule.is_known and duty is None):
-        return Refused("no-such-duty", schedule.grounds("due"))
+    if not schedule.is_imposed or (act.duty == EXTENSION_FEE and schedule.is_known and duty is None):
+        return Refused("no-such-duty", schedule.build_grounds("due"))
     if act.duty == DECLARATION and act.by and not right.title.share_of(act.by):
         return Refused("not-owner")
     if not schedule.is_known:
@@ -85,28 +85,30 @@ def _pay_fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
 
     instalment = find_next_instalment(duty, schedule) if duty else _find_first_instalment(schedule, case.today)
     if instalment is None:
-        return Refused("nothing-owed", schedule.grounds("due"))
-    if instalment.opens is not None and case.today < instalment.opens:
-        return Refused("too-early", schedule.grounds("due", "opens", first_day=instalment.opens))
+        return Refused("nothing-owed", schedule.build_grounds("due"))
+    if instalment.opens_on is not None and case.today < instalment.opens_on:
+        return Refused("too-early", schedule.build_grounds("due", "opens", first_day=instalment.opens_on))
     return _record_fee(act, case, right, schedule, instalment)
 
 
-def _find_first_instalment(schedule: Schedule, today: date) -> Instalment | None:
+def _find_first_instalment(schedule: DutySchedule, today: date) -> Instalment | None:
     """Find the instalment that the first payment of an untracked duty settles, or None if none is left.
 
     An overdue instalment is presumed paid, unless the next one is not payable yet.
     """
     payable = (instalment for instalment in schedule.list_unpaid(date.min) if instalment.last_day >= today)
     first = next(payable, None)
-    if first is None or today <= first.plain_until:
+    if first is None or today <= first.surcharge_free_until:
         return first
     second = next(payable, None)
-    if second is None or (second.opens is not None and today < second.opens):
+    if second is None or (second.opens_on is not None and today < second.opens_on):
         return first
     return second
 
 
-def _record_fee(act: Pay, case: RuleContext, right: Right, schedule: Schedule, instalment: Instalment | None) -> Ruling:
+def _record_fee(
+    act: Pay, case: RuleContext, right: Right, schedule: DutySchedule, instalment: Instalment | None
+) -> Ruling:
     """Record the payment of a fee, and note each fact that the office's file lacks to judge it."""
     today = case.today
     currency = act.currency or case.law.value(CURRENCY) or ""
@@ -115,23 +117,26 @@ def _record_fee(act: Pay, case: RuleContext, right: Right, schedule: Schedule, i
 
     if instalment is not None:
         price = instalment.compute_price(today)
-        is_late = today > instalment.plain_until
+        is_late = today > instalment.surcharge_free_until
         least_surcharge = 1 if is_late else 0  # a surcharge of unknown size is still more than nothing
         minimum = price or (instalment.amount or 0) + least_surcharge
         if 0 < act.amount < minimum:
             if is_late:
-                return Refused("amount-short", schedule.grounds("amount", "surcharge", last_day=instalment.plain_until))
-            return Refused("amount-short", schedule.grounds("amount", last_day=None))
+                return Refused(
+                    "amount-short",
+                    schedule.build_grounds("amount", "surcharge", last_day=instalment.surcharge_free_until),
+                )
+            return Refused("amount-short", schedule.build_grounds("amount", last_day=None))
         payment = replace(payment, amount=act.amount or price, due_on=instalment.due_on)
         is_fact_missing["amount"] &= price is None
-        is_fact_missing["opens"] = act.duty != RENEWAL_FEE and instalment.opens is None and today < instalment.due_on
+        is_fact_missing["opens"] = act.duty != RENEWAL_FEE and instalment.opens_on is None and today < instalment.due_on
 
     items = right.items
     duties = items.duties
     if find_tracked_duty(right, case.office, act.duty) is None:
         duties = (*duties, Duty(case.office, case.reference, act.duty, payment.due_on or today))
     new_missing_facts = (
-        MissingFact(case.office, case.reference, schedule.path(key))
+        MissingFact(case.office, case.reference, schedule.get_fact_path(key))
         for key, is_missing in is_fact_missing.items()
         if is_missing
     )
@@ -162,5 +167,7 @@ def _pay_royalty(act: Pay, case: RuleContext, right: Right) -> Ruling:
 
     payer = account.licence.licensee
     amount = act.amount or account.owed
-    payment = Payment(case.office, case.reference, ROYALTY, payer, case.today, amount, currency, of=duty.reference)
+    payment = Payment(
+        case.office, case.reference, ROYALTY, payer, case.today, amount, currency, licence_reference=duty.reference
+    )
     return Entered(right.with_items(payments=(*right.items.payments, payment)))

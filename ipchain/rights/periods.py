@@ -43,16 +43,18 @@ _TERM_DETAIL_PATHS: Final = tuple(f"registers.KIND.protection.{key}" for key in 
 def find_priority_period(first_kind: Kind, filed_on: date, kind: Kind, law: OfficeLaw) -> Grounds | None:
     """Find the period in which a filing of `kind` can claim a first filing's priority. None if it cannot at all."""
     length = PRIORITY_PERIODS.get((first_kind, kind))
-    return None if length is None else law.period(clauses.PRIORITY, kind, filed_on, length)
+    return None if length is None else law.build_period(clauses.PRIORITY, kind, filed_on, length)
 
 
 def find_priority_restoration_period(missed_period: Grounds, key: str, law: OfficeLaw) -> Grounds:
     """Find the period to restore a missed priority. `key` is "priority" for the filing, or "priority_request"."""
     path = f"{RESTORATION_PATH}.{key}"
     length = law.value(path, missed_period.kind)
-    if not isinstance(length, Term) or missed_period.unmoved is None:
-        return law.grounds(clauses.RESTORATION_OF_PRIORITY, missed_period.kind, path)
-    return law.period(clauses.RESTORATION_OF_PRIORITY, missed_period.kind, missed_period.unmoved, length, path)
+    if not isinstance(length, Term) or missed_period.nominal_last_day is None:
+        return law.build_grounds(clauses.RESTORATION_OF_PRIORITY, missed_period.kind, path)
+    return law.build_period(
+        clauses.RESTORATION_OF_PRIORITY, missed_period.kind, missed_period.nominal_last_day, length, path
+    )
 
 
 def find_restoration_period(kind: Kind, days: Mapping[str, date], law: OfficeLaw) -> Grounds:
@@ -62,78 +64,89 @@ def find_restoration_period(kind: Kind, days: Mapping[str, date], law: OfficeLaw
     length = law.value(length_path, kind)
     start = days.get(law.value(start_path, kind))
     if not isinstance(length, Term):
-        return law.grounds(clauses.RESTORATION, kind, length_path)
+        return law.build_grounds(clauses.RESTORATION, kind, length_path)
     if start is None:
-        return law.grounds(clauses.RESTORATION, kind, length_path, start_path)
+        return law.build_grounds(clauses.RESTORATION, kind, length_path, start_path)
     if law.value(f"{RESTORATION_PATH}.falls_on", kind):
         month_end = end_of_month(add_term(start, length))
-        return law.period(clauses.RESTORATION, kind, month_end, Term(), length_path, start_path)
-    return law.period(clauses.RESTORATION, kind, start, length, length_path, start_path)
+        return law.build_period(clauses.RESTORATION, kind, month_end, Term(), length_path, start_path)
+    return law.build_period(clauses.RESTORATION, kind, start, length, length_path, start_path)
 
 
 def find_opposition_period(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Find the opposition period. Without a stated length it ends with the grant; a designation's may end sooner."""
     kind_law = law.kinds[kind]
     path = "registers.KIND.opposition"
-    is_pre_grant = kind_law.mode is OppositionMode.PRE
-    if kind_law.window is None or part.opposable_until is None:
+    is_pre_grant = kind_law.opposition_mode is OppositionMode.PRE
+    if kind_law.opposition_period is None or part.opposable_until is None:
         granted_on = find_first_protected_day(part) if is_pre_grant else None
-        return law.grounds(clauses.OPPOSITION, kind, f"{path}.mode", last_day=granted_on)
+        return law.build_grounds(clauses.OPPOSITION, kind, f"{path}.mode", last_day=granted_on)
 
     if is_pre_grant:
-        opened_on = next((stay.since for stay in part.stays if stay.state is State.PUBLISHED), None)
+        opened_on = next((stay.since for stay in part.status_history if stay.state is State.PUBLISHED), None)
     else:
         opened_on = find_first_protected_day(part)
     if opened_on and law.has(clauses.LAST_DAY_COUNTS):
-        has_full_length = kind_law.period_over(opened_on, kind_law.window) == part.opposable_until
+        has_full_length = (
+            kind_law.compute_day_after_period(opened_on, kind_law.opposition_period) == part.opposable_until
+        )
         if has_full_length:
-            return law.period(clauses.OPPOSITION, kind, opened_on, kind_law.window, f"{path}.window")
-    return law.grounds(clauses.OPPOSITION, kind, f"{path}.window", last_day=day_before(part.opposable_until))
+            return law.build_period(clauses.OPPOSITION, kind, opened_on, kind_law.opposition_period, f"{path}.window")
+    return law.build_grounds(clauses.OPPOSITION, kind, f"{path}.window", last_day=day_before(part.opposable_until))
 
 
 def find_renewal_period(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Find the period for renewal. It lasts until the end of the grace period, or else of the term."""
     kind_law = law.kinds[kind]
     if not kind_law.renewable or part.expires_on is None:
-        return law.grounds(clauses.RENEWAL, kind, "registers.KIND.protection.renewable")
+        return law.build_grounds(clauses.RENEWAL, kind, "registers.KIND.protection.renewable")
 
-    law = law.for_part(kind, part.filing_date, part.registered_on)
+    law = law.apply_transitional_law(kind, part.filing_date, part.registered_on)
     paid_until = day_before(part.expires_on)
     last_day = day_before(part.grace_until or part.expires_on)
-    if kind_law.grace and law.has(clauses.LAST_DAY_COUNTS) and law.last_day(paid_until, kind_law.grace) == last_day:
-        return law.period(clauses.RENEWAL, kind, paid_until, kind_law.grace, TERM_PATH, GRACE_PATH)
-    return law.grounds(clauses.RENEWAL, kind, TERM_PATH, GRACE_PATH, last_day=last_day)
+    if (
+        kind_law.grace
+        and law.has(clauses.LAST_DAY_COUNTS)
+        and law.compute_deadline(paid_until, kind_law.grace) == last_day
+    ):
+        return law.build_period(clauses.RENEWAL, kind, paid_until, kind_law.grace, TERM_PATH, GRACE_PATH)
+    return law.build_grounds(clauses.RENEWAL, kind, TERM_PATH, GRACE_PATH, last_day=last_day)
 
 
 def cite_renewal_opening(kind: Kind, first_day: date | None, law: OfficeLaw) -> Grounds:
     """Build the grounds for the first day on which renewal can be requested."""
-    return law.grounds(clauses.RENEWAL, kind, RENEWAL_OPENS_PATH, first_day=first_day)
+    return law.build_grounds(clauses.RENEWAL, kind, RENEWAL_OPENS_PATH, first_day=first_day)
 
 
 def cite_paid_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Build the grounds for the term that has been paid for."""
     last_day = part.expires_on and day_before(part.expires_on)
-    law = law.for_part(kind, part.filing_date, part.registered_on)
-    if part.shares_term:
-        return law.grounds(clauses.INTERNATIONAL_TERM, kind, last_day=last_day)
-    return law.grounds(clauses.TERM, kind, TERM_PATH, *law.stated(kind, *_TERM_DETAIL_PATHS), last_day=last_day)
+    law = law.apply_transitional_law(kind, part.filing_date, part.registered_on)
+    if part.has_international_term:
+        return law.build_grounds(clauses.INTERNATIONAL_TERM, kind, last_day=last_day)
+    return law.build_grounds(
+        clauses.TERM, kind, TERM_PATH, *law.filter_stated_paths(kind, *_TERM_DETAIL_PATHS), last_day=last_day
+    )
 
 
 def cite_longest_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Build the grounds for the longest possible protection, with all renewals."""
-    law = law.for_part(kind, part.filing_date, part.registered_on)
-    paths = law.stated(kind, "registers.KIND.protection.most") or (TERM_PATH, *law.stated(kind, *_TERM_DETAIL_PATHS))
-    return law.grounds(clauses.TERM, kind, *paths, last_day=part.ends_on and day_before(part.ends_on))
+    law = law.apply_transitional_law(kind, part.filing_date, part.registered_on)
+    paths = law.filter_stated_paths(kind, "registers.KIND.protection.most") or (
+        TERM_PATH,
+        *law.filter_stated_paths(kind, *_TERM_DETAIL_PATHS),
+    )
+    return law.build_grounds(clauses.TERM, kind, *paths, last_day=part.ends_on and day_before(part.ends_on))
 
 
 def cite_end_of_part(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Build the grounds for the end of a part, with its last day of legal effect."""
     kind = right.kind
-    cause, ended_on = right.end(part)
+    cause, ended_on = right.find_ending(part)
     last_day = ended_on and day_before(ended_on)
     if cause is clauses.LAPSE and part.lapse is not None:
         path = f"registers.KIND.duties.{part.lapse.duty}"
-        return law.grounds(cause, kind, f"{path}.due", f"{path}.grace", f"{path}.counts_from", last_day=last_day)
+        return law.build_grounds(cause, kind, f"{path}.due", f"{path}.grace", f"{path}.counts_from", last_day=last_day)
     if cause is clauses.TERM:
         is_longest = part.expires_on == part.ends_on
         term = cite_longest_term(kind, part, law) if is_longest else cite_paid_term(kind, part, law)
@@ -144,5 +157,5 @@ def cite_end_of_part(right: Right, part: RegisterPart, law: OfficeLaw) -> Ground
             for challenge in right.items.challenges
             if challenge.office == part.office and challenge.is_upheld
         )
-        return law.grounds(cause, kind, *paths, last_day=last_day)
-    return law.grounds(cause, kind, last_day=last_day)
+        return law.build_grounds(cause, kind, *paths, last_day=last_day)
+    return law.build_grounds(cause, kind, last_day=last_day)

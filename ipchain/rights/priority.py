@@ -14,38 +14,40 @@ from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.right import Basis, Right
+from ipchain.rights.right import EarlierRightClaim, Right
 from ipchain.rights.ruling import Refused, RuleContext
 from ipchain.rights.settling import find_first_protected_day
 
 _INVENTIONS = frozenset({Kind.PATENT, Kind.UTILITY_MODEL})
 
 
-def judge_priority_claim(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tuple[Basis, Grounds | None]:
+def judge_priority_claim(
+    act: Register, kind: Kind, earlier: Right, case: RuleContext
+) -> tuple[EarlierRightClaim, Grounds | None]:
     """Judge a filing's claim to the priority of an earlier right. Return its basis, and the period if it was checked.
 
     Since the edition 2027-01 a failed claim loses only the priority: the basis then has the reason code in `lost`.
     """
     period = periods.find_priority_period(earlier.kind, earlier.filed_on, kind, case.law)
     if period is None:
-        return Basis("priority", earlier.id, lost="priority-not-offered"), None
+        return EarlierRightClaim("priority", earlier.id, failure_reason="priority-not-offered"), None
     if not earlier.title.share_of(act.owner):
-        return Basis("priority", earlier.id, lost="priority-other-applicant"), None
+        return EarlierRightClaim("priority", earlier.id, failure_reason="priority-other-applicant"), None
 
     common_classes = tuple(
-        number for number in sorted(act.nice_classes) if not earlier.scope or number in earlier.scope
+        number for number in sorted(act.nice_classes) if not earlier.nice_classes or number in earlier.nice_classes
     )
     # For other kinds the words are only a title, not what is protected.
     is_other_mark = kind is Kind.TRADE_MARK and are_words_different(act.words, earlier.words)
     if is_other_mark or (act.nice_classes and not common_classes):
-        return Basis("priority", earlier.id, lost="priority-other-subject"), None
+        return EarlierRightClaim("priority", earlier.id, failure_reason="priority-other-subject"), None
 
     priority_classes = find_first_filed_classes(earlier, common_classes, case)
     if priority_classes is None:
-        return Basis("priority", earlier.id, lost="priority-not-first"), None
+        return EarlierRightClaim("priority", earlier.id, failure_reason="priority-not-first"), None
     if period.is_over(case.today):
-        return Basis("priority", earlier.id, lost="priority-too-late"), period
-    return Basis("priority", earlier.id, earlier.filed_on, priority_classes), period
+        return EarlierRightClaim("priority", earlier.id, failure_reason="priority-too-late"), period
+    return EarlierRightClaim("priority", earlier.id, earlier.filed_on, priority_classes), period
 
 
 def check_priority_before_2027(act: Register, kind: Kind, case: RuleContext) -> Refused | None:
@@ -69,21 +71,21 @@ def find_designation_priority(right: Right, case: RuleContext) -> date | None:
 
     A filing at WIPO is itself the international application, so it cannot serve as its own first filing.
     """
-    has_priority = right.basis is not None and right.basis.route == "priority" and not right.basis.lost
+    has_priority = right.basis is not None and right.basis.route == "priority" and not right.basis.failure_reason
     is_first_filing = (
-        right.origin != INTERNATIONAL_BUREAU and find_first_filed_classes(right, right.scope, case) is not None
+        right.origin != INTERNATIONAL_BUREAU and find_first_filed_classes(right, right.nice_classes, case) is not None
     )
     if not has_priority and not is_first_filing:
         return None
 
-    claimed_date = priority_date(right)
+    claimed_date = get_priority_date(right)
     period = periods.find_priority_period(right.kind, claimed_date, right.kind, case.law)
     if period is None or period.is_over(case.today):
         return None
     return claimed_date
 
 
-def priority_date(right: Right) -> date:
+def get_priority_date(right: Right) -> date:
     """Return the date of the first filing whose priority the right has, or else its own filing date."""
     return (right.basis and right.basis.ranks_from) or right.filed_on
 
@@ -93,9 +95,9 @@ def find_first_filed_classes(right: Right, classes: tuple[int, ...], case: RuleC
 
     A filing that came too late to claim the priority of its predecessor is still not the first.
     """
-    if right.basis is not None and right.basis.lost in {"", "priority-too-late", "priority-not-first"}:
+    if right.basis is not None and right.basis.failure_reason in {"", "priority-too-late", "priority-not-first"}:
         return None
-    similar_rights = case.ledger.filed_alike(right) if case.law.has(clauses.FIRST_APPLICATION) else ()
+    similar_rights = case.ledger.list_same_owner_filings(right) if case.law.has(clauses.FIRST_APPLICATION) else ()
     for previous in similar_rights:
         is_same_kind = previous.kind is right.kind or {previous.kind, right.kind} == _INVENTIONS
         if not is_same_kind or previous.filed_on >= right.filed_on:
@@ -103,10 +105,10 @@ def find_first_filed_classes(right: Right, classes: tuple[int, ...], case: RuleC
         if _is_replaced(previous, right) and not case.ledger.has_given_priority(previous.id):
             continue
 
-        can_compare_classes = right.kind is Kind.TRADE_MARK and previous.scope and classes
+        can_compare_classes = right.kind is Kind.TRADE_MARK and previous.nice_classes and classes
         if not can_compare_classes:
             return None
-        classes = tuple(number for number in classes if number not in previous.scope)
+        classes = tuple(number for number in classes if number not in previous.nice_classes)
         if not classes:
             return None
     return classes
@@ -117,8 +119,8 @@ def _is_replaced(previous: Right, later: Right) -> bool:
 
     That is so if the previous one had ended, without leaving any rights, when the later one was filed.
     """
-    part, *other_parts = previous.parts_on(later.filed_on)
-    has_ended = not part.is_live and part.stays[-1].since <= later.filed_on
+    part, *other_parts = previous.list_parts_on(later.filed_on)
+    has_ended = not part.is_live and part.status_history[-1].since <= later.filed_on
     return part.office == later.origin and not other_parts and has_ended and find_first_protected_day(part) is None
 
 

@@ -74,7 +74,10 @@ def add_ranks_to_view(
 
     return dataclasses.replace(
         view,
-        classes=tuple((part.office, right.classes_in(part) if part.is_live else ()) for part in right.parts_on(on)),
+        classes=tuple(
+            (part.office, right.list_remaining_classes(part) if part.is_live else ())
+            for part in right.list_parts_on(on)
+        ),
         interests=tuple(ranked_interests),
         owners_in_law=tuple((office, ranking.owners) for office, ranking in rankings.items()),
         rival_deals=tuple(deal for ranking in rankings.values() for deal in ranking.deals),
@@ -94,11 +97,11 @@ def derive_effect_from_rank(deal: RankedDeal) -> LegalEffect:
 def rank_deals(right: Right, acts: Sequence[RecordedAct], profile: LegalProfile, on: date) -> OfficeRanking:
     """Rank the deals in a right under the law of the profile's office. `acts` are the right's, in ledger order."""
     law = _RankingLaw(profile, right.kind, on)
-    owners_of_record = right.title.owners()
+    owners_of_record = right.title.list_owners()
     owners_in_law: Owners | None = owners_of_record
     ranked_deals: list[RankedDeal] = []
     for segment in split_history(right, acts, profile.office):
-        contest = _Contest(segment.owners_before, segment.deals, law)
+        contest = _TitleTracer(segment.owners_before, segment.deals, law)
         ranked_deals += contest.ranked_deals.values()
         matches_record = build_shares(owners_of_record) == segment.shares_after
         owners_in_law = contest.owners if matches_record else owners_of_record
@@ -115,7 +118,7 @@ def _is_title_decided_after_last_sale(right: Right, acts: Sequence[RecordedAct],
     A decision on only some classes splits them off. Before the edition 2027-02, a decision did not count if a class had
     been lost earlier.
     """
-    scope = set(right.scope)
+    scope = set(right.nice_classes)
     is_any_class_enough = profile.has(clauses.FORGED_SALE)
     decisions: set[Digest | None] = set()
     for challenge in right.items.challenges:
@@ -162,12 +165,12 @@ def _build_pledge(interest: Interest, index: int) -> Deal:
     """Express an interest as a deal. A seizure ranks like a pledge."""
     return Deal(
         reference=interest.reference,
-        place=index,
+        position=index,
         verb="pledge",
         grantor=interest.debtor,
         grantee=interest.holder,
         contract_on=interest.signed_on or interest.entered_on,
-        is_dated=interest.signed_on is not None,
+        has_stated_date=interest.signed_on is not None,
         recorded_on=interest.entered_on,
         knew_of=interest.knew_of,
     )
@@ -175,7 +178,7 @@ def _build_pledge(interest: Interest, index: int) -> Deal:
 
 def _get_contract_order(deal: Deal) -> tuple[date, int]:
     """Return the key that sorts deals by contract date, and within a day in ledger order."""
-    return deal.contract_on, deal.place
+    return deal.contract_on, deal.position
 
 
 class _RankingLaw(Struct, frozen=True):
@@ -194,7 +197,9 @@ class _RankingLaw(Struct, frozen=True):
 
         # An undated contract counts as concluded when it is handed in. Of two contracts dated the same day either may
         # be the earlier, so the winner is known only if their order does not matter.
-        is_tie = earlier.contract_on == later.contract_on and later.is_dated and later.knew_of != earlier.reference
+        is_tie = (
+            earlier.contract_on == later.contract_on and later.has_stated_date and later.knew_of != earlier.reference
+        )
         if is_tie and winner is not self._decide(earlier=later, later=earlier):
             return None
         return winner
@@ -240,12 +245,15 @@ class _RankingLaw(Struct, frozen=True):
         if earlier.is_international or later.is_international or effect is Effect.NONE:
             return None
         recorded_on = earlier.recorded_on
-        was_on_record = recorded_on is not None and (recorded_on, earlier.place) < (later.contract_on, later.place)
+        was_on_record = recorded_on is not None and (recorded_on, earlier.position) < (
+            later.contract_on,
+            later.position,
+        )
         if was_on_record and earlier.is_entered:
             return earlier
 
         recorded_deals = [deal for deal in (earlier, later) if deal.is_entered and deal.recorded_on]
-        first_recorded = min(recorded_deals, key=lambda deal: (deal.recorded_on, deal.place), default=None)
+        first_recorded = min(recorded_deals, key=lambda deal: (deal.recorded_on, deal.position), default=None)
         had_notice = later.knew_of == earlier.reference
         match effect:
             case Effect.CONSTITUTIVE:
@@ -276,7 +284,7 @@ class _RankingLaw(Struct, frozen=True):
         return None if self.on <= deadline else later
 
 
-class _Contest:
+class _TitleTracer:
     """Traces the chain of title through one segment of a right's history, from the owners of record before it.
 
     The results are `owners` and `ranked_deals`, which has the deals with a rival by their reference.
@@ -367,7 +375,7 @@ class _Contest:
         chain = [sale]
         buyers = {sale.grantee}
         for resale in self._sales:
-            if resale.is_entered and resale.place > sale.place and resale.grantor in buyers:
+            if resale.is_entered and resale.position > sale.position and resale.grantor in buyers:
                 chain.append(resale)
                 buyers.add(resale.grantee)
 
@@ -388,7 +396,7 @@ class _Contest:
     def _rank_encumbrances(self, deals: Sequence[Deal], owners_before: Owners) -> None:
         """Rank the licences and pledges that an original owner or a buyer has granted."""
         # Without a claim or a stated contract date, the contracts are in ledger order and none has a rival.
-        if not any(deal.is_dated or not deal.is_entered for deal in deals):
+        if not any(deal.has_stated_date or not deal.is_entered for deal in deals):
             return
         shares_before = build_shares(owners_before)
         possible_owners = shares_before.keys() | {sale.grantee for sale in self._sales}

@@ -19,12 +19,11 @@ class Receipt(Struct, frozen=True):
     """What one entry did.
 
     `status_before` and `status_after` are life-cycle states in the register that the entry wrote, or else the signer's.
-    `owners` are the owners of record afterwards, as (party, numerator, denominator). `changed` names the register that
-    the entry wrote, if any. `divided` is the right that a partial assignment split off.
-
-    `grounds` are those of a refusal or a failed claim, or else the time limit that the entry met. `lacking_consent` are
-    the parties whose required consent was missing. `counted_on` is the day as of which the act was judged, if that is
-    not the date of its entry.
+    `owners` are the owners of record afterwards, as (party, numerator, denominator). `changed_registers` names the
+    register that the entry wrote, if any. `divided_right` is the right that a partial assignment split off. `grounds`
+    are those of a refusal or a failed claim, or else the time limit that the entry met. `lacking_consent` are the
+    parties whose required consent was missing. `effective_on` is the day as of which the act was judged, if that is not
+    the date of its entry.
     """
 
     entry: Digest
@@ -38,8 +37,8 @@ class Receipt(Struct, frozen=True):
     status_before: str
     status_after: str
     owners: tuple[tuple[str, int, int], ...]
-    changed: tuple[OfficeId, ...]
-    divided: str = ""
+    changed_registers: tuple[OfficeId, ...]
+    divided_right: str = ""
     grounds: Grounds | None = None
     lacking_consent: frozenset[PartyId] = frozenset()
-    counted_on: date | None = None
+    effective_on: date | None = None

@@ -1,4 +1,4 @@
-"""The items in which a right's record is sent to other ledgers: their sorts, their encoding and their validation.
+"""The items in which a right's record is sent to other ledgers: their types, their encoding and their validation.
 
 An item is validated like an entry, because enough Byzantine members of the sending ledger can sign anything.
 
@@ -19,14 +19,21 @@ from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.actions import Answer, Assign, Extend, License, Pledge, Record
 from ipchain.rights.calendar import is_term
 from ipchain.rights.crossing import FlatTitle, parse_title
-from ipchain.rights.items import LARGEST_AMOUNT, Deposited, Duty, Items, Payment, Royalty
+from ipchain.rights.items import LARGEST_AMOUNT, Deposited, Duty, Payment, RightItems, Royalty
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.licences import Licence
 from ipchain.rights.packed_store import LATER_FIELDS, unpack_part
 from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Basis, Correction, Designation, GoodsBatch, International, Right
-from ipchain.rights.routes import ROUTES, USUAL_ROUTE
+from ipchain.rights.right import (
+    Correction,
+    Designation,
+    EarlierRightClaim,
+    GoodsBatch,
+    InternationalRegistration,
+    Right,
+)
+from ipchain.rights.routes import DEFAULT_ROUTE_BY_KIND, ROUTES
 from ipchain.rights.view import Owners
 
 Key = tuple[str, int, str]
@@ -43,33 +50,33 @@ _NUMBER_LIMIT: Final = 2**62
 
 
 class RecordItem(Struct, frozen=True, array_like=True):
-    """One version of one item, as the ledger `keeper` wrote it. An empty `value` removes the item from its list."""
+    """One version of one item, as `writing_ledger` wrote it. An empty `value` removes the item from its list."""
 
     key: Key
     version: int
-    keeper: str
+    writing_ledger: str
     value: bytes
 
     @property
-    def sort(self) -> str:
+    def item_type(self) -> str:
         """A key of `ITEM_TYPES`."""
         return self.key[0]
 
     @property
-    def rank(self) -> tuple[int, str]:
-        """Of two versions the higher rank wins. Two ledgers write the same version only if both created it at once."""
-        return self.version, self.keeper
+    def precedence(self) -> tuple[int, str]:
+        """The higher of two versions wins. Two ledgers write the same version only if both created it at once."""
+        return self.version, self.writing_ledger
 
     @property
     def content(self) -> Any:
         """The decoded value; None if it is empty. Raises EncodingError."""
-        return _decode_value(self.sort, self.value) if self.value else None
+        return _decode_value(self.item_type, self.value) if self.value else None
 
 
-class Filing(Struct, frozen=True, array_like=True):
+class FilingItem(Struct, frozen=True, array_like=True):
     """The item for the filing. Only a restored priority changes it.
 
-    `entry` identifies the right on every ledger. `inherits` are the entries that a division takes from its parent.
+    `entry` identifies the right on every ledger. `inherited_entries` are those that a division takes from its parent.
     """
 
     entry: Digest
@@ -80,46 +87,49 @@ class Filing(Struct, frozen=True, array_like=True):
     documents: tuple[str, ...]
     priority_of: RightId
     divided_from: RightId
-    basis: Basis | None
-    inherits: tuple[Digest, ...]
+    basis: EarlierRightClaim | None
+    inherited_entries: tuple[Digest, ...]
 
 
-class Ownership(Struct, frozen=True, array_like=True):
-    """The item for the title. `owed` has, for each office that has yet to record a sale, the version of that sale."""
+class TitleItem(Struct, frozen=True, array_like=True):
+    """The item for the title.
+
+    `unrecorded_sales` has, for each office that has yet to record a sale, the version of that sale.
+    """
 
     tokens: FlatTitle
     scope: tuple[int, ...]
     words: str
-    owed: tuple[tuple[OfficeId, int], ...]
+    unrecorded_sales: tuple[tuple[OfficeId, int], ...]
 
 
 class PartItem(Struct, frozen=True, array_like=True):
     """The item for one register.
 
-    `packed` is its part, if any. `answered` is the position of the designation that it has answered, and `recorded` the
-    version of the title that it has recorded.
+    `packed_part` is empty if it has no part. `answered_position` is the position of the designation that it has
+    answered, and `recorded_title_version` the version of the title that it has recorded.
     """
 
-    packed: bytes = b""
-    answered: int = 0
-    recorded: int = 0
+    packed_part: bytes = b""
+    answered_position: int = 0
+    recorded_title_version: int = 0
 
     @property
     def part(self) -> RegisterPart | None:
         """The decoded part, if any. Raises EncodingError."""
-        return _decode_part(self.packed)
+        return _decode_part(self.packed_part)
 
 
 class Asked(Struct, frozen=True, array_like=True):
-    """The item for a designation. `packed` is the part that arises by tacit acceptance, if the route has that."""
+    """The item for a designation. `packed_part` is the part that arises by tacit acceptance, if the route has that."""
 
     designation: Designation
-    packed: bytes
+    packed_part: bytes
 
     @property
-    def tacit(self) -> RegisterPart | None:
+    def tacit_part(self) -> RegisterPart | None:
         """The decoded part that arises by tacit acceptance, if any. Raises EncodingError."""
-        return _decode_part(self.packed)
+        return _decode_part(self.packed_part)
 
 
 class LicenceItem(Struct, frozen=True, array_like=True):
@@ -131,20 +141,20 @@ class LicenceItem(Struct, frozen=True, array_like=True):
 
 
 class DealingItem(Struct, frozen=True, array_like=True):
-    """The item for a dealing, with the fields of a `recorded_dealings.Act`."""
+    """The item for a dealing, with the fields of a `RecordedAct`."""
 
     reference: str
     register: OfficeId
     entry: Digest
     action: Assign | Record | License | Extend | Answer | Pledge
-    asked_on: date
+    requested_on: date
     executed_on: date
     refusal: str
     owners: Owners
-    divided: str
+    divided_right: str
 
 
-_ITEMS_FIELD_TYPES: Final = {name: get_args(hint)[0] for name, hint in get_type_hints(Items).items()}
+_ITEMS_FIELD_TYPES: Final = {name: get_args(hint)[0] for name, hint in get_type_hints(RightItems).items()}
 
 LIST_TYPES: Final[Mapping[str, type]] = {
     "licences": LicenceItem,
@@ -152,12 +162,12 @@ LIST_TYPES: Final[Mapping[str, type]] = {
     "goods": GoodsBatch,
     **_ITEMS_FIELD_TYPES,
 }
-"""The item type of each list of a right, by field name. A new list in `Items` is included automatically."""
+"""The item type of each list of a right, by field name. A new list in `RightItems` is included automatically."""
 
 ITEM_TYPES: Final[Mapping[str, type]] = {
-    "filing": Filing,
-    "title": Ownership,
-    "international": International,
+    "filing": FilingItem,
+    "title": TitleItem,
+    "international": InternationalRegistration,
     "part": PartItem,
     "designation": Asked,
     "dealing": DealingItem,
@@ -174,17 +184,17 @@ _SHARE_GROUPS: Final = {
 
 
 def get_share_group(sort: str) -> str:
-    """Return the group that a link must share to publish items of this sort (see `Neighbours.shares`)."""
+    """Return the group that a link must share to publish items of this type (`Neighbours.shared_groups_by_link`)."""
     return _SHARE_GROUPS.get(sort, "dealings")
 
 
 def is_shared(sort: str, shares: Collection[str]) -> bool:
-    """Return whether a link that shares these groups publishes items of this sort."""
+    """Return whether a link that shares these groups publishes items of this type."""
     return sort == "filing" or get_share_group(sort) in shares
 
 
 def get_item_list(right: Right, sort: str) -> tuple[Any, ...]:
-    """Return the right's list of this sort, which must be a key of `LIST_TYPES`."""
+    """Return the right's list of items of this type, which must be a key of `LIST_TYPES`."""
     elements: tuple[Any, ...] = getattr(right.items if sort in _ITEMS_FIELD_TYPES else right, sort)
     return elements
 
@@ -209,12 +219,12 @@ def encode_items(items: Collection[RecordItem]) -> bytes:
 
 
 def decode_items(raw: bytes) -> tuple[RecordItem, ...]:
-    """Decode what `encode_items` encoded. Raise EncodingError if it is malformed, or a value is not of its sort."""
+    """Decode what `encode_items` encoded. Raise EncodingError if it is malformed, or a value has the wrong type."""
     items = decode(raw, tuple[RecordItem, ...]) if raw else ()
     for item in items:
         content = item.content
         if isinstance(content, PartItem | Asked):
-            _decode_part(content.packed)
+            _decode_part(content.packed_part)
     return items
 
 
@@ -250,37 +260,43 @@ def is_valid_item(item: RecordItem, name: RightId, kind: Kind | None, laws: Mapp
     def is_valid_part(part: RegisterPart | None, office: str) -> bool:
         if part is None:
             return True
-        has_valid_state = bool(part.stays) and part.stays[-1].state is part.state and part.state in part.cycle.states()
+        has_valid_state = (
+            bool(part.status_history)
+            and part.status_history[-1].state is part.state
+            and part.state in part.cycle.list_states()
+        )
         if not has_valid_state or part.office != office or office not in laws:
             return False
         return not part.is_live or (registers_kind(part.office) and is_valid_route(part.route))
 
     def is_valid_route(route: str) -> bool:
-        return not route or (route in USUAL_ROUTE.values() and (kind, kind) in ROUTES[route].open_for)
+        return not route or (
+            route in DEFAULT_ROUTE_BY_KIND.values() and (kind, kind) in ROUTES[route].time_limits_by_kinds
+        )
 
     match item.content:
         case None:
             return is_list_item and sort != "dealing"
-        case Filing() as filing:
+        case FilingItem() as filing:
             return bool(name) and filing.kind is kind and registers_kind(filing.origin)
-        case Ownership(tokens, scope):
+        case TitleItem(tokens, scope):
             return parse_title(tokens) is not None and list(scope) == sorted(set(scope) & set(range(1, 46)))
-        case International(route=route, keeper=keeper, basis_in=basis_in):
+        case InternationalRegistration(route=route, renewing_office=keeper, basic_right_id=basis_in):
             is_treaty = bool(route) and is_valid_route(route) and isinstance(ROUTES[route].term, Term)
             return is_treaty and (keeper not in laws or registers_kind(keeper)) and basis_in != name
         case PartItem() as part_item:
-            are_numbers_valid = max(part_item.answered, part_item.recorded) < _NUMBER_LIMIT
+            are_numbers_valid = max(part_item.answered_position, part_item.recorded_title_version) < _NUMBER_LIMIT
             return is_valid_part(part_item.part, key_name) and are_numbers_valid
         case Asked(designation) as designation_item:
             if designation.office not in laws or not is_valid_route(designation.route):
                 return False
-            return is_valid_part(designation_item.tacit, designation.office)
+            return is_valid_part(designation_item.tacit_part, designation.office)
         case LicenceItem(licence, parent):
             return licence.office in laws and (parent is None or parent < item.key)
         case DealingItem() as dealing:
             return dealing.action.right == name and _has_valid_shares(dealing)
         case Duty(office, royalty=Royalty() as royalty):
-            has_terms = any(royalty.every) and is_term(*royalty.every) and is_term(*royalty.beyond)
+            has_terms = any(royalty.period) and is_term(*royalty.period) and is_term(*royalty.period_after_end)
             has_shares = all(0 < numerator <= denominator for _, numerator, denominator in royalty.creditors)
             return office in laws and has_terms and has_shares and 0 < royalty.amount <= LARGEST_AMOUNT
         case Payment(office, amount=amount):

@@ -22,12 +22,12 @@ from ipchain.rights.calendar import add_term, is_ordinal, is_term
 from ipchain.rights.legal_effect import (
     INTERNATIONAL_BUREAU,
     UNDER_UNKNOWN_LAW,
+    CitedFact,
     Dealing,
     DealingVerb,
-    End,
-    Ground,
+    EndOfEffect,
     LegalEffect,
-    Route,
+    RecordalRoute,
     build_ended_effect,
     build_flawed_effect,
     build_ground,
@@ -38,7 +38,7 @@ from ipchain.rights.licences import Licence, goods_overlap
 from ipchain.rights.lifecycle import PHASE, Phase
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
-from ipchain.rights.settling import LifeView, find_first_protected_day, find_opposition_phase, find_settlement_date
+from ipchain.rights.settling import LifeCycleView, find_first_protected_day, find_opposition_phase, find_settlement_date
 from ipchain.rights.view import Owners
 from ipchain.structs import replaceable
 
@@ -50,20 +50,20 @@ RECORDED_ACTIONS: Final = (Assign, Record, License, Extend, Answer, Pledge)
 class RecordedAct(Struct, frozen=True):
     """An executed entry in the register of the office `register`.
 
-    `asked_on` is the legal date at the office that submitted it, `executed_on` the ledger's. `refusal` is the reason
-    code if it was refused, else empty. Since the edition 2027-01, `owners` are the owners of record before it, and
-    `divided` is the right that it split off.
+    `requested_on` is the legal date at the office that submitted it, `executed_on` the ledger's. `refusal` is the
+    reason code if it was refused, else empty. Since the edition 2027-01, `owners` are the owners of record before it,
+    and `divided_right` is the right that it split off.
     """
 
     reference: str
     register: OfficeId
     entry: Digest
     action: Action
-    asked_on: date
+    requested_on: date
     executed_on: date
     refusal: str
     owners: Owners = ()
-    divided: str = ""
+    divided_right: str = ""
 
 
 @replaceable
@@ -80,7 +80,7 @@ class EffectView(Struct, frozen=True):
     reference: str
     verb: str
     recorded_at: OfficeId
-    route: Route
+    route: RecordalRoute
     contract_on: date
     entered_on: date | None
     effect: LegalEffect
@@ -90,16 +90,16 @@ class EffectView(Struct, frozen=True):
 class EffectContext(Struct, frozen=True):
     """What the effect of an act on the day `on` depends on, besides the acts and the law.
 
-    `flaws` are by the act's reference, and `ranks` by right and reference. `by_class_alone` selects the rules of the
-    editions before 2027-01: only the class of effect counts, no dealing ends, and WIPO counts as a territory.
+    `flaws` are by the act's reference, and `ranks` by right and reference. With `uses_rules_before_2027`, only the
+    class of effect counts, no dealing ends, and WIPO counts as a territory.
     """
 
     rights: Mapping[RightId, Right]
     on: date
     flaws: Mapping[str, str]
     ranks: Mapping[tuple[RightId, str], LegalEffect]
-    by_class_alone: bool
-    inherited: Mapping[RightId, Collection[Digest]]
+    uses_rules_before_2027: bool
+    inherited_entries: Mapping[RightId, Collection[Digest]]
     """For a shared right that was split off another, the entries that it inherits, those of other ledgers included."""
     _licences: dict[RightId, dict[Digest, Licence]] = {}
 
@@ -119,13 +119,13 @@ _IndexedAct = tuple[int, RecordedAct]
 class ActsByOffice:
     """An index of the acts that can concern each office. Most acts are extensions to other offices, and their answers.
 
-    `at_all` has the indexes of the acts that can concern any office. `count` is the number of acts indexed.
+    `indexes_for_all_offices` has the indexes of the acts that can concern any office.
     """
 
     def __init__(self, acts: Sequence[RecordedAct]) -> None:
         self._acts = acts
-        self.count: Final = len(acts)
-        self.at_all: Final[list[int]] = []
+        self.indexed_count: Final = len(acts)
+        self.indexes_for_all_offices: Final[list[int]] = []
         self._indexes_by_office: defaultdict[OfficeId, list[int]] = defaultdict(list)
         for index, act in enumerate(acts):
             if type(act.action) is Answer:
@@ -134,11 +134,14 @@ class ActsByOffice:
                 for office in dict.fromkeys(act.action.to):
                     self._indexes_by_office[office].append(index)
             else:
-                self.at_all.append(index)
+                self.indexes_for_all_offices.append(index)
 
     def list_for(self, office: OfficeId) -> list[_IndexedAct]:
         """List the acts that can concern this office, in ledger order."""
-        return [(index, self._acts[index]) for index in sorted(self.at_all + self._indexes_by_office[office])]
+        return [
+            (index, self._acts[index])
+            for index in sorted(self.indexes_for_all_offices + self._indexes_by_office[office])
+        ]
 
 
 def list_effects_at(
@@ -148,7 +151,7 @@ def list_effects_at(
     context: EffectContext,
 ) -> tuple[EffectView, ...]:
     """List the effect of each act at this office. `get_law(i)` returns the office's law when act `i` was executed."""
-    if office == INTERNATIONAL_BUREAU and not context.by_class_alone:
+    if office == INTERNATIONAL_BUREAU and not context.uses_rules_before_2027:
         return ()
     acts_by_office = acts if isinstance(acts, ActsByOffice) else ActsByOffice(acts)
     office_acts = acts_by_office.list_for(office)
@@ -171,35 +174,35 @@ def list_effects_at(
     return tuple(views)
 
 
-def build_life_view(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> LifeView | None:
+def build_life_view(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> LifeCycleView | None:
     """Build the status history of a right in this office's register, as of a legal date.
 
     Return None if the right has no part there, or if the office's law on opposition is not stated.
     """
-    part = right.part(office, on)
+    part = right.find_part(office, on)
     opposition = profile.opposition.get(right.kind)
     if part is None or opposition is None:
         return None
     citation = build_ground("window" if opposition.window else "mode", opposition.window or opposition.mode)
     basis = right.basis if office == right.origin else None
-    return LifeView(
+    return LifeCycleView(
         office=office,
         right=right.id,
         kind=right.kind,
-        mode=opposition.mode.value,
-        window=citation.value if opposition.window else "",
+        opposition_mode=opposition.mode.value,
+        opposition_period=citation.value if opposition.window else "",
         source=citation.source,
         confidence=citation.confidence,
         filed_on=part.filed_on,
         opposable_until=part.opposable_until,
-        stays=tuple((stay.state, stay.since) for stay in part.stays),
+        stays=tuple((stay.state, stay.since) for stay in part.status_history),
         protected_on=find_first_protected_day(part),
         settled_on=find_settlement_date(part, opposition.mode.value, on),
-        opposed_while=find_opposition_phase(part),
-        ranks_from=right.ranks_from(part) if profile.has(clauses.ROUTES) else None,
+        opposition_phase=find_opposition_phase(part),
+        ranks_from=right.find_rank_date(part) if profile.has(clauses.ROUTES) else None,
         route=basis.route if basis else part.route,
         basis=basis.right if basis else "",
-        lost=basis.lost if basis else "",
+        claim_failure_reason=basis.failure_reason if basis else "",
     )
 
 
@@ -216,19 +219,19 @@ def _concerns(act: RecordedAct, right: Right, office: OfficeId) -> bool:
         return False
     if action.territory:
         return office in action.territory
-    part = right.part(office, act.executed_on)
+    part = right.find_part(office, act.executed_on)
     return part is not None and _was_live(part, act.executed_on)
 
 
 def _was_live(part: RegisterPart, on: date) -> bool:
-    states = [stay.state for stay in part.stays if stay.since <= on]
+    states = [stay.state for stay in part.status_history if stay.since <= on]
     return bool(states) and PHASE[states[-1]] is not Phase.ENDED
 
 
-def _find_route(act: RecordedAct, office: OfficeId) -> Route:
+def _find_route(act: RecordedAct, office: OfficeId) -> RecordalRoute:
     if act.register == office:
-        return Route.OWN
-    return Route.INTERNATIONAL if act.register == INTERNATIONAL_BUREAU else Route.ELSEWHERE
+        return RecordalRoute.OWN
+    return RecordalRoute.INTERNATIONAL if act.register == INTERNATIONAL_BUREAU else RecordalRoute.ELSEWHERE
 
 
 # ---- assignments, licences and pledges ----------------------------------------------------------
@@ -274,15 +277,15 @@ def _build_dealing_view(
     """Build the view of a dealing. `recordal` is the entry that counts here, and `references` are by entry."""
     route = _find_route(recordal, office)
     # A refused dealing may carry an invalid date.
-    contract_on = date.fromordinal(action.signed_on) if is_ordinal(action.signed_on) else act.asked_on
+    contract_on = date.fromordinal(action.signed_on) if is_ordinal(action.signed_on) else act.requested_on
     entered_on = None if act.refusal else recordal.executed_on
     verb = _get_verb(action)
-    if context.by_class_alone:
+    if context.uses_rules_before_2027:
         end = None
         has_right = True
     else:
         end = _find_end(act, action, right, office, profile, context)
-        has_right = bool(right.part(office, context.on) or right.designation(office))
+        has_right = bool(right.find_part(office, context.on) or right.find_designation(office))
 
     dealing = Dealing(
         verb=verb,
@@ -294,7 +297,7 @@ def _build_dealing_view(
         end=end,
         rank=context.ranks.get((right.id, act.reference)),
         has_right=has_right,
-        by_madrid=right.is_madrid_at(office),
+        is_madrid_designation=right.is_madrid_at(office),
     )
     return EffectView(
         office=office,
@@ -323,23 +326,23 @@ def _find_end(
     office: OfficeId,
     profile: LegalProfile,
     context: EffectContext,
-) -> End | None:
+) -> EndOfEffect | None:
     """Find when a dealing ended at this office. Return None while it lasts in the right or in any division of it."""
-    ends: list[End | None] = []
+    ends: list[EndOfEffect | None] = []
     for member in _walk_divisions(right, context.rights):
         licence = context.find_licence(member, act.entry)
         goods = licence.goods if licence else action.part_of
         has_dealing = (
             member is right
             or any(position.entry == act.entry for position in member.history)
-            or act.entry in context.inherited.get(member.id, ())
+            or act.entry in context.inherited_entries.get(member.id, ())
         )
-        if not has_dealing or not goods_overlap(goods, member.scope):
+        if not has_dealing or not goods_overlap(goods, member.nice_classes):
             continue
 
         if member is not right:
-            designation = member.designation(office)
-            if not designation and not member.part(office, context.on):
+            designation = member.find_designation(office)
+            if not designation and not member.find_part(office, context.on):
                 continue
             # Until the office has divided its part, that part stands for the division too.
             awaits_division = designation is not None and designation.inherits
@@ -348,7 +351,7 @@ def _find_end(
                 ends.append(parent_end)
                 continue
 
-        local_right = member.for_office(office, context.on, profile)
+        local_right = member.narrow_to_office(office, context.on, profile)
         if isinstance(action, License):
             ends.append(
                 local_right.find_licence_end(licence or _build_requested_licence(act, action), office, context.on)
@@ -361,11 +364,11 @@ def _find_end(
     return max(filter(None, ends), key=lambda end: end.day, default=None)
 
 
-def _find_discharge(right: Right, reference: str) -> End | None:
+def _find_discharge(right: Right, reference: str) -> EndOfEffect | None:
     """Return the end of the interest with this reference, or None unless it was discharged."""
     for interest in right.items.interests:
         if interest.reference == reference:
-            return End("discharged", interest.ended_on) if interest.ended_on else None
+            return EndOfEffect("discharged", interest.ended_on) if interest.ended_on else None
     return None
 
 
@@ -391,22 +394,22 @@ def _build_requested_licence(act: RecordedAct, request: License) -> Licence:
         licensee=request.licensee,
         territory=request.territory,
         exclusive=request.exclusive,
-        begins=act.executed_on,
+        begins_on=act.executed_on,
         until=until,
         may_sublicense=False,
-        parent=0,
+        parent_number=0,
         goods=request.part_of,
     )
 
 
 def _list_conflicts(licence: Licence | None, right: Right, references: Mapping[Digest, str]) -> tuple[str, ...]:
     """List the references of the licences with which this one conflicted when it was entered."""
-    if licence is None or not licence.conflicts:
+    if licence is None or not licence.conflicting_numbers:
         return ()
     by_number = {recorded.number: recorded for recorded in right.licences}
     return tuple(
         references.get(by_number[number].entry) or format_imported_licence_reference(right.id, number)
-        for number in licence.conflicts
+        for number in licence.conflicting_numbers
         if number in by_number
     )
 
@@ -423,12 +426,12 @@ def _build_extension_view(
     act: RecordedAct, right: Right, office: OfficeId, refusal_reason: str, profile: LegalProfile, context: EffectContext
 ) -> EffectView:
     """Build the view of an extension. `refusal_reason` is why the designated office refused it, if it did."""
-    part = right.part(office, context.on)
+    part = right.find_part(office, context.on)
     effect = _find_extension_effect(act, right, part, refusal_reason, profile)
     if flaw := context.flaws.get(act.reference):
         effect = build_flawed_effect(flaw)
-    elif effect.reason == "right-ended" and not context.by_class_alone:
-        end = right.for_office(office, context.on, profile).find_end_at(office, context.on)
+    elif effect.reason == "right-ended" and not context.uses_rules_before_2027:
+        end = right.narrow_to_office(office, context.on, profile).find_end_at(office, context.on)
         if end:
             effect = build_ended_effect(end, profile, right.kind)
     return EffectView(
@@ -438,8 +441,8 @@ def _build_extension_view(
         verb="extend",
         recorded_at=act.register,
         route=_find_route(act, office),
-        contract_on=act.asked_on,
-        entered_on=None if part is None or act.refusal else part.stays[0].since,
+        contract_on=act.requested_on,
+        entered_on=None if part is None or act.refusal else part.status_history[0].since,
         effect=effect,
     )
 
@@ -461,12 +464,12 @@ def _find_extension_effect(
         return LegalEffect(None, "yes", find_first_protected_day(part), "protected", grounds=grounds)
     if part.phase is Phase.PENDING:
         return LegalEffect(None, "no", None, "not-registered-yet", grounds=grounds)
-    if PHASE[part.stays[0].state] is Phase.ENDED:
+    if PHASE[part.status_history[0].state] is Phase.ENDED:
         return LegalEffect(None, "no", None, "office-refused", (("refusal", refusal_reason),))
     return LegalEffect(None, "no", None, "right-ended", grounds=grounds)
 
 
-def _list_opposition_grounds(profile: LegalProfile, kind: Kind) -> tuple[Ground, ...]:
+def _list_opposition_grounds(profile: LegalProfile, kind: Kind) -> tuple[CitedFact, ...]:
     opposition = profile.opposition.get(kind)
     if opposition is None:
         return ()

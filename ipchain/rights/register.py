@@ -31,20 +31,20 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights import clauses, periods
-from ipchain.rights.accounts import Account, list_accounts
+from ipchain.rights.accounts import DutyAccount, list_accounts
 from ipchain.rights.actions import Action, Answer, Assign, Import, Register
 from ipchain.rights.cached_execution import CachedBlock, CachedExecution, IndexUpdate, SharedActs
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
 from ipchain.rights.certificates import find_outdated_reason
 from ipchain.rights.dealing import MOVE_TOGETHER
-from ipchain.rights.deposits import Deposits
+from ipchain.rights.deposits import DepositStore
 from ipchain.rights.duties import update_lapse_dates
 from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
 from ipchain.rights.entry_reader import ParsedEntry, find_effective_date, parse_entry
-from ipchain.rights.extracts import Extract, list_extracts
+from ipchain.rights.extracts import RegisterExtract, list_extracts
 from ipchain.rights.filing import find_conflicting_classes, obstacle
 from ipchain.rights.grounds import Grounds
-from ipchain.rights.growing_lists import GrowingLists
+from ipchain.rights.growing_lists import ListEncodingCache
 from ipchain.rights.items import Deposited
 from ipchain.rights.judge import is_court_order, judge
 from ipchain.rights.law import LIFE_CYCLE_TABLES, OfficeLaw, build_office_laws, clear_kinds_of_courts, get_import_table
@@ -69,8 +69,8 @@ from ipchain.rights.recorded_dealings import (
 )
 from ipchain.rights.right import Right, mark_as_shared, to_plain_values
 from ipchain.rights.right_view import build_right_view
-from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
-from ipchain.rights.settling import LifeView
+from ipchain.rights.ruling import AcceptedWithoutRight, Entered, Refused, RuleContext, Ruling
+from ipchain.rights.settling import LifeCycleView
 from ipchain.rights.shared_record import SharedRecord, WrittenItems
 from ipchain.rights.split_by_offices import follow_basic_mark
 from ipchain.rights.view import EntryAt, RightView
@@ -108,7 +108,7 @@ class UsedNumbers:
         duplicate._bounds += self._bounds
         return duplicate
 
-    def use(self, number: int) -> bool:
+    def mark_used(self, number: int) -> bool:
         """Mark a number as used. Return False if it already was. Any integer is allowed."""
         bounds = self._bounds
         if bounds and bounds[-1] == number:  # the common case: it continues the last range
@@ -160,11 +160,11 @@ class Registers:
         "_today",
         "_written_items",
         "deposits",
-        "executed",
-        "latest_day",
+        "executed_entries",
+        "max_legal_date",
         "neighbours",
-        "records",
-        "shown_by_others",
+        "rights_known_elsewhere",
+        "shared_records",
     )  # fmt: skip
 
     def __init__(
@@ -195,21 +195,21 @@ class Registers:
         self._cache = cache
         self._caches_blocks = order is not None and len(profiles) >= MIN_OFFICES_TO_CACHE_BLOCKS
         self._root = digest_of(("ipchain", "rights"))
-        self._list_encoder = GrowingLists()
+        self._list_encoder = ListEncodingCache()
         self._today = date.min
         self._backdated_to: date | None = None
         """The day from which the act being executed counts, if that is before `today`."""
-        self.latest_day = LAST_DAY.toordinal()
+        self.max_legal_date = LAST_DAY.toordinal()
         """The upper bound of entry dates (`calendar.latest_day`). The caller sets it for each block."""
         digests: DigestSet | set[Digest] = DigestSet() if cache is None else set()
-        self.executed: Final = ExecutedEntries(order) if order is not None and self._caches_blocks else digests
+        self.executed_entries: Final = ExecutedEntries(order) if order is not None and self._caches_blocks else digests
         """The digests of all executed entries. Read-only."""
         self._entry_numbers: defaultdict[OfficeId, UsedNumbers] = defaultdict(UsedNumbers)
 
         # The contents. Offices that share the cache also share rights and digests, and packing would copy them.
         self._rights: PackedRights | dict[RightId, Right] = PackedRights() if cache is None else {}
         self._acts: SharedActs | PackedDealings = PackedDealings() if cache is None else SharedActs([], 0)
-        self.deposits: Final = Deposits()
+        self.deposits: Final = DepositStore()
 
         # Indexes.
         self._acts_by_office: ActsByOffice | None = None
@@ -231,10 +231,10 @@ class Registers:
 
         # Other ledgers.
         self.neighbours = neighbours
-        self.records: Final[dict[RightId, SharedRecord]] = {}
+        self.shared_records: Final[dict[RightId, SharedRecord]] = {}
         """The records of the rights that are shared with other ledgers. Read-only."""
         self._written_items: list[WrittenItems] = []
-        self.shown_by_others: Final[set[RightId]] = set()
+        self.rights_known_elsewhere: Final[set[RightId]] = set()
         """The rights named in packets from other ledgers, including refused packets. `Border` adds them."""
 
     @property
@@ -268,7 +268,7 @@ class Registers:
         receipts: list[Receipt] = []
         for index, entry in enumerate(batch.entries[first:], first):
             if block_key:
-                entry_keys.append((self._root, height, index, entry.digest, self.latest_day))
+                entry_keys.append((self._root, height, index, entry.digest, self.max_legal_date))
             receipts.append(self.execute(height, index, entry))
 
         if block_key and self._cache:
@@ -283,7 +283,7 @@ class Registers:
 
     # ---- queries --------------------------------------------------------------------------------
 
-    def view(self, right: RightId, on: date) -> RightView | None:
+    def build_view(self, right: RightId, on: date) -> RightView | None:
         """Build the view of a right as of a legal date, but no earlier than `today`. Return None if it is unknown."""
         stored_right = self._rights.get(right)
         if stored_right is None:
@@ -301,26 +301,28 @@ class Registers:
         """List the dealings in a right since the edition 2027-01, including refused ones."""
         return [self._acts[index] for index in self._act_indexes.get(right, ())]
 
-    def rights(self) -> tuple[RightId, ...]:
+    def list_right_ids(self) -> tuple[RightId, ...]:
         """List the names of all rights in order of entry."""
         return tuple(self._rights)
 
-    def extracts(self, offices: Collection[OfficeId], on: date) -> Iterator[Extract]:
+    def build_extracts(self, offices: Collection[OfficeId], on: date) -> Iterator[RegisterExtract]:
         """Extract these offices' registers as of `today` or a later date. Later entries do not change the result."""
         laws = {office: law for office, law in self._all_laws.items() if office in offices}
         return list_extracts(self._rights.copy(), laws, on)
 
-    def page(self, first: int, count: int, text: str = "") -> tuple[list[RightId], int | None]:
-        """Return a page of names, as `PackedRights.page` does. Only registers without a shared cache support this."""
+    def list_page(self, first: int, count: int, text: str = "") -> tuple[list[RightId], int | None]:
+        """Return a page of names, as `PackedRights.list_page` does. Unsupported with a shared cache."""
         assert isinstance(self._rights, PackedRights)
-        return self._rights.page(first, count, text)
+        return self._rights.list_page(first, count, text)
 
-    def build_named_extracts(self, names: Iterable[RightId], office: OfficeId, on: date) -> Iterator[Extract]:
+    def build_named_extracts(self, names: Iterable[RightId], office: OfficeId, on: date) -> Iterator[RegisterExtract]:
         """Extract these rights from one office's register, as of `today` or a later date."""
         laws = {office: self._all_laws[office]} if office in self._all_laws else {}
         return list_extracts(self._rights, laws, on, filter(None, map(self._rights.get, names)))
 
-    def effects(self, office: OfficeId, on: date, flaws: Mapping[str, str] | None = None) -> tuple[EffectView, ...]:
+    def list_effects(
+        self, office: OfficeId, on: date, flaws: Mapping[str, str] | None = None
+    ) -> tuple[EffectView, ...]:
         """Return the legal effect at this office of every dealing, including refused ones, in ledger order.
 
         A date before `today` counts as `today`. `flaws` are by reference. Without them this is the office's report for
@@ -333,7 +335,7 @@ class Registers:
         day = max(on, self._today)
         _, current_profiles = self._profile_history[0]
         profile = current_profiles[office]
-        if self._acts_by_office is None or self._acts_by_office.count != len(self._acts):
+        if self._acts_by_office is None or self._acts_by_office.indexed_count != len(self._acts):
             self._acts_by_office = ActsByOffice(self._acts)
         names = self._list_rights_to_rank(self._acts_by_office)
 
@@ -353,7 +355,9 @@ class Registers:
 
         rights = ChainMap(self._find_successors(office, names), self._rights)
         inherited = {
-            name: record.value(FILING).inherits for name, record in self.records.items() if name in self._rights
+            name: record.value(FILING).inherited_entries
+            for name, record in self.shared_records.items()
+            if name in self._rights
         }
         by_class_alone = flaws is None and not profile.has(clauses.RANK)
         context = EffectContext(rights, day, all_flaws, ranks, by_class_alone, inherited)
@@ -361,7 +365,7 @@ class Registers:
 
     def _list_rights_to_rank(self, acts_by_office: ActsByOffice) -> list[RightId]:
         """List the rights with a sale, recordal, licence or pledge since the edition 2027-01."""
-        dealings = (self._acts[index] for index in acts_by_office.at_all)
+        dealings = (self._acts[index] for index in acts_by_office.indexes_for_all_offices)
         names = {dealing.action.right for dealing in dealings if dealing.owners}
         if not names:
             return []
@@ -372,9 +376,9 @@ class Registers:
         successors: dict[RightId, Right] = {}
         for name in reversed(names):
             for act in self.list_dealings(name):
-                is_sold = isinstance(act.action, Assign) and act.divided and office in act.action.territory
-                if is_sold and self._rights[name].part(office, self._today) is None:
-                    division = RightId(act.divided)
+                is_sold = isinstance(act.action, Assign) and act.divided_right and office in act.action.territory
+                if is_sold and self._rights[name].find_part(office, self._today) is None:
+                    division = RightId(act.divided_right)
                     successors[name] = successors.get(division) or self._rights[division]
         return successors
 
@@ -383,10 +387,10 @@ class Registers:
         """The positions of entries with confidential contents, including refused ones, by office and reference."""
         return self._confidential_entries
 
-    def life(self, right: RightId, office: OfficeId, on: date) -> LifeView | None:
+    def build_status_history(self, right: RightId, office: OfficeId, on: date) -> LifeCycleView | None:
         """Return a right's status history at this office up to a legal date, or None if it has no part there."""
         stored_right = self._rights.get(right)
-        part = stored_right.part(office, on) if stored_right else None
+        part = stored_right.find_part(office, on) if stored_right else None
         if stored_right is None or part is None:
             return None
 
@@ -400,7 +404,7 @@ class Registers:
                 return build_life_view(office, stored_right, profiles[office], max(on, self._today))
         return None
 
-    def accounts(self, right: RightId, office: OfficeId, on: date) -> tuple[Account, ...]:
+    def list_accounts(self, right: RightId, office: OfficeId, on: date) -> tuple[DutyAccount, ...]:
         """List what is owed on a right and its divisions in this office's register, as of `today` or a later date."""
         stored_right = self._rights.get(right)
         if stored_right is None:
@@ -408,15 +412,15 @@ class Registers:
         divisions = [name for name in self.list_relatives(right) if name.rpartition("/")[0] == right]
         accounts = list(list_accounts(stored_right, self._all_laws[office], max(on, self._today)))
         for division in divisions:
-            accounts += self.accounts(division, office, on)
+            accounts += self.list_accounts(division, office, on)
         return tuple(accounts)
 
-    def awaiting(self, office: OfficeId) -> tuple[RightId, ...]:
+    def list_unanswered_designations(self, office: OfficeId) -> tuple[RightId, ...]:
         """List the rights whose designation this office has not answered, in order of designation."""
-        names = (name for name in self._awaiting if self.is_awaiting(office, name))
+        names = (name for name in self._awaiting if self.owes_answer(office, name))
         return tuple(sorted(names, key=lambda name: self._awaiting[name][office]))
 
-    def is_awaiting(self, office: OfficeId, right: RightId) -> bool:
+    def owes_answer(self, office: OfficeId, right: RightId) -> bool:
         """Return whether this office, on this ledger, owes an answer to a designation of the right."""
         return office in self._awaiting.get(right, ()) and office in self._laws
 
@@ -429,7 +433,7 @@ class Registers:
 
     def build_answer(self, office: OfficeId, right: Right) -> Answer:
         """Build the answer that the office's law requires, for a right that need not be stored yet."""
-        designation = right.designation(office)
+        designation = right.find_designation(office)
         refusal = Refused("not-designated") if designation is None else obstacle(self._laws[office], right, designation)
         if right.is_tacitly_protected(office, self._today):
             return Answer(right.id, accept=True, reason="")
@@ -438,11 +442,11 @@ class Registers:
         needs_examination = designation is not None and not reason and not designation.inherits
         if needs_examination and self.has_earlier_mark(right, office):
             refuses_partially = self._laws[office].has(clauses.PARTIAL_REFUSAL)
-            if not refuses_partially or find_conflicting_classes(right, office, self) == right.scope:
+            if not refuses_partially or find_conflicting_classes(right, office, self) == right.nice_classes:
                 reason = "earlier-mark"
         return Answer(right.id, accept=not reason, reason=reason)
 
-    def why_outdated(self, entry: SignedTransaction, issuer: OfficeId, on: date, name: str = "") -> str:
+    def find_outdated_reason(self, entry: SignedTransaction, issuer: OfficeId, on: date, name: str = "") -> str:
         """Return why the issuer's certificate of an entry is outdated on a legal date, or "" if it still holds.
 
         The certificate concerns the right `name`, or else the right that the entry names.
@@ -469,13 +473,16 @@ class Registers:
 
     def has_earlier_mark(self, right: Right, office: OfficeId) -> bool:
         """Return whether the office examines earlier marks and finds one that conflicts with this right."""
-        return self._laws[office].examines_earlier_marks and self._marks.earlier(right, office, self._today) is not None
+        return (
+            self._laws[office].examines_earlier_marks
+            and self._marks.find_earlier_mark(right, office, self._today) is not None
+        )
 
-    def like_marks(self, right: Right, office: OfficeId) -> Iterable[Right]:
+    def list_identical_marks(self, right: Right, office: OfficeId) -> Iterable[Right]:
         """List the office's other live marks with the same words and a common class, if its law considers them."""
         return tuple(self._marks.find_identical_marks(right, office, self._today))
 
-    def filed_alike(self, right: Right) -> Sequence[Right]:
+    def list_same_owner_filings(self, right: Right) -> Sequence[Right]:
         """List the rights, in any register, that have the same words and an owner in common with this one."""
         if self._by_words_and_owner is None:
             self._by_words_and_owner = {}
@@ -498,13 +505,13 @@ class Registers:
 
     def is_known_elsewhere(self, name: RightId) -> bool:
         """Return whether a packet from another ledger has named this right."""
-        return name in self.shown_by_others
+        return name in self.rights_known_elsewhere
 
-    def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
+    def is_number_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """Return whether the office has never given this number to a right of the kind."""
         return digest_of((office, kind.value, number)) not in self._right_numbers
 
-    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
+    def get_filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
         """Return the parts of a right filed at this office today. A day's filings without a number share one tuple."""
         parts = self._latest_filed_parts.get((office, kind))
         today = self._backdated_to or self._today
@@ -517,19 +524,19 @@ class Registers:
 
     def use_number(self, entry: Digest, office: OfficeId, number: int) -> str:
         """Use up the number of a governance or key entry. Return "repeated", a reason code, or "" on success."""
-        if entry in self.executed:
+        if entry in self.executed_entries:
             return "repeated"
-        self.executed.add(entry)
+        self.executed_entries.add(entry)
         return self._consume_number(office, number)
 
     def reject_signature(self, height: Height, index: int, entry: SignedTransaction, reason: str) -> Receipt:
         """Refuse an entry for its key or reference. Its number stays free: the office may not have sent it."""
         parsed = parse_entry(entry)
         status = self._get_status(parsed)
-        if parsed.entry in self.executed:
+        if parsed.entry in self.executed_entries:
             return self._build_receipt(parsed, "repeated", "", status)
 
-        self.executed.add(parsed.entry)
+        self.executed_entries.add(parsed.entry)
         receipt = self._build_receipt(parsed, "refused", reason, status)
         self._note_refused_deposit(parsed, receipt)
         self._update_root(EntryAt(height, index, parsed.entry, parsed.signer), receipt, ())
@@ -537,19 +544,19 @@ class Registers:
 
     def open_entry(self, entry: SignedTransaction) -> str:
         """Begin a cross-ledger entry, which `close_entry` ends. Return "repeated", a reason code, or "" on success."""
-        if entry.digest in self.executed:
+        if entry.digest in self.executed_entries:
             return "repeated"
-        self.executed.add(entry.digest)
+        self.executed_entries.add(entry.digest)
         return self._open_envelope(parse_entry(entry))
 
-    def note_day(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
+    def execute_date_entry(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
         """Execute an entry that only advances the legal date and has no number. An older edition cannot read it."""
         parsed = parse_entry(entry)
         is_readable = self.has(clauses.LEDGER_DAY) and is_ordinal(parsed.legal_date)
-        if not is_readable or entry.digest in self.executed or self.check_office(parsed.signer):
+        if not is_readable or entry.digest in self.executed_entries or self.check_office(parsed.signer):
             return self.execute(height, index, entry)
 
-        self.executed.add(entry.digest)
+        self.executed_entries.add(entry.digest)
         self._today = max(self._today, self._cap_date(parsed))
         position = EntryAt(height, index, entry.digest, parsed.signer)
         return self.close_entry(position, entry, parsed.right, parsed.signer, None)
@@ -560,7 +567,7 @@ class Registers:
             return "unknown-office"
         return "office-suspended" if office in self._suspended else ""
 
-    def case(self, office: OfficeId, position: EntryAt, reference: str = "") -> RuleContext:
+    def build_rule_context(self, office: OfficeId, position: EntryAt, reference: str = "") -> RuleContext:
         """Build the context in which the rules judge an entry for this office's register."""
         courts: tuple[OfficeId, ...] = ()
         if self._courts:
@@ -589,11 +596,11 @@ class Registers:
             return receipt
 
         if isinstance(ruling, Entered) and ruling.right.items.duties and office in self._laws:
-            ruling = replace(ruling, right=update_lapse_dates(ruling.right, self.case(office, position)))
+            ruling = replace(ruling, right=update_lapse_dates(ruling.right, self.build_rule_context(office, position)))
         receipt, _ = self._apply_ruling(parsed, position, office, ruling, reference)
         return receipt
 
-    def repeated(self, entry: SignedTransaction) -> Receipt:
+    def build_repeat_receipt(self, entry: SignedTransaction) -> Receipt:
         """Build the receipt for an entry that was executed before."""
         parsed = parse_entry(entry)
         return self._build_receipt(parsed, "repeated", "", self._get_status(parsed))
@@ -605,7 +612,7 @@ class Registers:
 
         `before` is the right before the request, if this ledger had it.
         """
-        owners = before.title.owners() if before is not None and before.is_shared else ()
+        owners = before.title.list_owners() if before is not None and before.is_shared else ()
         act = RecordedAct(reference, office, entry, action, self._today, self._today, refusal, owners)
         self._append_dealing(act)
         self._share_dealing(act)
@@ -638,13 +645,13 @@ class Registers:
 
     def begin_sharing(self, link: str, names: Sequence[RightId]) -> None:
         """Start publishing records over a link, and create them for these rights, which crossed it as dossiers."""
-        self.neighbours = self.neighbours.sharing(link)
+        self.neighbours = self.neighbours.with_publishing_link(link)
         self._all_laws = {**self.neighbours.laws, **self._laws}
         for name in names:
-            if name not in self.records:
+            if name not in self.shared_records:
                 self._write((mark_as_shared(self._rights[name]),))
 
-        unshared_deposits = [deposit for deposit in self.deposits.values() if deposit.record not in self.records]
+        unshared_deposits = [deposit for deposit in self.deposits.values() if deposit.record not in self.shared_records]
         for deposit in unshared_deposits:
             self._share_deposit(deposit, deposit.reference)
         self.mix_into_root(digest_of(("sharing", link, tuple(names))))
@@ -664,7 +671,7 @@ class Registers:
         if right.basis:
             sources.append(right.basis.right)
         if right.international:
-            sources.append(right.international.basis_in)
+            sources.append(right.international.basic_right_id)
 
         relatives = [source for source in sources if source in self._rights]
         number = 2  # divisions are named NAME/2, NAME/3, and so on
@@ -675,7 +682,7 @@ class Registers:
 
     def check_items(self, name: RightId, items: Sequence[RecordItem]) -> str:
         """Check items that another ledger sent for the right of this name. Return a reason code, or "" if valid."""
-        record = self.records.get(name)
+        record = self.shared_records.get(name)
         items_by_key = {item.key: item for item in items}
         if name not in self._rights:
             # A deposit without a right has a record of its own.
@@ -693,36 +700,38 @@ class Registers:
         if record is not None and filing != record.value(FILING):
             known_filing = record.value(FILING)
             # A dossier carried only a part of the filing, so two records of the same filing may differ.
-            is_same_filing = self.neighbours.later is not None and filing.entry == known_filing.entry
+            is_same_filing = self.neighbours.after_upgrade is not None and filing.entry == known_filing.entry
             with_known_priority = replace(filing, priority_of=known_filing.priority_of, basis=known_filing.basis)
             is_restored_priority = with_known_priority == known_filing and self.has(clauses.RESTORATION_OF_PRIORITY)
             if not is_same_filing and not is_restored_priority:
                 return "right-exists"
 
         # A part is named by its office, which must be a member of the ledger that wrote the part.
-        seats = self.neighbours.seats
-        are_parts_authorised = all(item.key[2] in seats.get(item.keeper, ()) for item in items if item.sort == "part")
+        seats = self.neighbours.members_by_ledger
+        are_parts_authorised = all(
+            item.key[2] in seats.get(item.writing_ledger, ()) for item in items if item.item_type == "part"
+        )
         return "" if are_parts_authorised else "unreadable"
 
     def merge_foreign_items(self, name: RightId, items: Sequence[RecordItem], position: EntryAt) -> None:
         """Merge valid items from other ledgers into a right's record. The entry at `position` delivered them."""
         previous_right = self._rights.get(name)
-        record = self.records.setdefault(name, SharedRecord(self.neighbours.here))
+        record = self.shared_records.setdefault(name, SharedRecord(self.neighbours.ledger_name))
         self.mix_into_root(digest_of((name, tuple(items))))
         for deposit in list_deposits_in(name, items):
             if deposit.key not in self._confidential_entries:
                 self.deposits.put(deposit)
         if previous_right is None and all(item.key != FILING for item in items):  # a deposit without a right
-            record.copy(items)
+            record.store_items(items)
             return
 
-        new_dealings = [item for item in items if item.sort == "dealing" and item.key not in record.items]
+        new_dealings = [item for item in items if item.item_type == "dealing" and item.key not in record.items]
         right = record.merge(name, items, previous_right)
-        basic_right = self._rights.get(right.international.basis_in) if right.international else None
+        basic_right = self._rights.get(right.international.basic_right_id) if right.international else None
         if basic_right is not None:
             right = follow_basic_mark(basic_right, right)
-        if any(item.sort != "dealing" for item in items):
-            right = right.entered(position)
+        if any(item.item_type != "dealing" for item in items):
+            right = right.with_history_entry(position)
         self._write((right,), None)
 
         for item in sorted(new_dealings, key=lambda item: item.key):
@@ -730,17 +739,21 @@ class Registers:
 
     def _share_changes(self, previous_right: Right | None, right: Right, reference: str) -> None:
         """Write to the right's record what a local entry has changed. Sharing a right also shares its relatives."""
-        record = self.records.get(right.id)
+        record = self.shared_records.get(right.id)
         if record is not None and previous_right is not None:
-            if items := record.note(previous_right, right):
+            if items := record.write_changes(previous_right, right):
                 self._written_items.append(WrittenItems(right.id, reference, right.history[-1], tuple(items)))
             return
 
-        parent_record = self.records.get(right.divided_from) if previous_right is None else None
-        record = self.records[right.id] = SharedRecord(self.neighbours.here)
+        parent_record = self.shared_records.get(right.divided_from) if previous_right is None else None
+        record = self.shared_records[right.id] = SharedRecord(self.neighbours.ledger_name)
         parent = None if parent_record is None else (parent_record, self._rights[right.divided_from])
-        items = record.begin(right, parent)
-        if previous_right is not None and previous_right.abroad is not None and not previous_right.abroad.is_whole:
+        items = record.write_initial_items(right, parent)
+        if (
+            previous_right is not None
+            and previous_right.cross_ledger is not None
+            and not previous_right.cross_ledger.is_record_shared
+        ):
             items = record.raise_first_hand_versions(
                 right
             )  # it has crossed as a dossier, so other ledgers begin a record too
@@ -754,8 +767,8 @@ class Registers:
     def _share_dealing(self, act: RecordedAct) -> None:
         """Add a dealing to the record of its right, if that is shared."""
         name = act.action.right
-        if name in self.records and act.owners:
-            item = self.records[name].write_dealing(act)
+        if name in self.shared_records and act.owners:
+            item = self.shared_records[name].write_dealing(act)
             self._written_items.append(WrittenItems(name, act.reference, self._rights[name].history[-1], (item,)))
 
     def _share_deposit(self, deposit: Deposited, reference: str) -> None:
@@ -764,12 +777,14 @@ class Registers:
         if not self.neighbours.deposit_links:
             return
         if not deposit.right:
-            item = self.records.setdefault(name, SharedRecord(self.neighbours.here)).write_lone_deposit(deposit)
+            item = self.shared_records.setdefault(name, SharedRecord(self.neighbours.ledger_name)).write_lone_deposit(
+                deposit
+            )
             self._written_items.append(WrittenItems(name, reference, self._confidential_entries[deposit.key], (item,)))
-        elif name not in self.records:
+        elif name not in self.shared_records:
             self._write((mark_as_shared(self._rights[name]),), reference)
 
-    def _refuse_foreign_changes(self, ruling: Ruling | Imported) -> Ruling | Imported:
+    def _refuse_foreign_changes(self, ruling: Ruling | AcceptedWithoutRight) -> Ruling | AcceptedWithoutRight:
         """Turn a ruling into a refusal if it changes an item that only another ledger may write.
 
         Only the ledger that has the title may divide a right.
@@ -783,12 +798,12 @@ class Registers:
         if not isinstance(ruling, Entered) or not ruling.right.is_shared:
             return ruling
         previous_right = self.right(ruling.right.id)
-        if previous_right is None or previous_right.id not in self.records:
+        if previous_right is None or previous_right.id not in self.shared_records:
             return ruling
 
-        record = self.records[previous_right.id]
+        record = self.shared_records[previous_right.id]
         may_change = record.may_change(previous_right, ruling.right)
-        if may_change and (ruling.divided is None or record.keeps(TITLE, previous_right)):
+        if may_change and (ruling.divided_right is None or record.may_write(TITLE, previous_right)):
             return ruling
         return Refused("title-in-transit" if previous_right.title_place == "moving" else "title-elsewhere")
 
@@ -798,7 +813,7 @@ class Registers:
         """Set the ledger's legal date without an entry."""
         self._today = today
 
-    def dry_run(self, parsed: ParsedEntry, position: EntryAt, today: date) -> Ruling | Imported:
+    def dry_run(self, parsed: ParsedEntry, position: EntryAt, today: date) -> Ruling | AcceptedWithoutRight:
         """Set the legal date and judge an entry, without writing any right. Its signer and number are not checked."""
         self.begin_day(today)
         refusal = "" if is_ordinal(parsed.legal_date) else "date-impossible"
@@ -806,7 +821,7 @@ class Registers:
         self._backdated_to = None
         return ruling
 
-    def put(self, right: Right) -> None:
+    def put_right(self, right: Right) -> None:
         """Write a right without an entry."""
         self._write((right,), None)
 
@@ -814,12 +829,12 @@ class Registers:
 
     def execute(self, height: Height, index: int, entry: SignedTransaction) -> Receipt:
         """Execute one entry, using the shared cache if possible."""
-        if entry.digest in self.executed:
-            return self.repeated(entry)
+        if entry.digest in self.executed_entries:
+            return self.build_repeat_receipt(entry)
         if self._cache is None:
             return self._judge_and_write(height, index, parse_entry(entry)).receipt
 
-        key = (self._root, height, index, entry.digest, self.latest_day)
+        key = (self._root, height, index, entry.digest, self.max_legal_date)
         execution = self._cache.get(key)
         if isinstance(execution, CachedExecution):
             self._apply_cached(execution)
@@ -831,67 +846,73 @@ class Registers:
         """Build the cache key of a whole block, or return None if its result is not cached."""
         if not self._caches_blocks or len(batch.entries) <= first:
             return None
-        return (self._root, height, -1 - first, batch.entries_root, self.latest_day)
+        return (self._root, height, -1 - first, batch.entries_root, self.max_legal_date)
 
     def _build_cached_block(self, receipts: Sequence[Receipt], results: Sequence[object]) -> CachedBlock | None:
         """Collect the changes of the block just executed. Return None if `_apply_block` could not replay them all."""
-        executions = [result for result in results if isinstance(result, CachedExecution) and result.is_plain]
-        rights = {right.id: right for execution in executions for right in execution.written}
-        if len(executions) < len(results) or self.records or not self._dependants.keys().isdisjoint(rights):
+        executions = [result for result in results if isinstance(result, CachedExecution) and result.is_block_cacheable]
+        rights = {right.id: right for execution in executions for right in execution.written_rights}
+        if len(executions) < len(results) or self.shared_records or not self._dependants.keys().isdisjoint(rights):
             return None
 
-        assert isinstance(self.executed, ExecutedEntries)
+        assert isinstance(self.executed_entries, ExecutedEntries)
         assert isinstance(self._acts, SharedActs)
-        acts = [execution.indexed.act for execution in executions if execution.indexed and execution.indexed.act]
+        acts = [
+            execution.index_update.act
+            for execution in executions
+            if execution.index_update and execution.index_update.act
+        ]
         numbers = self._entry_numbers
         return CachedBlock(
             receipts=receipts,
             entries=[receipt.entry for receipt in receipts],
-            shared=self.executed.shared,
-            numbers={receipt.signer: numbers[receipt.signer] for receipt in receipts if receipt.signer in numbers},
+            shared_prefix_length=self.executed_entries.shared_prefix_length,
+            entry_numbers={
+                receipt.signer: numbers[receipt.signer] for receipt in receipts if receipt.signer in numbers
+            },
             rights=rights,
             acts=self._acts.copy(),
-            dealings_of={act.action.right: self._act_indexes[act.action.right] for act in acts if act.owners},
-            retitled={name: self._title_changed_at[name] for name in rights if name in self._title_changed_at},
-            awaiting={name: self._awaiting[name] for name in rights if name in self._awaiting},
+            act_indexes={act.action.right: self._act_indexes[act.action.right] for act in acts if act.owners},
+            title_changed_at={name: self._title_changed_at[name] for name in rights if name in self._title_changed_at},
+            awaited_answers={name: self._awaiting[name] for name in rights if name in self._awaiting},
             today=self._today,
-            root=self._root,
+            state_root=self._root,
         )
 
     def _apply_block(self, block: CachedBlock) -> None:
         """Apply a cached block. The offices then share the values in their indexes, so none may be changed in place."""
-        assert isinstance(self.executed, ExecutedEntries)
-        self.executed.add_block(block.entries, block.shared)
-        self._entry_numbers.update(block.numbers)
+        assert isinstance(self.executed_entries, ExecutedEntries)
+        self.executed_entries.add_block(block.entries, block.shared_prefix_length)
+        self._entry_numbers.update(block.entry_numbers)
         self._rights.update(block.rights)
         self._acts = block.acts.copy()
-        self._act_indexes.update(block.dealings_of)
-        self._title_changed_at.update(block.retitled)
+        self._act_indexes.update(block.act_indexes)
+        self._title_changed_at.update(block.title_changed_at)
         for name in block.rights.keys() & self._awaiting.keys():
             del self._awaiting[name]
-        self._awaiting.update(block.awaiting)
+        self._awaiting.update(block.awaited_answers)
         self._today = block.today
-        self._root = block.root
+        self._root = block.state_root
 
     def _apply_cached(self, execution: CachedExecution) -> None:
         """Apply the result of an entry that another office has executed."""
-        parsed = execution.parsed
-        self.executed.add(parsed.entry)
+        parsed = execution.parsed_entry
+        self.executed_entries.add(parsed.entry)
         self._consume_number(parsed.signer, parsed.number)
-        self._write(execution.written, parsed.reference)
+        self._write(execution.written_rights, parsed.reference)
         self._note_refused_deposit(parsed, execution.receipt)
-        if execution.indexed is not None:
-            self._update_indexes(parsed, execution.indexed)
+        if execution.index_update is not None:
+            self._update_indexes(parsed, execution.index_update)
         self._today = execution.today
-        self._root = execution.root
+        self._root = execution.state_root
 
     def _judge_and_write(self, height: Height, index: int, parsed: ParsedEntry) -> CachedExecution:
         """Execute an entry that was not executed before."""
-        self.executed.add(parsed.entry)
+        self.executed_entries.add(parsed.entry)
         position = EntryAt(height, index, parsed.entry, parsed.signer)
         refusal = self._open_envelope(parsed)
         office, ruling = self._judge(parsed, position, refusal)
-        if self.records:
+        if self.shared_records:
             ruling = self._refuse_foreign_changes(ruling)
 
         previous_right = self._rights.get(parsed.right) if type(parsed.action) in RECORDED_ACTIONS else None
@@ -907,20 +928,25 @@ class Registers:
             ranks_deals = office in self._laws and self._laws[office].has(clauses.RANK)
             if ranks_deals:
                 act = replace(
-                    update.act, register=office, owners=previous_right.title.owners(), divided=receipt.divided
+                    update.act,
+                    register=office,
+                    owners=previous_right.title.list_owners(),
+                    divided_right=receipt.divided_right,
                 )
                 update = replace(update, act=act)
 
         counted_on = self._backdated_to or self._today
         if counted_on.toordinal() != parsed.legal_date:
-            receipt = replace(receipt, counted_on=counted_on)
+            receipt = replace(receipt, effective_on=counted_on)
         self._backdated_to = None
 
         if update is not None:
             self._update_indexes(parsed, update)
         return CachedExecution(parsed, receipt, written_rights, update, self._today, self._root)
 
-    def _judge(self, parsed: ParsedEntry, position: EntryAt, refusal: str) -> tuple[OfficeId, Ruling | Imported]:
+    def _judge(
+        self, parsed: ParsedEntry, position: EntryAt, refusal: str
+    ) -> tuple[OfficeId, Ruling | AcceptedWithoutRight]:
         """Return the office whose register an entry concerns, and the ruling. The caller must reset `_backdated_to`.
 
         `refusal` is the reason code from the check of the envelope, or empty.
@@ -942,24 +968,29 @@ class Registers:
                 self._backdated_to = day_or_reason
         if refusal or action is None:
             return office, Refused(refusal or "unreadable")
-        return office, judge(action, self.case(office, position, parsed.reference), parsed.fingerprint)
+        return office, judge(action, self.build_rule_context(office, position, parsed.reference), parsed.fingerprint)
 
     def _apply_ruling(
-        self, parsed: ParsedEntry, position: EntryAt, office: OfficeId, ruling: Ruling | Imported, reference: str = ""
+        self,
+        parsed: ParsedEntry,
+        position: EntryAt,
+        office: OfficeId,
+        ruling: Ruling | AcceptedWithoutRight,
+        reference: str = "",
     ) -> tuple[Receipt, Sequence[Right]]:
         """Write the rights of an accepted entry, and hash any outcome into the root. Return receipt and rights."""
         written_rights: Sequence[Right] = ()
         if isinstance(ruling, Refused):
             receipt = self._build_receipt(parsed, "refused", ruling.reason, self._get_status(parsed))
             grounds = ruling.grounds or self._find_grounds(ruling.reason, parsed.right, office)
-            receipt = replace(receipt, grounds=grounds, lacking_consent=ruling.parties)
-        elif isinstance(ruling, Imported):
+            receipt = replace(receipt, grounds=grounds, lacking_consent=ruling.non_consenting_parties)
+        elif isinstance(ruling, AcceptedWithoutRight):
             written_rights = ruling.rights
             self._write(written_rights)
             receipt = self._build_receipt(parsed, "final", "", "", written_rights[:1], office)
         else:
             status_before = self._get_status(parsed, office)
-            written_rights = (ruling.right,) if ruling.divided is None else (ruling.right, ruling.divided)
+            written_rights = (ruling.right,) if ruling.divided_right is None else (ruling.right, ruling.divided_right)
             self._write(written_rights, reference or parsed.reference)
             receipt = self._build_receipt(parsed, ruling.outcome, ruling.reason, status_before, written_rights, office)
             if ruling.grounds or ruling.reason:
@@ -972,7 +1003,7 @@ class Registers:
         """Find the default grounds of a reason code: its clause, or why the part has ended if that bars the act."""
         right = self.right(name)
         if right is not None and reason == "life-cycle":
-            part = right.part(office, self._backdated_to or self._today)
+            part = right.find_part(office, self._backdated_to or self._today)
             if part is not None and not part.is_live and office in self._all_laws:
                 return periods.cite_end_of_part(right, part, self._all_laws[office])
         return Grounds(CLAUSE_BY_REASON.get(reason, clauses.ENTRY), office, right.kind if right else None)
@@ -992,8 +1023,8 @@ class Registers:
         return ""
 
     def _cap_date(self, parsed: ParsedEntry) -> date:
-        """Return the entry's date, capped at `latest_day`: one wrong year would end every term at every office."""
-        return date.fromordinal(min(parsed.legal_date, self.latest_day))
+        """Return the entry's date, capped at `max_legal_date`: one wrong year would end every term at every office."""
+        return date.fromordinal(min(parsed.legal_date, self.max_legal_date))
 
     def _consume_number(self, office: OfficeId, number: int) -> str:
         """Mark an office's entry number as used. Return a reason code, or "" if the number was free."""
@@ -1001,7 +1032,7 @@ class Registers:
             return "unknown-office"
         if self._caches_blocks:  # other offices may share the object: see `_apply_block`
             self._entry_numbers[office] = self._entry_numbers[office].copy()
-        return "" if self._entry_numbers[office].use(number) else "number-used"
+        return "" if self._entry_numbers[office].mark_used(number) else "number-used"
 
     def _write(self, rights: Sequence[Right], reference: str | None = "") -> None:
         """Store the rights and update the indexes. Only a cached block bypasses this method.
@@ -1014,19 +1045,19 @@ class Registers:
             self._marks.add(right)
             if self._by_words_and_owner is not None:
                 _index_by_words_and_owner(self._by_words_and_owner, right)
-            if previous is not None and (previous.title != right.title or previous.scope != right.scope):
+            if previous is not None and (previous.title != right.title or previous.nice_classes != right.nice_classes):
                 self._title_changed_at[right.id] = len(right.history)
-            if right.awaiting or (previous is not None and previous.awaiting):
+            if right.pending_designations or (previous is not None and previous.pending_designations):
                 self._index_designations(right)
-            if right.abroad is not None and right.abroad.is_whole and reference is not None:
+            if right.cross_ledger is not None and right.cross_ledger.is_record_shared and reference is not None:
                 self._share_changes(previous, right, reference)
             if right.international is not None or right.id in self._dependants:
                 self._update_dependants(right)
 
     def _update_dependants(self, right: Right) -> None:
         """Index the right under its basic mark, and propagate its own state to the rights that depend on it."""
-        if right.international is not None and right.international.basis_in:
-            self._dependants.setdefault(right.international.basis_in, {})[right.id] = None
+        if right.international is not None and right.international.basic_right_id:
+            self._dependants.setdefault(right.international.basic_right_id, {})[right.id] = None
         self._write([follow_basic_mark(right, self._rights[name]) for name in self._dependants.get(right.id, ())])
 
     def _index_marks(self) -> MarkIndex:
@@ -1061,13 +1092,13 @@ class Registers:
         return None
 
     def _update_indexes(self, parsed: ParsedEntry, update: IndexUpdate) -> None:
-        for number in update.numbers:
+        for number in update.right_numbers:
             self._right_numbers.add(number)
         if update.act is not None:
             self._append_dealing(update.act)
             self._share_dealing(update.act)
-        if update.confidential_at is not None:
-            self._confidential_entries.setdefault((parsed.signer, parsed.reference), update.confidential_at)
+        if update.confidential_position is not None:
+            self._confidential_entries.setdefault((parsed.signer, parsed.reference), update.confidential_position)
         if update.deposit is not None:
             self.deposits.put(update.deposit)
             self._share_deposit(update.deposit, parsed.reference)
@@ -1080,7 +1111,7 @@ class Registers:
         if parsed.fingerprint is None or receipt.outcome != "refused":
             return
         if receipt.reason not in _RESUBMITTED_REASONS:
-            self.deposits.refuse((parsed.signer, parsed.reference))
+            self.deposits.note_refusal((parsed.signer, parsed.reference))
 
     def _append_dealing(self, act: RecordedAct) -> None:
         if act.owners:
@@ -1093,11 +1124,11 @@ class Registers:
     def _index_designations(self, right: Right) -> None:
         """Update the index of the right's unanswered designations."""
         designated_at = self._awaiting.pop(right.id, {})
-        executed_count = len(self.executed)
-        if right.awaiting:
+        executed_count = len(self.executed_entries)
+        if right.pending_designations:
             self._awaiting[right.id] = {
                 designation.office: designated_at.get(designation.office, executed_count)
-                for designation in right.awaiting
+                for designation in right.pending_designations
             }
 
     def _get_status(self, parsed: ParsedEntry, office: OfficeId | None = None) -> str:
@@ -1105,7 +1136,7 @@ class Registers:
         right = self.right(parsed.right)
         if right is None:
             return ""
-        part = right.part(office or parsed.signer, self._backdated_to or self._today)
+        part = right.find_part(office or parsed.signer, self._backdated_to or self._today)
         return part.state.value if part is not None else ""
 
     def _build_receipt(
@@ -1129,9 +1160,9 @@ class Registers:
             reason=reason,
             status_before=status_before,
             status_after=self._get_status(parsed, office) if written_rights else status_before,
-            owners=right.title.owners() if right is not None else (),
-            changed=() if office is None else interned((office,)),
-            divided=written_rights[1].id if len(written_rights) > 1 else "",
+            owners=right.title.list_owners() if right is not None else (),
+            changed_registers=() if office is None else interned((office,)),
+            divided_right=written_rights[1].id if len(written_rights) > 1 else "",
         )
 
     def _update_root(self, position: EntryAt, receipt: Receipt, written_rights: Sequence[Right]) -> None:

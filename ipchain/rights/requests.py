@@ -47,7 +47,7 @@ class RequestDecision(Struct, frozen=True):
 # ---- the sender ---------------------------------------------------------------------------------
 
 
-def send(
+def judge_send(
     cargo: Cargo,
     name: RightId,
     to: OfficeId,
@@ -56,7 +56,7 @@ def send(
     registers: Registers,
     shares: Collection[str],
 ) -> OutgoingRequest | Refused:
-    """Judge a `send`, which asks the office `to` to recognise a licence or to take the title.
+    """Judge a `judge_send`, which asks the office `to` to recognise a licence or to take the title.
 
     `entry` is the licence's entry, in hexadecimal. An extension is not sent this way, but with its `extend` entry.
     """
@@ -81,7 +81,9 @@ def send(
         return Refused(reason)
 
     abroad = crossing.get_cross_ledger_state(mark_as_shared(right))
-    right = replace(right, abroad=replace(abroad, title="moving", moves=abroad.moves + 1))
+    right = replace(
+        right, cross_ledger=replace(abroad, title_place="moving", title_move_count=abroad.title_move_count + 1)
+    )
     return OutgoingRequest(_add_history_note(right, case), crossing.build_dossier(right, case.today, None))
 
 
@@ -90,10 +92,10 @@ def check_title_departure(right: Right, to: OfficeId, case: RuleContext) -> str:
 
     The title may leave an ended part for a live one.
     """
-    own_part = right.part(case.office, case.today)
+    own_part = right.find_part(case.office, case.today)
     if own_part is None:
         return "no-part-here"
-    deciding_part = right.part(to, case.today) or own_part
+    deciding_part = right.find_part(to, case.today) or own_part
     if not deciding_part.allows(Event.ASSIGN):
         return "life-cycle"
     return "frozen" if crossing.is_frozen_anywhere(right, case.today) else ""
@@ -115,17 +117,19 @@ def _send_licence(
     return OutgoingRequest(Entered(right), dossier, original_act.action)
 
 
-def withdraw(right: Right, office: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
+def withdraw_designation(right: Right, office: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
     """End a designation whose part will not be published. If the office accepted it (`taken`), it counts as live."""
     abroad = crossing.get_cross_ledger_state(right)
     updated_right = replace(
         right,
-        awaiting=tuple(designation for designation in right.awaiting if designation.office != office),
+        pending_designations=tuple(
+            designation for designation in right.pending_designations if designation.office != office
+        ),
         tacit=tuple(part for part in right.tacit if part.office != office),
     )
-    if taken and right.designation(office):
-        offices = tuple(sorted({*abroad.offices, office}))
-        updated_right = replace(updated_right, abroad=replace(abroad, offices=offices))
+    if taken and right.find_designation(office):
+        offices = tuple(sorted({*abroad.remote_offices, office}))
+        updated_right = replace(updated_right, cross_ledger=replace(abroad, remote_offices=offices))
     return _add_history_note(updated_right, case)
 
 
@@ -148,39 +152,43 @@ def judge_request(
     if dossier is None or title is None or not crossing.is_valid_dossier(dossier):
         return RequestDecision(Refused("unreadable"))
     abroad = crossing.get_cross_ledger_state(right)
-    if dossier.filing != abroad.filing:
+    if dossier.filing != abroad.filing_entry:
         return RequestDecision(Refused("right-exists"))
     if cargo == "licence":
         if dossier.licence is None or licence is None:
             return RequestDecision(Refused("unreadable"))
-        return recognise(licence, dossier.licence, title, right, case)
+        return judge_recognition(licence, dossier.licence, title, right, case)
 
-    if abroad.title == "here" or dossier.moves <= abroad.moves:
+    if abroad.title_place == "here" or dossier.moves <= abroad.title_move_count:
         return RequestDecision(Refused("right-exists"))
     decision = judge_title_arrival(right, case, registers)
     if isinstance(decision.ruling, Refused) or decision.ruling.reason:
         return decision
 
     right = decision.ruling.right
-    offices_abroad = {office for office in (*abroad.offices, *dossier.offices) if not right.part(office, case.today)}
-    abroad = replace(abroad, title="here", moves=dossier.moves, offices=tuple(sorted(offices_abroad)))
-    updated_right = replace(right, title=title, scope=tuple(sorted({*dossier.scope})), abroad=abroad)
+    offices_abroad = {
+        office for office in (*abroad.remote_offices, *dossier.offices) if not right.find_part(office, case.today)
+    }
+    abroad = replace(
+        abroad, title_place="here", title_move_count=dossier.moves, remote_offices=tuple(sorted(offices_abroad))
+    )
+    updated_right = replace(right, title=title, nice_classes=tuple(sorted({*dossier.scope})), cross_ledger=abroad)
     return RequestDecision(Entered(updated_right), decision.act)
 
 
 def judge_title_arrival(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
     """Judge whether this office can take the title, and open its part if it has none."""
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     if part is not None and not part.allows(Event.ASSIGN):
         return RequestDecision(Refused("life-cycle"))
     if crossing.is_frozen_anywhere(right, case.today):
         return RequestDecision(Refused("frozen"))
     if part is not None:
         return RequestDecision(_add_history_note(right, case))
-    if right.designation(case.office):
+    if right.find_designation(case.office):
         return _answer_designation(right, case, registers)
 
-    origin_part = right.part(right.origin, case.today)
+    origin_part = right.find_part(right.origin, case.today)
     if origin_part is not None and not origin_part.allows(Event.EXTEND):
         return RequestDecision(Refused("life-cycle"))
     designated_right = routes.designate(right, Extend(right.id, (case.office,)), case)
@@ -195,11 +203,11 @@ def _answer_designation(right: Right, case: RuleContext, registers: Registers) -
     ruling = filing.answer(act, case, right)
     if isinstance(ruling, Refused):
         return RequestDecision(ruling)
-    updated_right = ruling.right.entered(replace(case.at, office=case.office))
+    updated_right = ruling.right.with_history_entry(replace(case.at, office=case.office))
     return RequestDecision(Entered(updated_right, reason=act.reason), act)
 
 
-def recognise(
+def judge_recognition(
     original: License, terms: LicenceTerms, owners: Title, right: Right, case: RuleContext
 ) -> RequestDecision:
     """Judge another ledger's licence for this office's territory. `owners` are those at its `original` entry."""
@@ -207,24 +215,24 @@ def recognise(
     abroad = crossing.get_cross_ledger_state(right)
     act = replace(
         crossing.build_licence_request(right.id, terms, case.office, case.today),
-        signed_on=original.signed_on or (terms.begins if terms.begins < today else 0),
+        signed_on=original.signed_on or (terms.begins_on if terms.begins_on < today else 0),
         consent=original.consent,
         knew_of=original.knew_of,
     )
     if reason := crossing.check_licence_recognition(terms, case, right):
         return RequestDecision(Refused(reason), None if reason == "already-recognised" else act)
 
-    part = right.part(case.office, case.today)
+    part = right.find_part(case.office, case.today)
     assert part is not None, right.id
     ruling = record_licence(act, case, replace(right, title=owners), part)
     if isinstance(ruling, Refused):
         return RequestDecision(ruling, act)
 
-    abroad = replace(abroad, recognised=(*abroad.recognised, (terms.entry, case.office)))
-    updated_right = replace(ruling.right, title=right.title, abroad=abroad)
-    return RequestDecision(Entered(updated_right.entered(replace(case.at, office=case.office))), act)
+    abroad = replace(abroad, recognised_licences=(*abroad.recognised_licences, (terms.entry, case.office)))
+    updated_right = replace(ruling.right, title=right.title, cross_ledger=abroad)
+    return RequestDecision(Entered(updated_right.with_history_entry(replace(case.at, office=case.office))), act)
 
 
 def _add_history_note(right: Right, case: RuleContext) -> Entered:
     """Add the entry to the right's history without attributing it to any office."""
-    return Entered(right.entered(replace(case.at, office=_NO_OFFICE)))
+    return Entered(right.with_history_entry(replace(case.at, office=_NO_OFFICE)))

@@ -15,18 +15,18 @@ from msgspec.structs import replace
 from ipchain.names import PartyId
 from ipchain.rights import clauses, periods
 from ipchain.rights.calendar import LAST_DAY, day_before
-from ipchain.rights.duties import CURRENCY, Schedule, find_next_instalment, find_tracked_duty
+from ipchain.rights.duties import CURRENCY, DutySchedule, find_next_instalment, find_tracked_duty
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import RENEWAL_FEE, ROYALTY, MissingFact, Payment
 from ipchain.rights.legal_profile import NOT_OFFERED
 from ipchain.rights.lifecycle import Event, State
 from ipchain.rights.parts import RegisterPart, apply_event, renew_term, start_first_term
 from ipchain.rights.priority import find_first_filed_classes
-from ipchain.rights.right import Basis, Right
+from ipchain.rights.right import EarlierRightClaim, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 
-def restore(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
+def judge_restoration(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """Restore a lapsed part. If the part is live, restore the priority that its filing missed."""
     if not case.law.is_known:
         return Entered(right)
@@ -36,7 +36,7 @@ def restore(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     missed_dates = _find_missed_dates(case, right, part)
     if missed_dates is None or not part.allows(Event.RESTORE):
         return Refused("nothing-to-restore", periods.cite_end_of_part(right, part, case.law))
-    if part.shares_term:
+    if part.has_international_term:
         return Refused("renewed-centrally")
     period = periods.find_restoration_period(right.kind, missed_dates, case.law)
     if refusal := _check_time_limit(period, case.today):
@@ -49,7 +49,7 @@ def restore(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     challenges = []
     for challenge in right.items.challenges:
         is_pending_here = challenge.office == case.office and challenge.result == "pending"
-        has_lapsed = is_pending_here and not part.is_open_to(challenge.ground)
+        has_lapsed = is_pending_here and not part.is_challengeable_on(challenge.ground)
         challenges.append(replace(challenge, result="lapsed") if has_lapsed else challenge)
 
     payments = (*right.items.payments, *_pay_arrears(case, right, restored_part))
@@ -62,12 +62,12 @@ def _find_missed_dates(case: RuleContext, right: Right, part: RegisterPart) -> M
 
     The keys name the days from which an office's restoration period can run.
     """
-    cause = right.end(part).cause
+    cause = right.find_ending(part).cause
     if cause is clauses.LAPSE and part.lapse:
         duty = find_tracked_duty(right, part.office, part.lapse.duty)
         if duty is None:
             return None
-        instalment = find_next_instalment(duty, Schedule(duty.name, right, replace(part, lapse=None), case.law))
+        instalment = find_next_instalment(duty, DutySchedule(duty.name, right, replace(part, lapse=None), case.law))
         if instalment is None:
             return None
         return {"due": instalment.due_on, "anniversary": instalment.anniversary, "last-day": instalment.last_day}
@@ -100,15 +100,15 @@ def _pay_arrears(case: RuleContext, right: Right, part: RegisterPart) -> Iterato
     for duty in right.items.duties:
         if duty.office != part.office or duty.name in {RENEWAL_FEE, ROYALTY}:
             continue
-        schedule = Schedule(duty.name, right, part, case.law)
-        for instalment in schedule.list_unpaid(max(duty.since, part.stays[0].since)):
+        schedule = DutySchedule(duty.name, right, part, case.law)
+        for instalment in schedule.list_unpaid(max(duty.since, part.status_history[0].since)):
             if instalment.due_on >= case.today:
                 break
             yield Payment(
                 office=case.office,
                 reference=case.reference,
                 duty=duty.name,
-                by=PartyId(""),
+                payer=PartyId(""),
                 day=case.today,
                 amount=None,
                 currency=case.law.value(CURRENCY) or "",
@@ -123,7 +123,7 @@ def _restore_priority(case: RuleContext, right: Right) -> Ruling:
     period of its own.
     """
     basis = right.basis
-    if basis is None or basis.lost != "priority-too-late" or case.office != right.origin:
+    if basis is None or basis.failure_reason != "priority-too-late" or case.office != right.origin:
         return Refused("nothing-to-restore")
     earlier_right = case.ledger.right(basis.right)
     if earlier_right is None:
@@ -134,23 +134,25 @@ def _restore_priority(case: RuleContext, right: Right) -> Ruling:
 
     filing_period = periods.find_priority_restoration_period(priority_period, "priority", case.law)
     request_period = periods.find_priority_restoration_period(priority_period, "priority_request", case.law)
-    if not request_period.stated:
+    if not request_period.stated_facts:
         request_period = filing_period
     filing_refusal = _check_time_limit(filing_period, right.filed_on)
     if refusal := filing_refusal or _check_time_limit(request_period, case.today):
         return refusal
 
     common_classes = tuple(
-        nice_class for nice_class in right.scope if not earlier_right.scope or nice_class in earlier_right.scope
+        nice_class
+        for nice_class in right.nice_classes
+        if not earlier_right.nice_classes or nice_class in earlier_right.nice_classes
     )
     priority_classes = find_first_filed_classes(earlier_right, common_classes, case) or ()
-    restored_basis = Basis("priority", earlier_right.id, earlier_right.filed_on, priority_classes)
+    restored_basis = EarlierRightClaim("priority", earlier_right.id, earlier_right.filed_on, priority_classes)
     return _enter_restoration(replace(right, priority_of=earlier_right.id, basis=restored_basis), filing_period, case)
 
 
 def _check_time_limit(period: Grounds, day: date) -> Refused | None:
     """Refuse if the office offers no restoration, or if the period is over on this day."""
-    if any(fact.value == NOT_OFFERED for fact in period.stated):
+    if any(fact.value == NOT_OFFERED for fact in period.stated_facts):
         return Refused("restoration-not-offered", period)
     if period.is_over(day):
         return Refused("restoration-too-late", period)
@@ -159,5 +161,5 @@ def _check_time_limit(period: Grounds, day: date) -> Refused | None:
 
 def _enter_restoration(right: Right, period: Grounds, case: RuleContext) -> Entered:
     """Accept the entry, and note the facts about the period that the office's file lacks."""
-    missing_facts = (MissingFact(case.office, case.reference, path) for path in period.missing)
+    missing_facts = (MissingFact(case.office, case.reference, path) for path in period.missing_paths)
     return Entered(right.with_items(missing_facts=(*right.items.missing_facts, *missing_facts)), grounds=period)

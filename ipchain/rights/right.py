@@ -16,21 +16,21 @@ from ipchain.encoding import encode
 from ipchain.names import Digest, OfficeId, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.calendar import day_before
-from ipchain.rights.growing_lists import GrowingLists
-from ipchain.rights.items import Challenge, Interest, Items
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, End
+from ipchain.rights.growing_lists import ListEncodingCache
+from ipchain.rights.items import Challenge, Interest, RightItems
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, EndOfEffect
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.licences import Licence, find_ancestor_licences, goods_overlap
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.parts import RegisterPart, Stay, advance_part, enter_state, rewind_part
-from ipchain.rights.title import Title, Token
+from ipchain.rights.parts import RegisterPart, StatusChange, advance_part, enter_state, rewind_part
+from ipchain.rights.title import ShareToken, Title
 from ipchain.rights.view import EntryAt, TitlePlace
 
 PlainValue = str | int | bytes | bool | tuple["PlainValue", ...]
 
 _CONTESTED_STATES = frozenset({State.OPPOSED, State.CHALLENGED})
 
-NO_ITEMS: Final = Items()
+NO_ITEMS: Final = RightItems()
 
 _NO_RIGHT = RightId("")
 
@@ -51,40 +51,40 @@ class Designation(Struct, frozen=True, array_like=True):
     awaits: tuple[str, ...] = ()
 
 
-class Basis(Struct, frozen=True, array_like=True):
+class EarlierRightClaim(Struct, frozen=True, array_like=True):
     """A filing's claim to an earlier right, by priority or transformation.
 
-    The `classes` rank from `ranks_from`. If the claim failed, that date is None and `lost` holds the reason code.
+    The `classes` rank from `ranks_from`. If the claim failed, that date is None and `failure_reason` holds the reason
+    code.
     """
 
     route: str
     right: RightId
     ranks_from: date | None = None
     classes: tuple[int, ...] = ()
-    lost: str = ""
+    failure_reason: str = ""
 
 
-class International(Struct, frozen=True, array_like=True):
+class InternationalRegistration(Struct, frozen=True, array_like=True):
     """The international registration on which the designations of one route (Madrid or Hague) rest.
 
-    `keeper` is the office that renews it, and `basis` the office of the basic mark, if there is one. The designations
-    end with the basic mark if that ends, or is attacked, before `independent_from`. The other dates are as in
-    `RegisterPart`.
-
-    If another right holds the basic mark, as after an assignment for some offices only, `basis_in` names that right.
-    `fall` and `lost` are then copies of its `Right.fall` and `Right.lost_with_basis`.
+    `basic_mark_office` is empty if there is no basic mark. The designations end with the basic mark if that ends, or is
+    attacked, before `independent_from`. The other dates are as in `RegisterPart`.
+    If another right holds the basic mark, as after an assignment for some offices only, `basic_right_id` names that
+    right. `cessation` and `lost_classes` are then copies of its `Right.find_cessation` and
+    `Right.list_classes_lost_with_basic_mark`.
     """
 
     route: str
-    keeper: OfficeId
-    basis: OfficeId
+    renewing_office: OfficeId
+    basic_mark_office: OfficeId
     independent_from: date
     term_from: date
     expires_on: date
     grace_until: date | None
-    basis_in: RightId = _NO_RIGHT
-    fall: Stay | None = None
-    lost: tuple[int, ...] = ()
+    basic_right_id: RightId = _NO_RIGHT
+    cessation: StatusChange | None = None
+    lost_classes: tuple[int, ...] = ()
 
 
 class GoodsBatch(Struct, frozen=True, array_like=True):
@@ -108,25 +108,24 @@ class Correction(Struct, frozen=True, array_like=True):
 class CrossLedgerState(Struct, frozen=True, array_like=True):
     """What a ledger knows about a right that also exists on other ledgers.
 
-    `filing` is the entry that filed the right, and identifies it on every ledger. `title` says where the title is, and
-    `moves` counts how often it has left a ledger. `asked` are the offices of other ledgers that have not answered an
-    extension, and `offices` those that have a part. `recognised` are the licences of other ledgers that are recognised
-    here, each as its entry there and the register here.
-
-    `is_whole` is true if the ledgers publish the right's record to each other. Then `asked` is empty, and `offices`
-    has only those whose parts are not shared.
+    `filing_entry` identifies the right on every ledger. `title_move_count` counts how often the title has left a
+    ledger. `awaited_offices` are the offices of other ledgers that have not answered an extension, and `remote_offices`
+    those that have a part. `recognised_licences` are the licences of other ledgers that are recognised here, each as
+    its entry there and the register here.
+    `is_record_shared` is true if the ledgers publish the right's record to each other. Then `awaited_offices` is empty,
+    and `remote_offices` has only those whose parts are not shared.
     """
 
-    filing: Digest
-    title: TitlePlace = "here"
-    moves: int = 0
-    asked: tuple[OfficeId, ...] = ()
-    offices: tuple[OfficeId, ...] = ()
-    recognised: tuple[tuple[Digest, OfficeId], ...] = ()
-    is_whole: bool = False
+    filing_entry: Digest
+    title_place: TitlePlace = "here"
+    title_move_count: int = 0
+    awaited_offices: tuple[OfficeId, ...] = ()
+    remote_offices: tuple[OfficeId, ...] = ()
+    recognised_licences: tuple[tuple[Digest, OfficeId], ...] = ()
+    is_record_shared: bool = False
 
 
-class Ending(NamedTuple):
+class PartEnding(NamedTuple):
     """The legal cause of a part's end, and its first day without legal effect (None if unknown)."""
 
     cause: clauses.Clause
@@ -136,10 +135,10 @@ class Ending(NamedTuple):
 class Right(Struct, frozen=True, gc=False):
     """A trade mark, patent, design or other right, with its parts in all registers of this ledger.
 
-    `scope`: its Nice classes.
+    `nice_classes`: its Nice classes.
     `parts`: at most one per office, in order of entry.
     `history`: the entries that took effect, oldest first. That of a divided right starts with its parent's.
-    `awaiting`: the unanswered designations. None of them is for an office that has a live part.
+    `pending_designations`: the unanswered designations. None of them is for an office that has a live part.
     `divided_from`: the right from which it was split off; empty if it was filed.
     `unrecorded_at`: the offices, sorted by code, that have yet to record a change of owner that another has recorded.
     `tacit`: the parts that designated offices get if they do not refuse in time, each from the day of its first state.
@@ -150,41 +149,41 @@ class Right(Struct, frozen=True, gc=False):
     origin: OfficeId
     filed_on: date
     words: str
-    scope: tuple[int, ...]
+    nice_classes: tuple[int, ...]
     ipc: tuple[str, ...]
     documents: tuple[str, ...]
     priority_of: RightId
     title: Title
     parts: tuple[RegisterPart, ...]
     history: tuple[EntryAt, ...]
-    awaiting: tuple[Designation, ...] = ()
+    pending_designations: tuple[Designation, ...] = ()
     licences: tuple[Licence, ...] = ()
     corrections: tuple[Correction, ...] = ()
     divided_from: RightId = _NO_RIGHT
     unrecorded_at: tuple[OfficeId, ...] = ()
-    abroad: CrossLedgerState | None = None
-    basis: Basis | None = None
-    international: International | None = None
+    cross_ledger: CrossLedgerState | None = None
+    basis: EarlierRightClaim | None = None
+    international: InternationalRegistration | None = None
     tacit: tuple[RegisterPart, ...] = ()
     goods: tuple[GoodsBatch, ...] = ()
-    items: Items = NO_ITEMS
+    items: RightItems = NO_ITEMS
 
     @property
     def title_place(self) -> TitlePlace:
         """Where the title is. If it is not here, `title` has the owners that this ledger last learned of."""
-        return "here" if self.abroad is None else self.abroad.title
+        return "here" if self.cross_ledger is None else self.cross_ledger.title_place
 
     @property
     def is_shared(self) -> bool:
         """Whether the ledgers publish the right's record to each other."""
-        return self.abroad is not None and self.abroad.is_whole
+        return self.cross_ledger is not None and self.cross_ledger.is_record_shared
 
     @property
-    def offices_abroad(self) -> tuple[OfficeId, ...]:
+    def remote_offices(self) -> tuple[OfficeId, ...]:
         """The offices of other ledgers that are known to have a part."""
-        return () if self.abroad is None else self.abroad.offices
+        return () if self.cross_ledger is None else self.cross_ledger.remote_offices
 
-    def part(self, office: OfficeId, on: date) -> RegisterPart | None:
+    def find_part(self, office: OfficeId, on: date) -> RegisterPart | None:
         """Return the part in this office's register as of the date, or None if there is none."""
         parts = self._list_parts_with_tacit(on) if self.tacit else self.parts
         for part in parts:
@@ -192,27 +191,27 @@ class Right(Struct, frozen=True, gc=False):
                 return self._follow_international(part, on) if part.route else advance_part(part, on)
         return None
 
-    def parts_on(self, on: date) -> tuple[RegisterPart, ...]:
+    def list_parts_on(self, on: date) -> tuple[RegisterPart, ...]:
         """Return all parts as of the date."""
         parts = self._list_parts_with_tacit(on)
         return tuple(self._follow_international(part, on) if part.route else advance_part(part, on) for part in parts)
 
-    def live_parts(self, on: date) -> tuple[RegisterPart, ...]:
+    def list_live_parts(self, on: date) -> tuple[RegisterPart, ...]:
         """Return the parts that are pending or protected on the date."""
-        return tuple(part for part in self.parts_on(on) if part.is_live)
+        return tuple(part for part in self.list_parts_on(on) if part.is_live)
 
     def is_tacitly_protected(self, office: OfficeId, on: date) -> bool:
         """Return whether the office has let its refusal period pass without answering its designation."""
-        return any(part.office == office and part.stays[0].since <= on for part in self.tacit)
+        return any(part.office == office and part.status_history[0].since <= on for part in self.tacit)
 
-    def find_renunciation(self) -> Stay | None:
+    def find_renunciation(self) -> StatusChange | None:
         """Find a surrender at WIPO, by which the holder gives up the international registration itself."""
         for part in self.parts:
             if part.office == INTERNATIONAL_BUREAU and part.route and part.state is State.SURRENDERED:
-                return part.stays[-1]
+                return part.status_history[-1]
         return None
 
-    def fall(self, on: date) -> Stay | None:
+    def find_cessation(self, on: date) -> StatusChange | None:
         """Return how and when the international registration ended by renunciation or with its basic mark.
 
         It depends on the basic mark for five years, and beyond them if what ends that mark began within them (Madrid
@@ -225,27 +224,27 @@ class Right(Struct, frozen=True, gc=False):
             return None
         return end
 
-    def _find_end_with_basic_mark(self, international: International, on: date) -> Stay | None:
-        stored_part = next((part for part in self.parts if part.office == international.basis), None)
+    def _find_end_with_basic_mark(self, international: InternationalRegistration, on: date) -> StatusChange | None:
+        stored_part = next((part for part in self.parts if part.office == international.basic_mark_office), None)
         if stored_part is None:  # another right has the basic mark, or there is none
-            return international.fall
+            return international.cessation
 
         basic_part = advance_part(stored_part, on)
-        was_declined = len(basic_part.stays) == 1
+        was_declined = len(basic_part.status_history) == 1
         if basic_part.is_live or was_declined:
             return None
 
-        end = basic_part.stays[-1]
-        if international.basis == INTERNATIONAL_BUREAU:
+        end = basic_part.status_history[-1]
+        if international.basic_mark_office == INTERNATIONAL_BUREAU:
             # An expiry at WIPO does not end the designations: they have terms of their own.
             return None if end.state is State.EXPIRED else end
         is_dependent = self._find_start_of_cause(basic_part, on) < international.independent_from
-        return Stay(State.CANCELLED, end.since) if is_dependent else None
+        return StatusChange(State.CANCELLED, end.since) if is_dependent else None
 
     def _find_start_of_cause(self, basic_part: RegisterPart, on: date) -> date:
         """Find when the cause of a basic mark's end arose: a challenge, a missed renewal or the end itself."""
-        *_, previous, end = basic_part.stays
-        classes = self.classes_in(basic_part)
+        *_, previous, end = basic_part.status_history
+        classes = self.list_remaining_classes(basic_part)
 
         challenge_dates = []
         for challenge in self.items.challenges:
@@ -255,7 +254,11 @@ class Right(Struct, frozen=True, gc=False):
                 # The owner surrendered while the challenge was pending.
                 is_cause = challenge.surrendered is not None and (challenge.decided_on or on) >= end.since
             else:
-                is_cause = challenge.is_upheld and not basic_part.has_run_out and goods_overlap(challenge.lost, classes)
+                is_cause = (
+                    challenge.is_upheld
+                    and not basic_part.is_surrendered_or_expired
+                    and goods_overlap(challenge.lost, classes)
+                )
             if is_cause:
                 challenge_dates.append(challenge.asked_on)
 
@@ -264,16 +267,16 @@ class Right(Struct, frozen=True, gc=False):
         unrenewed_since = previous.since if previous.state is State.IN_GRACE else end.since
         return min(challenged_since, unrenewed_since, end.since)
 
-    def ranks_from(self, part: RegisterPart, nice_class: int | None = None) -> date:
+    def find_rank_date(self, part: RegisterPart, nice_class: int | None = None) -> date:
         """Return the day from which a part ranks for a Nice class, or for its earliest class if none is given."""
         basis = self.basis
         if basis and basis.ranks_from and part.office == self.origin:
             is_claimed = nice_class is None or nice_class in basis.classes
             if is_claimed:
                 return basis.ranks_from
-        return self.inherited_rank(part.ranks_from, nice_class) or part.filed_on
+        return self.find_inherited_rank_date(part.ranks_from, nice_class) or part.filed_on
 
-    def inherited_rank(self, priority_date: date | None, nice_class: int | None) -> date | None:
+    def find_inherited_rank_date(self, priority_date: date | None, nice_class: int | None) -> date | None:
         """Return the date that a designation with this priority date inherits for a class, or None without priority.
 
         A class that the priority claim does not cover ranks only from the right's own filing date.
@@ -283,7 +286,7 @@ class Right(Struct, frozen=True, gc=False):
 
     def _list_parts_with_tacit(self, on: date) -> tuple[RegisterPart, ...]:
         """List the stored parts, and those of offices whose refusal period has passed by this date."""
-        tacit_parts = {part.office: part for part in self.tacit if part.stays[0].since <= on}
+        tacit_parts = {part.office: part for part in self.tacit if part.status_history[0].since <= on}
         if not tacit_parts:
             return self.parts
         stored_parts = {part.office: part for part in self.parts}
@@ -296,69 +299,82 @@ class Right(Struct, frozen=True, gc=False):
             return advance_part(part, on)
 
         part = rewind_part(part)
-        if part.shares_term and part.ends_on is not None and part.ends_on <= international.expires_on:
+        if part.has_international_term and part.ends_on is not None and part.ends_on <= international.expires_on:
             part = replace(part, expires_on=part.ends_on, grace_until=None)
-        elif part.shares_term:
+        elif part.has_international_term:
             part = replace(part, expires_on=international.expires_on, grace_until=international.grace_until)
 
-        cessation = self.fall(on)
+        cessation = self.find_cessation(on)
         if cessation is not None:
             part_at_cessation = advance_part(part, cessation.since)
             if part_at_cessation.is_live:
                 return enter_state(part_at_cessation, cessation.state, cessation.since)
         return advance_part(part, on)
 
-    def classes_in(self, part: RegisterPart) -> tuple[int, ...]:
+    def list_remaining_classes(self, part: RegisterPart) -> tuple[int, ...]:
         """Return the Nice classes that a part still has. A designation also loses those that its basic mark loses."""
-        lost_classes = {nice_class for nice_class, _ in part.struck}
+        lost_classes = {nice_class for nice_class, _ in part.struck_classes}
         if self.international is not None and part.route == self.international.route:
-            lost_classes.update(self.lost_with_basis())
+            lost_classes.update(self.list_classes_lost_with_basic_mark())
         if not lost_classes:
-            return self.scope
-        return tuple(nice_class for nice_class in self.scope if nice_class not in lost_classes)
+            return self.nice_classes
+        return tuple(nice_class for nice_class in self.nice_classes if nice_class not in lost_classes)
 
-    def lost_with_basis(self) -> tuple[int, ...]:
+    def list_classes_lost_with_basic_mark(self) -> tuple[int, ...]:
         """Return the Nice classes that the international registration has lost with its basic mark."""
         international = self.international
         if international is None:
             return ()
-        if international.lost:  # copied from the right that holds the basic mark
-            return international.lost
+        if international.lost_classes:  # copied from the right that holds the basic mark
+            return international.lost_classes
 
-        independent_from = date.max if international.basis == INTERNATIONAL_BUREAU else international.independent_from
-        losses = (loss for part in self.parts if part.office == international.basis for loss in part.struck)
+        independent_from = (
+            date.max if international.basic_mark_office == INTERNATIONAL_BUREAU else international.independent_from
+        )
+        losses = (
+            loss
+            for part in self.parts
+            if part.office == international.basic_mark_office
+            for loss in part.struck_classes
+        )
         return tuple(nice_class for nice_class, began_on in losses if began_on < independent_from)
 
-    def find_end_at(self, office: OfficeId, on: date, goods: tuple[int, ...] = ()) -> End | None:
+    def find_end_at(self, office: OfficeId, on: date, goods: tuple[int, ...] = ()) -> EndOfEffect | None:
         """Find when the part at this office ended, or lost the last of these goods.
 
         Return None if there is no part, or if it is still live for some of the goods.
         """
-        part = self.part(office, on)
+        part = self.find_part(office, on)
         if part is None:
             return None
-        end = None if part.is_live else End("ended-with-right", self.ended_on(part), part.state is State.EXPIRED)
-        if goods_overlap(goods, self.classes_in(part)):
+        end = (
+            None
+            if part.is_live
+            else EndOfEffect("ended-with-right", self.find_end_date(part), part.state is State.EXPIRED)
+        )
+        if goods_overlap(goods, self.list_remaining_classes(part)):
             return end
 
-        loss_dates = (self._find_loss_date(part, nice_class, on) for nice_class in goods if nice_class in self.scope)
+        loss_dates = (
+            self._find_loss_date(part, nice_class, on) for nice_class in goods if nice_class in self.nice_classes
+        )
         goods_lost_on = max(loss_dates, default=on)
         if end and end.day <= goods_lost_on:
             return end
-        return End("ended-with-goods", goods_lost_on)
+        return EndOfEffect("ended-with-goods", goods_lost_on)
 
-    def end(self, part: RegisterPart) -> Ending:
+    def find_ending(self, part: RegisterPart) -> PartEnding:
         """Return why and when a part ended. The part must not be live."""
         cause = self._find_cause_of_end(part)
-        if cause is clauses.LAPSE and part.lapse is not None and part.lapse.counts_from is None:
-            return Ending(cause, None)
-        return Ending(cause, self.for_part(part).ended_on(part))
+        if cause is clauses.LAPSE and part.lapse is not None and part.lapse.effective_from is None:
+            return PartEnding(cause, None)
+        return PartEnding(cause, self.narrow_to_part(part).find_end_date(part))
 
-    def for_part(self, part: RegisterPart) -> "Right":
+    def narrow_to_part(self, part: RegisterPart) -> "Right":
         """Return the right with only those challenges whose decision can determine when this part lost its effect."""
         # For a right without classes, decisions on the basic mark count only if the part ended with that mark.
-        follows_basic_mark = self.scope or self._find_cause_of_end(part) is clauses.DEPENDENCY
-        basic_office = self.international.basis if self.international and follows_basic_mark else ""
+        follows_basic_mark = self.nice_classes or self._find_cause_of_end(part) is clauses.DEPENDENCY
+        basic_office = self.international.basic_mark_office if self.international and follows_basic_mark else ""
 
         relevant_challenges = []
         for challenge in self.items.challenges:
@@ -370,21 +386,21 @@ class Right(Struct, frozen=True, gc=False):
                 relevant_challenges.append(challenge)
         return self.with_items(challenges=tuple(relevant_challenges))
 
-    def for_office(self, office: OfficeId, on: date, law: LegalProfile) -> "Right":
-        """Apply `for_part` to this office's part, if the right has no classes.
+    def narrow_to_office(self, office: OfficeId, on: date, law: LegalProfile) -> "Right":
+        """Apply `narrow_to_part` to this office's part, if the right has no classes.
 
         Before the edition 2027-02, a decision of any office could determine when such a right ended.
         """
-        if self.scope or not self.items.challenges:
+        if self.nice_classes or not self.items.challenges:
             return self
-        part = self.part(office, on)
-        return self.for_part(part) if part and law.has(clauses.OWN_END) else self
+        part = self.find_part(office, on)
+        return self.narrow_to_part(part) if part and law.has(clauses.OWN_END) else self
 
     def _find_cause_of_end(self, part: RegisterPart) -> clauses.Clause:
         """Find the clause under which a part ended. The states of a patent do not tell a surrender from a refusal."""
-        end = part.stays[-1]
+        end = part.status_history[-1]
         if self.international and part.route == self.international.route:
-            cessation = self.fall(end.since)
+            cessation = self.find_cessation(end.since)
             if cessation is not None and cessation.since == end.since:
                 return clauses.SURRENDER if self.find_renunciation() else clauses.DEPENDENCY
         if part.is_revoked:
@@ -400,27 +416,27 @@ class Right(Struct, frozen=True, gc=False):
             return clauses.SURRENDER
         return clauses.ENDED_BY_ENTRY
 
-    def ended_on(self, part: RegisterPart) -> date:
+    def find_end_date(self, part: RegisterPart) -> date:
         """Return the first day on which an ended part certainly has no legal effect. The register may show a later one.
 
         A right that is not renewed ends with its term (MarkenG s. 47(8)), and a decision may be retroactive.
         """
-        *earlier_stays, end = part.stays
+        *earlier_stays, end = part.status_history
         end_date = end.since
         was_in_grace = earlier_stays and earlier_stays[-1].state is State.IN_GRACE
         if was_in_grace and end.state in {State.EXPIRED, State.CEASED}:
             end_date = min(part.expires_on or end_date, end_date)
         if part.lapse is not None and part.has_lapsed:
-            end_date = min(end_date, part.lapse.counts_from or end_date)
+            end_date = min(end_date, part.lapse.effective_from or end_date)
 
         was_protected = any(PHASE[stay.state] is Phase.PROTECTED for stay in earlier_stays)
         if not was_protected:
             return end_date
-        return max(self._find_loss_date(part, nice_class, end_date) for nice_class in self.scope or (0,))
+        return max(self._find_loss_date(part, nice_class, end_date) for nice_class in self.nice_classes or (0,))
 
-    def last_day(self, part: RegisterPart) -> date | None:
+    def find_last_day(self, part: RegisterPart) -> date | None:
         """Return a part's last day of legal effect, or that of its current term if it is live. None means unknown."""
-        over_on = part.expires_on if part.is_live else self.end(part).day
+        over_on = part.expires_on if part.is_live else self.find_ending(part).day
         return None if over_on is None else day_before(over_on)
 
     def _find_loss_date(self, part: RegisterPart, nice_class: int, at_latest: date) -> date:
@@ -430,7 +446,7 @@ class Right(Struct, frozen=True, gc=False):
         for challenge in self.items.challenges:
             if not challenge.is_upheld or challenge.ground == "title":
                 continue
-            if self.scope and nice_class not in challenge.lost:
+            if self.nice_classes and nice_class not in challenge.lost:
                 continue
             upheld_challenges.append(challenge)
             if challenge.office == part.office and challenge.asked_on >= part.filed_on:
@@ -438,34 +454,37 @@ class Right(Struct, frozen=True, gc=False):
         if loss_dates:
             return min(at_latest, *loss_dates)
 
-        if nice_class in self.classes_in(part):
+        if nice_class in self.list_remaining_classes(part):
             return at_latest
-        struck_dates = dict(part.struck)
+        struck_dates = dict(part.struck_classes)
         if nice_class in struck_dates:
             return min(at_latest, struck_dates[nice_class])
 
         # The class went with the basic mark. There it is struck as of the start of proceedings, but lost on decision.
         decision_dates = [challenge.decided_on for challenge in upheld_challenges if challenge.decided_on]
         start_dates = [
-            day for any_part in self.parts for struck_class, day in any_part.struck if struck_class == nice_class
+            day
+            for any_part in self.parts
+            for struck_class, day in any_part.struck_classes
+            if struck_class == nice_class
         ]
         return min(at_latest, max(decision_dates or start_dates, default=at_latest))
 
-    def find_licence_end(self, licence: Licence, office: OfficeId, on: date) -> End | None:
+    def find_licence_end(self, licence: Licence, office: OfficeId, on: date) -> EndOfEffect | None:
         """Find a licence's earliest end at this office: by its own term, with a head licence, or with the right.
 
         Return None if it has not ended by this date.
         """
         ends = []
         if licence.until is not None and licence.until <= on:
-            ends.append(End("licence-ended", licence.until))
+            ends.append(EndOfEffect("licence-ended", licence.until))
 
-        if licence.parent:
+        if licence.parent_number:
             licences_by_number = {recorded.number: recorded for recorded in self.licences}
             for number in find_ancestor_licences(licence, licences_by_number):
                 head_licence = licences_by_number.get(number)
                 if head_licence is not None and head_licence.until is not None and head_licence.until <= on:
-                    ends.append(End("ended-with-parent", head_licence.until))
+                    ends.append(EndOfEffect("ended-with-parent", head_licence.until))
 
         if end_of_right := self.find_end_at(office, on, licence.goods):
             ends.append(end_of_right)
@@ -473,15 +492,17 @@ class Right(Struct, frozen=True, gc=False):
 
     def is_in_force(self, licence: Licence, on: date) -> bool:
         """Return whether a licence has begun, and still runs at some office of its territory."""
-        offices = (office for office in licence.territory if office in self.offices_abroad or self.part(office, on))
-        return licence.begins <= on and any(self.find_licence_end(licence, office, on) is None for office in offices)
+        offices = (
+            office for office in licence.territory if office in self.remote_offices or self.find_part(office, on)
+        )
+        return licence.begins_on <= on and any(self.find_licence_end(licence, office, on) is None for office in offices)
 
     def list_active_interests(self, on: date) -> tuple[Interest, ...]:
         """List the undischarged pledges, seizures and insolvencies that affect a live part and class on the date."""
         if not self.items.interests:
             return ()
 
-        live_classes = {part.office: self.classes_in(part) for part in self.live_parts(on)}
+        live_classes = {part.office: self.list_remaining_classes(part) for part in self.list_live_parts(on)}
         interests = []
         for interest in self.items.interests:
             if interest.ended_on is not None or interest.office not in live_classes:
@@ -493,7 +514,7 @@ class Right(Struct, frozen=True, gc=False):
             interests.append(interest)
         return tuple(interests)
 
-    def batch(self, name: str) -> GoodsBatch | None:
+    def find_goods_batch(self, name: str) -> GoodsBatch | None:
         """Return the latest handover of the batch of goods with this name, if any."""
         return next((batch for batch in reversed(self.goods) if batch.name == name), None)
 
@@ -501,16 +522,16 @@ class Right(Struct, frozen=True, gc=False):
         """Return the right with these fields of `items` replaced."""
         return replace(self, items=replace(self.items, **new_lists))
 
-    def designation(self, office: OfficeId) -> Designation | None:
+    def find_designation(self, office: OfficeId) -> Designation | None:
         """Return this office's unanswered designation, if any."""
-        for designation in self.awaiting:
+        for designation in self.pending_designations:
             if designation.office == office:
                 return designation
         return None
 
     def is_madrid_at(self, office: OfficeId) -> bool:
         """Return whether the office's unanswered designation, or else its part, came by the Madrid route."""
-        if designation := self.designation(office):
+        if designation := self.find_designation(office):
             return designation.route == "madrid"
         for part in self.parts:
             if part.office == office:
@@ -524,16 +545,18 @@ class Right(Struct, frozen=True, gc=False):
             parts.append(part)
 
         if any(tacit_part.office == part.office for tacit_part in self.tacit):
-            awaiting = tuple(designation for designation in self.awaiting if designation.office != part.office)
+            awaiting = tuple(
+                designation for designation in self.pending_designations if designation.office != part.office
+            )
             tacit = tuple(tacit_part for tacit_part in self.tacit if tacit_part.office != part.office)
-            return replace(self, parts=tuple(parts), awaiting=awaiting, tacit=tacit)
+            return replace(self, parts=tuple(parts), pending_designations=awaiting, tacit=tacit)
         return replace(self, parts=tuple(parts))
 
     def before(self, day: date) -> "Right":
         """Return the right without the changes that time alone made to its stored parts after this day."""
         return replace(self, parts=tuple(rewind_part(part, day) for part in self.parts))
 
-    def entered(self, at: EntryAt) -> "Right":
+    def with_history_entry(self, at: EntryAt) -> "Right":
         """Return the right with this entry appended to its history."""
         return replace(self, history=(*self.history, at))
 
@@ -543,17 +566,17 @@ def _is_challenge_to(challenge: Challenge, part: RegisterPart) -> bool:
 
     The earlier part may have been challenged on the very day on which this one began.
     """
-    is_decided_later = (challenge.decided_on or date.max) > part.stays[0].since
-    has_caused_loss = part.is_revoked or any(nice_class in challenge.lost for nice_class, _ in part.struck)
+    is_decided_later = (challenge.decided_on or date.max) > part.status_history[0].since
+    has_caused_loss = part.is_revoked or any(nice_class in challenge.lost for nice_class, _ in part.struck_classes)
     return challenge.asked_on >= part.filed_on and (is_decided_later or has_caused_loss)
 
 
 def mark_as_shared(right: Right) -> Right:
     """Mark the right as one whose record is published to other ledgers from now on."""
-    abroad = right.abroad or CrossLedgerState(right.history[0].entry)
-    if abroad.is_whole:
+    abroad = right.cross_ledger or CrossLedgerState(right.history[0].entry)
+    if abroad.is_record_shared:
         return right
-    return replace(right, abroad=replace(abroad, is_whole=True))
+    return replace(right, cross_ledger=replace(abroad, is_record_shared=True))
 
 
 def list_licensees(right: Right, on: date) -> tuple[PartyId, ...]:
@@ -564,16 +587,18 @@ def list_licensees(right: Right, on: date) -> tuple[PartyId, ...]:
 # ---- the values that the state root covers ------------------------------------------------------
 
 
-def to_plain_values(right: Right, lists: GrowingLists | None = None) -> PlainValue:
+def to_plain_values(right: Right, lists: ListEncodingCache | None = None) -> PlainValue:
     """Flatten all that later rulings on the right depend on into plain values, in a fixed order, for the state root.
 
     `lists` caches the encoding of long lists.
     """
-    lists = lists or GrowingLists()
-    designations = tuple(map(_flatten_designation, right.awaiting)) if right.awaiting else ()
-    licences = lists.plain((right.id, "licences"), right.licences, _flatten_licence) if right.licences else ()
+    lists = lists or ListEncodingCache()
+    designations = tuple(map(_flatten_designation, right.pending_designations)) if right.pending_designations else ()
+    licences = lists.to_encodable((right.id, "licences"), right.licences, _flatten_licence) if right.licences else ()
     corrections = (
-        lists.plain((right.id, "corrections"), right.corrections, _flatten_correction) if right.corrections else ()
+        lists.to_encodable((right.id, "corrections"), right.corrections, _flatten_correction)
+        if right.corrections
+        else ()
     )
     values: tuple[PlainValue, ...] = (
         right.id,
@@ -581,7 +606,7 @@ def to_plain_values(right: Right, lists: GrowingLists | None = None) -> PlainVal
         right.origin,
         right.filed_on.toordinal(),
         right.words,
-        right.scope,
+        right.nice_classes,
         right.priority_of,
         right.divided_from,
         tuple(map(_flatten_token, right.title.tokens)),
@@ -595,8 +620,8 @@ def to_plain_values(right: Right, lists: GrowingLists | None = None) -> PlainVal
     # These are left out while they are empty, so that ledgers which do not use them keep their digests.
     if right.unrecorded_at:
         values += (right.unrecorded_at,)
-    if right.abroad is not None:
-        abroad = astuple(right.abroad)
+    if right.cross_ledger is not None:
+        abroad = astuple(right.cross_ledger)
         values += (abroad if right.is_shared else abroad[:-1],)  # the last field is `is_whole`
     if right.basis or right.international or right.goods:
         values += _flatten_routes_and_goods(right, lists)
@@ -605,17 +630,17 @@ def to_plain_values(right: Right, lists: GrowingLists | None = None) -> PlainVal
     return values
 
 
-def _flatten_routes_and_goods(right: Right, lists: GrowingLists) -> tuple[PlainValue, ...]:
-    goods = lists.plain((right.id, "goods"), right.goods)
+def _flatten_routes_and_goods(right: Right, lists: ListEncodingCache) -> tuple[PlainValue, ...]:
+    goods = lists.to_encodable((right.id, "goods"), right.goods)
     return encode((right.basis, right.international, goods)), tuple(map(_flatten_part, right.tacit))
 
 
-def _encode_items(right: Right, lists: GrowingLists) -> bytes:
+def _encode_items(right: Right, lists: ListEncodingCache) -> bytes:
     item_lists = enumerate(astuple(right.items))
-    return encode([lists.plain((right.id, index), items) if items else items for index, items in item_lists])
+    return encode([lists.to_encodable((right.id, index), items) if items else items for index, items in item_lists])
 
 
-def _flatten_token(token: Token) -> PlainValue:
+def _flatten_token(token: ShareToken) -> PlainValue:
     return (token.number, token.version, token.owner, *token.fraction.as_integer_ratio())
 
 
@@ -643,9 +668,9 @@ def _flatten_part(part: RegisterPart) -> PlainValue:
     )
 
     if part.route:
-        values += (part.route, _to_ordinal(part.ranks_from), part.shares_term)
-    if part.struck:
-        values += (encode(part.struck),)
+        values += (part.route, _to_ordinal(part.ranks_from), part.has_international_term)
+    if part.struck_classes:
+        values += (encode(part.struck_classes),)
     if part.lapse:
         values += (encode(part.lapse),)
     if part.is_revoked:
@@ -665,11 +690,11 @@ def _flatten_licence(licence: Licence) -> PlainValue:
         licence.licensee,
         licence.territory,
         licence.exclusive,
-        licence.begins.toordinal(),
+        licence.begins_on.toordinal(),
         _to_ordinal(licence.until),
         licence.may_sublicense,
-        licence.parent,
-        licence.conflicts,
+        licence.parent_number,
+        licence.conflicting_numbers,
         licence.goods,
     )
 

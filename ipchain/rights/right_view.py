@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 def build_right_view(right: "Right", on: date, laws: Mapping[OfficeId, OfficeLaw]) -> RightView:
     """Return the right as users see it on a legal date."""
-    parts = right.parts_on(on)
+    parts = right.list_parts_on(on)
     licences = tuple(
         _build_licence_view(licence, right, on, laws[licence.office]) for licence in clip_sublicences(right.licences)
     )
@@ -27,7 +27,7 @@ def build_right_view(right: "Right", on: date, laws: Mapping[OfficeId, OfficeLaw
     challenges = []
     for challenge in right.items.challenges:
         has_lapsed = challenge.result == "pending" and not any(
-            part.office == challenge.office and part.is_open_to(challenge.ground) for part in parts
+            part.office == challenge.office and part.is_challengeable_on(challenge.ground) for part in parts
         )
         challenges.append(replace(challenge, result="lapsed") if has_lapsed else challenge)
 
@@ -36,14 +36,14 @@ def build_right_view(right: "Right", on: date, laws: Mapping[OfficeId, OfficeLaw
         kind=right.kind,
         origin=right.origin,
         words=right.words,
-        nice_classes=right.scope,
-        owners=right.title.owners(),
+        nice_classes=right.nice_classes,
+        owners=right.title.list_owners(),
         licensees=tuple(dict.fromkeys(licence.licensee for licence in licences if licence.in_force)),
         licences=licences,
         statuses=tuple((part.office, part.state.value) for part in parts),
         awaiting=tuple(
             designation.office
-            for designation in right.awaiting
+            for designation in right.pending_designations
             if not right.is_tacitly_protected(designation.office, on)
         ),
         frozen_at=tuple(part.office for part in parts if part.frozen_by),
@@ -67,9 +67,9 @@ def _build_licence_view(licence: Licence, right: "Right", on: date, law: OfficeL
         licensee=licence.licensee,
         territory=licence.territory,
         exclusive=licence.exclusive,
-        begins=licence.begins,
+        begins=licence.begins_on,
         until=licence.until,
         in_force=right.is_in_force(effective_licence, on),
         effect=law.value("licence.effect", right.kind),
-        conflicts=licence.conflicts,
+        conflicts=licence.conflicting_numbers,
     )

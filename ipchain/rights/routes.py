@@ -32,7 +32,7 @@ from ipchain.rights.lifecycle import Phase
 from ipchain.rights.parts import (
     ADVERTISE,
     RegisterPart,
-    Stay,
+    StatusChange,
     compute_first_renewal_day,
     compute_grace_end,
     compute_next_expiry,
@@ -40,44 +40,44 @@ from ipchain.rights.parts import (
     open_part,
     start_first_term,
 )
-from ipchain.rights.priority import priority_date
-from ipchain.rights.right import Basis, Designation, International, Right
+from ipchain.rights.priority import get_priority_date
+from ipchain.rights.right import Designation, EarlierRightClaim, InternationalRegistration, Right
 from ipchain.rights.ruling import Refused, RuleContext
 from ipchain.rights.split_by_offices import follow_basic_mark
 from ipchain.rights.transformation import judge_transformation
 
 
-class Route(Struct, frozen=True):
-    """What one route requires and what it passes on.
+class TreatyRoute(Struct, frozen=True):
+    """What one treaty route requires and what it passes on.
 
-    `open_for` maps each permitted pair (kind of the earlier right, kind of the later one) to its time limit; None means
-    as long as the earlier right lives. `rank` is true if the earlier right's rank is inherited. `term` is the part's
-    own, or runs from the filing of the earlier right, or is an international term of the given length. `fate` is how
-    long the designations depend on the basic mark. `refusal_months` is the longest refusal period that an office may
-    declare.
+    `time_limits_by_kinds` maps each permitted pair (kind of the earlier right, kind of the later one) to its time
+    limit; None means as long as the earlier right lives. `inherits_rank` is true if the later right takes the earlier
+    right's rank. `term` is the part's own, or runs from the filing of the earlier right, or is an international term of
+    the given length. `dependency_period` is how long the designations depend on the basic mark. `refusal_months` is the
+    longest refusal period that an office may declare.
     """
 
-    open_for: Mapping[tuple[Kind, Kind], Term | None]
-    rank: bool = False
+    time_limits_by_kinds: Mapping[tuple[Kind, Kind], Term | None]
+    inherits_rank: bool = False
     term: Literal["own", "from-basis"] | Term = "own"
-    fate: Term | None = None
+    dependency_period: Term | None = None
     refusal_months: int = 0
 
 
 _MARK: Final = (Kind.TRADE_MARK, Kind.TRADE_MARK)
 _INVENTIONS: Final = (Kind.PATENT, Kind.UTILITY_MODEL)
 
-ROUTES: Final[Mapping[str, Route]] = {
-    "transformation": Route({_MARK: Term(months=3)}, rank=True),
-    "madrid": Route({_MARK: None}, term=Term(years=10), fate=Term(years=5), refusal_months=18),
-    "pct": Route({(kind, kind): Term(months=30) for kind in _INVENTIONS}, rank=True, term="from-basis"),
-    "hague": Route({(Kind.DESIGN, Kind.DESIGN): None}, term=Term(years=5), refusal_months=12),
+ROUTES: Final[Mapping[str, TreatyRoute]] = {
+    "transformation": TreatyRoute({_MARK: Term(months=3)}, inherits_rank=True),
+    "madrid": TreatyRoute({_MARK: None}, term=Term(years=10), dependency_period=Term(years=5), refusal_months=18),
+    "pct": TreatyRoute({(kind, kind): Term(months=30) for kind in _INVENTIONS}, inherits_rank=True, term="from-basis"),
+    "hague": TreatyRoute({(Kind.DESIGN, Kind.DESIGN): None}, term=Term(years=5), refusal_months=12),
 }
 
 DIRECT: Final = "direct"
 """An extension outside any treaty: each office treats it as a filing of that day."""
 
-USUAL_ROUTE: Final = {Kind.TRADE_MARK: "madrid", Kind.PATENT: "pct", Kind.DESIGN: "hague"}
+DEFAULT_ROUTE_BY_KIND: Final = {Kind.TRADE_MARK: "madrid", Kind.PATENT: "pct", Kind.DESIGN: "hague"}
 """The default route of an extension, by kind of right."""
 
 _INTERNATIONAL_GRACE: Final = Term(months=6)
@@ -86,7 +86,7 @@ _INTERNATIONAL_GRACE: Final = Term(months=6)
 # ---- filings ------------------------------------------------------------------------------------
 
 
-def find_basis(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Grounds | None] | Refused:
+def find_basis(act: Register, kind: Kind, case: RuleContext) -> tuple[EarlierRightClaim, Grounds | None] | Refused:
     """Judge a filing's claim to an earlier right, and return its basis with the period for the claim.
 
     A failed priority claim loses only the priority, whereas a failed transformation has the whole filing refused.
@@ -99,7 +99,7 @@ def find_basis(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Gro
     if not act.transforms:
         return priority.judge_priority_claim(act, kind, earlier_right, case)
 
-    time_limit = ROUTES["transformation"].open_for.get((earlier_right.kind, kind))
+    time_limit = ROUTES["transformation"].time_limits_by_kinds.get((earlier_right.kind, kind))
     if time_limit is None:
         return Refused("route-not-offered")
     return judge_transformation(act, kind, earlier_right, time_limit, case)
@@ -111,14 +111,17 @@ def find_basis(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Gro
 def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
     """Designate the offices that the act names. If it also names a route, that route must lead to all of them."""
     requested_route = act.route
-    route = "" if requested_route == DIRECT else (requested_route or USUAL_ROUTE.get(right.kind, ""))
-    if route and (route not in USUAL_ROUTE.values() or (right.kind, right.kind) not in ROUTES[route].open_for):
+    route = "" if requested_route == DIRECT else (requested_route or DEFAULT_ROUTE_BY_KIND.get(right.kind, ""))
+    if route and (
+        route not in DEFAULT_ROUTE_BY_KIND.values()
+        or (right.kind, right.kind) not in ROUTES[route].time_limits_by_kinds
+    ):
         return Refused("route-not-offered")
     if requested_route:
         for office in act.to:
             law = case.laws[office]
             if law.value(f"{route}.member") is False:
-                return Refused("route-not-offered", law.grounds(clauses.ROUTES, right.kind, f"{route}.member"))
+                return Refused("route-not-offered", law.build_grounds(clauses.ROUTES, right.kind, f"{route}.member"))
 
     owners = {token.owner for token in right.title.tokens}
     if refusal := check_entitlement(route, right.kind, owners, act.homes, case.law):
@@ -126,7 +129,7 @@ def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
             return refusal
         requested_route = DIRECT  # an owner who may not use the default route can still file directly
     if INTERNATIONAL_BUREAU in act.to and right.find_renunciation():
-        return Refused("route-closed", case.law.grounds(clauses.SURRENDER, right.kind))
+        return Refused("route-closed", case.law.build_grounds(clauses.SURRENDER, right.kind))
 
     routes_by_office = {office: choose_route_to(case.laws[office], right.kind, requested_route) for office in act.to}
     designations = []
@@ -147,7 +150,7 @@ def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
     if all_have_time_limits and all(period.is_over(case.today) for period in entry_periods):
         return Refused("route-closed", max(entry_periods, key=lambda period: period.last_day or LAST_DAY))
 
-    right = replace(right, awaiting=(*right.awaiting, *designations))
+    right = replace(right, pending_designations=(*right.pending_designations, *designations))
     has_international_registration = any(routes_by_office.values()) and isinstance(ROUTES[route].term, Term)
     if not has_international_registration:
         return right
@@ -169,8 +172,8 @@ def _priority_of_designation(right: Right, route: str, act: Extend, case: RuleCo
     """Return a designation's priority date, if any. A national phase inherits it; Madrid and Hague need a claim."""
     if not route:
         return None
-    if ROUTES[route].rank:
-        return priority_date(right)
+    if ROUTES[route].inherits_rank:
+        return get_priority_date(right)
     return priority.find_designation_priority(right, case) if act.claims_priority else None
 
 
@@ -181,7 +184,7 @@ def check_entitlement(
     path = f"{route}.non_members"
     non_member_homes = (home for party, home in homes if party in parties and home in (law.value(path) or ()))
     if any(non_member_homes):
-        return Refused("not-entitled", law.grounds(clauses.ENTITLEMENT, kind, path))
+        return Refused("not-entitled", law.build_grounds(clauses.ENTITLEMENT, kind, path))
     return None
 
 
@@ -203,7 +206,7 @@ def choose_route_to(law: OfficeLaw, kind: Kind, requested_route: str) -> str:
     """
     if requested_route == DIRECT or not law.is_known:
         return ""
-    route = requested_route or USUAL_ROUTE.get(kind, "")
+    route = requested_route or DEFAULT_ROUTE_BY_KIND.get(kind, "")
     if route != "pct" and law.value(f"{route}.member") is False:
         return ""
     return route
@@ -213,14 +216,14 @@ def find_entry_period(right: Right, designation: Designation, law: OfficeLaw) ->
     """Return the period for entering the national phase at this office, or None if the route has no time limit."""
     if not designation.route:
         return None
-    treaty_limit = ROUTES[designation.route].open_for[right.kind, right.kind]
+    treaty_limit = ROUTES[designation.route].time_limits_by_kinds[right.kind, right.kind]
     if treaty_limit is None:
         return None
 
     # The period runs from the priority date, and an office may allow a longer one.
     path = f"{designation.route}.national_phase"
     time_limit = law.value(path) or treaty_limit
-    return law.period(clauses.NATIONAL_PHASE, right.kind, priority_date(right), time_limit, path)
+    return law.build_period(clauses.NATIONAL_PHASE, right.kind, get_priority_date(right), time_limit, path)
 
 
 def open_designated_part(right: Right, designation: Designation, law: OfficeLaw, today: date) -> RegisterPart:
@@ -241,7 +244,7 @@ def open_designated_part(right: Right, designation: Designation, law: OfficeLaw,
     if international is None:
         return part
     if kind_law.renewable:
-        part = replace(start_first_term(part, kind_law, international.term_from), shares_term=True)
+        part = replace(start_first_term(part, kind_law, international.term_from), has_international_term=True)
     return limit_opposition_to_refusal_period(part, right.kind, law)
 
 
@@ -250,7 +253,7 @@ def limit_opposition_to_refusal_period(part: RegisterPart, kind: Kind, law: Offi
 
     A later opposition can lead to a refusal only at an office that has declared so.
     """
-    mode = law.kinds[kind].mode
+    mode = law.kinds[kind].opposition_mode
     awaits_publication = mode is OppositionMode.POST and ADVERTISE in part.awaits and part.phase is Phase.PROTECTED
     is_opposable = mode is OppositionMode.PRE or part.opposable_until is not None or awaits_publication
     if not is_opposable or law.value(f"{part.route}.opposition_after_18"):
@@ -265,7 +268,9 @@ def _build_tacit_part(right: Right, designation: Designation, law: OfficeLaw) ->
     protected_from = _find_end_of_refusal_period(designation, law)
     part = open_designated_part(right, designation, law, protected_from)
     state = get_protected_state(part.cycle)
-    return replace(part, state=state, stays=(Stay(state, protected_from),), opposable_until=protected_from)
+    return replace(
+        part, state=state, status_history=(StatusChange(state, protected_from),), opposable_until=protected_from
+    )
 
 
 def find_refusal_period(designation: Designation, law: OfficeLaw, kind: Kind | None = None) -> Grounds | None:
@@ -278,7 +283,7 @@ def find_refusal_period(designation: Designation, law: OfficeLaw, kind: Kind | N
         return None
     path = f"{designation.route}.refusal_months"
     length = Term(months=law.value(path) or max_months)
-    return law.period(clauses.TIME_TO_REFUSE, kind, designation.asked_on, length, path)
+    return law.build_period(clauses.TIME_TO_REFUSE, kind, designation.asked_on, length, path)
 
 
 def find_last_day_to_refuse(designation: Designation, law: OfficeLaw) -> date | None:
@@ -295,10 +300,10 @@ def _find_end_of_refusal_period(designation: Designation, law: OfficeLaw) -> dat
 # ---- the international registration -------------------------------------------------------------
 
 
-def _register_internationally(right: Right, route: str, case: RuleContext) -> International:
+def _register_internationally(right: Right, route: str, case: RuleContext) -> InternationalRegistration:
     """Create the international registration that comes about with the right's first designation."""
     wipo_keeps_kind = INTERNATIONAL_BUREAU in case.laws and right.kind in case.laws[INTERNATIONAL_BUREAU].kinds
-    if wipo_keeps_kind and case.ledger.neighbours.reaches(INTERNATIONAL_BUREAU):
+    if wipo_keeps_kind and case.ledger.neighbours.can_reach(INTERNATIONAL_BUREAU):
         keeper = INTERNATIONAL_BUREAU
     else:
         keeper = right.origin
@@ -308,15 +313,15 @@ def _register_internationally(right: Right, route: str, case: RuleContext) -> In
 
     # Past renewals of the first filing count for both, although its terms may begin on another day.
     paid_until = None
-    keeper_part = right.part(keeper, case.today)
+    keeper_part = right.find_part(keeper, case.today)
     if keeper_part and keeper == right.origin:
-        national_term = keeper_law.for_right(keeper_part.filed_on, keeper_part.registered_on).term
+        national_term = keeper_law.apply_transitional_law(keeper_part.filed_on, keeper_part.registered_on).term
         if national_term == law.term:
             paid_until = keeper_part.expires_on
 
     # Take the expiry nearest to that of the first filing. It may lie in the past only if the first filing's does.
     has_national_term_ended = paid_until is not None and paid_until <= case.today
-    expires_on = law.term_over(term_from, law.term)
+    expires_on = law.compute_day_after_term(term_from, law.term)
     while expires_on < LAST_DAY:
         next_expires_on = compute_next_expiry(law, expires_on, term_from)
         is_nearest = paid_until is None or paid_until - expires_on < next_expires_on - paid_until
@@ -324,13 +329,13 @@ def _register_internationally(right: Right, route: str, case: RuleContext) -> In
             break
         expires_on = next_expires_on
 
-    dependency = ROUTES[route].fate
+    dependency = ROUTES[route].dependency_period
     independent_from = case.today if dependency is None else day_after(add_term(case.today, dependency))
     # A registration that was filed at WIPO is itself the basis of its designations.
     has_basis = dependency or right.origin == INTERNATIONAL_BUREAU or not case.law.has(clauses.NO_BASIC_DESIGN)
     basic_office = right.origin if has_basis else OfficeId("")
     grace_until = compute_grace_end(law, expires_on, None)
-    return International(route, keeper, basic_office, independent_from, term_from, expires_on, grace_until)
+    return InternationalRegistration(route, keeper, basic_office, independent_from, term_from, expires_on, grace_until)
 
 
 def link_to_basic_mark(right: Right, basic_mark: RightId, office: OfficeId, case: RuleContext) -> Right:
@@ -339,17 +344,17 @@ def link_to_basic_mark(right: Right, basic_mark: RightId, office: OfficeId, case
     Its filing date is that of its international registration, and it is renewed at the importing office.
     """
     part = right.parts[0]
-    dependency = ROUTES["madrid"].fate
+    dependency = ROUTES["madrid"].dependency_period
     assert dependency is not None
-    international = International(
+    international = InternationalRegistration(
         route="madrid",
-        keeper=case.office,
-        basis=office,
+        renewing_office=case.office,
+        basic_mark_office=office,
         independent_from=day_after(add_term(part.filed_on, dependency)),
         term_from=part.filed_on,
         expires_on=part.expires_on or part.filed_on,
         grace_until=part.grace_until,
-        basis_in=basic_mark,
+        basic_right_id=basic_mark,
     )
     right = replace(right, parts=(replace(part, route="madrid"),), international=international)
 
@@ -371,7 +376,7 @@ def renew_international_registration(
     if end_grounds := _find_end_grounds(international, right, case):
         return Refused("life-cycle", end_grounds)
 
-    designated_parts = [part for part in (*right.parts, *right.tacit) if part.shares_term]
+    designated_parts = [part for part in (*right.parts, *right.tacit) if part.has_international_term]
     are_all_at_longest_term = designated_parts and all(
         part.ends_on is not None and part.ends_on <= international.expires_on for part in designated_parts
     )
@@ -389,15 +394,15 @@ def renew_international_registration(
     return replace(right, international=replace(international, expires_on=expires_on, grace_until=grace_until))
 
 
-def _find_end_grounds(international: International, right: Right, case: RuleContext) -> Grounds | None:
+def _find_end_grounds(international: InternationalRegistration, right: Right, case: RuleContext) -> Grounds | None:
     """Find why an international registration can no longer be renewed or extended. Return None if it still can."""
     over_on = international.grace_until or international.expires_on
-    cessation = right.fall(case.today)
+    cessation = right.find_cessation(case.today)
     if cessation is not None and cessation.since < over_on:
         cause = clauses.SURRENDER if right.find_renunciation() else clauses.DEPENDENCY
-        return case.law.grounds(cause, right.kind, last_day=day_before(cessation.since))
+        return case.law.build_grounds(cause, right.kind, last_day=day_before(cessation.since))
 
-    period = case.law.grounds(clauses.INTERNATIONAL_TERM, right.kind, last_day=day_before(over_on))
+    period = case.law.build_grounds(clauses.INTERNATIONAL_TERM, right.kind, last_day=day_before(over_on))
     return period if case.today >= over_on else None
 
 

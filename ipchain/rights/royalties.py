@@ -27,8 +27,8 @@ from ipchain.rights.licences import Licence, clip_sublicences, goods_overlap
 from ipchain.rights.right import Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
-SHARED: Final = "registers.KIND.royalties.shared"
-AFTER_END: Final = "registers.KIND.royalties.after_end"
+ROYALTY_SHARING_FACT: Final = "registers.KIND.royalties.shared"
+ROYALTY_AFTER_END_FACT: Final = "registers.KIND.royalties.after_end"
 
 
 class RoyaltyBalance(Struct, frozen=True):
@@ -74,15 +74,15 @@ def record_royalty(terms: RoyaltyTerms, case: RuleContext, right: Right) -> Ruli
                     missing_facts.append(MissingFact(office, case.reference, resolve_fact_path(path, right.kind)))
         return all(values.values())
 
-    owners = right.title.owners()
+    owners = right.title.list_owners()
     is_shared = False
-    if len(owners) > 1 and not licence.parent:
-        is_shared = applies_everywhere(SHARED) if terms.shared is None else terms.shared
+    if len(owners) > 1 and not licence.parent_number:
+        is_shared = applies_everywhere(ROYALTY_SHARING_FACT) if terms.shared is None else terms.shared
     creditors = owners if is_shared else ((licence.licensor, 1, 1),)
-    term_after_end = terms.beyond if any(terms.beyond) and applies_everywhere(AFTER_END) else (0, 0, 0)
+    term_after_end = terms.beyond if any(terms.beyond) and applies_everywhere(ROYALTY_AFTER_END_FACT) else (0, 0, 0)
 
     royalty = Royalty(licence.entry, terms.amount, terms.currency, terms.every, term_after_end, creditors)
-    duty = Duty(case.office, case.reference, ROYALTY, licence.begins, royalty)
+    duty = Duty(case.office, case.reference, ROYALTY, licence.begins_on, royalty)
     items = right.items
     return Entered(right.with_items(duties=(*items.duties, duty), missing_facts=(*items.missing_facts, *missing_facts)))
 
@@ -98,15 +98,15 @@ def compute_royalty_balance(duty: Duty, right: Right, on: date, law: LegalProfil
         return None
 
     offices = _list_licensed_offices(licence, right)
-    end_dates = [_find_end_date(office, licence, right.for_office(office, on, law), on) for office in offices]
+    end_dates = [_find_end_date(office, licence, right.narrow_to_office(office, on, law), on) for office in offices]
     right_ended_on = None if None in end_dates else max(filter(None, end_dates))
-    stops_with_right_on = add_term(right_ended_on, Term(*royalty.beyond)) if right_ended_on else LAST_DAY
+    stops_with_right_on = add_term(right_ended_on, Term(*royalty.period_after_end)) if right_ended_on else LAST_DAY
     stops_on = min(licence.until or LAST_DAY, stops_with_right_on)
     has_stopped = stops_on <= on
 
     paid = 0
     for payment in right.items.payments:
-        if payment.office == duty.office and payment.duty == ROYALTY and payment.of == duty.reference:
+        if payment.office == duty.office and payment.duty == ROYALTY and payment.licence_reference == duty.reference:
             paid += payment.amount or 0
 
     full_periods = _count_full_periods(on, duty.since, royalty)
@@ -138,14 +138,14 @@ def _find_licence(duty: Duty, right: Right) -> Licence | None:
     entry = duty.royalty.licence if duty.royalty else None
     for licence in clip_sublicences(right.licences):
         if licence.entry == entry:
-            is_covered = goods_overlap(licence.goods, right.scope) and _list_licensed_offices(licence, right)
+            is_covered = goods_overlap(licence.goods, right.nice_classes) and _list_licensed_offices(licence, right)
             return licence if is_covered else None
     return None
 
 
 def _list_licensed_offices(licence: Licence, right: Right) -> Collection[OfficeId]:
     """List the offices of the licence's territory at which the right has a part."""
-    offices_with_part = {*right.offices_abroad, *(part.office for part in (*right.parts, *right.tacit))}
+    offices_with_part = {*right.remote_offices, *(part.office for part in (*right.parts, *right.tacit))}
     return [office for office in licence.territory if office in offices_with_part]
 
 
@@ -158,7 +158,7 @@ def _find_end_date(office: OfficeId, licence: Licence, right: Right, on: date) -
 
 def _add_periods(count: int, start: date, royalty: Royalty) -> date:
     """Return the first day after `count` royalty periods."""
-    return add_term(start, combine_terms(Term(), Term(*royalty.every), count))
+    return add_term(start, combine_terms(Term(), Term(*royalty.period), count))
 
 
 def _count_full_periods(day: date, start: date, royalty: Royalty) -> int:

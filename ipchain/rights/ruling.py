@@ -17,7 +17,7 @@ from ipchain.rights.right import Right
 from ipchain.rights.view import EntryAt
 
 
-class Ledger(Protocol):
+class RegisterQueries(Protocol):
     """The queries that a rule may make on the registers."""
 
     @property
@@ -43,14 +43,14 @@ class Ledger(Protocol):
         """Return whether the office examines earlier marks and finds one that conflicts with this right."""
         ...
 
-    def like_marks(self, right: Right, office: OfficeId) -> Iterable[Right]:
+    def list_identical_marks(self, right: Right, office: OfficeId) -> Iterable[Right]:
         """Find the other live marks in this register with the same words and a common class.
 
         There are none unless the office's law looks for them.
         """
         ...
 
-    def filed_alike(self, right: Right) -> Sequence[Right]:
+    def list_same_owner_filings(self, right: Right) -> Sequence[Right]:
         """Find the rights of the same owners with the same words, in any register."""
         ...
 
@@ -62,11 +62,11 @@ class Ledger(Protocol):
         """Return whether another ledger has reported a right with this id."""
         ...
 
-    def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
+    def is_number_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
         """Return whether the office has never given this number to a right of this kind."""
         ...
 
-    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
+    def get_filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
         """Build the parts that a right gets if it is filed at this office today."""
         ...
 
@@ -82,7 +82,7 @@ class RuleContext(Struct, frozen=True):
     office: OfficeId
     law: OfficeLaw
     laws: Mapping[OfficeId, OfficeLaw]
-    ledger: Ledger
+    ledger: RegisterQueries
     today: date
     at: EntryAt
     courts: tuple[OfficeId, ...] = ()
@@ -93,31 +93,31 @@ class Refused(Struct, frozen=True):
     """The ruling that an entry changes nothing.
 
     `reason` is a code from the module `reasons`. If `grounds` is None, the refusal rests on the clause of that reason
-    alone. `parties` are those whose consent is missing.
+    alone. `non_consenting_parties` are those whose consent is missing.
     """
 
     reason: str
     grounds: Grounds | None = None
-    parties: frozenset[PartyId] = frozenset()
+    non_consenting_parties: frozenset[PartyId] = frozenset()
 
 
 class Entered(Struct, frozen=True):
     """The ruling that an entry is accepted, with the updated `right`.
 
-    `divided` is the right that the entry split off, and `deposit` the deposit that it made or changed.
+    `divided_right` is the right that the entry split off, and `deposit` the deposit that it made or changed.
     `reason` is the code of a claim that failed although the entry stands.
     `grounds` give the time limit that the entry had to meet, or else why its claim failed.
     """
 
     right: Right
     outcome: Literal["final", "pending"] = "final"
-    divided: Right | None = None
+    divided_right: Right | None = None
     reason: str = ""
     deposit: Deposited | None = None
     grounds: Grounds | None = None
 
 
-class Imported(Struct, frozen=True):
+class AcceptedWithoutRight(Struct, frozen=True):
     """The ruling that accepts an entry about no single right: an import of rights, or a deposit without a right."""
 
     rights: tuple[Right, ...]

@@ -20,23 +20,22 @@ _CHALLENGED = frozenset({State.CHALLENGED, State.POST_GRANT_CHALLENGE})
 
 
 @replaceable
-class LifeView(Struct, frozen=True):
-    """The life of one right in one office's register: its states (`stays`), and when its status was settled.
+class LifeCycleView(Struct, frozen=True):
+    """The life cycle of one right in one office's register: its states (`stays`), and when its status was settled.
 
-    `mode` and `window` are the office's law on opposition; `window` is empty if there is no opposition period, or no
-    stated end. `source` and `confidence` say what that law rests on.
-    `protected_on` and `settled_on` are None until that has happened.
-    `opposed_while` is the phase in which the right was opposed (`pending` or `protected`), or empty if it never was.
-
+    `opposition_mode` and `opposition_period` are the office's law; the latter is empty if there is no such period, or
+    no stated end. `source` and `confidence` say what that law rests on. `protected_on` and `settled_on` are None until
+    that has happened. `opposition_phase` is the phase in which the right was opposed (`pending` or `protected`), or
+    empty if it never was.
     Since the edition 2027-01 there are also `ranks_from`, the `route` by which the right rests on the earlier right
-    `basis`, and in `lost` the reason code of a failed claim.
+    `basis`, and the reason code of a failed claim.
     """
 
     office: OfficeId
     right: RightId
     kind: Kind
-    mode: OppositionMode
-    window: str
+    opposition_mode: OppositionMode
+    opposition_period: str
     source: str
     confidence: Confidence
     filed_on: date
@@ -44,16 +43,16 @@ class LifeView(Struct, frozen=True):
     stays: tuple[tuple[State, date], ...]
     protected_on: date | None
     settled_on: date | None
-    opposed_while: str
+    opposition_phase: str
     ranks_from: date | None = None
     route: str = ""
     basis: str = ""
-    lost: str = ""
+    claim_failure_reason: str = ""
 
 
 def find_first_protected_day(part: RegisterPart) -> date | None:
     """Return the first day on which the part was protected, or None if it never was."""
-    return next((stay.since for stay in part.stays if PHASE[stay.state] is Phase.PROTECTED), None)
+    return next((stay.since for stay in part.status_history if PHASE[stay.state] is Phase.PROTECTED), None)
 
 
 def find_settlement_date(part: RegisterPart, mode: OppositionMode, on: date) -> date | None:
@@ -65,12 +64,12 @@ def find_settlement_date(part: RegisterPart, mode: OppositionMode, on: date) -> 
         return None
     granted_on = find_first_protected_day(part)
     if granted_on is None:
-        return part.stays[-1].since
+        return part.status_history[-1].since
     if mode is not OppositionMode.POST:
         return granted_on
 
     decision_dates = []
-    for stay, next_stay in zip(part.stays, part.stays[1:], strict=False):
+    for stay, next_stay in zip(part.status_history, part.status_history[1:], strict=False):
         if stay.state in _CHALLENGED and next_stay.state not in _CHALLENGED:
             if PHASE[next_stay.state] is Phase.ENDED:
                 return next_stay.since
@@ -79,11 +78,11 @@ def find_settlement_date(part: RegisterPart, mode: OppositionMode, on: date) -> 
         return decision_dates[-1] if decision_dates else None
 
     settles_on = max(granted_on, *decision_dates, part.opposable_until)
-    if part.phase is Phase.ENDED and part.stays[-1].since < settles_on:
-        return part.stays[-1].since  # given up while it could still be opposed
+    if part.phase is Phase.ENDED and part.status_history[-1].since < settles_on:
+        return part.status_history[-1].since  # given up while it could still be opposed
     return settles_on if settles_on <= on else None
 
 
 def find_opposition_phase(part: RegisterPart) -> str:
     """Return the phase in which the part was opposed (`pending` or `protected`), or an empty string if it never was."""
-    return next((PHASE[stay.state].value for stay in part.stays if stay.state in OPPOSED_STATES), "")
+    return next((PHASE[stay.state].value for stay in part.status_history if stay.state in OPPOSED_STATES), "")

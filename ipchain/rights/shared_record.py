@@ -21,7 +21,7 @@ from msgspec.structs import astuple, replace
 from ipchain.encoding import encode
 from ipchain.names import Digest, OfficeId, RightId
 from ipchain.rights.crossing import flatten_title, get_cross_ledger_state, parse_title
-from ipchain.rights.items import Deposited, Items
+from ipchain.rights.items import Deposited, RightItems
 from ipchain.rights.licences import Licence, clip_sublicences, find_ancestor_licences, find_conflicting_licences
 from ipchain.rights.packed_store import pack_part
 from ipchain.rights.parts import RegisterPart
@@ -32,17 +32,17 @@ from ipchain.rights.record_items import (
     TITLE,
     Asked,
     DealingItem,
-    Filing,
+    FilingItem,
     Key,
     LicenceItem,
-    Ownership,
     PartItem,
     RecordItem,
+    TitleItem,
     encode_value,
     get_item_list,
 )
 from ipchain.rights.recorded_dealings import RecordedAct
-from ipchain.rights.right import CrossLedgerState, International, Right
+from ipchain.rights.right import CrossLedgerState, InternationalRegistration, Right
 from ipchain.rights.view import EntryAt
 
 _VERSIONS_PER_MOVE: Final = 1 << 20
@@ -75,12 +75,12 @@ class SharedRecord:
         """Return the decoded content of an item, or None if there is none."""
         return self.items[key].content if key in self.items else None
 
-    def entries(self) -> tuple[Digest, ...]:
+    def list_dealing_entries(self) -> tuple[Digest, ...]:
         """List the entries of the dealings that took effect on any ledger, also those from before a division."""
-        dealings = (item.content for item in self.items.values() if item.sort == "dealing")
-        return (*self.value(FILING).inherits, *(dealing.entry for dealing in dealings if not dealing.refusal))
+        dealings = (item.content for item in self.items.values() if item.item_type == "dealing")
+        return (*self.value(FILING).inherited_entries, *(dealing.entry for dealing in dealings if not dealing.refusal))
 
-    def keyed(self, sort: str, right: Right) -> Iterator[tuple[Key, Any]]:
+    def pair_with_keys(self, sort: str, right: Right) -> Iterator[tuple[Key, Any]]:
         """Pair each element of one of the right's lists with its key."""
         return zip(self._keys[sort], get_item_list(right, sort), strict=True)
 
@@ -88,22 +88,22 @@ class SharedRecord:
 
     def may_change(self, before: Right, after: Right) -> bool:
         """Return whether this ledger is the keeper of every item in which the two rights differ."""
-        return all(self.keeps(key, before) for key, _ in self._find_changes(before, after))
+        return all(self.may_write(key, before) for key, _ in self._find_changes(before, after))
 
-    def keeps(self, key: Key, right: Right | None) -> bool:
+    def may_write(self, key: Key, right: Right | None) -> bool:
         """Return whether this ledger may write the item. Any ledger may write one that does not exist yet."""
         if key == TITLE:
             return right is not None and right.title_place == "here"
-        return key not in self.items or self.items[key].keeper == self._here
+        return key not in self.items or self.items[key].writing_ledger == self._here
 
-    def begin(self, right: Right, parent: "tuple[SharedRecord, Right] | None" = None) -> list[RecordItem]:
+    def write_initial_items(self, right: Right, parent: "tuple[SharedRecord, Right] | None" = None) -> list[RecordItem]:
         """Write and return all items of a right. If it was split off `parent`, inherited items keep their keepers."""
-        assert right.abroad is not None, right.id
-        inherited_entries = parent[0].entries() if parent else ()
+        assert right.cross_ledger is not None, right.id
+        inherited_entries = parent[0].list_dealing_entries() if parent else ()
         if right.divided_from:
             inherited_entries += tuple(position.entry for position in right.history)
-        filing = Filing(
-            entry=right.abroad.filing,
+        filing = FilingItem(
+            entry=right.cross_ledger.filing_entry,
             kind=right.kind,
             origin=right.origin,
             filed_on=right.filed_on,
@@ -112,21 +112,23 @@ class SharedRecord:
             priority_of=right.priority_of,
             divided_from=right.divided_from,
             basis=right.basis,
-            inherits=inherited_entries,
+            inherited_entries=inherited_entries,
         )
         self._write(FILING, filing)
 
         # All other items are written as the changes from a right that has only what it inherits.
         inherited_lists = {sort: self._inherit(sort, right, *parent) if parent else () for sort in LIST_TYPES}
-        bare_right = _replace_lists(replace(right, parts=(), awaiting=(), international=None), inherited_lists)
+        bare_right = _replace_lists(
+            replace(right, parts=(), pending_designations=(), international=None), inherited_lists
+        )
         self._write_title(right, is_assignment=True)
-        self.note(bare_right, right)
+        self.write_changes(bare_right, right)
 
         if parent:
             parent_record, _ = parent
             for key, parent_item in parent_record.items.items():
-                if parent_item.sort == "part" and key in self.items:
-                    self.items[key] = replace(self.items[key], keeper=parent_item.keeper)
+                if parent_item.item_type == "part" and key in self.items:
+                    self.items[key] = replace(self.items[key], writing_ledger=parent_item.writing_ledger)
         return list(self.items.values())
 
     def raise_first_hand_versions(self, right: Right) -> list[RecordItem]:
@@ -135,7 +137,7 @@ class SharedRecord:
         If a right crossed a link as a dossier, several ledgers begin its record independently. The filing item of the
         ledger where it was filed must then win, and so must the title item of the ledger that holds the title.
         """
-        self._has_copied_filing = right.history[0].entry != get_cross_ledger_state(right).filing
+        self._has_copied_filing = right.history[0].entry != get_cross_ledger_state(right).filing_entry
         filing_version = 1 if self._has_copied_filing else 2
         title_versions = {"elsewhere": 1, "moving": 2, "here": max(3, self.items[TITLE].version)}
 
@@ -145,7 +147,9 @@ class SharedRecord:
 
     def _inherit(self, sort: str, right: Right, parent_record: "SharedRecord", parent: Right) -> tuple[Any, ...]:
         """Copy the items of the leading elements of a list that the parent has too, and return those elements."""
-        parent_elements = parent_record.keyed(sort, parent)  # an iterator: each search resumes after the last match
+        parent_elements = parent_record.pair_with_keys(
+            sort, parent
+        )  # an iterator: each search resumes after the last match
         elements = get_item_list(right, sort)
         for element in elements:
             key = next((key for key, parent_element in parent_elements if parent_element == element), None)
@@ -155,14 +159,14 @@ class SharedRecord:
             self._keys[sort].append(key)
         return elements[: len(self._keys[sort])]
 
-    def note(self, before: Right, after: Right) -> list[RecordItem]:
+    def write_changes(self, before: Right, after: Right) -> list[RecordItem]:
         """Write and return a new version of each item that an entry on this ledger has changed or added."""
         new_items = [self._append("designation", designation) for designation in _find_new_designations(before, after)]
 
-        changes = [(key, value) for key, value in self._find_changes(before, after) if self.keeps(key, after)]
+        changes = [(key, value) for key, value in self._find_changes(before, after) if self.may_write(key, after)]
         for key, value in changes:
             if key == TITLE:
-                is_assignment = (before.title, before.scope) != (after.title, after.scope)
+                is_assignment = (before.title, before.nice_classes) != (after.title, after.nice_classes)
                 new_items.append(self._write_title(after, is_assignment=is_assignment))
             elif key[0] == "part":
                 new_items.append(self._write_part(key, before, after))
@@ -171,8 +175,10 @@ class SharedRecord:
                 new_items.append(self._write(key, content))
 
         # A title under a hash lock can return before this ledger learns that it had another keeper.
-        has_title_arrived = get_cross_ledger_state(after).moves > get_cross_ledger_state(before).moves
-        if after.title_place == "here" and (has_title_arrived or self.items[TITLE].keeper != self._here):
+        has_title_arrived = (
+            get_cross_ledger_state(after).title_move_count > get_cross_ledger_state(before).title_move_count
+        )
+        if after.title_place == "here" and (has_title_arrived or self.items[TITLE].writing_ledger != self._here):
             new_items.append(self._write_title(after, is_assignment=False))
 
         # Elements that were removed from a list, and those that were appended to one.
@@ -192,14 +198,16 @@ class SharedRecord:
             new_items.append(self._write(INTERNATIONAL, international))
 
         answered_offices = {
-            designation.office for designation in before.awaiting if not after.designation(designation.office)
+            designation.office
+            for designation in before.pending_designations
+            if not after.find_designation(designation.office)
         }
         for office, key in self._find_open_designations().items():
             if office not in answered_offices:
                 continue
-            if self.keeps(key, after):
+            if self.may_write(key, after):
                 new_items.append(self._write(key, None))
-            elif self.keeps(("part", 0, office), after):
+            elif self.may_write(("part", 0, office), after):
                 # A second designation leaves the part unchanged, but the part's item must still mark it as answered.
                 new_items.append(self._write_part(("part", 0, office), before, after))
         return new_items
@@ -219,7 +227,7 @@ class SharedRecord:
         """
         if before.basis != after.basis and after.basis is not None:
             yield FILING, replace(self.value(FILING), priority_of=after.priority_of, basis=after.basis)
-        if (before.title, before.scope, before.words) != (after.title, after.scope, after.words):
+        if (before.title, before.nice_classes, before.words) != (after.title, after.nice_classes, after.words):
             yield TITLE, None
 
         old_parts = {part.office: part for part in before.parts}
@@ -241,32 +249,36 @@ class SharedRecord:
 
     def _write_title(self, right: Right, *, is_assignment: bool) -> RecordItem:
         """Write the title's item, with the version of the assignment that each office has yet to record."""
-        assert right.abroad is not None, right.id
-        version = max(self._next_version(TITLE), right.abroad.moves * _VERSIONS_PER_MOVE)
-        earlier_versions = {} if is_assignment else dict(self.value(TITLE).owed)
+        assert right.cross_ledger is not None, right.id
+        version = max(self._next_version(TITLE), right.cross_ledger.title_move_count * _VERSIONS_PER_MOVE)
+        earlier_versions = {} if is_assignment else dict(self.value(TITLE).unrecorded_sales)
         pending_recordals = tuple((office, earlier_versions.get(office, version)) for office in right.unrecorded_at)
-        ownership = Ownership(flatten_title(right.title), right.scope, right.words, pending_recordals)
+        ownership = TitleItem(flatten_title(right.title), right.nice_classes, right.words, pending_recordals)
         return self._store(RecordItem(TITLE, version, self._here, encode(ownership)))
 
     def _write_part(self, key: Key, before: Right, after: Right) -> RecordItem:
         """Write an office's part, with the designation that it has answered and the assignment that it has recorded."""
         office = OfficeId(key[2])
-        content = replace(self.value(key) or PartItem(), packed=_pack_part_at(after.parts, office))
-        if not after.designation(office):
+        content = replace(self.value(key) or PartItem(), packed_part=_pack_part_at(after.parts, office))
+        if not after.find_designation(office):
             designation_key = self._find_open_designations().get(office)
             if designation_key:
-                content = replace(content, answered=designation_key[1])
+                content = replace(content, answered_position=designation_key[1])
         if office in before.unrecorded_at and office not in after.unrecorded_at:
-            pending_recordals = dict(self.value(TITLE).owed)
-            content = replace(content, recorded=pending_recordals.get(office, content.recorded))
+            pending_recordals = dict(self.value(TITLE).unrecorded_sales)
+            content = replace(
+                content, recorded_title_version=pending_recordals.get(office, content.recorded_title_version)
+            )
         return self._write(key, content)
 
     def _convert_licence(self, licence: Licence) -> LicenceItem:
         """Replace the licence's numbers, which differ from ledger to ledger, by keys."""
         keys = self._keys["licences"]
-        parent_key = keys[licence.parent - 1] if licence.parent else None
-        conflict_keys = tuple(keys[number - 1] for number in licence.conflicts)
-        return LicenceItem(replace(licence, number=0, parent=0, conflicts=()), parent_key, conflict_keys)
+        parent_key = keys[licence.parent_number - 1] if licence.parent_number else None
+        conflict_keys = tuple(keys[number - 1] for number in licence.conflicting_numbers)
+        return LicenceItem(
+            replace(licence, number=0, parent_number=0, conflicting_numbers=()), parent_key, conflict_keys
+        )
 
     def _append(self, sort: str, value: object) -> RecordItem:
         return self._write((sort, self._last_position + 1, self._here), value)
@@ -285,40 +297,42 @@ class SharedRecord:
 
     def _find_open_designations(self) -> dict[OfficeId, Key]:
         """Map each office with an unanswered designation to the key of its newest one."""
-        keys = sorted(key for key, item in self.items.items() if item.sort == "designation" and item.value)
+        keys = sorted(key for key, item in self.items.items() if item.item_type == "designation" and item.value)
         newest_keys = {self.value(key).designation.office: key for key in keys}
-        return {office: key for office, key in newest_keys.items() if key[1] > self._read_part(office).answered}
+        return {
+            office: key for office, key in newest_keys.items() if key[1] > self._read_part(office).answered_position
+        }
 
     def _read_part(self, office: OfficeId) -> PartItem:
         return self.value(("part", 0, office)) or PartItem()
 
     # ---- what other ledgers wrote ----------------------------------------------------------------
 
-    def is_later(self, item: RecordItem) -> bool:
+    def is_newer_version(self, item: RecordItem) -> bool:
         """Return whether this copy lacks the item, or has only an older version."""
-        return item.key not in self.items or item.rank > self.items[item.key].rank
+        return item.key not in self.items or item.precedence > self.items[item.key].precedence
 
-    def is_news(self, item: RecordItem, right: Right | None) -> bool:
+    def should_accept(self, item: RecordItem, right: Right | None) -> bool:
         """Return whether a received item is unknown, or a later version of one that this ledger does not keep."""
         stored_item = self.items.get(item.key)
         if stored_item is None:
             return True
         if item.key == TITLE:
-            return not self.keeps(TITLE, right) and self.is_later(item)
+            return not self.may_write(TITLE, right) and self.is_newer_version(item)
         if item.key == FILING:
             return self._has_copied_filing and item.version > stored_item.version
         # The office that renews an international registration may be on another ledger than the one that created it.
-        is_own = stored_item.keeper == self._here and item.key != INTERNATIONAL
-        return not is_own and self.is_later(item)
+        is_own = stored_item.writing_ledger == self._here and item.key != INTERNATIONAL
+        return not is_own and self.is_newer_version(item)
 
-    def copy(self, items: Iterable[RecordItem]) -> None:
+    def store_items(self, items: Iterable[RecordItem]) -> None:
         """Store these items as they are."""
         for item in items:
             self._store(item)
 
     def merge(self, name: RightId, items: Iterable[RecordItem], right: Right | None) -> Right:
         """Store these items, and rebuild the right from the whole record. `right` is its previous state, if any."""
-        self.copy(items)
+        self.store_items(items)
         self._keys.clear()
         for key in sorted(self.items):
             if self.items[key].value:
@@ -327,10 +341,10 @@ class SharedRecord:
         filing = self.value(FILING)
         ownership = self.value(TITLE)
         parts_by_office = {OfficeId(key[2]): self.value(key) for key in self._keys["part"]}
-        parts = [content.part for content in parts_by_office.values() if content.packed]
+        parts = [content.part for content in parts_by_office.values() if content.packed_part]
         open_designations = [self.value(key) for key in sorted(self._find_open_designations().values())]
-        abroad = (right and right.abroad) or CrossLedgerState(filing.entry, "elsewhere", is_whole=True)
-        unshared_offices = tuple(office for office in abroad.offices if office not in parts_by_office)
+        abroad = (right and right.cross_ledger) or CrossLedgerState(filing.entry, "elsewhere", is_record_shared=True)
+        unshared_offices = tuple(office for office in abroad.remote_offices if office not in parts_by_office)
         title = parse_title(ownership.tokens)
         assert title is not None, name
 
@@ -340,22 +354,24 @@ class SharedRecord:
             origin=filing.origin,
             filed_on=filing.filed_on,
             words=ownership.words,
-            scope=ownership.scope,
+            nice_classes=ownership.scope,
             ipc=filing.ipc,
             documents=filing.documents,
             priority_of=filing.priority_of,
             title=title,
-            parts=tuple(sorted(parts, key=lambda part: (part.office != filing.origin, part.stays[0].since))),
+            parts=tuple(sorted(parts, key=lambda part: (part.office != filing.origin, part.status_history[0].since))),
             history=right.history if right else (),
-            awaiting=tuple(content.designation for content in open_designations),
+            pending_designations=tuple(content.designation for content in open_designations),
             divided_from=filing.divided_from,
             unrecorded_at=tuple(
-                office for office, version in ownership.owed if version > self._read_part(office).recorded
+                office
+                for office, version in ownership.unrecorded_sales
+                if version > self._read_part(office).recorded_title_version
             ),
-            abroad=replace(abroad, offices=unshared_offices),
+            cross_ledger=replace(abroad, remote_offices=unshared_offices),
             basis=filing.basis,
             international=self.value(INTERNATIONAL),
-            tacit=tuple(content.tacit for content in open_designations if content.packed),
+            tacit=tuple(content.tacit_part for content in open_designations if content.packed_part),
         )
         lists = {sort: tuple(map(self.value, self._keys[sort])) for sort in LIST_TYPES}
         lists["licences"] = self._number_licences(lists["licences"])
@@ -369,14 +385,14 @@ class SharedRecord:
         keys = self._keys["licences"]
         numbers_by_key = {key: number for number, key in enumerate(keys, 1)}
         licences = [
-            replace(grant.licence, number=number, parent=numbers_by_key.get(grant.parent or FILING, 0))
+            replace(grant.licence, number=number, parent_number=numbers_by_key.get(grant.parent or FILING, 0))
             for number, grant in enumerate(grants, 1)
         ]
         # A licence that ended before it began conflicts with no other.
         effective_licences = {
             licence.number: licence
             for licence in clip_sublicences(licences)
-            if licence.until is None or licence.begins < licence.until
+            if licence.until is None or licence.begins_on < licence.until
         }
         exclusive_licences = [licence for licence in effective_licences.values() if licence.exclusive]
 
@@ -394,19 +410,19 @@ class SharedRecord:
                 conflicts |= foreign_conflicts - find_ancestor_licences(licence, effective_licences)
             return tuple(sorted(conflicts))
 
-        return tuple(replace(licence, conflicts=find_conflicts(licence)) for licence in licences)
+        return tuple(replace(licence, conflicting_numbers=find_conflicts(licence)) for licence in licences)
 
 
 def _replace_lists(right: Right, lists: dict[str, tuple[Any, ...]]) -> Right:
     """Return the right with these lists. Some are fields of `Right.items`, and the others of the right itself."""
-    items = Items(*(lists[sort] for sort in Items.__struct_fields__))
+    items = RightItems(*(lists[sort] for sort in RightItems.__struct_fields__))
     other_lists = {sort: elements for sort, elements in lists.items() if not hasattr(items, sort)}
     return replace(right, items=items, **other_lists)
 
 
 def _find_new_designations(before: Right, after: Right) -> Iterator[Asked]:
-    for designation in after.awaiting:
-        if not before.designation(designation.office):
+    for designation in after.pending_designations:
+        if not before.find_designation(designation.office):
             yield Asked(designation, _pack_part_at(after.tacit, designation.office))
 
 
@@ -414,8 +430,8 @@ def _pack_part_at(parts: Iterable[RegisterPart], office: OfficeId) -> bytes:
     return next((pack_part(part) for part in parts if part.office == office), b"")
 
 
-def _strip_basic_mark_status(international: International | None) -> International | None:
+def _strip_basic_mark_status(international: InternationalRegistration | None) -> InternationalRegistration | None:
     """Clear `fall` and `lost`, which are not replicated: each ledger derives them from its copy of the basic mark."""
     if international is None:
         return None
-    return replace(international, fall=None, lost=())
+    return replace(international, cessation=None, lost_classes=())

@@ -23,14 +23,14 @@ def split_off_offices(
     right: Right, offices: Collection[OfficeId], goods: tuple[int, ...], name: RightId, title: Title, case: RuleContext
 ) -> Entered:
     """Split off the live parts at these offices, or only these goods of them, under a new name and title."""
-    assigned_parts = [part for part in right.live_parts(case.today) if part.office in offices]
+    assigned_parts = [part for part in right.list_live_parts(case.today) if part.office in offices]
     remainder = right
     for part in assigned_parts:
         # Assigned classes were not cancelled. With this date, no designation loses them with its basic mark.
         remainder = remainder.with_part(strike_classes(part, goods, LAST_DAY))
 
     fully_assigned_offices = {
-        part.office for part in assigned_parts if not goods or set(right.classes_in(part)) <= set(goods)
+        part.office for part in assigned_parts if not goods or set(right.list_remaining_classes(part)) <= set(goods)
     }
     remaining_parts = tuple(part for part in remainder.parts if part.office not in fully_assigned_offices)
     remainder = _replace_parts(remainder, remaining_parts, fully_assigned_offices)
@@ -42,16 +42,16 @@ def split_off_offices(
     divided = replace(
         _replace_parts(right, (*wipo_parts, *assigned_parts), other_offices),
         id=name,
-        scope=goods or right.scope,
+        nice_classes=goods or right.nice_classes,
         title=title,
         unrecorded_at=tuple(sorted(set(offices) - {case.office})),
-        awaiting=(),
+        pending_designations=(),
         tacit=(),
         goods=(),
         history=(*right.history, case.at),
         divided_from=right.id,
     )
-    return Entered(_link_to_sibling(remainder, divided), divided=_link_to_sibling(divided, remainder))
+    return Entered(_link_to_sibling(remainder, divided), divided_right=_link_to_sibling(divided, remainder))
 
 
 def _replace_parts(right: Right, parts: tuple[RegisterPart, ...], dropped_offices: Collection[OfficeId]) -> Right:
@@ -68,27 +68,27 @@ def _link_to_sibling(right: Right, sibling: Right) -> Right:
     After a division by goods, neither may have it.
     """
     international = right.international
-    if international is None or international.basis_in:
+    if international is None or international.basic_right_id:
         return right
-    if any(part.office == international.basis for part in right.parts):
+    if any(part.office == international.basic_mark_office for part in right.parts):
         return right
 
     sibling_offices = [part.office for part in sibling.parts]
-    sibling_offices += (designation.office for designation in sibling.awaiting if designation.inherits)
-    return follow_basic_mark(sibling, right) if international.basis in sibling_offices else right
+    sibling_offices += (designation.office for designation in sibling.pending_designations if designation.inherits)
+    return follow_basic_mark(sibling, right) if international.basic_mark_office in sibling_offices else right
 
 
 def follow_basic_mark(basic_right: Right, right: Right) -> Right:
     """Copy into the right how the basic mark, which `basic_right` holds, will end if no further entry is made."""
     assert right.international is not None, right.id
-    if any(part.office == right.international.basis for part in basic_right.parts):
+    if any(part.office == right.international.basic_mark_office for part in basic_right.parts):
         # An imported basic mark does not know the registrations that rest on it.
-        basic_right = replace(basic_right, international=replace(right.international, fall=None, lost=()))
+        basic_right = replace(basic_right, international=replace(right.international, cessation=None, lost_classes=()))
 
     international = replace(
         right.international,
-        basis_in=basic_right.id,
-        fall=basic_right.fall(LAST_DAY),
-        lost=basic_right.lost_with_basis(),
+        basic_right_id=basic_right.id,
+        cessation=basic_right.find_cessation(LAST_DAY),
+        lost_classes=basic_right.list_classes_lost_with_basic_mark(),
     )
     return replace(right, international=international)

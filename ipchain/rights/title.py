@@ -15,10 +15,10 @@ from ipchain.errors import invariant
 from ipchain.ledger.interned import interned
 from ipchain.names import PartyId
 
-WHOLE = Fraction(1)
+FULL_SHARE = Fraction(1)
 
 
-class Token(Struct, frozen=True, array_like=True):
+class ShareToken(Struct, frozen=True, array_like=True):
     """A positive share of a right. The next version of a token's number exists only once this one is spent."""
 
     number: int
@@ -28,19 +28,21 @@ class Token(Struct, frozen=True, array_like=True):
 
 
 class Title(Struct, frozen=True, array_like=True):
-    """The live tokens of a right, in order of number; `issued` is the highest number given so far."""
+    """The unspent tokens of a right, in order of number. `last_token_number` is the highest number issued so far."""
 
-    tokens: tuple[Token, ...]
-    issued: int
+    tokens: tuple[ShareToken, ...]
+    last_token_number: int
 
     def __post_init__(self) -> None:
         if len(self.tokens) == 1:
             # By far the most common title: one owner of the whole.
             fraction = self.tokens[0].fraction
-            invariant(fraction is WHOLE or fraction == WHOLE, "title.shares-add-up-to-one", tokens=self.tokens)
+            invariant(
+                fraction is FULL_SHARE or fraction == FULL_SHARE, "title.shares-add-up-to-one", tokens=self.tokens
+            )
             return
         total = sum((token.fraction for token in self.tokens), Fraction())
-        invariant(total == WHOLE, "title.shares-add-up-to-one", total=total, tokens=self.tokens)
+        invariant(total == FULL_SHARE, "title.shares-add-up-to-one", total=total, tokens=self.tokens)
         for token in self.tokens:
             invariant(token.fraction > 0, "title.no-empty-share", token=token)
         numbers = {token.number for token in self.tokens}
@@ -50,7 +52,7 @@ class Title(Struct, frozen=True, array_like=True):
         """Return the party's total share, which is 0 if it is no owner."""
         return sum((token.fraction for token in self.tokens if token.owner == party), Fraction())
 
-    def owners(self) -> tuple[tuple[str, int, int], ...]:
+    def list_owners(self) -> tuple[tuple[str, int, int], ...]:
         """List (party, numerator, denominator) for each owner, in the order of their first tokens."""
         if len(self.tokens) == 1:
             return interned(((self.tokens[0].owner, 1, 1),))
@@ -61,9 +63,9 @@ class Title(Struct, frozen=True, array_like=True):
 
 
 @lru_cache(maxsize=1024)
-def sole_title(owner: PartyId) -> Title:
+def build_sole_title(owner: PartyId) -> Title:
     """Return the title of a sole owner. It is cached, so that all filings of a party share one object."""
-    return Title((Token(1, 1, owner, WHOLE),), issued=1)
+    return Title((ShareToken(1, 1, owner, FULL_SHARE),), last_token_number=1)
 
 
 def transfer_share(title: Title, assignor: PartyId, assignee: PartyId, share: Fraction) -> Title | None:
@@ -75,8 +77,8 @@ def transfer_share(title: Title, assignor: PartyId, assignee: PartyId, share: Fr
         return None
 
     outstanding = share
-    tokens: list[Token] = []
-    issued = title.issued
+    tokens: list[ShareToken] = []
+    issued = title.last_token_number
     for token in title.tokens:
         if token.owner != assignor or not outstanding:
             tokens.append(token)
@@ -86,7 +88,7 @@ def transfer_share(title: Title, assignor: PartyId, assignee: PartyId, share: Fr
         else:
             issued += 1
             tokens.append(replace(token, version=token.version + 1, fraction=token.fraction - outstanding))
-            tokens.append(Token(issued, 1, assignee, outstanding))
+            tokens.append(ShareToken(issued, 1, assignee, outstanding))
             outstanding = Fraction()
 
     tokens.sort(key=lambda token: token.number)

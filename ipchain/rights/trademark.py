@@ -47,7 +47,12 @@ _REGISTERED_AT_ONCE = (
 _OPPOSITION_BEFORE_REGISTRATION = (
     TransitionRow(State.FILED, Event.PUBLISH, State.PUBLISHED, Role.OFFICE, "Q", "ST.66 05; EUTMR Art. 44"),
     TransitionRow(
-        State.PUBLISHED, Event.WINDOW_PASSED, State.REGISTERED, Role.CALENDAR, "F", "ST.66 07; EUTMR Art. 51(1)"
+        State.PUBLISHED,
+        Event.OPPOSITION_PERIOD_PASSED,
+        State.REGISTERED,
+        Role.CALENDAR,
+        "F",
+        "ST.66 07; EUTMR Art. 51(1)",
     ),
     TransitionRow(State.PUBLISHED, Event.OPPOSE, State.OPPOSED, Role.OPPONENT, "E", "ST.66 06; EUTMR Art. 46"),
     TransitionRow(
@@ -98,21 +103,21 @@ _PROTECTED = (
     ),
 )
 
-TRADE_MARK: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(
+TRADE_MARK_CYCLES: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(
     {
         OppositionMode.PRE: LifeCycle(
             "trade mark, opposition before registration",
-            opening=(Event.FILE, Event.PUBLISH),
+            opening_events=(Event.FILE, Event.PUBLISH),
             rows=(*_FILED, *_OPPOSITION_BEFORE_REGISTRATION, *_PROTECTED),
         ),
         OppositionMode.POST: LifeCycle(
             "trade mark, opposition after registration",
-            opening=(Event.FILE, Event.GRANT),
+            opening_events=(Event.FILE, Event.GRANT),
             rows=(*_FILED, *_REGISTERED_AT_ONCE, *_OPPOSITION_AFTER_REGISTRATION, *_PROTECTED),
         ),
         OppositionMode.NONE: LifeCycle(
             "trade mark, no opposition",
-            opening=(Event.FILE, Event.GRANT),
+            opening_events=(Event.FILE, Event.GRANT),
             rows=(*_FILED, *_REGISTERED_AT_ONCE, *_PROTECTED),
         ),
     }

@@ -15,19 +15,19 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.lifecycle import State
 from ipchain.rights.priority import are_words_different
-from ipchain.rights.right import Basis, Right
+from ipchain.rights.right import EarlierRightClaim, Right
 from ipchain.rights.ruling import Refused, RuleContext
 
 
 def judge_transformation(
     act: Register, kind: Kind, earlier_right: Right, time_limit: Term, case: RuleContext
-) -> tuple[Basis, Grounds] | Refused:
+) -> tuple[EarlierRightClaim, Grounds] | Refused:
     """Return the basis of a filing that transforms `earlier_right`, and the period in which it had to be filed.
 
     `time_limit` runs from the earliest cancellation of a class that the filing claims.
     """
-    part = earlier_right.part(case.office, case.today)
-    designation = earlier_right.designation(case.office)
+    part = earlier_right.find_part(case.office, case.today)
+    designation = earlier_right.find_designation(case.office)
     has_live_part = part is not None and part.is_live
     if designation is not None and designation.route == "madrid" and not has_live_part:
         designated_on = designation.asked_on
@@ -37,9 +37,9 @@ def judge_transformation(
         designated_on = part.filed_on
         priority_date = part.ranks_from
         # A part that has ended for a reason of its own is not affected by later cancellations.
-        is_affected = part.is_live or part.stays[-1] == earlier_right.fall(case.today)
-        lived_until = case.today if is_affected else day_before(part.stays[-1].since)
-        cancellations = _find_cancellations(earlier_right, dict(part.struck), lived_until)
+        is_affected = part.is_live or part.status_history[-1] == earlier_right.find_cessation(case.today)
+        lived_until = case.today if is_affected else day_before(part.status_history[-1].since)
+        cancellations = _find_cancellations(earlier_right, dict(part.struck_classes), lived_until)
     else:
         return Refused("nothing-to-transform")
 
@@ -56,14 +56,15 @@ def judge_transformation(
         return Refused("goods-outside-right")
 
     first_cancelled_on = min(cancellations[nice_class] for nice_class in classes or cancellations)
-    period = case.law.period(clauses.TRANSFORMATION, kind, first_cancelled_on, time_limit)
+    period = case.law.build_period(clauses.TRANSFORMATION, kind, first_cancelled_on, time_limit)
     if period.is_over(case.today):
         return Refused("route-closed", period)
 
     ranks_from = max(
-        earlier_right.inherited_rank(priority_date, nice_class) or designated_on for nice_class in classes or (None,)
+        earlier_right.find_inherited_rank_date(priority_date, nice_class) or designated_on
+        for nice_class in classes or (None,)
     )
-    return Basis("transformation", earlier_right.id, ranks_from, classes), period
+    return EarlierRightClaim("transformation", earlier_right.id, ranks_from, classes), period
 
 
 def _find_cancellations(right: Right, excluded_classes: Container[int], on: date) -> dict[int, date]:
@@ -72,14 +73,14 @@ def _find_cancellations(right: Right, excluded_classes: Container[int], on: date
     The class 0 stands for a mark without classes.
     """
     international = right.international
-    cessation = right.fall(on)
-    basic_part = right.part(international.basis, on) if international else None
+    cessation = right.find_cessation(on)
+    basic_part = right.find_part(international.basic_mark_office, on) if international else None
     if international is None or basic_part is None:
         return {}
 
     cancellations: dict[int, date] = {}
     if cessation and cessation.state is State.CANCELLED:
-        cancellations = dict.fromkeys(right.scope or (0,), cessation.since)
+        cancellations = dict.fromkeys(right.nice_classes or (0,), cessation.since)
 
     decision_dates = {
         nice_class: challenge.decided_on
@@ -87,7 +88,7 @@ def _find_cancellations(right: Right, excluded_classes: Container[int], on: date
         if challenge.office == basic_part.office
         for nice_class in challenge.lost
     }
-    for nice_class, proceedings_began_on in basic_part.struck:
+    for nice_class, proceedings_began_on in basic_part.struck_classes:
         if basic_part.office == INTERNATIONAL_BUREAU:
             if nice_class in decision_dates:
                 cancellations[nice_class] = decision_dates[nice_class] or proceedings_began_on

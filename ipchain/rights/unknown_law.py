@@ -28,7 +28,7 @@ from ipchain.rights.legal_profile import (
 )
 from ipchain.rights.lifecycle import Event, LifeCycle, Role, State
 from ipchain.rights.patent import PATENT
-from ipchain.rights.trademark import TRADE_MARK
+from ipchain.rights.trademark import TRADE_MARK_CYCLES
 
 _Value = TypeVar("_Value")
 
@@ -54,23 +54,23 @@ def _build_cycle_without_calendar(name: str, tables: Mapping[OppositionMode, Lif
     """
     pre_registration = tables[OppositionMode.PRE]
     all_rows = (*pre_registration.rows, *tables[OppositionMode.POST].rows)
-    rows = [row for row in dict.fromkeys(all_rows) if row.by is not Role.CALENDAR and row.state is not State.FILED]
+    rows = [row for row in dict.fromkeys(all_rows) if row.actor is not Role.CALENDAR and row.state is not State.FILED]
 
     filed_rows = []
     for row in rows:
-        if row.state is pre_registration.opened:
-            next_state = State.FILED if row.to is row.state else row.to
-            filed_rows.append(replace(row, state=State.FILED, to=next_state))
+        if row.state is pre_registration.initial_state:
+            next_state = State.FILED if row.next_state is row.state else row.next_state
+            filed_rows.append(replace(row, state=State.FILED, next_state=next_state))
 
-    states = frozenset(state for row in all_rows for state in (row.state, row.to)) - {State.NONE}
-    return LifeCycle(f"{name}, law unknown", (Event.FILE,), (*rows, *filed_rows), imported=states)
+    states = frozenset(state for row in all_rows for state in (row.state, row.next_state)) - {State.NONE}
+    return LifeCycle(f"{name}, law unknown", (Event.FILE,), (*rows, *filed_rows), importable_states=states)
 
 
 @cache
 def build_unknown_law_cycle(kind: Kind) -> LifeCycle:
     """Build the life-cycle table for filed and imported rights of this kind at an office without a file."""
     if kind in {Kind.TRADE_MARK, Kind.GEOGRAPHICAL_INDICATION, Kind.PLANT_VARIETY}:
-        tables = TRADE_MARK
+        tables = TRADE_MARK_CYCLES
     elif kind is Kind.DESIGN:
         tables = DESIGN
     else:

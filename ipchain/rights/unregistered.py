@@ -25,7 +25,7 @@ from ipchain.rights.lifecycle import (
 
 _CYCLE: Final = LifeCycle(
     "work or secret",
-    opening=(Event.FILE, Event.GRANT),
+    opening_events=(Event.FILE, Event.GRANT),
     rows=(
         TransitionRow(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "a voluntary entry"),
         TransitionRow(State.NONE, Event.DECLINE, State.REFUSED, Role.OFFICE, "B", "an office that keeps no such right"),
@@ -43,4 +43,4 @@ _CYCLE: Final = LifeCycle(
     ),
 )
 
-UNREGISTERED: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(dict.fromkeys(OppositionMode, _CYCLE))
+UNREGISTERED_CYCLES: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(dict.fromkeys(OppositionMode, _CYCLE))

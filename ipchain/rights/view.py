@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights.items import Challenge, Deposited, Interest, MissingFact, RecordedUse
-from ipchain.rights.legal_effect import Ground
+from ipchain.rights.legal_effect import CitedFact
 from ipchain.rights.legal_profile import Effect, Kind
 from ipchain.structs import reads_old_pickles
 
@@ -68,7 +68,7 @@ class RankedDeal:
     is_claim: bool
     result: str
     rival: str
-    grounds: tuple[Ground, ...]
+    grounds: tuple[CitedFact, ...]
 
 
 @reads_old_pickles

@@ -22,12 +22,12 @@ from ipchain.scenario.checking.advice import advise_on_scenario
 from ipchain.scenario.checking.currencies import check_currencies
 from ipchain.scenario.checking.edition import find_newer_keys
 from ipchain.scenario.checking.limits import check_size_limits
-from ipchain.scenario.checking.placement import ALL_LEDGERS, SECTIONS, Placement, check_one_ledger
+from ipchain.scenario.checking.placement import ALL_LEDGERS, SECTIONS, LedgerAssignment, check_one_ledger
 from ipchain.scenario.checking.references import check_references
 from ipchain.scenario.checking.registry_rules import check_registry
 from ipchain.scenario.checking.signature_sizes import check_signature_size
 from ipchain.scenario.checking.step_dates import with_dated_jumps
-from ipchain.scenario.checking.texts_abroad import check_texts_abroad, with_readers_everywhere
+from ipchain.scenario.checking.texts_abroad import check_cross_ledger_readers, widen_reader_expectations
 from ipchain.scenario.checking.times import check_times, determine_duration
 from ipchain.scenario.completing.captions import format_fault_caption, format_step_caption
 from ipchain.scenario.completing.display_names import DisplayNames
@@ -46,13 +46,13 @@ from ipchain.scenario.data.law_editions import (
 )
 from ipchain.scenario.data.offices import check_courts, parse_offices, parse_parties
 from ipchain.scenario.files import (
-    NotReadable,
     ScenarioSource,
+    UnreadableFile,
 )
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.plugins.section import list_plugins
-from ipchain.scenario.reading.binding import Context, read_fields, read_value
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.binding import ReadContext, read_fields, read_value
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.answers import mark_answering_expectation
 from ipchain.scenario.sections.consensus import (
     check_consensus_key_changes,
@@ -85,7 +85,7 @@ from ipchain.scenario.sections.steps import (
     parse_load,
     parse_steps,
 )
-from ipchain.scenario.sections.top_level import HEADER, TOP
+from ipchain.scenario.sections.top_level import HEADER, TOP_LEVEL_KEYS
 from ipchain.scenario.sections.voters import parse_voting
 from ipchain.scenario.sections.witness import parse_witness
 from ipchain.scenario.switches import apply_switches, remove_switched_off_steps
@@ -97,7 +97,7 @@ def build_scenario(top: ParsedMapping, source: ScenarioSource, report: ProblemRe
     `top` holds the file's top-level keys.
     """
     # Questions must not affect the run, but a right of the holdings is traced as soon as the file names it.
-    top = replace(top, fields={key: value for key, value in top.fields.items() if key != ASK.key})
+    top = replace(top, fields={key: value for key, value in top.fields.items() if key != ASK.name})
     check_holder_steps(top, report)
     if "ledgers" in top.key_positions:
         scenario = _build_multi_ledger(top, source, report)
@@ -132,12 +132,12 @@ def build_scenario(top: ParsedMapping, source: ScenarioSource, report: ProblemRe
     return with_dated_jumps(top, switched_scenario, ProblemReport())
 
 
-def read_referenced_file(file_name: Leaf, source: ScenarioSource, report: ProblemReport) -> bytes | None:
+def read_referenced_file(file_name: ParsedScalar, source: ScenarioSource, report: ProblemReport) -> bytes | None:
     """Read a file that the scenario refers to. Report E103 and return None if it cannot be read."""
     try:
-        return source.neighbour(file_name.text)
-    except NotReadable as error:
-        report.add("E103", file_name.spot, str(error), "name a file in this folder or below")
+        return source.read_referenced_file(file_name.text)
+    except UnreadableFile as error:
+        report.add("E103", file_name.position, str(error), "name a file in this folder or below")
         return None
 
 
@@ -170,17 +170,17 @@ def _build_multi_ledger(top: ParsedMapping, source: ScenarioSource, report: Prob
     check_not_alone(top, report)
 
     offices_by_ledger = parse_ledger_offices(top, offices, report)
-    links = parse_links(top, offices_by_ledger, Context(report, offices))
+    links = parse_links(top, offices_by_ledger, ReadContext(report, offices))
     check_following(top, offices_by_ledger, report)
     if has_errors(report.problems):
         return scenario
-    placement = Placement(top, offices_by_ledger, links, report)
+    placement = LedgerAssignment(top, offices_by_ledger, links, report)
     if has_errors(report.problems):
         return scenario
 
     parts_by_ledger: dict[str, Scenario] = {}
     for name in (*offices_by_ledger, ALL_LEDGERS):
-        ledger_top = placement.file_of(name)
+        ledger_top = placement.extract_ledger_file(name)
         ledger_report = ProblemReport()
         holdings = tuple(holding for holding in scenario.holdings if holding.ledger == name)
         part = _build_single_ledger(ledger_top, source, duration_us, ledger_report)
@@ -205,7 +205,7 @@ def _build_multi_ledger(top: ParsedMapping, source: ScenarioSource, report: Prob
 
     parts = list(parts_by_ledger.values())
     steps = placement.sort_in_file_order("steps", (step for part in parts for step in part.steps))
-    check_texts_abroad(placement.entries["steps"], steps, offices_by_ledger, links, report)
+    check_cross_ledger_readers(placement.entries["steps"], steps, offices_by_ledger, links, report)
     expectations = placement.sort_in_file_order(
         "expect", (expectation for part in parts for expectation in part.expect)
     )
@@ -217,7 +217,7 @@ def _build_multi_ledger(top: ParsedMapping, source: ScenarioSource, report: Prob
         load=placement.sort_in_file_order("load", (load for part in parts for load in part.load)),
         faults=placement.sort_in_file_order("faults", (fault for part in parts for fault in part.faults)),
         chaos=placement.sort_in_file_order("faults", (chaos for part in parts for chaos in part.chaos)),
-        expect=with_readers_everywhere(expectations, steps),
+        expect=widen_reader_expectations(expectations, steps),
         ledgers=tuple(ledgers.values()),
         links=links,
         fits_older_law=all(part.fits_older_law for part in parts),
@@ -237,7 +237,7 @@ def _count_written_offices(top: ParsedMapping) -> int:
     """Count the offices that the file names, including invalid ones."""
     offices = top.fields.get("offices")
     if isinstance(offices, ParsedList):
-        return len(offices.items) + offices.unread
+        return len(offices.items) + offices.invalid_count
     if isinstance(offices, ParsedMapping):
         return len(offices.key_positions)
     return 0
@@ -253,7 +253,7 @@ def _build_single_ledger(
     offices = tuple(profile.code for profile in profiles) if are_offices_valid else ()
     check_courts(top, profiles if offices else (), report)
     parties = parse_parties(top)
-    all_offices_context = Context(report, offices)
+    all_offices_context = ReadContext(report, offices)
     if server := find_lone_server(top, offices, report):
         offices = (server,)
 
@@ -273,17 +273,17 @@ def _build_single_ledger(
             governance, offices, consensus.members if stated_voters else offices
         )
 
-    context = Context(report, offices, governance.constitution)
+    context = ReadContext(report, offices, governance.constitution)
     steps = parse_steps(top, context)
     expectation_context = replace(context, steps={step.id: step for step in steps})
-    measure = top.block("measure") or ParsedMapping(top.spot)
+    measure = top.get_mapping("measure") or ParsedMapping(top.position)
     read_file = partial(read_referenced_file, source=source, report=report)
     scenario = Scenario(
         name=source.name,
         path=source.path,
         source=source.raw,
         plugins=list_plugins(top),
-        code=source.code,
+        code=source.code_access,
         stored_registers=source.stored_registers,
         **read_fields(HEADER, top, context),
         duration_us=duration_us,
@@ -317,7 +317,7 @@ def _build_single_ledger(
 
 
 def _parse_budget(top: ParsedMapping) -> Budget:
-    section = top.block("budget") or ParsedMapping(top.spot)
+    section = top.get_mapping("budget") or ParsedMapping(top.position)
     wall_time_us = section.get("wall_time", int)
     if wall_time_us is None:
         wall_time_us = Budget().wall_time_us
@@ -330,28 +330,28 @@ def _apply_law(scenario: Scenario, top: ParsedMapping, report: ProblemReport) ->
     Also check each law that a motion proposes, and report keys that are newer than all of these laws.
     """
     codes = [office.code for office in scenario.offices]
-    named_law = top.leaf("law")
-    named_profiles = {} if named_law is None else _load_legal_profiles(scenario.law, codes, named_law.spot, report)
+    named_law = top.get_scalar("law")
+    named_profiles = {} if named_law is None else _load_legal_profiles(scenario.law, codes, named_law.position, report)
     proposed_laws = _check_proposed_laws(top, codes, report)
     newest_law = max([scenario.law, *proposed_laws])
-    dated_by = read_value(DATED_BY, top, Context(report)) or DatedBy()
+    dated_by = read_value(DATED_BY, top, ReadContext(report)) or DatedBy()
 
     required_editions = []
-    for key, position, edition in find_newer_keys(TOP, top):
-        if key == DATED_BY.key and dated_by.model == "order":
+    for key, position, edition in find_newer_keys(TOP_LEVEL_KEYS, top):
+        if key == DATED_BY.name and dated_by.model == "order":
             continue  # the older editions date by order anyway
         required_editions.append(edition)
         if edition > newest_law:
             message = f"the law {get_edition(scenario.law)} has no '{key}'"
             report.add("E209", position, message, f"write 'law: {NEWEST_EDITION}', or take it away")
 
-    offices_section = top.block("offices")
+    offices_section = top.get_mapping("offices")
     law = format_installed_law(codes) if named_law is None else scenario.law
     fallback_law = law if named_law is None else NEWEST_EDITION
     offices = []
     for office in scenario.offices:
-        details = offices_section.block(office.code) if offices_section else None
-        closing_days = frozenset(details.values("closed", date) if details else ())
+        details = offices_section.get_mapping(office.code) if offices_section else None
+        closing_days = frozenset(details.get_values("closed", date) if details else ())
         profile = named_profiles.get(office.code) or with_non_members(office.legal, fallback_law)
         offices.append(replace(office, legal=replace(profile, closed=closing_days, dated_by=dated_by)))
 
@@ -363,7 +363,7 @@ def _apply_law(scenario: Scenario, top: ParsedMapping, report: ProblemReport) ->
         fits_older_law=EDITION_2026 in older_editions,
         older_editions=older_editions,
     )
-    steps = add_joint_assignments(scenario.steps) if clauses.RANK.is_in(law) else scenario.steps
+    steps = add_joint_assignments(scenario.steps) if clauses.RANK.is_in_version(law) else scenario.steps
     return replace(scenario, steps=complete_steps(steps, scenario))
 
 
@@ -382,12 +382,12 @@ def _check_proposed_laws(top: ParsedMapping, codes: Sequence[OfficeId], report: 
     """Report each invalid law that a motion proposes. Return all proposed laws, valid or not."""
     laws = []
     for step in top.blocks("steps"):
-        motion = step.block("propose")
-        version = motion.leaf("version") if motion else None
+        motion = step.get_mapping("propose")
+        version = motion.get_scalar("version") if motion else None
         if version is None:
             continue
         if law := parse_law_version(str(version.value)):
-            _load_legal_profiles(law, codes, version.spot, report)
+            _load_legal_profiles(law, codes, version.position, report)
             laws.append(law)
     return laws
 
@@ -409,7 +409,7 @@ def complete_steps(steps: Sequence[Step], scenario: Scenario) -> tuple[Step, ...
 
     non_member_codes = frozenset().union(*map(find_treaty_non_members, profiles))
     outsider_homes = {party.id: party.home for party in scenario.parties if party.home in non_member_codes}
-    steps = add_tracked_duties(steps, is_older_law=not clauses.DUTIES.is_in(scenario.law))
+    steps = add_tracked_duties(steps, is_older_law=not clauses.DUTIES.is_in_version(scenario.law))
     return add_stated_facts(steps, scenario.law, outsider_homes)
 
 

@@ -30,18 +30,18 @@ from ipchain.scenario.dependencies import (
     find_subject_among,
 )
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.binding import ALIASES, Choice, Group
+from ipchain.scenario.reading.binding import ALIASES, KeyGroup, TaggedGroup
 from ipchain.scenario.reading.overrides import apply_overrides
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.sections.faults import FAULT, Fault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import STEP, Extend, Register, Step, add_joint_assignments
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node
 from ipchain.suggestions import did_you_mean, format_short_list
 
 Edit = Callable[[Node, ProblemReport], Node]
-Reread = Callable[[Scenario, Edit | None], Scenario]
+ScenarioReloader = Callable[[Scenario, Edit | None], Scenario]
 """The type of `loader.reread`. It is passed in, because the loader imports this module to check a file's changes."""
 Event = TypeVar("Event", Step, Fault)
 
@@ -60,7 +60,7 @@ _EXCLUDED_KEYS: Final = {"at": ("after", "reaches"), "after": ("at",), "for": ("
 """For a key of an event, the keys that must be removed when it is set."""
 
 
-class Unplayable(UsageError):
+class InvalidChange(UsageError):
     """A change that cannot be run. `problem` has the error code, the message and the remedy."""
 
     def __init__(self, code: str, message: str, remedy: str = "") -> None:
@@ -68,40 +68,44 @@ class Unplayable(UsageError):
         self.problem = InvalidValue(code, message, remedy)
 
 
-class Change(Struct, frozen=True):
-    """A parsed and validated change.
+class CounterfactualChange(Struct, frozen=True):
+    """A parsed and validated change to a scenario, from a question's `but_for`.
 
-    `names` are the steps and faults that its `text` names. `value` is empty if `key` is removed. `gone` has the ids of
-    all events that no longer happen, and `altered` the new values of the scenario's fields.
+    `named_ids` are the steps and faults that its `text` names. `value` is empty if `key` is removed. `removed_ids` has
+    the ids of all events that no longer happen, and `changed_fields` the new values of the scenario's fields.
     """
 
     text: str
     kind: Literal["without", "key", "setting", "central"]
-    names: tuple[str, ...] = ()
+    named_ids: tuple[str, ...] = ()
     key: str = ""
     value: str = ""
-    gone: frozenset[str] = frozenset()
-    altered: Mapping[str, Any] = {}
+    removed_ids: frozenset[str] = frozenset()
+    changed_fields: Mapping[str, Any] = {}
 
     @property
     def is_empty(self) -> bool:
         """Whether the change makes no difference, as after the same `--set`."""
-        return not self.gone and not self.altered
+        return not self.removed_ids and not self.changed_fields
 
     @property
     def moves_steps(self) -> bool:
         """Whether the change is meant to give a step another time or date."""
-        return "calendar" in self.altered or ("steps" in self.altered and self.key in {"at", "after", "reaches"})
+        return "calendar" in self.changed_fields or (
+            "steps" in self.changed_fields and self.key in {"at", "after", "reaches"}
+        )
 
 
-def apply_change(scenario: Scenario, change: Change, moments: Mapping[str, Micros] = _NO_START_TIMES) -> Scenario:
+def apply_change(
+    scenario: Scenario, change: CounterfactualChange, moments: Mapping[str, Micros] = _NO_START_TIMES
+) -> Scenario:
     """Return the scenario with the change applied, and without its questions and expectations.
 
     `moments` says when each event began in the unchanged run. An event that waited for a removed step keeps that start
     time. If it has none, or the same one as the removed step, it takes that step's place.
     """
-    variant = replace(scenario, **change.altered, ask=(), expect=())
-    removed_steps = {step.id: step for step in variant.steps if step.id in change.gone}
+    variant = replace(scenario, **change.changed_fields, ask=(), expect=())
+    removed_steps = {step.id: step for step in variant.steps if step.id in change.removed_ids}
 
     def reschedule(event: Event, time_field: str) -> Event:
         first_removed = removed_steps[event.after or ""]
@@ -116,7 +120,7 @@ def apply_change(scenario: Scenario, change: Change, moments: Mapping[str, Micro
         )
 
     def keep_remaining(events: tuple[Event, ...], time_field: str) -> tuple[Event, ...]:
-        remaining = (event for event in events if event.id not in change.gone)
+        remaining = (event for event in events if event.id not in change.removed_ids)
         return tuple(reschedule(event, time_field) if event.after in removed_steps else event for event in remaining)
 
     steps = keep_remaining(variant.steps, "at_us")
@@ -129,8 +133,8 @@ def apply_change(scenario: Scenario, change: Change, moments: Mapping[str, Micro
         variant,
         steps=steps,
         faults=keep_remaining(variant.faults, "from_us"),
-        chaos=tuple(chaos for chaos in variant.chaos if chaos.id not in change.gone),
-        load=tuple(load for load in variant.load if load.id not in change.gone),
+        chaos=tuple(chaos for chaos in variant.chaos if chaos.id not in change.removed_ids),
+        load=tuple(load for load in variant.load if load.id not in change.removed_ids),
     )
 
 
@@ -156,8 +160,8 @@ def is_awaited(step: Step, scenario: Scenario) -> bool:
 # ---- parsing ------------------------------------------------------------------------------------
 
 
-def parse_change(text: str, scenario: Scenario, question: Question, reread: Reread) -> Change:
-    """Parse one text under this question's `but_for`. Raise `Unplayable` if the change cannot be run.
+def parse_change(text: str, scenario: Scenario, question: Question, reread: ScenarioReloader) -> CounterfactualChange:
+    """Parse one text under this question's `but_for`. Raise `InvalidChange` if the change cannot be run.
 
     The scenario must still have its `overrides` and `beside`, so that it can be read again.
     """
@@ -165,7 +169,7 @@ def parse_change(text: str, scenario: Scenario, question: Question, reread: Rere
     keys = path.split(".")
     if not all(keys) or (equals_sign and not value):
         remedy = "name a fault or a step, or write a setting such as 'dated_by=receipt'"
-        raise Unplayable("E209", f"'{truncate(text)}' is no change", remedy)
+        raise InvalidChange("E209", f"'{truncate(text)}' is no change", remedy)
     if not equals_sign and len(keys) == 1:
         return _parse_removal(text, scenario, question, reread)
     if path == "central":
@@ -180,16 +184,16 @@ def parse_change(text: str, scenario: Scenario, question: Question, reread: Rere
     setting = ALIASES.get(keys[0], keys[0])
     if not equals_sign:
         raise _build_unknown_name_error(setting, "step or fault", [*events, "central"])
-    if TOP.field(setting) is None:
-        settings = [field.key for field in TOP.fields]
+    if TOP_LEVEL_KEYS.find_key(setting) is None:
+        settings = [field.name for field in TOP_LEVEL_KEYS.fields]
         raise _build_unknown_name_error(setting, "step, fault or setting", [*events, *settings, "central"])
     if setting in _KEYS_WITHOUT_EFFECT:
-        raise Unplayable("E209", f"'{setting}' changes nothing that happens", "take this change away")
+        raise InvalidChange("E209", f"'{setting}' changes nothing that happens", "take this change away")
     if setting == "steps":
-        raise Unplayable("E209", "a change names one step by its id", "write it like 'sale.at_office=EM'")
+        raise InvalidChange("E209", "a change names one step by its id", "write it like 'sale.at_office=EM'")
 
     altered = _read_edited_fields(text, scenario, lambda tree, report: apply_overrides(tree, (text,), report), reread)
-    return Change(text, "setting", key=path, value=value, altered=altered)
+    return CounterfactualChange(text, "setting", key=path, value=value, changed_fields=altered)
 
 
 def _index_events(scenario: Scenario) -> dict[str, Step | Fault]:
@@ -197,14 +201,14 @@ def _index_events(scenario: Scenario) -> dict[str, Step | Fault]:
     return {event.id: event for event in events}
 
 
-def _build_unknown_name_error(name: str, noun: str, known_names: Collection[str], location: str = "") -> Unplayable:
+def _build_unknown_name_error(name: str, noun: str, known_names: Collection[str], location: str = "") -> InvalidChange:
     remedy = did_you_mean(name, known_names)
     if not remedy:
         remedy = f"write one of {format_short_list(known_names)}" if known_names else "take this change away"
-    return Unplayable("E404", f"there is no {noun} '{truncate(name)}'{location}", remedy)
+    return InvalidChange("E404", f"there is no {noun} '{truncate(name)}'{location}", remedy)
 
 
-def _parse_removal(text: str, scenario: Scenario, question: Question, reread: Reread) -> Change:
+def _parse_removal(text: str, scenario: Scenario, question: Question, reread: ScenarioReloader) -> CounterfactualChange:
     """Parse a change such as `cut+crash`, which removes steps or faults."""
     names = tuple(dict.fromkeys(name.strip() for name in text.split("+")))
     ids_by_name = {name: {name} for name in _index_events(scenario)}
@@ -221,7 +225,7 @@ def _parse_removal(text: str, scenario: Scenario, question: Question, reread: Re
             raise _build_unknown_name_error(name, "step or fault", ids_by_name)
         if name in steps and steps[name].verb == "jump":
             remedy = "name the step or fault that came too late"
-            raise Unplayable("E209", f"'{name}' is a jump: without it, every later step has another day", remedy)
+            raise InvalidChange("E209", f"'{name}' is a jump: without it, every later step has another day", remedy)
 
     removed_ids = {event_id for name in names for event_id in ids_by_name[name]}
     for step in scenario.steps:
@@ -230,33 +234,35 @@ def _parse_removal(text: str, scenario: Scenario, question: Question, reread: Re
         for prerequisite in find_prerequisites(step, scenario):
             if prerequisite in removed_ids:
                 remedy = f"name another step, or leave both out: '{truncate(text)}+{step.id}'"
-                raise Unplayable("E209", f"the step '{step.id}' cannot be played without '{prerequisite}'", remedy)
+                raise InvalidChange("E209", f"the step '{step.id}' cannot be played without '{prerequisite}'", remedy)
 
     removed_ids |= find_impossible_forgeries(scenario, removed_ids)
     if subject := find_subject_among(removed_ids, question, scenario):
         message = f"the question is about '{subject}', which does not happen without '{truncate(text)}'"
-        raise Unplayable("E209", message, "name a step or fault that came before it")
-    return Change(text, "without", names, gone=frozenset(removed_ids))
+        raise InvalidChange("E209", message, "name a step or fault that came before it")
+    return CounterfactualChange(text, "without", names, removed_ids=frozenset(removed_ids))
 
 
-def _parse_central_database(text: str, office: str, scenario: Scenario, reread: Reread) -> Change:
+def _parse_central_database(
+    text: str, office: str, scenario: Scenario, reread: ScenarioReloader
+) -> CounterfactualChange:
     """Parse `central=OFFICE`, which replaces the consensus protocol by a hub at that office."""
     if scenario.whole.ledgers:
         message = "a central database can replace one ledger, and this scenario has several"
-        raise Unplayable("E209", message, "take this change away")
+        raise InvalidChange("E209", message, "take this change away")
     codes = [profile.code for profile in scenario.offices]
     if office not in codes:
         remedy = did_you_mean(office, codes) or f"offices here: {format_short_list(codes)}"
-        raise Unplayable("E401", f"{truncate(office)} takes no part in this scenario", remedy)
+        raise InvalidChange("E401", f"{truncate(office)} takes no part in this scenario", remedy)
 
     overrides = ("consensus.model=hub", f"consensus.first_leader={office}")
     altered = _read_edited_fields(text, scenario, lambda tree, report: apply_overrides(tree, overrides, report), reread)
-    return Change(text, "central", value=office, altered=altered)
+    return CounterfactualChange(text, "central", value=office, changed_fields=altered)
 
 
 def _parse_event_change(
-    text: str, event: Step | Fault, keys: list[str], value: str, scenario: Scenario, reread: Reread
-) -> Change:
+    text: str, event: Step | Fault, keys: list[str], value: str, scenario: Scenario, reread: ScenarioReloader
+) -> CounterfactualChange:
     """Parse a change that sets a key of one step or fault, or removes the key if `value` is empty."""
     if isinstance(event, Step):
         section, shape, verb = "steps", STEP, event.verb
@@ -264,9 +270,9 @@ def _parse_event_change(
         section, shape, verb = "faults", FAULT, event.kind
     if verb == "jump":
         remedy = "change the step or fault that came too late"
-        raise Unplayable("E209", f"'{event.id}' is a jump: with another, every later step has another day", remedy)
+        raise InvalidChange("E209", f"'{event.id}' is a jump: with another, every later step has another day", remedy)
     if keys[0] in _KEYS_WITHOUT_EFFECT:
-        raise Unplayable("E209", f"'{keys[0]}' changes nothing that happens", "take this change away")
+        raise InvalidChange("E209", f"'{keys[0]}' changes nothing that happens", "take this change away")
 
     def edit(tree: Node, report: ProblemReport) -> Node:
         old_list = tree.get(section) if isinstance(tree, MapNode) else None
@@ -286,7 +292,7 @@ def _parse_event_change(
         altered["steps"] = tuple(new_step if old_step is event else old_step for old_step, new_step in step_pairs)
 
     key_path = ".".join(key for key in keys if key != verb) or verb
-    return Change(text, "key", (event.id,), key_path, value, altered=altered)
+    return CounterfactualChange(text, "key", (event.id,), key_path, value, changed_fields=altered)
 
 
 # ---- editing the file's tree --------------------------------------------------------------------
@@ -300,25 +306,25 @@ def _find_event_index(event: Step | Fault, nodes: list[Node], scenario: Scenario
     for index, written_event in zip(indexes, written_events, strict=False):
         if written_event.id == event.id:
             return index
-    raise Unplayable("E209", f"'{event.id}' is not written in the file", f"leave it out as a whole: '{event.id}'")
+    raise InvalidChange("E209", f"'{event.id}' is not written in the file", f"leave it out as a whole: '{event.id}'")
 
 
 def _edit_event_key(
-    node: Node, shape: Choice, event_id: str, keys: list[str], value: str, report: ProblemReport
+    node: Node, shape: TaggedGroup, event_id: str, keys: list[str], value: str, report: ProblemReport
 ) -> Node:
     """Set the value at the path `keys` of an event, or remove it if `value` is empty.
 
     The path of a key under the event's verb need not begin with that verb.
     """
     assert isinstance(node, MapNode), node
-    verb = next(word for word in shape.words if node.get(word.key) is not None)
-    outer_keys = [verb.key, *(field.key for field in shape.common)]
-    is_only_under_verb = keys[0] not in node.keys() and _has_path(node.get(verb.key), keys[:1])  # noqa: SIM118 - no dict
+    verb = next(word for word in shape.keywords if node.get(word.name) is not None)
+    outer_keys = [verb.name, *(field.name for field in shape.common_keys)]
+    is_only_under_verb = keys[0] not in node.keys() and _has_path(node.get(verb.name), keys[:1])  # noqa: SIM118 - no dict
     if keys[0] not in outer_keys or is_only_under_verb:
-        if isinstance(verb.shape, Group) and verb.shape.field(keys[0]) is None:
-            known_keys = [*(field.key for field in verb.shape.fields), *outer_keys]
+        if isinstance(verb.shape, KeyGroup) and verb.shape.find_key(keys[0]) is None:
+            known_keys = [*(field.name for field in verb.shape.fields), *outer_keys]
             raise _build_unknown_name_error(keys[0], "key", known_keys, f" in '{event_id}'")
-        keys = [verb.key, *keys]
+        keys = [verb.name, *keys]
 
     if value:
         for excluded_key in _EXCLUDED_KEYS.get(keys[0], ()):
@@ -327,7 +333,7 @@ def _edit_event_key(
 
     if not _has_path(node, keys):
         remedy = f"give it a value: '{event_id}.{truncate(keys[-1])}=...'"
-        raise Unplayable("E209", f"'{event_id}' has no '{truncate(keys[-1])}' to leave out", remedy)
+        raise InvalidChange("E209", f"'{event_id}' has no '{truncate(keys[-1])}' to leave out", remedy)
     return _remove_path(node, keys)
 
 
@@ -347,14 +353,14 @@ def _remove_path(node: MapNode, keys: list[str]) -> MapNode:
     return MapNode(node.spot, tuple(entries))
 
 
-def _read_edited_fields(text: str, scenario: Scenario, edit: Edit, reread: Reread) -> dict[str, Any]:
+def _read_edited_fields(text: str, scenario: Scenario, edit: Edit, reread: ScenarioReloader) -> dict[str, Any]:
     """Read the file with and without an edit, and return the fields that the edit changes."""
     try:
         edited = reread(scenario, edit)
     except ScenarioError as error:
         problem = next(problem for problem in error.problems if problem.severity == "error")
         remedy = problem.note or next(iter(problem.advice), "")
-        raise Unplayable(problem.code, f"'{truncate(text)}' cannot be played: {problem.message}", remedy) from None
+        raise InvalidChange(problem.code, f"'{truncate(text)}' cannot be played: {problem.message}", remedy) from None
     return find_changed_fields(reread(scenario, None), edited, scenario)
 
 

@@ -32,9 +32,9 @@ from ipchain.suggestions import find_nearest_word, format_short_list
 SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""
 NEEDS_SUFFIX: Final = ".needs.yaml"
-EXCLUSIONS: Final = "exclusions"
+EXCLUSIONS_FOLDER: Final = "exclusions"
 """The subfolder in which `ipchain advise` stores the scenarios that fail."""
-LARGE: Final = "large/"
+LARGE_GROUP_PREFIX: Final = "large/"
 """The group of the shipped scenarios that take minutes. They run only when requested by name."""
 
 
@@ -49,7 +49,7 @@ def find_shipped_folder(kind: Literal["cases", "nodes", "scenarios"]) -> Travers
 def list_shipped_scenarios(*, with_large: bool = False) -> tuple[tuple[str, Traversable], ...]:
     """List the shipped scenarios as (`group/name`, file), sorted by name. Names are unique across groups."""
     scenarios = _list_shipped("scenarios", SUFFIX)
-    return tuple((name, file) for name, file in scenarios if with_large or not name.startswith(LARGE))
+    return tuple((name, file) for name, file in scenarios if with_large or not name.startswith(LARGE_GROUP_PREFIX))
 
 
 def order_by_index(names: Iterable[str]) -> dict[str, str]:
@@ -104,7 +104,7 @@ _HIDDEN_OR_EXPANDED: Final = re.compile(r"(.*/)?\.|[~$%].*/")
 _MAX_PATH_PARTS: Final = 8
 
 
-class NotReadable(Exception):
+class UnreadableFile(Exception):
     """A file that a scenario refers to cannot be read. The message says why."""
 
 
@@ -140,17 +140,18 @@ NO_CODE: Final = CodeAccess()
 
 
 class ScenarioSource(Struct, frozen=True):
-    """A scenario file: its short name, display path and bytes, and a reader (`neighbour`) for the files it refers to.
+    """A scenario file: its short name, display path and bytes, and a reader for the files that it refers to.
 
-    `folder` lists the data files in a folder that it refers to; the list is empty if the name is not that of a folder.
+    `list_folder_files` lists the data files in a folder that it refers to; the list is empty if the name is not that of
+    a folder.
     """
 
     name: str
     path: str
     raw: bytes
-    neighbour: FileReader
-    folder: Callable[[str], tuple[str, ...]] = lambda _: ()
-    code: CodeAccess = NO_CODE
+    read_referenced_file: FileReader
+    list_folder_files: Callable[[str], tuple[str, ...]] = lambda _: ()
+    code_access: CodeAccess = NO_CODE
     reads_holdings: bool = True
     stored_registers: bytes = b""
 
@@ -261,7 +262,7 @@ class ScenarioText(Struct, frozen=True):
     name: str
     path: str
     source: bytes
-    beside: tuple[tuple[str, bytes], ...] = ()
+    referenced_files: tuple[tuple[str, bytes], ...] = ()
     overrides: tuple[str, ...] = ()
     allow_large: bool = False
     code: CodeAccess = NO_CODE
@@ -272,13 +273,13 @@ class ScenarioText(Struct, frozen=True):
 
 
 def make_source_from_text(text: ScenarioText) -> ScenarioSource:
-    """Wrap a scenario's inputs in memory. Files that it refers to are read from `text.beside`."""
-    contents_by_name = dict(text.beside)
+    """Wrap a scenario's inputs in memory. Files that it refers to are read from `text.referenced_files`."""
+    contents_by_name = dict(text.referenced_files)
 
     def read_file(name: str) -> bytes:
         if name not in contents_by_name:
             reason = "was not carried along" if text.code.reads_disk else "is not attached"
-            raise NotReadable(f"'{truncate(name)}' {reason}")
+            raise UnreadableFile(f"'{truncate(name)}' {reason}")
         return contents_by_name[name]
 
     def list_folder(folder: str) -> tuple[str, ...]:
@@ -298,7 +299,7 @@ def make_source_in_memory(name: str, source: bytes, attached: Mapping[str, bytes
     for file in attached:
         try:
             split_safe_path(file)
-        except NotReadable as error:
+        except UnreadableFile as error:
             raise UsageError(str(error)) from None
     path = name + SUFFIX if scenario_name == name else name
     return make_source_from_text(
@@ -321,14 +322,14 @@ def apply_code_access(source: ScenarioSource, code: CodeAccess, overrides: Seque
         is_override_code = name.endswith(".py") and not override_folders.isdisjoint(Path(name).parents)
         if is_override_code and _is_file(Path(name)):
             return _make_file_reader(Path())(name)
-        return source.neighbour(name)
+        return source.read_referenced_file(name)
 
-    return replace(source, neighbour=read_file, code=code)
+    return replace(source, read_referenced_file=read_file, code_access=code)
 
 
 def refuse_referenced_file(name: str) -> bytes:
     """Refuse to read any file. This is the reader of a scenario text that has no folder."""
-    raise NotReadable(f"'{truncate(name)}' cannot be found from a text without a folder")
+    raise UnreadableFile(f"'{truncate(name)}' cannot be found from a text without a folder")
 
 
 def is_file_name(name: str) -> bool:
@@ -338,12 +339,12 @@ def is_file_name(name: str) -> bool:
 
 
 def split_safe_path(name: str) -> tuple[str, ...]:
-    """Split a relative path that stays inside its folder. Raises NotReadable for any other path."""
+    """Split a relative path that stays inside its folder. Raises UnreadableFile for any other path."""
     parts = tuple(name.split("/"))
     if len(parts) > _MAX_PATH_PARTS or _HIDDEN_OR_EXPANDED.match(name) or not all(parts):
-        raise NotReadable(f"'{truncate(name)}' is not the plain name of a file in this folder or below")
+        raise UnreadableFile(f"'{truncate(name)}' is not the plain name of a file in this folder or below")
     if not all(map(is_file_name, parts)):
-        raise NotReadable(f"'{truncate(name)}' is a name that some computers do not read as a file")
+        raise UnreadableFile(f"'{truncate(name)}' is a name that some computers do not read as a file")
     return parts
 
 
@@ -354,12 +355,12 @@ def _make_file_reader(folder: Path) -> FileReader:
         root = folder.resolve()
         path = root.joinpath(*split_safe_path(name)).resolve()
         if not path.is_relative_to(root):
-            raise NotReadable(f"'{truncate(name)}' leads out of this scenario's folder")
+            raise UnreadableFile(f"'{truncate(name)}' leads out of this scenario's folder")
         if not _is_file(path):
-            raise NotReadable(f"there is no file '{truncate(name)}' in this scenario's folder")
-        max_bytes = MAX_REGISTER_BYTES if is_data_file(name) else LARGE_SCENARIO_LIMITS.size_bytes
+            raise UnreadableFile(f"there is no file '{truncate(name)}' in this scenario's folder")
+        max_bytes = MAX_REGISTER_BYTES if is_data_file(name) else LARGE_SCENARIO_LIMITS.max_bytes
         if path.stat().st_size > max_bytes:
-            raise NotReadable(f"'{truncate(name)}' is larger than {max_bytes >> 20} MiB")
+            raise UnreadableFile(f"'{truncate(name)}' is larger than {max_bytes >> 20} MiB")
         return _read_limited(path, max_bytes)
 
     return read
@@ -387,7 +388,7 @@ def _make_shipped_reader(full_name: str) -> FileReader:
             path if is_data_file(path) else path.removesuffix(SUFFIX) + SUFFIX
         )
         if not file.is_file():
-            raise NotReadable(f"there is no shipped file '{truncate(name)}' beside this one")
+            raise UnreadableFile(f"there is no shipped file '{truncate(name)}' beside this one")
         return file.read_bytes()
 
     return read
@@ -422,7 +423,7 @@ def _is_folder(path: Path) -> bool:
         return False
 
 
-def _read_limited(path: Path, max_bytes: int = LARGE_SCENARIO_LIMITS.size_bytes) -> bytes:
+def _read_limited(path: Path, max_bytes: int = LARGE_SCENARIO_LIMITS.max_bytes) -> bytes:
     """Read at most one byte more than the limit, so that the size check can refuse a file without reading all of it."""
     try:
         with path.open("rb") as file:

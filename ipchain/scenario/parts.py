@@ -1,7 +1,7 @@
 """Split a scenario with several ledgers into one scenario per ledger, and look up what connects the ledgers.
 
 A `part` is the scenario of one ledger. `Scenario.whole` is the scenario of the file, with all ledgers and their links.
-An office is "abroad" if it is not on the ledger in question.
+An office is remote if it is not on the ledger in question.
 """
 
 from collections.abc import Mapping, Sequence
@@ -89,7 +89,7 @@ def is_judged_on(expectation: Expectation, ledger: str) -> bool:
 
 def shares_records(scenario: Scenario) -> bool:
     """Return whether the scenario's links publish the items of each record, as they do since the edition 2027-01."""
-    return bool(scenario.whole.links) and clauses.SHARED_RECORDS.is_in(scenario.law)
+    return bool(scenario.whole.links) and clauses.SHARED_RECORDS.is_in_version(scenario.law)
 
 
 def find_shared_records_law(scenario: Scenario) -> str:
@@ -98,7 +98,7 @@ def find_shared_records_law(scenario: Scenario) -> str:
     The result is empty if there is none.
     """
     laws = (scenario.law, *(parse_law_version(step.proposed_version) for step in scenario.steps))
-    return next(filter(clauses.SHARED_RECORDS.is_in, laws), "")
+    return next(filter(clauses.SHARED_RECORDS.is_in_version, laws), "")
 
 
 def find_link_to_office(scenario: Scenario, ledger: str, office: OfficeId) -> LedgerLink | None:
@@ -141,7 +141,7 @@ def build_neighbours(part: Scenario) -> Neighbours:
     later_profiles = load_adopted_profiles(f"law {law}", profiles_abroad)
     if later_profiles is None:
         return NO_NEIGHBOURS
-    return Neighbours(later=_build_neighbours_with(part, later_profiles))
+    return Neighbours(after_upgrade=_build_neighbours_with(part, later_profiles))
 
 
 def _build_neighbours_with(part: Scenario, profiles: Mapping[OfficeId, LegalProfile]) -> Neighbours:
@@ -152,16 +152,16 @@ def _build_neighbours_with(part: Scenario, profiles: Mapping[OfficeId, LegalProf
             link_ids[office] = link.id
 
     return Neighbours(
-        here=part.ledger,
-        seats={ledger.name: ledger.offices for ledger in scenario.ledgers},
+        ledger_name=part.ledger,
+        members_by_ledger={ledger.name: ledger.offices for ledger in scenario.ledgers},
         profiles=profiles,
         laws=clear_kinds_of_courts(build_office_laws(profiles), scenario.courts),
-        link_to=link_ids,
-        shares={link.id: link.shares for link in scenario.links if part.ledger in link.between},
+        link_by_office=link_ids,
+        shared_groups_by_link={link.id: link.shares for link in scenario.links if part.ledger in link.between},
     )
 
 
-def list_offices_abroad(step: Step, scenario: Scenario) -> tuple[OfficeId, ...]:
+def list_remote_offices(step: Step, scenario: Scenario) -> tuple[OfficeId, ...]:
     """List the offices of other ledgers to which a step sends a packet. Empty if the step stays on its ledger."""
     if isinstance(step.act, Recognise):
         return (step.act.at_office,)
@@ -174,11 +174,11 @@ def list_offices_abroad(step: Step, scenario: Scenario) -> tuple[OfficeId, ...]:
 
 
 def extract_local_step(step: Step, scenario: Scenario) -> Step | None:
-    """Return the part of a step that its own ledger executes, or None if all of it takes place abroad.
+    """Return the part of a step that its own ledger executes, or None if all of it takes place on other ledgers.
 
     Before the edition 2027-01, an extension to both local offices and offices abroad leaves a separate local step.
     """
-    abroad = list_offices_abroad(step, scenario)
+    abroad = list_remote_offices(step, scenario)
     if not abroad:
         return step
     if not isinstance(step.act, Extend):

@@ -8,12 +8,12 @@ from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
 from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.scenario.reading.binding import Group, Key
+from ipchain.scenario.reading.binding import Key, KeyGroup
 from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.governance import GOVERNANCE
 from ipchain.scenario.sections.ledgers import LINK
 from ipchain.scenario.sections.network import NETWORK
-from ipchain.scenario.sections.top_level import HEADER, OFFICE, TOP
+from ipchain.scenario.sections.top_level import HEADER, OFFICE, TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 
@@ -25,7 +25,7 @@ _GROUPS: Final = {"consensus": CONSENSUS, "governance": GOVERNANCE, "network": N
 _NON_SETTING_KEYS: Final = frozenset(
     {"ipchain", "duration", "extends", "plugins", "offices", "parties", "ledgers", "links", "holdings", "steps", "load"}
     | {"motions", "faults", "expect", "ask", "answers", "built_in", "variants", "compare", "measure", "budget"}
-    | {"switched_off", "skip_quiet", *(key.key for key in HEADER if key.key != "law")}
+    | {"switched_off", "skip_quiet", *(key.name for key in HEADER if key.name != "law")}
 )
 _OFFICE_SETTINGS: Final = ("weight", "review", "closed")
 _NON_SETTING_LINK_KEYS: Final = ("id", "between")
@@ -35,17 +35,17 @@ _NOTARY_SETTINGS: Final = ("notaries", "signatures")
 class Setting(NamedTuple):
     """One setting as the file writes it.
 
-    `name` is its dotted name, and `key` its declaration. `of` names the ledger, link or office that it belongs to,
-    if any. `needs` names another setting without which this one has no meaning.
+    `name` is its dotted name. `owner` names the ledger, link or office that it belongs to, if any. `required_setting`
+    names another setting without which this one has no meaning.
     """
 
     name: str
     path: KeyPath
-    key: Key
+    declaration: Key
     node: Node
     default: str
-    of: str = ""
-    needs: str = ""
+    owner: str = ""
+    required_setting: str = ""
 
     @property
     def is_default(self) -> bool:
@@ -76,7 +76,7 @@ def _iter_top_level_settings(tree: MapNode) -> Iterator[Setting]:
         if name in _GROUPS:
             yield from _iter_group_settings((name,), node, _GROUPS[name])
             continue
-        key = TOP.field(name)
+        key = TOP_LEVEL_KEYS.find_key(name)
         if key and name not in _NON_SETTING_KEYS:
             default = NEWEST_EDITION if name == "law" else key.default
             yield Setting(name, (name,), key, node, default)
@@ -85,9 +85,9 @@ def _iter_top_level_settings(tree: MapNode) -> Iterator[Setting]:
 def _iter_office_settings(tree: MapNode) -> Iterator[Setting]:
     for code, office in _list_entries(tree.get("offices")):
         for name, node in _list_entries(office):
-            key = OFFICE.field(name)
+            key = OFFICE.find_key(name)
             if key and name in _OFFICE_SETTINGS:
-                yield Setting(f"offices.{code}.{name}", ("offices", code, name), key, node, key.default, of=code)
+                yield Setting(f"offices.{code}.{name}", ("offices", code, name), key, node, key.default, owner=code)
 
 
 def _iter_ledger_settings(tree: MapNode) -> Iterator[Setting]:
@@ -95,7 +95,7 @@ def _iter_ledger_settings(tree: MapNode) -> Iterator[Setting]:
         for name, node in _list_entries(details):
             if name in _GROUPS:
                 for setting in _iter_group_settings(("ledgers", ledger, name), node, _GROUPS[name]):
-                    yield setting._replace(of=ledger)
+                    yield setting._replace(owner=ledger)
 
 
 def _iter_link_settings(tree: MapNode) -> Iterator[Setting]:
@@ -106,24 +106,24 @@ def _iter_link_settings(tree: MapNode) -> Iterator[Setting]:
         id_node = dict(_list_entries(link)).get("id")
         link_id = id_node.text if isinstance(id_node, ScalarNode) else f"link-{index + 1}"
         for name, node in _list_entries(link):
-            key = LINK.field(name)
+            key = LINK.find_key(name)
             if key and name not in _NON_SETTING_LINK_KEYS:
                 needs = f"links.{link_id}.proof" if name in _NOTARY_SETTINGS else ""
                 yield Setting(f"links.{link_id}.{name}", ("links", index, name), key, node, key.default, link_id, needs)
 
 
-def _iter_group_settings(path: tuple[str, ...], node: Node, group: Group) -> Iterator[Setting]:
+def _iter_group_settings(path: tuple[str, ...], node: Node, group: KeyGroup) -> Iterator[Setting]:
     """Yield the settings in one section of `_GROUPS`. A key that the default model lacks needs the model's setting."""
     prefix = ".".join(path)
     model_key = group.fields[0]
-    model_setting = f"{prefix}.{model_key.key}"
+    model_setting = f"{prefix}.{model_key.name}"
     if isinstance(node, ScalarNode):
         yield Setting(model_setting, path, model_key, node, model_key.default)
 
     for name, value in _list_entries(node):
-        if key := group.field(name):
+        if key := group.find_key(name):
             needs = model_setting if key.models and model_key.default not in key.models else ""
-            yield Setting(f"{prefix}.{name}", (*path, name), key, value, key.default, needs=needs)
+            yield Setting(f"{prefix}.{name}", (*path, name), key, value, key.default, required_setting=needs)
 
 
 def _list_entries(node: Node | None) -> list[tuple[str, Node]]:
@@ -135,7 +135,11 @@ def _list_entries(node: Node | None) -> list[tuple[str, Node]]:
 
 def remove_settings(tree: MapNode, names: Sequence[str]) -> MapNode:
     """Return the tree without the named settings, and without the settings that need them."""
-    paths = [setting.path for setting in iter_written_settings(tree) if setting.name in names or setting.needs in names]
+    paths = [
+        setting.path
+        for setting in iter_written_settings(tree)
+        if setting.name in names or setting.required_setting in names
+    ]
     for path in paths:
         tree = _remove_key(tree, path)
     return tree

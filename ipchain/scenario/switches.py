@@ -14,12 +14,12 @@ from typing import Final
 from msgspec import structs
 
 from ipchain.problems import truncate
-from ipchain.scenario.changes import Change, apply_change
+from ipchain.scenario.changes import CounterfactualChange, apply_change
 from ipchain.scenario.checking.questions import list_checked_guarantees
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.dependencies import find_subject_among, find_written_fault_id, include_dependants
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
@@ -37,7 +37,7 @@ _CHECKS_FOR_QUESTIONS: Final = frozenset({"always", "violates", "confidential"})
 
 def remove_switched_off_settings(tree: MapNode) -> MapNode:
     """Remove the switched-off settings from the YAML tree, and the expectations that this may have made invalid."""
-    names = [node.text for node in _get_list_items(tree.get(SWITCHED_OFF.key)) if isinstance(node, ScalarNode)]
+    names = [node.text for node in _get_list_items(tree.get(SWITCHED_OFF.name)) if isinstance(node, ScalarNode)]
     if not names:
         return tree
 
@@ -73,7 +73,7 @@ def _remove_expectations(tree: MapNode) -> MapNode:
         if entry.key.text == "expect":
             entries.append(Entry(entry.key, ListNode(tree.spot, remaining_expectations)))
         elif entry.key.text == "answers":
-            central = entry.value.entry("central") if isinstance(entry.value, MapNode) else None
+            central = entry.value.get_entry("central") if isinstance(entry.value, MapNode) else None
             if central:
                 entries.append(Entry(entry.key, MapNode(entry.value.spot, (central,))))
         else:
@@ -123,17 +123,17 @@ def locate_switchable_items(scenario: Scenario) -> dict[str, KeyPath]:
 
 def remove_switched_off_steps(top: ParsedMapping, complete_scenario: Scenario) -> ParsedMapping:
     """Return the parsed file with only the steps that will run, for checks that the others need not pass."""
-    removed_ids = include_dependants(complete_scenario, top.values(SWITCHED_OFF.key, str))
+    removed_ids = include_dependants(complete_scenario, top.get_values(SWITCHED_OFF.name, str))
     blocks = tuple(block for step_id, block in assign_ids(top.blocks("steps"), "step") if step_id not in removed_ids)
-    return structs.replace(top, fields={**top.fields, "steps": ParsedList(top.spot, blocks)})
+    return structs.replace(top, fields={**top.fields, "steps": ParsedList(top.position, blocks)})
 
 
 def apply_switches(complete_scenario: Scenario, top: ParsedMapping) -> Scenario:
     """Remove the switched-off steps, faults and loads from the scenario, and the steps that depend on them."""
-    names = tuple(dict.fromkeys(top.values(SWITCHED_OFF.key, str)))
+    names = tuple(dict.fromkeys(top.get_values(SWITCHED_OFF.name, str)))
     if not names:
         return complete_scenario
-    removal = Change("", "without", names, gone=include_dependants(complete_scenario, names))
+    removal = CounterfactualChange("", "without", names, removed_ids=include_dependants(complete_scenario, names))
     return replace(apply_change(complete_scenario, removal), switched_off=names, written=complete_scenario)
 
 
@@ -207,14 +207,14 @@ def check_switches(
     known_ids = dict.fromkeys(item_id for scenario in complete_scenarios for item_id in list_switchable_ids(scenario))
     known_names = [*known_ids, *settings]
 
-    for leaf in top.items(SWITCHED_OFF.key):
-        if not isinstance(leaf, Leaf):
+    for leaf in top.items(SWITCHED_OFF.name):
+        if not isinstance(leaf, ParsedScalar):
             continue
         name = truncate(leaf.text)
         if leaf.text not in known_names:
             note = did_you_mean(leaf.text, known_names) or "take it away"
             advice = f"Known here: {format_short_list(known_names)}."
-            report.add("E404", leaf.spot, f"there is no step, fault or setting '{name}'", note, advice)
+            report.add("E404", leaf.position, f"there is no step, fault or setting '{name}'", note, advice)
         elif subject := find_subject_lost_by_switch(leaf.text, complete_scenarios[0]):
             message = f"the question is about '{subject}', which does not happen without '{name}'"
-            report.add("E209", leaf.spot, message, "switch it on again, or ask something else")
+            report.add("E209", leaf.position, message, "switch it on again, or ask something else")

@@ -28,7 +28,7 @@ class ClientLinks:
         self._free_at: dict[tuple[OfficeId, OfficeId, str], Micros] = {}
         """When each direction of a link has transmitted its backlog."""
 
-    def request(
+    def send_request(
         self, now: Micros, home: OfficeId, server: OfficeId, action: Request, deliver: Callable[[Request, Micros], None]
     ) -> None:
         """Send a request from a client at `home`. A filing is padded, so that the offices carry its size too."""
@@ -37,7 +37,7 @@ class ClientLinks:
         arrival = self._compute_arrival(now, home, server, "request", size_bytes)
         self._world.at(arrival, partial(deliver, padded_action))
 
-    def reply(
+    def send_reply(
         self, home: OfficeId, server: OfficeId, reference: str, on_reply: Callable[[Micros], None] | None, now: Micros
     ) -> None:
         """Send the reply to an executed request, and call `on_reply` when it reaches the client."""

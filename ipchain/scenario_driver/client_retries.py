@@ -20,7 +20,7 @@ MAX_RETRIED_REQUESTS: Final = 50
 
 
 class ClientRetries:
-    """Retries requests while an `insist` fault is active. Call `filed` for every request."""
+    """Retries requests while an `insist` fault is active. Call `remember_request` for every request."""
 
     def __init__(self, world: DriverHost, legal_date: Calendar) -> None:
         self._world = world
@@ -37,7 +37,7 @@ class ClientRetries:
         """The events to observe; none if the scenario has no such fault."""
         return dict.fromkeys((FaultBegan, FaultEnded), (self.observe,)) if self._faults else {}
 
-    def filed(self, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
+    def remember_request(self, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
         """Remember a submitted request."""
         if self._faults:
             self._recent_requests[office].append((reference, request))

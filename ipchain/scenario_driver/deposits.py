@@ -38,7 +38,7 @@ class DepositCouriers:
         self._worlds = dict.fromkeys((office.code for office in world.scenario.offices), world)
         """The world of each office that is informed of this ledger's deposits."""
         self._steps: Final = {step.id: step for step in world.scenario.steps}
-        self._copies: dict[str, DisclosedText] = {}
+        self._depositor_copies: dict[str, DisclosedText] = {}
         """The depositor's copy of each deposit, by step."""
         self._unsettled = {step.id for step in world.scenario.steps if step.is_deposit}
         """The deposits that are neither refused nor collected yet."""
@@ -47,9 +47,9 @@ class DepositCouriers:
         self._unreleased: dict[str, Deposited] = {}
         self._releases: dict[str, str] = {}
         """The step of each deposit that an office publishes of its own motion, by the reference of that entry."""
-        self._hand_outs: dict[str, tuple[DisclosureStep, OnStepEnded]] = {}
+        self._pending_disclosures: dict[str, tuple[DisclosureStep, OnStepEnded]] = {}
 
-    def reach(self, other_world: DriverHost) -> None:
+    def add_ledger(self, other_world: DriverHost) -> None:
         """Inform the offices of another ledger of this ledger's deposits too."""
         for office in other_world.scenario.offices:
             self._worlds.setdefault(office.code, other_world)
@@ -68,7 +68,7 @@ class DepositCouriers:
             return
 
         def enter_hand_out(then: Micros) -> None:
-            self._hand_outs[step.id] = disclosure, on_ended
+            self._pending_disclosures[step.id] = disclosure, on_ended
             hand_out = HandOut(RightId(source_step.right), source_step.office, source_step.id, act.to)
             self._submit(then, act.at_office, step.id, hand_out)
 
@@ -85,8 +85,8 @@ class DepositCouriers:
 
         if act.contents_of in self._unsettled:
             self._world.at(now + RETRY_AFTER_US, lambda then: self.prove(then, act, on_ended))
-        elif act.contents_of in self._copies:
-            text = prepare_disclosed_text(self._copies[act.contents_of], altered=act.altered)
+        elif act.contents_of in self._depositor_copies:
+            text = prepare_disclosed_text(self._depositor_copies[act.contents_of], altered=act.altered)
             ask_when_known(self._get_world, now, act.at_office, ContentsCheck(text), on_checked)
         else:
             on_ended(now, "refused", "unknown-deposit", ())
@@ -110,15 +110,15 @@ class DepositCouriers:
             self._releases[reference] = deposit.reference
             self._submit(now, deposit.office, reference, Publish(deposit.right, *deposit.key, PartyId("")))
 
-    def executed(self, now: Micros, event: EntryExecuted, decide: Callable[[Micros], None]) -> bool:
+    def handle_executed_entry(self, now: Micros, event: EntryExecuted, decide: Callable[[Micros], None]) -> bool:
         """Continue after an office has executed its own entry.
 
         Return True if the caller must not decide the entry's step yet. `decide` may then be called later.
         """
         step = self._steps.get(event.reference)
         is_refused = event.outcome == "refused"
-        if event.reference in self._hand_outs:
-            disclosure, on_ended = self._hand_outs.pop(event.reference)
+        if event.reference in self._pending_disclosures:
+            disclosure, on_ended = self._pending_disclosures.pop(event.reference)
             if is_refused:
                 self._world.at(now, lambda then: on_ended(then, "refused", event.reason, ()))
             else:
@@ -148,7 +148,7 @@ class DepositCouriers:
 
         def on_answer(then: Micros, reply: Answer) -> None:
             if reply.disclosed is not None and reply.deposit is not None:
-                self._copies[step.id] = reply.disclosed
+                self._depositor_copies[step.id] = reply.disclosed
                 self._unreleased[step.id] = reply.deposit
                 self._deliver(then, step.id, reply.deposit.holders)
             self._unsettled.discard(step.id)
@@ -157,11 +157,11 @@ class DepositCouriers:
         ask_when_known(self._get_world, now, step.office, ContentsQuery(step.office, step.id), on_answer)
 
     def _deliver(self, now: Micros, deposit_id: str, offices: Iterable[OfficeId]) -> None:
-        if deposit_id not in self._copies:
+        if deposit_id not in self._depositor_copies:
             return
         for office in offices:
             self._in_transit.add((deposit_id, office))
-            delivery = ContentsCheck(self._copies[deposit_id], keep=True)
+            delivery = ContentsCheck(self._depositor_copies[deposit_id], keep=True)
             ask_when_known(self._get_world, now, office, delivery, partial(self._on_delivered, deposit_id, office))
 
     def _on_delivered(self, deposit_id: str, office: OfficeId, _now: Micros, _reply: Answer) -> None:

@@ -22,14 +22,14 @@ class ScenarioDriver:
     def __init__(self, world: DriverHost, topology: Topology, calendar: RunCalendar | None = None) -> None:
         self.calendar: Final = calendar or RunCalendar(world.scenario.calendar)
         self._world = world
-        self._clients = Clients(world, self.calendar, self.restart_if_free)
+        self._clients = Clients(world, self.calendar, self.restart_unless_faulted)
         self.certificates: Final = self._clients.certificates
         """The certificate that each `certify` step was issued. Read-only."""
         self._faults = Faults(world, topology)
-        self._clients.on_milestone = self._reached
+        self._clients.on_milestone = self._on_milestone
         self._milestone_listener: Callable[[Micros, str, str], None] = lambda *_: None
 
-    def _reached(self, now: Micros, step: str, milestone: str) -> None:
+    def _on_milestone(self, now: Micros, step: str, milestone: str) -> None:
         if milestone != "final":  # the faults observe `StepDecided` themselves
             self._faults.begin_after(now, step, milestone)
         self._milestone_listener(now, step, milestone)
@@ -44,9 +44,9 @@ class ScenarioDriver:
         self._faults.plan()
         self._clients.plan()
 
-    def restart_if_free(self, now: Micros, office: OfficeId) -> None:
+    def restart_unless_faulted(self, now: Micros, office: OfficeId) -> None:
         """Restart an office that is down, unless an active fault keeps it down."""
-        self._faults.restart_if_free(now, office)
+        self._faults.restart_unless_faulted(now, office)
 
     def close(self, now: Micros) -> None:
         """Record the hit counts of the faults that are still active at the end of the run."""
@@ -71,25 +71,25 @@ class ScenarioDriver:
         """Call `listener` with the id of each step of this ledger and each milestone that it reaches."""
         self._milestone_listener = listener
 
-    def complete_motions(self, complete: Callable[[Step, Propose], Propose]) -> None:
+    def set_motion_completer(self, complete: Callable[[Step, Propose], Propose]) -> None:
         """Pass each motion through `complete` when it is proposed."""
         self._clients.complete_motion = complete
 
     def show_deposits_to(self, other_world: DriverHost) -> None:
         """Inform the offices of another ledger of this ledger's deposits, so that they can be shown the contents."""
-        self._clients.couriers.reach(other_world)
+        self._clients.deposit_couriers.add_ledger(other_world)
 
     def observe_foreign_milestone(self, now: Micros, step: str, milestone: str) -> None:
         """Start the steps and faults that wait for a step of another ledger."""
         if milestone in CROSS_LEDGER_STAGES or not self._clients.has_step(step):
             self._clients.start_dependents(now, step, milestone)
             if milestone == "final":
-                self._clients.imports.step_decided(now, step)
+                self._clients.imports.begin_after_step(now, step)
                 self._faults.begin_after(now, step)
 
-    def holds_back(self, step: Step, run: Callable[[Micros], None]) -> bool:
+    def defer_until_imported(self, step: Step, run: Callable[[Micros], None]) -> bool:
         """Return whether a step between ledgers must wait for existing rights. If so, call `run` after their import."""
-        return self._clients.imports.holds_back(step, run)
+        return self._clients.imports.defer_until_imported(step, run)
 
     def count_foreign_answer(self, now: Micros, step: str, office: OfficeId, reason: str) -> None:
         """Count the answer of an office on another ledger to an `extend` step. An empty `reason` means it accepted."""

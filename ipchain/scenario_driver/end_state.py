@@ -10,7 +10,7 @@ from datetime import date
 from msgspec import Struct
 
 from ipchain.consensus.core import Record
-from ipchain.identity.confidential import Fingerprint, Opening, TextCipher
+from ipchain.identity.confidential import DepositFingerprint, Opening, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Micros, OfficeId, RightId
 from ipchain.office.disclosure import erase_due, list_confidential_entries
@@ -30,14 +30,14 @@ from ipchain.trace import ContentsTried, Event, LedgerShown
 
 
 class OfficeAtEnd(Struct, frozen=True):
-    """One office at the end of a run. `office` is None if it is down, and `durable` holds the records on its disk.
+    """One office at the end of a run. `office` is None if it is down, and `durable_records` are those on its disk.
 
     `cipher` decrypts confidential contents, and is needed only for a running office.
     """
 
     office_id: OfficeId
     office: Office | None
-    durable: Sequence[Record]
+    durable_records: Sequence[Record]
     cipher: TextCipher | None = None
 
 
@@ -76,7 +76,7 @@ def record_end_state(
             record(now, event)
 
         shared_registers = registers_by_root.setdefault(registers.root, registers)
-        for effect in shared_registers.effects(host.office_id, today):
+        for effect in shared_registers.list_effects(host.office_id, today):
             record(now, build_effect_event(effect))
 
         for event in _build_contents_events(host.office, host.cipher, today):
@@ -89,7 +89,7 @@ def _build_ledger_event(host: OfficeAtEnd) -> LedgerShown:
     if office is not None:
         return LedgerShown(host.office_id, True, office.height, office.head.hex(), office.state_root.hex())
 
-    blocks = list_block_records(host.durable)
+    blocks = list_block_records(host.durable_records)
     if not blocks:
         return LedgerShown(host.office_id, False, 0, "", "")
     header = blocks[-1].header
@@ -131,11 +131,11 @@ def _try_to_read(cipher: TextCipher, entry: SignedTransaction) -> ContentsTried:
     assert confidential is not None, entry.name
 
     outcome: Opening | str  # the text, or the reason why it cannot be read
-    if isinstance(confidential.contents, Fingerprint):
+    if isinstance(confidential.contents, DepositFingerprint):
         stored_copy = cipher.vault.get((transaction.office, transaction.reference))
         outcome = "not-held" if stored_copy is None else stored_copy.opening
     else:
-        outcome = cipher.open(confidential.about, confidential.contents)
+        outcome = cipher.open(confidential.binding, confidential.contents)
 
     return ContentsTried(
         office=cipher.office,

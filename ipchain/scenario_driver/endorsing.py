@@ -45,7 +45,7 @@ class EndorsementCollector:
         self._office: Final = office
         self._reference: Final = reference
         self._request: Final = request
-        self._hand_in: Final = on_endorsed
+        self._on_endorsed: Final = on_endorsed
         self._queue: Final = queue
         self._endorsed = as_endorsed(request)
         self._has_asked = False
@@ -78,7 +78,7 @@ class EndorsementCollector:
             return
         if not reply.reason:
             self._is_done = True
-            self._hand_in(now, with_endorsements(self._request, endorsed))
+            self._on_endorsed(now, with_endorsements(self._request, endorsed))
             if self._is_first:
                 for waiting_request in self._queue[1:]:
                     self._world.at(now, waiting_request.begin)
@@ -93,8 +93,8 @@ class EndorsementCollector:
             endorser = office.code
             if endorser == self._office:
                 continue
-            outbound = self._world.link(self._office, endorser)
-            inbound = self._world.link(endorser, self._office)
+            outbound = self._world.get_link(self._office, endorser)
+            inbound = self._world.get_link(endorser, self._office)
             if outbound.is_open and inbound.is_open:
                 self._world.at(now + outbound.delay_us + inbound.delay_us, partial(self._ask, endorser))
 
@@ -105,7 +105,7 @@ class EndorsementCollector:
 
     def _on_signed(self, endorser: OfficeId, now: Micros, reply: Answer | None) -> None:
         if reply is not None and reply.voucher:
-            self._endorsed = self._endorsed.signed_by(endorser, reply.voucher)
+            self._endorsed = self._endorsed.with_signature(endorser, reply.voucher)
             self._check(now)
 
     def _can_ask(self, office: OfficeId) -> bool:

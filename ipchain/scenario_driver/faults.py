@@ -69,20 +69,20 @@ class TargetResolver:
 
 
 class Faults:
-    """The faults of one run. The driver calls `plan` and passes on the events named by `listeners`."""
+    """Begins and ends the faults of one run. The driver calls `plan` and passes on the events named by `listeners`."""
 
     def __init__(self, world: FaultTarget, topology: Topology) -> None:
         self._world = world
         self._resolver = TargetResolver(world, topology.offices)
-        self._offices = OfficeFaults(world, topology.offices)
+        self._office_faults = OfficeFaults(world, topology.offices)
         self._link_faults = LinkFaults(world, topology)
-        self._byzantine = ActiveByzantineFaults(world)
-        self._waiting = [fault for fault in world.scenario.faults if fault.after]
+        self._byzantine_faults = ActiveByzantineFaults(world)
+        self._faults_awaiting_steps = [fault for fault in world.scenario.faults if fault.after]
 
     @property
     def listeners(self) -> Listeners:
         """The events to observe."""
-        return {StepDecided: (self.observe,), Lied: (self._byzantine.observe,)}
+        return {StepDecided: (self.observe,), Lied: (self._byzantine_faults.observe,)}
 
     def plan(self) -> None:
         """Schedule every fault that has a fixed start time."""
@@ -97,19 +97,19 @@ class Faults:
 
     def begin_after(self, now: Micros, step: str, milestone: str = "final") -> None:
         """Begin the faults that wait for this milestone of a step."""
-        for fault in self._waiting:
+        for fault in self._faults_awaiting_steps:
             if fault.after == step and fault.reaches == milestone:
                 self._world.at(now, partial(self._begin, fault=fault))
 
     def close(self, now: Micros) -> None:
         """Record the hit counts of the faults that are still active."""
-        self._offices.close(now)
+        self._office_faults.close(now)
         self._link_faults.close(now)
-        self._byzantine.close(now)
+        self._byzantine_faults.close(now)
 
-    def restart_if_free(self, now: Micros, office: OfficeId) -> None:
+    def restart_unless_faulted(self, now: Micros, office: OfficeId) -> None:
         """Restart an office that is down, unless an active fault keeps it down."""
-        self._offices.restart_if_free(now, office)
+        self._office_faults.restart_unless_faulted(now, office)
 
     def _begin(self, now: Micros, fault: Fault) -> None:
         targets = self._resolver.resolve(fault.target)
@@ -117,17 +117,17 @@ class Faults:
         self._world.at(now + fault.for_us, partial(self._end, fault=fault, targets=targets))
         # `client_retries` and `office_keys` react to the event instead, and the relayers belong to no ledger.
         if isinstance(fault.what, OfficeFault):
-            self._offices.begin(now, fault, fault.what, targets)
+            self._office_faults.begin(now, fault, fault.what, targets)
         elif isinstance(fault.what, LinkFault):
             self._link_faults.begin(now, fault, fault.what, targets)
         elif isinstance(fault.what, Byzantine):
-            self._byzantine.begin(now, fault.id, fault.what)
+            self._byzantine_faults.begin(now, fault.id, fault.what)
 
     def _end(self, now: Micros, fault: Fault, targets: tuple[OfficeId, ...]) -> None:
         self._world.record(now, FaultEnded(fault.id))
         if isinstance(fault.what, OfficeFault):
-            self._offices.end(now, fault, fault.what, targets)
+            self._office_faults.end(now, fault, fault.what, targets)
         elif isinstance(fault.what, LinkFault):
             self._link_faults.end(now, fault)
         elif isinstance(fault.what, Byzantine):
-            self._byzantine.end(now, fault.id)
+            self._byzantine_faults.end(now, fault.id)

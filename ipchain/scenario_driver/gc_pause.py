@@ -25,13 +25,13 @@ YOUNG_THRESHOLD: Final = 10_000
 
 
 class LastCollection(Struct):
-    """`left` is the number of allocated blocks after the last full collection."""
+    """The number of memory blocks that were allocated after the last full garbage collection."""
 
-    left: int = 0
+    allocated_blocks: int = 0
 
     def has_memory_grown(self) -> bool:
         """Return whether memory has grown enough. The extra quarter keeps the cost linear when results are kept."""
-        return sys.getallocatedblocks() > self.left + self.left // 4 + MAX_NEW_BLOCKS
+        return sys.getallocatedblocks() > self.allocated_blocks + self.allocated_blocks // 4 + MAX_NEW_BLOCKS
 
 
 _last_collection: Final = LastCollection()
@@ -39,11 +39,11 @@ _last_collection: Final = LastCollection()
 
 def collect_if_grown() -> None:
     """Collect the garbage of earlier runs, if memory has grown enough since the last collection."""
-    if not _last_collection.left:
-        _last_collection.left = sys.getallocatedblocks()  # the first run finds only the program
+    if not _last_collection.allocated_blocks:
+        _last_collection.allocated_blocks = sys.getallocatedblocks()  # the first run finds only the program
     elif _last_collection.has_memory_grown():
         gc.collect()
-        _last_collection.left = sys.getallocatedblocks()
+        _last_collection.allocated_blocks = sys.getallocatedblocks()
 
 
 @contextmanager
@@ -70,7 +70,7 @@ def gc_paused() -> Iterator[None]:
 
 
 @contextmanager
-def gc_afterwards() -> Iterator[None]:
+def gc_deferred() -> Iterator[None]:
     """Pause the collector, then free the objects created meanwhile, without scanning any older object."""
     with gc_paused():
         yield

@@ -13,7 +13,7 @@ from ipchain.governance.motions import AdmitOffice
 from ipchain.identity.key_history import KeyHistory
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Roster
-from ipchain.interop.consortium_keys import SIMULATED, ConsortiumKeys, list_public_keys, list_seats
+from ipchain.interop.consortium_keys import SIMULATED, ConsortiumKeys, iter_validator_sets, list_public_keys
 from ipchain.names import Height, OfficeId
 from ipchain.office.office import Office
 from ipchain.scenario.model import Scenario
@@ -25,7 +25,7 @@ _WARNING: Final = "These keys follow from the seed of a simulated run. Anybody c
 
 def export_known_keys(office: Office, scenario: Scenario) -> ConsortiumKeys:
     """Export the members and keys according to this office's copy of the ledger."""
-    history = office.state.keys.history_now()
+    history = office.state.keys.get_current_history()
     if not history.tenures:
         history = derive_initial_keys(scenario)
     if history.network.startswith(SIMULATED):
@@ -49,7 +49,7 @@ def export_known_keys(office: Office, scenario: Scenario) -> ConsortiumKeys:
         members=(first_seats, *later_seats),
         other_members=tuple(sorted(constitution.other_members)),
         former_other_members=tuple(sorted(former_other_members)),
-        refounded_after=office.refounded_after,
+        refounded_after=office.refounding_heights,
     )
 
 
@@ -77,7 +77,7 @@ def export_initial_keys(history: KeyHistory, scenario: Scenario, roster: Roster 
         warning=_WARNING if history.network.startswith(SIMULATED) else "",
         network=history.network,
         model=model,
-        members=tuple(replace(seats, hub=hub) for seats in list_seats(roster)),
+        members=tuple(replace(seats, hub=hub) for seats in iter_validator_sets(roster)),
         keys=tuple(list_public_keys(history)),
     )
 

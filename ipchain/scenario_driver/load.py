@@ -14,7 +14,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.interop.packets import Send
+from ipchain.interop.packets import SendPacket
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.state import Request
 from ipchain.plugins.mistakes import call_plugin, make_plugin_error
@@ -28,7 +28,7 @@ from ipchain.scenario.sections.steps import Load
 from ipchain.scenario_driver.client_lines import ClientLinks
 from ipchain.scenario_driver.distributions import TABLE_UNIT, compute_exponential_quantile
 from ipchain.scenario_driver.host import DriverHost
-from ipchain.scenario_driver.load_acts import LoadActs, pad_filing
+from ipchain.scenario_driver.load_acts import LoadActGenerator, pad_filing
 from ipchain.scenario_driver.run_calendar import RunCalendar
 from ipchain.structs import replaceable
 from ipchain.trace import CalendarJumped, Requested
@@ -110,12 +110,12 @@ def schedule_load(
     plugin = None if load.model in LOAD_MODELS else world.scenario.plugin(load.model)
     model = plugin.code() if plugin else LOAD_MODELS[load.model]
     server = world.scenario.offices[0].code if world.scenario.is_lone else None
-    acts = LoadActs(load, server, _find_links_to_targets(world.scenario, load))
+    acts = LoadActGenerator(load, server, _find_links_to_targets(world.scenario, load))
 
     replay_us = load.replay_us
     replayed: dict[OfficeId, list[Arrival]] = {}
     for act in load.acts:
-        action = acts.made(act.verb, act.office, act.right, act.party)
+        action = acts.build_act(act.verb, act.office, act.right, act.party)
         replayed.setdefault(act.office, []).append(Arrival(load.from_us + int(act.place * replay_us), action))
 
     for office in load.at_offices:
@@ -123,19 +123,19 @@ def schedule_load(
         source = _RequestSource(world, load, submit, office, server or office, acts, waiting, client_links)
         if load.clients:
             for _ in range(load.clients):
-                source.close_loop(load.from_us, int(load.clients * SECOND / (load.rate * share)), stream)
+                source.schedule_closed_loop(load.from_us, int(load.clients * SECOND / (load.rate * share)), stream)
         elif load.replay:
-            source.open_loop(iter(replayed.get(office, ())))
+            source.schedule_open_loop(iter(replayed.get(office, ())))
         elif load.renewals:
-            source.open_loop(_generate_renewals(load, load.renewals, office, acts))
+            source.schedule_open_loop(_generate_renewals(load, load.renewals, office, acts))
         elif load.changes:
-            source.open_loop(_generate_changing_arrivals(load, share, stream))
+            source.schedule_open_loop(_generate_changing_arrivals(load, share, stream))
         else:
             context = LoadContext(
                 load.id, office, load.kind.value, load.rate * share, load.from_us, load.until_us, stream
             )
             arrivals = _validate_arrivals(load.model, model, context)
-            source.open_loop(arrivals if plugin else _prefetch(arrivals))
+            source.schedule_open_loop(arrivals if plugin else _prefetch(arrivals))
 
 
 def _find_links_to_targets(scenario: Scenario, load: Load) -> dict[OfficeId, str]:
@@ -149,13 +149,13 @@ def _find_links_to_targets(scenario: Scenario, load: Load) -> dict[OfficeId, str
     return {office: link_ids[office] for office in load.to if office in link_ids}
 
 
-def _generate_renewals(load: Load, renewals: Renewals, office: OfficeId, acts: LoadActs) -> Iterator[Arrival]:
+def _generate_renewals(load: Load, renewals: Renewals, office: OfficeId, acts: LoadActGenerator) -> Iterator[Arrival]:
     """Yield the office's share of the filings, and then of their renewals. The offices take turns."""
     office_count = len(load.at_offices)
     pause_us = SECOND / (load.rate * (1 if load.shared else office_count))
     for verb, start_us in (("register", load.from_us), ("renew", renewals.from_us)):
         for number in range(load.at_offices.index(office), renewals.count, office_count):
-            action = acts.made(verb, office, f"{load.id}-{office}-{number // office_count + 1}", "")
+            action = acts.build_act(verb, office, f"{load.id}-{office}-{number // office_count + 1}", "")
             yield Arrival(start_us + int(number * pause_us), action)
 
 
@@ -221,12 +221,12 @@ class _RequestSource:
         submit: Submit,
         office: OfficeId,
         server: OfficeId,
-        acts: LoadActs,
+        acts: LoadActGenerator,
         waiting: ExecutionCallbacks,
         client_links: ClientLinks | None,
     ) -> None:
         self._server = server
-        self._waiting = waiting
+        self._execution_callbacks = waiting
         self._client_links = client_links
         self._world = world
         self._load = load
@@ -236,7 +236,7 @@ class _RequestSource:
         self._stream = RandomStream(world.scenario.seed, f"load-mix:{load.id}:{office}")
         self._count = 0
 
-    def open_loop(self, arrivals: Iterator[Arrival]) -> None:
+    def schedule_open_loop(self, arrivals: Iterator[Arrival]) -> None:
         """Schedule the next arrival, which schedules the one after it."""
         arrival = next(arrivals, None)
         if arrival is None:
@@ -244,17 +244,17 @@ class _RequestSource:
 
         def arrive(now: Micros) -> None:
             self._submit_arrival(now, self._next_reference(), arrival)
-            self.open_loop(arrivals)
+            self.schedule_open_loop(arrivals)
 
         self._world.at(arrival.at_us, arrive)
 
-    def close_loop(self, since: Micros, think_us: Micros, stream: RandomStream) -> None:
+    def schedule_closed_loop(self, since: Micros, think_us: Micros, stream: RandomStream) -> None:
         """Schedule one client's next request after its think time. The reply schedules the one after it."""
         due = since + _draw_pause_us(think_us, stream)
 
         def arrive(now: Micros) -> None:
             reference = self._next_reference()
-            self._waiting[reference] = lambda then: self.close_loop(then, think_us, stream)
+            self._execution_callbacks[reference] = lambda then: self.schedule_closed_loop(then, think_us, stream)
             self._submit_arrival(now, reference, Arrival(due))
 
         if due < self._load.until_us:
@@ -265,8 +265,8 @@ class _RequestSource:
         return f"{self._load.id}/{self._office}/{self._count}"
 
     def _submit_arrival(self, now: Micros, reference: str, arrival: Arrival) -> None:
-        action = arrival.action or self._acts.drawn(self._office, self._count, self._stream)
-        verb = "send" if isinstance(action, Send) else VERB_OF[type(action)]
+        action = arrival.action or self._acts.draw_act(self._office, self._count, self._stream)
+        verb = "send" if isinstance(action, SendPacket) else VERB_OF[type(action)]
         right = getattr(action, "right", "")
         server = self._server
         self._world.record(now, Requested(reference, False, server, verb, right, arrival.at_us))
@@ -276,7 +276,9 @@ class _RequestSource:
         if links is None:
             self._submit(now, server, reference, request)
             return
-        self._waiting[reference] = partial(links.reply, self._office, server, reference, self._waiting.get(reference))
-        links.request(
+        self._execution_callbacks[reference] = partial(
+            links.send_reply, self._office, server, reference, self._execution_callbacks.get(reference)
+        )
+        links.send_request(
             now, self._office, server, request, lambda sent, then: self._submit(then, server, reference, sent)
         )

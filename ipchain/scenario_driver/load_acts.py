@@ -5,7 +5,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.interop.packets import Send
+from ipchain.interop.packets import SendPacket
 from ipchain.ledger.interned import interned
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.office.state import Request
@@ -27,7 +27,7 @@ def pad_filing(action: Request, min_bytes: int) -> Request:
     return action
 
 
-class LoadActs:
+class LoadActGenerator:
     """Builds the acts of one load. It does not learn of refusals, so every world gets the same acts.
 
     `server` is the only server of the run, if one keeps the rights of all offices. `links` has the link to each office
@@ -42,23 +42,23 @@ class LoadActs:
         self._extended: set[tuple[RightId, OfficeId]] = set()
         self._filed_rights: dict[OfficeId, list[RightId]] = {}
 
-    def drawn(self, office: OfficeId, count: int, stream: RandomStream) -> Action | Send:
+    def draw_act(self, office: OfficeId, count: int, stream: RandomStream) -> Action | SendPacket:
         """Draw the office's next act from the load's mix: a filing, or an act on one of its earlier filings."""
         load = self._load
         filed_rights = self._filed_rights.setdefault(office, [])
         verb = self._draw_verb(stream) if load.mix and filed_rights else "register"
         name = f"{load.id}-{office}-{count}"
         if verb in CROSS_OFFICE_ACTS:
-            if act_abroad := self._draw_act_abroad(verb, office, stream):
+            if act_abroad := self._draw_cross_office_act(verb, office, stream):
                 return act_abroad
         elif verb != "register":
-            return self.made(verb, office, stream.choose(filed_rights), f"party-{name}")
+            return self.build_act(verb, office, stream.choose(filed_rights), f"party-{name}")
 
         if load.mix:
             filed_rights.append(RightId(name))
-        return self.made("register", office, name, "")
+        return self.build_act("register", office, name, "")
 
-    def _draw_act_abroad(self, verb: str, office: OfficeId, stream: RandomStream) -> Extend | Send | None:
+    def _draw_cross_office_act(self, verb: str, office: OfficeId, stream: RandomStream) -> Extend | SendPacket | None:
         """Draw the extension of a right to another office, or its move to another ledger, which ends its acts here.
 
         Return None if there is no such office, or if the drawn right was already extended there.
@@ -72,7 +72,7 @@ class LoadActs:
 
         if verb == "move":
             rights[index], rights[-1] = rights[-1], rights[index]
-            return Send(self._links[destination], "title", rights.pop(), destination)
+            return SendPacket(self._links[destination], "title", rights.pop(), destination)
         if (rights[index], destination) in self._extended:
             return None
         self._extended.add((rights[index], destination))
@@ -87,7 +87,7 @@ class LoadActs:
                 return verb
         raise AssertionError(mix)
 
-    def made(self, verb: str, office: OfficeId, name: str, party: str) -> Action:
+    def build_act(self, verb: str, office: OfficeId, name: str, party: str) -> Action:
         """Build the act on the right `name`. `party` is the applicant, buyer or licensee; if empty, one is invented."""
         right = RightId(name)
         applicant = PartyId(f"applicant-{office}")

@@ -42,12 +42,13 @@ _TABLES: Final = {
 class DirectedLink:
     """The current properties of the link from one office to another. Probabilities are out of 2**32.
 
-    - Faults multiply the delay by `times`, add `plus_us`, and add a heavy-tailed delay with mean `tail_us`.
+    - Faults multiply the delay by `delay_factor`, add `extra_delay_us`, and add a heavy-tailed delay with mean
+    `tail_delay_us`.
     - With `burst_us`, losses come in bursts of that length.
-    - No message arrives before `held_until`; `held` counts the messages held back.
-    - `garble` is the probability of corruption; `garbled` counts the corrupted messages.
+    - No message arrives before `held_until`; `held_back_count` counts the messages held back.
+    - `garble` is the probability of corruption; `garbled_count` counts the corrupted messages.
     - `is_open` is False during a partition, or if there is no route.
-    - `mean_us` caches `delay_us`. `is_usual` is True if it has only delay, jitter, single losses and duplicates.
+    - `mean_delay_us` caches `delay_us`. `is_simple` is True if it has only delay, jitter, single losses and duplicates.
     - `offsets_us` are measured differences from the delay. One is drawn in place of the jitter.
     """
 
@@ -60,21 +61,21 @@ class DirectedLink:
     reorder: int = 0
     disorder_us: Micros = 0
     bandwidth_bps: int | None = None
-    plus_us: Micros = 0
-    times: Fraction = _ONE
-    tail_us: Micros = 0
+    extra_delay_us: Micros = 0
+    delay_factor: Fraction = _ONE
+    tail_delay_us: Micros = 0
     burst_us: Micros = 0
     held_until: Micros = 0
-    held: int = 0
+    held_back_count: int = 0
     garble: int = 0
-    garbled: int = 0
+    garbled_count: int = 0
     is_open: bool = True
     free_at: Micros = 0
-    burst_ends: Micros = 0
+    burst_ends_at: Micros = 0
     is_in_burst: bool = False
-    mean_us: Micros = 0
+    mean_delay_us: Micros = 0
     offsets_us: tuple[Micros, ...] = ()
-    is_usual: bool = False
+    is_simple: bool = False
 
     def without_faults(self) -> "DirectedLink":
         """Return a copy with only the configured properties."""
@@ -93,10 +94,10 @@ class DirectedLink:
     @property
     def delay_us(self) -> Micros:
         """The mean delay, including faults."""
-        if self.times is _ONE:
-            return self.base_us + self.plus_us
-        numerator, denominator = self.times.as_integer_ratio()
-        return self.base_us * numerator // denominator + self.plus_us
+        if self.delay_factor is _ONE:
+            return self.base_us + self.extra_delay_us
+        numerator, denominator = self.delay_factor.as_integer_ratio()
+        return self.base_us * numerator // denominator + self.extra_delay_us
 
     @property
     def is_steady(self) -> bool:
@@ -104,13 +105,13 @@ class DirectedLink:
         if not self.is_open:
             return True
         is_lossy = self.loss * 100 > PROBABILITY_SCALE or (self.loss and self.burst_us)
-        is_faulty = self.reorder or self.tail_us or self.held_until or self.garble
+        is_faulty = self.reorder or self.tail_delay_us or self.held_until or self.garble
         return not (is_lossy or is_faulty)
 
     @property
-    def is_special(self) -> bool:
+    def has_complex_behaviour(self) -> bool:
         """Whether the link has any property besides delay, jitter, loss and duplicates."""
-        is_faulty = self.reorder or self.tail_us or self.held_until or self.garble
+        is_faulty = self.reorder or self.tail_delay_us or self.held_until or self.garble
         return not self.is_open or bool(is_faulty) or self.bandwidth_bps is not None or bool(self.offsets_us)
 
 
@@ -157,20 +158,20 @@ class Network:
 
     __slots__ = (
         "_delay_model",
+        "_delay_shape",
         "_delay_tables",
         "_draws_until_tables",
+        "_fast_path_links",
+        "_has_fast_path",
+        "_jitter_table",
         "_links",
-        "_lossy",
-        "_numbers",
+        "_lossy_fast_path_links",
         "_offices",
-        "_plain",
-        "_rows",
-        "_sent_at",
-        "_shape",
+        "_random_numbers",
         "_stream",
-        "_table",
         "_uplink_bps",
-        "changes",
+        "_uplink_free_at",
+        "change_count",
         "is_steady",
     )  # fmt: skip
 
@@ -187,104 +188,107 @@ class Network:
         self._offices = tuple(offices)
         self._links: dict[tuple[OfficeId, OfficeId], DirectedLink] = {}
         self._stream = stream
-        self._numbers = stream.numbers()
+        self._random_numbers = stream.numbers()
         self._uplink_bps = uplink_bps
-        self._sent_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
+        self._uplink_free_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
         """When each office's uplink becomes free."""
-        self._shape = shape
-        self._table: array[int] = _TABLES["uniform" if delay_model else shape]()
-        self._plain: dict[OfficeId, bool] = {}
+        self._delay_shape = shape
+        self._jitter_table: array[int] = _TABLES["uniform" if delay_model else shape]()
+        self._has_fast_path: dict[OfficeId, bool] = {}
         """Whether each sender can take the fast path without loss."""
-        self._rows: dict[OfficeId, list[tuple[Micros, Micros]]] = {}
+        self._fast_path_links: dict[OfficeId, list[tuple[Micros, Micros]]] = {}
         """For a sender on the fast path: mean delay and spread of each of its links."""
-        self._lossy: dict[OfficeId, list[tuple[int, Micros, Micros]]] = {}
+        self._lossy_fast_path_links: dict[OfficeId, list[tuple[int, Micros, Micros]]] = {}
         """For a sender on the fast path with loss: loss, mean delay and spread of each of its links."""
         self._delay_tables: dict[OfficeId, array[int]] = {}
         """For a sender whose links are all alike: the delay for each 16-bit random number."""
         self._draws_until_tables = _TABLE_AFTER_DRAWS
-        self.changes = 0
-        """Counts the calls of `replace`."""
+        self.change_count = 0
+        """Counts the calls of `replace_links`."""
         self.is_steady = True
         """False while random faults can keep heartbeats from an office for long enough to matter."""
-        self.replace(links)
+        self.replace_links(links)
 
     @property
-    def is_limited(self) -> bool:
+    def is_size_sensitive(self) -> bool:
         """Whether the size of a message affects its arrival."""
         has_bandwidth_limit = any(link.bandwidth_bps is not None for link in self._links.values())
         return has_bandwidth_limit or self._uplink_bps is not None or self._delay_model is not None
 
-    def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
+    def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the link from one office to another."""
         return self._links[sender, receiver]
 
-    def replace(self, links: Iterable[DirectedLink]) -> None:
+    def replace_links(self, links: Iterable[DirectedLink]) -> None:
         """Replace these links. A link with limited bandwidth keeps its backlog."""
         is_direct = self._uplink_bps is None and self._delay_model is None
         for link in links:
             pair = (link.sender, link.receiver)
             if pair in self._links:
                 link.free_at = self._links[pair].free_at
-            link.mean_us = link.delay_us
-            link.is_usual = is_direct and not (link.loss and link.burst_us) and not link.is_special
+            link.mean_delay_us = link.delay_us
+            link.is_simple = is_direct and not (link.loss and link.burst_us) and not link.has_complex_behaviour
             self._links[pair] = link
-        self.changes += 1
+        self.change_count += 1
         self.is_steady = self._delay_model is None and all(link.is_steady for link in self._links.values())
         self._update_fast_path(is_direct=is_direct)
 
     def _update_fast_path(self, *, is_direct: bool) -> None:
         """Find the senders that can take the fast path."""
         self._delay_tables.clear()
-        self._lossy.clear()
-        slow_path_senders = {link.sender for link in self._links.values() if link.duplicate or not link.is_usual}
+        self._lossy_fast_path_links.clear()
+        slow_path_senders = {link.sender for link in self._links.values() if link.duplicate or not link.is_simple}
         for office in self._offices:
-            self._plain[office] = False
+            self._has_fast_path[office] = False
             if office in slow_path_senders:
                 continue
             links = [self._links[office, receiver] for receiver in self._offices if receiver != office]
-            # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `arrivals`.
+            # Normal jitter of up to a fifth of the delay never reaches the minimum delay of `draw_arrivals`.
             if is_direct and all(
-                not link.loss and (self._shape == "exponential" or 5 * link.spread_us <= link.mean_us) for link in links
+                not link.loss and (self._delay_shape == "exponential" or 5 * link.spread_us <= link.mean_delay_us)
+                for link in links
             ):
-                self._plain[office] = True
-                self._rows[office] = [(link.mean_us, link.spread_us) for link in links]
-            elif links and all(link.loss and 0 < 5 * link.spread_us <= link.mean_us for link in links):
-                self._lossy[office] = [(link.loss, link.mean_us, link.spread_us) for link in links]
+                self._has_fast_path[office] = True
+                self._fast_path_links[office] = [(link.mean_delay_us, link.spread_us) for link in links]
+            elif links and all(link.loss and 0 < 5 * link.spread_us <= link.mean_delay_us for link in links):
+                self._lossy_fast_path_links[office] = [
+                    (link.loss, link.mean_delay_us, link.spread_us) for link in links
+                ]
         if self._draws_until_tables <= 0:
             self._precompute_delay_tables()
 
     def _precompute_delay_tables(self) -> None:
         """Precompute the delay for each random number, for senders whose links are all alike."""
         tables: dict[tuple[Micros, Micros], array[int]] = {}
-        for office, is_plain in self._plain.items():
-            if not is_plain or len(set(self._rows[office])) != 1:
+        for office, is_plain in self._has_fast_path.items():
+            if not is_plain or len(set(self._fast_path_links[office])) != 1:
                 continue
-            link_shape = self._rows[office][0]
+            link_shape = self._fast_path_links[office][0]
             if link_shape not in tables:
                 mean, spread = link_shape
-                delays = [mean + (spread * quantile >> 16) for quantile in self._table] if spread else [mean]
+                delays = [mean + (spread * quantile >> 16) for quantile in self._jitter_table] if spread else [mean]
                 # Access is random, so a smaller table has fewer cache misses.
                 table = array("i" if max(delays) < 1 << 31 else "q", delays)
-                tables[link_shape] = table if spread else table * len(self._table)
+                tables[link_shape] = table if spread else table * len(self._jitter_table)
             self._delay_tables[office] = tables[link_shape]
 
     def broadcast(self, now: Micros, sender: OfficeId, size_bytes: int) -> list[Micros] | None:
         """Draw the arrival time, or NEVER, at every other office in order. Return None without a fast path."""
-        numbers = self._numbers
-        table = self._table
-        if not self._plain[sender]:
-            if sender not in self._lossy:
+        numbers = self._random_numbers
+        table = self._jitter_table
+        if not self._has_fast_path[sender]:
+            if sender not in self._lossy_fast_path_links:
                 return None
             # Two 16-bit random numbers make one of 32 bits.
             return [
                 NEVER
                 if next(numbers) << 16 | next(numbers) < loss
                 else now + mean + (spread * table[next(numbers)] >> 16)
-                for loss, mean, spread in self._lossy[sender]
+                for loss, mean, spread in self._lossy_fast_path_links[sender]
             ]
 
         delay_table = self._delay_tables.get(sender)
-        rows = self._rows[sender]
+        rows = self._fast_path_links[sender]
         if delay_table is not None:
             return [now + delay_table[number] for number in islice(numbers, len(rows))]
         if 0 < self._draws_until_tables <= len(rows):
@@ -292,27 +296,27 @@ class Network:
         self._draws_until_tables -= len(rows)
         return [now + mean + (spread * table[next(numbers)] >> 16) for mean, spread in rows]
 
-    def copies(
+    def draw_deliveries(
         self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], size_bytes: int
     ) -> tuple[tuple[OfficeId, ...], list[Micros]]:
         """Draw the receiver and arrival time of each copy of a message, duplicates included. NEVER means lost."""
         arrivals: list[Micros] = []
         copy_receivers = tuple(receivers)
         for receiver in receivers:
-            copies = self.arrivals(now, self._links[sender, receiver], size_bytes)
+            copies = self.draw_arrivals(now, self._links[sender, receiver], size_bytes)
             if len(copies) > 1:
                 copy_receivers = (*copy_receivers[: len(arrivals)], receiver, *copy_receivers[len(arrivals) :])
             arrivals += copies
         return copy_receivers, arrivals
 
-    def arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
+    def draw_arrivals(self, now: Micros, link: DirectedLink, size_bytes: int) -> tuple[Micros, ...]:
         """Draw the arrival times of one message on one link: (NEVER,) if it is lost, two if it is duplicated."""
-        numbers = self._numbers
-        if link.is_usual:
+        numbers = self._random_numbers
+        if link.is_simple:
             if link.loss and next(numbers) << 16 | next(numbers) < link.loss:
                 return (NEVER,)
-            mean = link.mean_us
-            delay = mean + (link.spread_us * self._table[next(numbers)] >> 16) if link.spread_us else mean
+            mean = link.mean_delay_us
+            delay = mean + (link.spread_us * self._jitter_table[next(numbers)] >> 16) if link.spread_us else mean
             arrival = now + max(delay, mean // 10)
         else:
             arrival = self._draw_general_arrival(now, link, size_bytes)
@@ -327,8 +331,8 @@ class Network:
         """Draw the arrival of the first copy on a link with any properties, or return NEVER."""
         if self._uplink_bps is not None:
             # The uplink sends one message at a time, including those that are lost later.
-            now = max(now, self._sent_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
-            self._sent_at[link.sender] = now
+            now = max(now, self._uplink_free_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
+            self._uplink_free_at[link.sender] = now
         stream = self._stream
         if not link.is_open or (link.loss and self._is_lost(now, link)):
             return NEVER
@@ -338,7 +342,7 @@ class Network:
             # The link transmits one message at a time.
             link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
 
-        mean = link.mean_us
+        mean = link.mean_delay_us
         if self._delay_model is not None:
             delay_us = self._call_delay_model(
                 Transmission(now, link.sender, link.receiver, size_bytes, mean, link.spread_us)
@@ -349,12 +353,12 @@ class Network:
         elif link.offsets_us:
             arrival = start + max(1, mean + stream.choose(link.offsets_us))
         else:
-            arrival = start + _draw_delay(self._table, mean, link.spread_us, stream)
+            arrival = start + _draw_delay(self._jitter_table, mean, link.spread_us, stream)
 
-        if link.tail_us:
-            arrival += self._draw_tail_delay(link.tail_us)
+        if link.tail_delay_us:
+            arrival += self._draw_tail_delay(link.tail_delay_us)
         if now < link.held_until:
-            link.held += 1
+            link.held_back_count += 1
             arrival = max(arrival, link.held_until)
         if link.reorder and stream.one32() < link.reorder:
             arrival += stream.below(link.disorder_us + 1)
@@ -372,19 +376,19 @@ class Network:
             raise make_plugin_error(name, problem, model)
         return int(delay_us)
 
-    def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:
+    def draw_corruption(self, sender: OfficeId, receiver: OfficeId) -> bool:
         """Draw whether this copy of a message is corrupted. Call it once per copy that arrives."""
         link = self._links[sender, receiver]
         if not link.garble or self._stream.one32() >= link.garble:
             return False
-        link.garbled += 1
+        link.garbled_count += 1
         return True
 
     def _is_lost(self, now: Micros, link: DirectedLink) -> bool:
         if not link.burst_us:
             return self._stream.one32() < link.loss
-        if now >= link.burst_ends:
-            link.burst_ends = now + link.burst_us
+        if now >= link.burst_ends_at:
+            link.burst_ends_at = now + link.burst_us
             link.is_in_burst = self._stream.one32() < link.loss
         return link.is_in_burst
 

@@ -13,7 +13,7 @@ from ipchain.consensus.authority.rotation import in_a_row
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.key_changes import KeyRotation, to_signed_change
-from ipchain.identity.key_history import Renewal
+from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.scenario.sections.steps import Step
@@ -32,8 +32,8 @@ class StoreReplacement(Struct):
     restart: Callable[[Micros, OfficeId], None]
     step: Step
     office: OfficeId
-    _submitted: KeyRotation | None = None
-    _revoked: bool = False
+    _submitted_rotation: KeyRotation | None = None
+    _is_revoked: bool = False
 
     def advance(self, now: Micros) -> None:
         """Finish the step, or check again later."""
@@ -42,41 +42,41 @@ class StoreReplacement(Struct):
             return
         for office in self.world.scenario.offices:
             self.restart(now, office.code)
-        self.clients.decide(now, self.step, "restarted")
+        self.clients.record_outcome(now, self.step, "restarted")
 
     def _try_to_replace(self, now: Micros) -> bool:
         """Take the next step towards a new key and an empty store, and return whether both are in place."""
         injector = self.world.fault_injector
         assert injector is not None, "a live run refuses this step"
-        current_key = self.keys.consensus_key(self.office)
-        rotation = self._submitted
+        current_key = self.keys.get_consensus_key(self.office)
+        rotation = self._submitted_rotation
         submitter = self._find_submitter()
 
         if rotation is not None and rotation.new == current_key:
-            missing_blocks = self.keys.blocks_until_valid(self.office, current_key)
+            missing_blocks = self.keys.count_blocks_until_valid(self.office, current_key)
             if not missing_blocks:
                 injector.replace_store(now, self.office)
                 return True
-            if missing_blocks == 1 and submitter is not None and not self._revoked:
+            if missing_blocks == 1 and submitter is not None and not self._is_revoked:
                 # An idle Tendermint makes no further block by itself. Revoking the old key supplies it.
-                self._revoked = True
+                self._is_revoked = True
                 revocation = self.keys.build_consensus_revocation(self.office, rotation.old)
                 self.clients.submit(now, submitter, f"old-key/{rotation.old.hex()[:16]}", revocation)
             return False
 
         if submitter is not None:
             if rotation is None or rotation.old != current_key:  # another change of this key may have come first
-                rotation = self._submitted = self._build_rotation(current_key)
+                rotation = self._submitted_rotation = self._build_rotation(current_key)
                 self.clients.submit(now, submitter, f"new-key/{rotation.new.hex()[:16]}", rotation)
             return False
 
         # The ledger cannot change the key, so it changes in the consortium file.
-        height = injector.common_height(self.office)
+        height = injector.find_common_height(self.office)
         if height is None:
             return False
         injector.replace_store(now, self.office)
         begins_epoch = MODELS[self.world.scenario.consensus.model].renewal_begins_epoch
-        injector.renew_key(now, Renewal(height, to_signed_change(self._build_rotation(current_key)), begins_epoch))
+        injector.renew_key(now, KeyRenewal(height, to_signed_change(self._build_rotation(current_key)), begins_epoch))
         return True
 
     def _find_submitter(self) -> OfficeId | None:
@@ -100,7 +100,7 @@ class StoreReplacement(Struct):
         return voters[0].code if model.turns_keys and is_quorum else None
 
     def _build_rotation(self, old_key: bytes) -> KeyRotation:
-        self.world.ring(self.office, KeyRole.CONSENSUS).lose()
-        change = self.keys.rotation(self.office, KeyRole.CONSENSUS, by_recovery=True, replaces=old_key)
+        self.world.get_key_ring(self.office, KeyRole.CONSENSUS).remove_all_keys()
+        change = self.keys.generate_rotation(self.office, KeyRole.CONSENSUS, by_recovery=True, replaces=old_key)
         assert isinstance(change, KeyRotation)
         return change

@@ -13,20 +13,20 @@ _MILLION = 1_000_000
 
 
 class ClockError(NamedTuple):
-    """From `since` on, a clock is `by_us` ahead and drifts by `drift_ppm`.
+    """From `since` on, a clock is `offset_us` ahead and drifts by `drift_ppm`.
 
-    A frozen clock stands still; a coarse one shows only multiples of `coarse_us`.
+    A frozen clock stands still; a coarse one shows only multiples of `resolution_us`.
     """
 
     since: Micros
-    by_us: Micros
+    offset_us: Micros
     drift_ppm: int
     is_frozen: bool = False
-    coarse_us: Micros = 0
+    resolution_us: Micros = 0
 
-    def at(self, now: Micros) -> Micros:
+    def compute_offset_us(self, now: Micros) -> Micros:
         """Return how far ahead the clock is at this time. A negative value means behind."""
-        return self.by_us + self.drift_ppm * (now - self.since) // _MILLION
+        return self.offset_us + self.drift_ppm * (now - self.since) // _MILLION
 
 
 class OfficeClock:
@@ -42,11 +42,11 @@ class OfficeClock:
 
     def set(self, now: Micros, errors: Sequence[ClockError]) -> None:
         """Replace the errors."""
-        self._base_reading = max(self.reads(now), self._base_reading)
+        self._base_reading = max(self.read(now), self._base_reading)
         self._base_time = now
         self._set_errors(errors)
 
-    def reads(self, now: Micros) -> Micros:
+    def read(self, now: Micros) -> Micros:
         """Return the time that the clock shows. It is at least 0 and never decreases."""
         if self._is_frozen:
             # Slewing must not count the time spent frozen.
@@ -62,16 +62,16 @@ class OfficeClock:
 
     def is_correct_from(self, now: Micros) -> bool:
         """Return whether the clock has no errors and has finished slewing."""
-        return not self.errors and self.reads(now) == now
+        return not self.errors and self.read(now) == now
 
     def _set_errors(self, errors: Sequence[ClockError]) -> None:
         self.errors = tuple(errors)
         self._is_frozen = any(error.is_frozen for error in errors)
-        self._step_us = max((error.coarse_us for error in errors), default=0)
+        self._step_us = max((error.resolution_us for error in errors), default=0)
 
     def _compute_target(self, now: Micros) -> Micros:
         """Return the time that the clock would show with its errors if it could go backwards."""
         target = now
         for error in self.errors:
-            target += error.at(now)
+            target += error.compute_offset_us(now)
         return max(0, target)

@@ -18,12 +18,12 @@ from ipchain.identity.key_changes import (
     KeyChange,
     RevokeKey,
     RotateKey,
-    SignedChange,
+    SignedKeyChange,
     sign_key_change,
     to_key_act,
 )
 from ipchain.identity.key_history import KeyHistory, build_initial_key_history
-from ipchain.identity.keys import Ed25519Signer, Signer, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, Signer, derive_simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
@@ -60,8 +60,8 @@ def format_simulated_network(scenario: Scenario) -> str:
 def derive_secret_key(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> Secret:
     """Derive a simulated office's secret key from the seed. The first event key is that of its Ed25519 signer."""
     if role is KeyRole.EVENT and not number:
-        return Secret(simulated_seed(scenario.whole.seed, office))
-    return Secret(simulated_seed(scenario.whole.seed, OfficeId(f"{office}/{role.value}/{number}")))
+        return Secret(derive_simulated_seed(scenario.whole.seed, office))
+    return Secret(derive_simulated_seed(scenario.whole.seed, OfficeId(f"{office}/{role.value}/{number}")))
 
 
 def derive_public_key(scenario: Scenario, office: OfficeId, role: KeyRole, number: int = 0) -> bytes:
@@ -91,7 +91,7 @@ class KeyAdministrator(Protocol):
         """Submit a request to its office, and again if it is lost."""
         ...
 
-    def decide(self, now: Micros, step: Step, outcome: str, reason: str = "") -> None:
+    def record_outcome(self, now: Micros, step: Step, outcome: str, reason: str = "") -> None:
         """Record the outcome of a step."""
         ...
 
@@ -100,7 +100,7 @@ class Forgery(Struct):
     """A thief's entry: its step, and the number of offices that have not refused it yet."""
 
     step: Step
-    offices: int
+    pending_office_count: int
 
 
 class OfficeKeys:
@@ -119,7 +119,7 @@ class OfficeKeys:
         """The number of the recovery key that the ledger has for an office, once it is no longer the first."""
         self._consensus_keys: dict[OfficeId, dict[bytes, Height]] = {}
         """The new consensus keys of each office in order, with the last block before each is valid."""
-        self._thieves: dict[OfficeId, tuple[bytes | None, Signer]] = {}
+        self._stolen_keys: dict[OfficeId, tuple[bytes | None, Signer]] = {}
         self._stolen_after: dict[str, Height] = {}
         self._forgeries: dict[str, Forgery] = {}
         self._forged_numbers = count(FIRST_FORGED_NUMBER)
@@ -165,13 +165,13 @@ class OfficeKeys:
 
     def _begin(self, now: Micros, fault_id: str, details: KeyFault) -> None:
         office = details.office
-        ring = self._world.ring(office, details.role)
+        ring = self._world.get_key_ring(office, details.role)
         if details.event == "stolen":
             if details.role is KeyRole.EVENT:
                 self.steal(office, self._event_keys.get(office))
             self._stolen_after[fault_id] = self._height
         elif details.event == "lost":
-            ring.lose()
+            ring.remove_all_keys()
         else:
             self._submit_change(now, details, f"{fault_id}/revoked", self._build_revocation(office, details.role))
 
@@ -182,7 +182,7 @@ class OfficeKeys:
         if details.event == "stolen":
             revocation = self._build_revocation(office, role, self._stolen_after[fault_id])
             self._submit_change(now, details, f"{fault_id}/revoked", revocation)
-        self._submit_change(now, details, f"{fault_id}/new-key", self.rotation(office, role, by_recovery=True))
+        self._submit_change(now, details, f"{fault_id}/new-key", self.generate_rotation(office, role, by_recovery=True))
 
     def _submit_change(self, now: Micros, details: KeyFault, reference: str, act: KeyAct) -> None:
         entered_by = details.office
@@ -191,21 +191,23 @@ class OfficeKeys:
             entered_by = next(other_offices, details.office)
         self._clients.submit(now, entered_by, reference, act)
 
-    def consensus_key(self, office: OfficeId) -> bytes:
+    def get_consensus_key(self, office: OfficeId) -> bytes:
         """Return the office's newest consensus key on the ledger or in the consortium file."""
         first_key = derive_public_key(self._scenario, office, KeyRole.CONSENSUS)
         return next(reversed(self._consensus_keys.get(office, {})), first_key)
 
-    def blocks_until_valid(self, office: OfficeId, key: bytes) -> int:
+    def count_blocks_until_valid(self, office: OfficeId, key: bytes) -> int:
         """Count the blocks that the ledger still needs before this new consensus key is valid."""
         return max(0, self._consensus_keys[office][key] - self._height)
 
     def build_consensus_revocation(self, office: OfficeId, key: bytes) -> KeyAct:
         """Build the revocation of this consensus key, signed with the recovery key."""
         change = RevokeKey(office, KeyRole.CONSENSUS, key, None)
-        return to_key_act(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
+        return to_key_act(SignedKeyChange(change, by_recovery=self._sign_with_recovery_key(change)))
 
-    def rotation(self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False, replaces: bytes = b"") -> KeyAct:
+    def generate_rotation(
+        self, office: OfficeId, role: KeyRole, *, by_recovery: bool = False, replaces: bytes = b""
+    ) -> KeyAct:
         """Generate a new key, add it to the office's key ring, and return the signed rotation.
 
         The old key signs it, or with `by_recovery` the recovery key. `replaces` defaults to the last key generated.
@@ -218,21 +220,21 @@ class OfficeKeys:
         network = format_simulated_network(self._scenario)
         if role is not KeyRole.RECOVERY:
             # The recovery key is kept offline and signs only key changes.
-            self._world.ring(office, role).put(new_key, Ed25519Signer(office, network, new_secret.expose()))
+            self._world.get_key_ring(office, role).add_key(new_key, Ed25519Signer(office, network, new_secret.expose()))
 
         old_key = replaces or derive_public_key(self._scenario, office, role, old_number)
         change = RotateKey(office, role, old_key, new_key)
         new_signature = sign_key_change(change, network, office, new_secret)
         if by_recovery:
             recovery_signature = self._sign_with_recovery_key(change)
-            return to_key_act(SignedChange(change, by_new=new_signature, by_recovery=recovery_signature))
+            return to_key_act(SignedKeyChange(change, by_new=new_signature, by_recovery=recovery_signature))
         old_secret = derive_secret_key(self._scenario, office, role, old_number)
-        return to_key_act(SignedChange(change, sign_key_change(change, network, office, old_secret), new_signature))
+        return to_key_act(SignedKeyChange(change, sign_key_change(change, network, office, old_secret), new_signature))
 
     def _build_revocation(self, office: OfficeId, role: KeyRole, contested_after: Height | None = None) -> KeyAct:
         old_key = derive_public_key(self._scenario, office, role, self._key_numbers.get((office, role), 0))
         change = RevokeKey(office, role, old_key, contested_after)
-        return to_key_act(SignedChange(change, by_recovery=self._sign_with_recovery_key(change)))
+        return to_key_act(SignedKeyChange(change, by_recovery=self._sign_with_recovery_key(change)))
 
     def _sign_with_recovery_key(self, change: KeyChange) -> bytes:
         number = self._recovery_key_numbers.get(change.office, 0)
@@ -243,15 +245,15 @@ class OfficeKeys:
 
     def steal(self, office: OfficeId, key: bytes | None) -> None:
         """Copy this event key for the thief, if the office holds it."""
-        if (signer := self._world.ring(office, KeyRole.EVENT).signer_for(key)) is not None:
-            self._thieves[office] = (key, signer)
+        if (signer := self._world.get_key_ring(office, KeyRole.EVENT).get_signer(key)) is not None:
+            self._stolen_keys[office] = (key, signer)
 
     def forge(self, now: Micros, step: Step, office: OfficeId, request: Request) -> None:
         """Sign a request with the stolen key and send it to every running office."""
-        if office not in self._thieves:
-            self._clients.decide(now, step, "refused", NO_KEY)
+        if office not in self._stolen_keys:
+            self._clients.record_outcome(now, step, "refused", NO_KEY)
             return
-        key, signer = self._thieves[office]
+        key, signer = self._stolen_keys[office]
         kind, payload = encode_request(request)
         number = next(self._forged_numbers)
         day = self._clients.legal_date(now).toordinal()
@@ -266,10 +268,10 @@ class OfficeKeys:
     def _count_refusal(self, now: Micros, event: AdmissionRefused) -> None:
         forgery = self._forgeries.get(event.entry)
         if forgery is not None:
-            forgery.offices -= 1
-            if not forgery.offices:
+            forgery.pending_office_count -= 1
+            if not forgery.pending_office_count:
                 self._decide_forgery(now, event.entry, "refused", event.reason)
 
     def _decide_forgery(self, now: Micros, entry: str, outcome: str, reason: str) -> None:
         step = self._forgeries.pop(entry).step
-        self._world.at(now, lambda then: self._clients.decide(then, step, outcome, reason))
+        self._world.at(now, lambda then: self._clients.record_outcome(then, step, outcome, reason))

@@ -15,7 +15,14 @@ from ipchain.consensus.catalogue import MODELS, core_factory, model_of, next_epo
 from ipchain.consensus.core import Core, CoreContext, Record
 from ipchain.identity.confidential import IdealCiphers, IdealTexts, TextCipher
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignatures, Signer, Verifier, simulated_seed
+from ipchain.identity.keys import (
+    Ed25519Signer,
+    Ed25519Verifier,
+    IdealSignatures,
+    Signer,
+    Verifier,
+    derive_simulated_seed,
+)
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.names import OfficeId
 from ipchain.office.config import RETRANSMIT_AFTER_US, OfficeConfig, SharedExecution
@@ -56,12 +63,12 @@ def make_byzantine(
 ) -> ByzantineOffice:
     """Wrap an honest office, with its own signer and a separate random stream. `durable` reads its disk."""
     context = AttackContext(
-        honest=office,
+        honest_office=office,
         signer=office.consensus_keys.signer,
         settings=scenario.consensus.settings,
-        random=RandomStream(scenario.seed, f"adversary:{config.me}"),
-        others=tuple(sorted(peer.code for peer in scenario.offices if peer.code != config.me)),
-        liars=find_byzantine_offices(scenario),
+        rng=RandomStream(scenario.seed, f"adversary:{config.me}"),
+        other_offices=tuple(sorted(peer.code for peer in scenario.offices if peer.code != config.me)),
+        byzantine_offices=find_byzantine_offices(scenario),
     )
     double_count = 0
 
@@ -89,20 +96,21 @@ def build_signers_and_verifier(scenario: Scenario, signatures: Signatures) -> tu
     if signatures == "ed25519":
         refuse_signature_sizes(scenario)
         signers = {
-            office: Ed25519Signer(office, network, simulated_seed(scenario.whole.seed, office)) for office in offices
+            office: Ed25519Signer(office, network, derive_simulated_seed(scenario.whole.seed, office))
+            for office in offices
         }
         public_keys = {office: signer.public_key for office, signer in signers.items()}
         return dict(signers), Ed25519Verifier(network, public_keys)
 
     ideal = IdealSignatures(network, (scenario.signature_sizes or SignatureSizes()).signature)
-    return {office: ideal.signer(office) for office in offices}, ideal
+    return {office: ideal.create_signer(office) for office in offices}, ideal
 
 
 def build_ideal_ciphers(scenario: Scenario, texts: IdealTexts | None = None) -> dict[OfficeId, TextCipher]:
     """Build a simulated cipher for the confidential contents of each office, derived from the seed."""
     offices = [office.code for office in scenario.offices]
     ideal = IdealCiphers(scenario.seed, offices, texts)
-    return {office: ideal.cipher(office) for office in offices}
+    return {office: ideal.create_cipher(office) for office in offices}
 
 
 def build_office_configs(
@@ -147,7 +155,7 @@ def build_office_configs(
             ring=None if key_history is None else KeyRing(signers[office.code]),
             consensus_ring=None if key_history is None else KeyRing(signers[office.code]),
             start=start,
-            unique_references=clauses.UNIQUE_REFERENCES.is_in(scenario.law),
+            unique_references=clauses.UNIQUE_REFERENCES.is_in_version(scenario.law),
             read_law=partial(_read_law, scenario),
             settings=scenario.governance.settings,
             schema=schemas.get(office.code),
@@ -159,7 +167,7 @@ def build_office_configs(
 def build_first_roster(scenario: Scenario) -> Roster:
     """Build the roster of members and observers before the first block, with their voting weights."""
     everyone = tuple(Member(office.code, weight=scenario.consensus.power_of(office)) for office in scenario.offices)
-    return Roster(Membership(everyone).seating(scenario.consensus.members))
+    return Roster(Membership(everyone).with_members(scenario.consensus.members))
 
 
 def build_core_factory(scenario: Scenario) -> Callable[[CoreContext], Core]:
@@ -180,7 +188,7 @@ def build_core_factory(scenario: Scenario) -> Callable[[CoreContext], Core]:
 def _read_law(scenario: Scenario, law: str) -> AdoptedLaw | None:
     try:
         profiles = load_profiles_under(law, (office.code for office in scenario.offices))
-        return AdoptedLaw(profiles, _find_start_date(scenario, law), clauses.UNIQUE_REFERENCES.is_in(law))
+        return AdoptedLaw(profiles, _find_start_date(scenario, law), clauses.UNIQUE_REFERENCES.is_in_version(law))
     except InvalidLaw:
         return None
 

@@ -5,7 +5,7 @@ from typing import Final, Protocol
 
 from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.host import Action, Routine, StopRun
+from ipchain.scenario_driver.host import Action, RecurringAction, StopRun
 from ipchain.trace import Requested, Trace
 
 REPORTS_PER_RUN: Final = 200
@@ -14,7 +14,7 @@ ReportProgress = Callable[[Micros], None]
 """Called with the time of the run. It may raise StopRun."""
 
 
-class Clocked(Protocol):
+class ClockedRun(Protocol):
     """A run with a clock: of one ledger, or of several."""
 
     @property
@@ -26,7 +26,7 @@ class Clocked(Protocol):
 
 
 def watch_progress(
-    world: Clocked,
+    world: ClockedRun,
     progress: ReportProgress | None,
     *,
     events: Callable[[], int],
@@ -49,7 +49,7 @@ def watch_progress(
         try:
             progress(now)
         except StopRun as stop_request:
-            stop_reason = stop_request.why
+            stop_reason = stop_request.reason
         except KeyboardInterrupt:
             stop_reason = "interrupted"
         if stop_reason:
@@ -63,7 +63,7 @@ def watch_progress(
         if stop_reason:
             stop(stop_reason)
         else:
-            world.at(now + interval, Routine(report, keeps_time=True))
+            world.at(now + interval, RecurringAction(report, is_observer=True))
 
     for trace in traces:
         trace.pulse = call_progress

@@ -174,9 +174,9 @@ class DisclosureStep:
     def __init__(
         self, world_of: WorldOf, act: Disclose, entered_by: OfficeId, on_ended: OnStepEnded, enter: Action | None = None
     ) -> None:
-        self._enter: Final = enter
+        self._record_disclosure: Final = enter
         self._text: DisclosedText | None = None
-        self._world_of: Final = world_of
+        self._get_world: Final = world_of
         self._act: Final = act
         self._entered_by: Final = entered_by
         self._on_ended: Final = on_ended
@@ -185,14 +185,14 @@ class DisclosureStep:
     def begin(self, now: Micros) -> None:
         """Get the contents from the disclosing office."""
         query = ContentsQuery(self._entered_by, self._act.contents_of, self._act.code)
-        ask_when_known(self._world_of, now, self._act.at_office, query, self._read)
+        ask_when_known(self._get_world, now, self._act.at_office, query, self._read)
 
     def _read(self, now: Micros, reply: Answer) -> None:
         self._text = reply.disclosed
         if reply.disclosed is None:
             self._on_ended(now, "refused", reply.reason, ())
-        elif self._enter is not None:
-            self._enter(now)
+        elif self._record_disclosure is not None:
+            self._record_disclosure(now)
         else:
             self.show(now)
 
@@ -200,10 +200,10 @@ class DisclosureStep:
         """Let the other offices check the contents."""
         assert self._text is not None, self._act
         check = ContentsCheck(
-            prepare_disclosed_text(self._text, altered=self._act.altered), keep=self._enter is not None
+            prepare_disclosed_text(self._text, altered=self._act.altered), keep=self._record_disclosure is not None
         )
         for office in self._act.to:
-            ask_when_known(self._world_of, now, office, check, partial(self._on_verdict, office))
+            ask_when_known(self._get_world, now, office, check, partial(self._on_verdict, office))
 
     def _on_verdict(self, office: OfficeId, now: Micros, reply: Answer) -> None:
         self._reasons[office] = reply.reason

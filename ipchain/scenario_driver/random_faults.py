@@ -23,7 +23,7 @@ from ipchain.scenario.sections.faults import (
     Clog,
     Crash,
     DiskFault,
-    DiskTrouble,
+    DiskFaultMode,
     Fault,
     FaultDetails,
     FaultKind,
@@ -139,7 +139,7 @@ def _draw_crash(stream: RandomStream, offices: tuple[OfficeId, ...], tolerated: 
 
 
 def _draw_disk_fault(stream: RandomStream, offices: tuple[OfficeId, ...], _tolerated: int) -> FaultDetails:
-    troubles: tuple[DiskTrouble, ...] = get_args(DiskTrouble)
+    troubles: tuple[DiskFaultMode, ...] = get_args(DiskFaultMode)
     return DiskFault(_draw_office(stream, offices), stream.choose(troubles))
 
 

@@ -10,11 +10,11 @@ from msgspec.structs import asdict
 
 from ipchain.names import OfficeId, RightId
 from ipchain.rights import clauses
-from ipchain.rights.accounts import Account
+from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.items import Deposited
 from ipchain.rights.recorded_dealings import EffectView
 from ipchain.rights.register import Registers
-from ipchain.rights.settling import LifeView
+from ipchain.rights.settling import LifeCycleView
 from ipchain.rights.view import RightView
 from ipchain.trace import (
     DepositShown,
@@ -41,19 +41,26 @@ def build_own_register_events(
 ) -> Iterator[Event]:
     """Yield the states, ranks, last days and accounts of these rights in the office's own register."""
     for right_id in rights:
-        life = registers.life(right_id, office, today)
+        life = registers.build_status_history(right_id, office, today)
         if life is not None:
             yield build_life_cycle_event(life)
             if life.ranks_from is not None:
-                yield RankShown(life.office, right_id, _format_date(life.ranks_from), life.route, life.basis, life.lost)
+                yield RankShown(
+                    life.office,
+                    right_id,
+                    _format_date(life.ranks_from),
+                    life.route,
+                    life.basis,
+                    life.claim_failure_reason,
+                )
 
         right = registers.right(right_id) if registers.has(clauses.LAPSE_DAY) else None
         if right is None:
             continue
-        if part := right.part(office, max(today, registers.today)):
-            yield LastDayShown(office, right_id, _format_date(right.last_day(part)))
+        if part := right.find_part(office, max(today, registers.today)):
+            yield LastDayShown(office, right_id, _format_date(right.find_last_day(part)))
 
-    accounts = (account for right_id in rights for account in registers.accounts(right_id, office, today))
+    accounts = (account for right_id in rights for account in registers.list_accounts(right_id, office, today))
     unique_accounts = dict.fromkeys(accounts)
     yield from map(build_duty_event, unique_accounts)
 
@@ -114,7 +121,7 @@ def build_items_event(office: OfficeId, view: RightView) -> ItemsShown:
     )
 
 
-def build_duty_event(account: Account) -> DutyShown:
+def build_duty_event(account: DutyAccount) -> DutyShown:
     """Build the event for the account of one duty."""
     fields = asdict(account)
     for name in ("due_on", "plain_until", "last_day", "ended_on", "right_ended_on"):
@@ -138,23 +145,23 @@ def build_effect_event(dealing: EffectView) -> EffectShown:
         entered_on=_format_date(dealing.entered_on),
         since=_format_date(effect.since),
         reason=effect.reason,
-        facts=effect.facts,
+        facts=effect.placeholder_values,
         grounds=tuple(
-            (ground.leaf, ground.value, ground.source, ground.as_of.isoformat(), ground.confidence.value, ground.note)
+            (ground.path, ground.value, ground.source, ground.as_of.isoformat(), ground.confidence.value, ground.note)
             for ground in effect.grounds
         ),
         conflicts=dealing.conflicts,
     )
 
 
-def build_life_cycle_event(life: LifeView) -> LifeShown:
+def build_life_cycle_event(life: LifeCycleView) -> LifeShown:
     """Build the event for the life cycle of a right in one office's register."""
     return LifeShown(
         office=life.office,
         right=life.right,
         kind=life.kind.value,
-        mode=life.mode.value,
-        window=life.window,
+        mode=life.opposition_mode.value,
+        window=life.opposition_period,
         source=life.source,
         confidence=life.confidence.value,
         filed_on=life.filed_on.isoformat(),
@@ -162,7 +169,7 @@ def build_life_cycle_event(life: LifeView) -> LifeShown:
         stays=tuple((state.value, since.isoformat()) for state, since in life.stays),
         protected_on=_format_date(life.protected_on),
         settled_on=_format_date(life.settled_on),
-        opposed_while=life.opposed_while,
+        opposed_while=life.opposition_phase,
     )
 
 

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
-from ipchain.random_streams import RandomStream, ReadAhead
+from ipchain.random_streams import BufferedRandomStream, RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.network import Jitter, Link, Network, compute_delays
 from ipchain.scenario_driver import network as model
@@ -29,19 +29,19 @@ Groups = tuple[tuple[OfficeId, ...], ...]
 class Topology(Struct, frozen=True):
     """The links of one scenario. `offices` is sorted by code.
 
-    A scenario with listed links has a `graph`. In a mesh, `direct` has one link for every ordered pair.
+    A scenario with listed links has a `graph`. In a mesh, `direct_links` has one link for every ordered pair.
     """
 
     offices: tuple[OfficeId, ...]
     settings: Network
-    direct: Mapping[Pair, DirectedLink] = {}
+    direct_links: Mapping[Pair, DirectedLink] = {}
     graph: "nx.DiGraph[OfficeId] | None" = None
 
-    def links(self) -> list[DirectedLink]:
+    def build_all_links(self) -> list[DirectedLink]:
         """Build one link for every ordered pair."""
-        return list(self.links_of(self.direct, frozenset()).values())
+        return list(self.build_links(self.direct_links, frozenset()).values())
 
-    def links_of(self, pairs: Iterable[Pair], severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
+    def build_links(self, pairs: Iterable[Pair], severed: frozenset[Pair]) -> dict[Pair, DirectedLink]:
         """Build new links for these pairs, with the `severed` ones closed.
 
         With a graph, build the links of all pairs, because any route may change.
@@ -49,7 +49,7 @@ class Topology(Struct, frozen=True):
         if self.graph is not None:
             links = build_route_links(self.graph, severed)
         else:
-            direct = self.direct
+            direct = self.direct_links
             links = {pair: direct[pair].without_faults() for pair in pairs if pair in direct}
             for pair in severed.intersection(links):
                 links[pair].is_open = False
@@ -63,9 +63,9 @@ class Topology(Struct, frozen=True):
         settings = self.settings
         stream = RandomStream(seed, "network")
         if settings.delay_model is None:
-            stream = ReadAhead(stream)
+            stream = BufferedRandomStream(stream)
         return model.Network(
-            self.offices, self.links(), settings.shape, stream, settings.uplink_bps, settings.delay_model
+            self.offices, self.build_all_links(), settings.shape, stream, settings.uplink_bps, settings.delay_model
         )
 
     def find_connected_groups(self, severed: frozenset[Pair]) -> Groups | None:

@@ -17,7 +17,7 @@ from ipchain.governance.tally import CHOICES
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.sections.voters import DRAWN, LOAD_MOTION_PREFIX, Voting
+from ipchain.scenario.sections.voters import LOAD_MOTION_PREFIX, RANDOM_VOTER_MODEL, Voting
 from ipchain.scenario_driver.distributions import TABLE_UNIT, compute_exponential_quantile
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load import LOAD_MODELS, LoadContext, Submit
@@ -29,7 +29,7 @@ from ipchain.trace import Event, Listeners, MotionOpened, Requested
 class VoterContext(Struct, frozen=True):
     """What a voter knows: one motion at one office, and that office's settings.
 
-    `number` counts the motions from 1. `line` is the choice of the office's bloc; empty without one.
+    `number` counts the motions from 1. `line` is the party line: the choice of the office's bloc, or empty without one.
     """
 
     office: OfficeId
@@ -92,7 +92,7 @@ class Voters:
         self._blocs = {office: name for name, bloc in voting.blocs.items() for office in bloc.offices}
         plugins = {voter.model: world.scenario.plugin(voter.model) for voter in voting.voters.values()}
         self._models: dict[str, VoterModel] = {name: plugin.code() for name, plugin in plugins.items() if plugin}
-        self._models[DRAWN] = drawn_vote
+        self._models[RANDOM_VOTER_MODEL] = drawn_vote
         self._polled: set[tuple[str, OfficeId]] = set()
         self.listeners: Final[Listeners] = {MotionOpened: (self._on_motion_opened,)}
 

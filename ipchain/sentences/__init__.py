@@ -1,4 +1,4 @@
-"""The catalogue of sentences: code names a key and its facts, and one file per language has the words.
+"""The catalogue of sentences: code names a key and its arguments, and one file per language has the templates.
 
 Read `sentence` first.
 """

@@ -83,7 +83,7 @@ def makes_legal_claim(fact: object) -> bool:
         return False
     if fact.section == legal_clause.name:
         return not fact.key.startswith(_EVENT_CLAUSE_PREFIXES)
-    return any(map(makes_legal_claim, fact.facts.values()))
+    return any(map(makes_legal_claim, fact.arguments.values()))
 
 
 def as_sentence(clause: Sentence, key: str = "sentence") -> LocalizedText:

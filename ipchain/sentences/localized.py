@@ -19,7 +19,7 @@ else:
 
 
 class LocalizedText(_ByLanguage, frozen=True, kw_only=True):
-    """One text by language code. `own` marks text of the scenario's author, translated only when it is shown."""
+    """One text by language code. `own` is True for the scenario author's text, translated only when it is shown."""
 
     own: bool = False
 

@@ -1,4 +1,4 @@
-"""Build translatable sentences from a key and facts, which are the values of a template's placeholders.
+"""Build translatable sentences from a key and arguments ("facts"), the values of a template's placeholders.
 
 A sentence is translated only when it is written out:
 
@@ -36,26 +36,27 @@ _Escape = Callable[[object], str]
 
 
 class Sentence(str):
-    """English text that keeps its section, key and facts, so that it can be translated. Calling a `Section` makes one.
+    """English text that keeps its section, key and arguments, so that it can be translated.
 
-    Facts are integers, words, amounts, localized texts, other sentences, and tuples of these.
+    Calling a `Section` makes one. Arguments are integers, words, amounts, localized texts, other sentences, and tuples
+    of these.
     """
 
-    __slots__ = ("facts", "key", "section")
+    __slots__ = ("arguments", "key", "section")
     section: str
     key: str
-    facts: Mapping[str, object]
+    arguments: Mapping[str, object]
 
     def __new__(cls, english: str, section: str, key: str, facts: Mapping[str, object] | None = None) -> Self:
         """Create the English string, and attach the section, key and facts."""
         sentence = super().__new__(cls, english)
         sentence.section = section
         sentence.key = key
-        sentence.facts = facts or {}
+        sentence.arguments = facts or {}
         return sentence
 
     def __reduce__(self) -> tuple[type["Sentence"], tuple[object, ...]]:
-        return Sentence, (str(self), self.section, self.key, self.facts)
+        return Sentence, (str(self), self.section, self.key, self.arguments)
 
     def text(self, language: Language = ENGLISH) -> str:
         """Render the sentence as plain text."""
@@ -67,7 +68,7 @@ class Sentence(str):
 
         return Markup(_render(self, language, lambda piece: str(escape(piece))))  # noqa: S704 - escaped piece by piece
 
-    def stored(self) -> LocalizedText:
+    def localize(self) -> LocalizedText:
         """Render the sentence in every language, to be stored in a run's folder."""
         return in_every_language(self.text)
 
@@ -75,7 +76,7 @@ class Sentence(str):
 class Section(Mapping[str, Sentence]):
     """A section of the language files; it is read when it is first used.
 
-    Call it with a key and facts. A section of sentences without facts is also a mapping from key to sentence.
+    Call it with a key and arguments. A section of sentences without arguments is also a mapping from key to sentence.
     """
 
     def __init__(self, name: str) -> None:
@@ -103,19 +104,19 @@ class Section(Mapping[str, Sentence]):
 
 
 class Count(int):
-    """A fact that is written with thousands separators: `12,345`."""
+    """An integer argument of a sentence that is written with thousands separators: `12,345`."""
 
     def __str__(self) -> str:
         return f"{int(self):,}"
 
 
 def translate(fact: object, language: Language) -> str:
-    """Render any fact as plain text in this language. Only sentences, amounts and localized texts are translated."""
+    """Render an argument as plain text in this language. Only sentences, amounts and localized texts are translated."""
     return str(fact) if language == ENGLISH and isinstance(fact, Sentence) else _render(fact, language, str)
 
 
-def format_fact(fact: object, spec: str, language: Language, escape: _Escape = str) -> str:
-    """Render one fact in the format that its placeholder asks for."""
+def format_argument(fact: object, spec: str, language: Language, escape: _Escape = str) -> str:
+    """Render one argument in the format that its placeholder asks for."""
     if isinstance(fact, LocalizedText):
         fact = fact.in_language(language)
     match spec:
@@ -136,7 +137,7 @@ def format_fact(fact: object, spec: str, language: Language, escape: _Escape = s
             )
         case "o" if isinstance(fact, tuple):  # owners with their shares
             shares = tuple(f"{party} {numerator}/{denominator}" for party, numerator, denominator in fact)
-            return format_fact(shares, "l", language, escape)
+            return format_argument(shares, "l", language, escape)
         case _ if spec in _LIST_FORMATS and isinstance(fact, tuple):
             return _render_list(fact, spec, language, escape)
         case _ if "|" in spec and isinstance(fact, int):
@@ -153,7 +154,7 @@ def _render(fact: object, language: Language, escape: _Escape) -> str:
     if isinstance(fact, Sentence):
         template_text = find_template(language, fact.section, fact.key)
         if template_text is not None:
-            return _fill_template(template_text, fact.facts, language, escape)
+            return _fill_template(template_text, fact.arguments, language, escape)
     return escape(fact)
 
 
@@ -163,7 +164,7 @@ def _fill_template(template_text: str, facts: Mapping[str, object], language: La
     for name, spec, following_text in placeholders:
         if name not in facts:
             raise InvariantViolation("sentences.fact-given", template=template_text, fact=name)
-        filled += format_fact(facts[name], spec or "", language, escape) + escape(following_text)
+        filled += format_argument(facts[name], spec or "", language, escape) + escape(following_text)
     return filled
 
 
@@ -185,7 +186,7 @@ def pack_finding(finding: str) -> dict[str, Any] | None:
     """Convert a check's finding to JSON values, for storage. Return None for a plain string, which has no key."""
     if not isinstance(finding, Sentence):
         return None
-    return {"say": finding.key, "facts": {name: _pack_fact(value) for name, value in finding.facts.items()}}
+    return {"say": finding.key, "facts": {name: _pack_fact(value) for name, value in finding.arguments.items()}}
 
 
 def unpack_finding(stored: dict[str, Any]) -> Sentence:

@@ -19,13 +19,13 @@ class CrashNow(Struct, frozen=True):
     """Marks where the host crashes the office. A fault inserts it into a list of effects."""
 
 
-class Work(Struct, frozen=True):
+class ProcessorWork(Struct, frozen=True):
     """Marks where the host waits for its processor. `processor` inserts it into a list of effects."""
 
     duration_us: Micros
 
 
-Effects = Sequence[Effect | CrashNow | Work]
+Effects = Sequence[Effect | CrashNow | ProcessorWork]
 
 
 def cut_at_crash_point(crash_point: CrashBoundary, effects: Effects, peers: Sequence[OfficeId]) -> Effects | None:

@@ -10,10 +10,10 @@ from ipchain.names import Micros
 class Disk:
     """The records of one office, oldest first. A sync takes `sync_us`; if that is 0, a record is durable at once."""
 
-    __slots__ = ("_cache", "durable", "is_full", "sync_us")
+    __slots__ = ("_cache", "durable_records", "is_full", "sync_us")
 
     def __init__(self, sync_us: Micros = 0) -> None:
-        self.durable: list[Record] = []
+        self.durable_records: list[Record] = []
         self._cache: list[Record] = []
         self.sync_us = sync_us
         self.is_full = False
@@ -25,12 +25,12 @@ class Disk:
 
     def sync(self) -> None:
         """Make the cached records durable, in the order of writing."""
-        self.durable += self._cache
+        self.durable_records += self._cache
         self._cache.clear()
 
     def erase(self) -> None:
         """Replace the contents with an empty store."""
-        self.durable = []
+        self.durable_records = []
         self._cache = []
 
     def crash(self) -> int:

@@ -16,17 +16,17 @@ from ipchain.consensus.core import Record
 from ipchain.names import Micros
 from ipchain.random_streams import RandomStream
 from ipchain.recovery.diagnosis import (
-    Action,
     Diagnosis,
-    StoreFacts,
+    RecoveryAction,
+    StoreFindings,
     StoreState,
     WitnessState,
     diagnose,
-    gather_store_facts,
+    gather_store_findings,
 )
 from ipchain.recovery.record_chain import (
     KIND_CODES,
-    Fault,
+    DamagedRecord,
     RecordLink,
     StoreIdentity,
     check_chain,
@@ -34,7 +34,7 @@ from ipchain.recovery.record_chain import (
     seal_record,
 )
 from ipchain.recovery.record_kinds import RECORD_KINDS, encode_for_store
-from ipchain.scenario.sections.faults import DiskTrouble
+from ipchain.scenario.sections.faults import DiskFaultMode
 from ipchain.simulation.disk import Disk
 from ipchain.simulation.sectors import Sectors
 
@@ -46,29 +46,29 @@ MIN_SLOW_SYNC_US: Final[Micros] = 1_000
 
 
 class FaultyDisk(Disk):
-    """The disk of one office. `durable` holds the records that the running office relies on."""
+    """The disk of one office. `durable_records` holds the records that the running office relies on."""
 
     __slots__ = (
-        "_active",
-        "_faults",
+        "_active_faults",
+        "_damaged_records",
         "_genesis",
         "_head",
         "_is_lost",
-        "_marks",
+        "_normal_sync_us",
+        "_quarantine_reasons",
         "_records_by_hash",
         "_sectors",
         "_snapshots",
         "_stream",
         "_syncs",
-        "_usual_sync_us",
-        "has_fallen_back",
-        "hits",
+        "has_lost_synced_records",
+        "hit_counts",
     )  # fmt: skip
 
     def __init__(self, identity: StoreIdentity, stream: RandomStream, sync_us: Micros) -> None:
         # The host skips `sync` on a disk that takes no time, but records reach the sectors only after a `sync`.
         super().__init__(max(1, sync_us))
-        self._usual_sync_us = self.sync_us
+        self._normal_sync_us = self.sync_us
         self._genesis = identity.genesis
         self._head = self._genesis
         self._stream = stream
@@ -78,15 +78,15 @@ class FaultyDisk(Disk):
         """The records of each sync that `_sectors`, `_head` and `_records_by_hash` lack until `_write_out`."""
         self._records_by_hash: dict[bytes, Record] = {}
         """Every record ever written, by hash, so that verified bytes need no decoding."""
-        self._active: dict[DiskTrouble, list[int]] = {}
+        self._active_faults: dict[DiskFaultMode, list[int]] = {}
         """The active faults, each with the hit count at its beginning."""
-        self.hits: Counter[DiskTrouble] = Counter()
-        self._snapshots: dict[DiskTrouble, Sectors] = {}
+        self.hit_counts: Counter[DiskFaultMode] = Counter()
+        self._snapshots: dict[DiskFaultMode, Sectors] = {}
         """The true contents while the disk ignores syncs, or the snapshot that it will be rolled back to."""
-        self._marks: tuple[str, ...] = ()
-        self._faults: dict[int, Fault] = {}
+        self._quarantine_reasons: tuple[str, ...] = ()
+        self._damaged_records: dict[int, DamagedRecord] = {}
         self._is_lost = False
-        self.has_fallen_back = False
+        self.has_lost_synced_records = False
         """Set when the disk loses synced records. Recovery clears it."""
 
     # ---- writing and reading ---------------------------------------------------------------------
@@ -94,7 +94,7 @@ class FaultyDisk(Disk):
     def sync(self) -> None:
         """Make the cached records durable and update the witness."""
         self._syncs.append(self._cache.copy())
-        self.hits["slow"] += "slow" in self._active
+        self.hit_counts["slow"] += "slow" in self._active_faults
         super().sync()
 
     def crash(self) -> int:
@@ -102,61 +102,63 @@ class FaultyDisk(Disk):
         self._write_out()
         unsynced, self._cache = self._cache, []
         lost = len(unsynced)
-        broken_promises: list[DiskTrouble] = [how for how in self._snapshots if how != "rolled-back"]
+        broken_promises: list[DiskFaultMode] = [how for how in self._snapshots if how != "rolled-back"]
         for how in broken_promises:
             self._revert_to_snapshot(how)
-        if unsynced and not broken_promises and ("failing" in self._active or not self.is_full):
+        if unsynced and not broken_promises and ("failing" in self._active_faults or not self.is_full):
             lost = self._tear_writes(unsynced)
-        for how in self._active.keys() & {"failing", "lost"}:
-            self.hits[how] += 1
+        for how in self._active_faults.keys() & {"failing", "lost"}:
+            self.hit_counts[how] += 1
         return lost
 
-    def find(self, digest: bytes) -> Record | None:
-        """The record with this hash, for a peer that lost it; None if this disk does not have it."""
+    def find_record(self, digest: bytes) -> Record | None:
+        """Return the record with this hash, for a peer that lost it; None if this disk does not have it."""
         self._write_out()
         record = self._records_by_hash.get(digest)
         if record is None:
             return None
-        return record if any(record is durable for durable in self.durable) else None
+        return record if any(record is durable for durable in self.durable_records) else None
 
     # ---- opening the store -----------------------------------------------------------------------
 
     def open(self) -> Diagnosis:
-        """Verify the contents and act on the diagnosis. `durable` then holds the verified records."""
+        """Verify the contents and act on the diagnosis. `durable_records` then holds the verified records."""
         self._write_out()
-        if self._is_lost or "unreadable" in self._active:
-            self.hits["unreadable"] += 1
+        if self._is_lost or "unreadable" in self._active_faults:
+            self.hit_counts["unreadable"] += 1
             if self._is_lost:
-                self.durable = []
-            return diagnose(StoreFacts(obstacle=StoreState.ABSENT if self._is_lost else StoreState.MALFORMED))
+                self.durable_records = []
+            return diagnose(StoreFindings(obstacle=StoreState.ABSENT if self._is_lost else StoreState.MALFORMED))
         sectors = self._sectors
-        chain_check = check_chain(sectors.entries(), self._genesis, witness=sectors.witness)
+        chain_check = check_chain(sectors.iter_rows(), self._genesis, witness=sectors.witness)
         state: WitnessState = "valid" if sectors.witness is not None else "missing"
-        diagnosis = diagnose(gather_store_facts(chain_check, sectors.witness, witness=state, marks=self._marks))
-        match diagnosis.row.action:
-            case Action.START:
+        diagnosis = diagnose(
+            gather_store_findings(chain_check, sectors.witness, witness=state, marks=self._quarantine_reasons)
+        )
+        match diagnosis.rule.action:
+            case RecoveryAction.START:
                 pass
-            case Action.CUT:
-                first = chain_check.faults[0].place
-                sectors.cut(first - 1)
-                chain_check.cut(first)
-            case Action.MEND:
-                for mend in chain_check.mends:
-                    sectors.put(mend.seal, mend.body)
-            case Action.REPAIR:
+            case RecoveryAction.TRUNCATE:
+                first = chain_check.faults[0].position
+                sectors.truncate(first - 1)
+                chain_check.truncate_from(first)
+            case RecoveryAction.REWRITE_HASHES:
+                for mend in chain_check.hash_repairs:
+                    sectors.put(mend.correct_link, mend.body)
+            case RecoveryAction.REPAIR:
                 pass
-            case Action.QUARANTINE:
-                if diagnosis.case is not StoreState.QUARANTINED:
-                    self.mark(diagnosis.case)
-            case Action.HALT | Action.REFUSE:
+            case RecoveryAction.QUARANTINE:
+                if diagnosis.state is not StoreState.QUARANTINED:
+                    self.quarantine(diagnosis.state)
+            case RecoveryAction.HALT | RecoveryAction.REFUSE:
                 pass
             case _:
-                assert_never(diagnosis.row.action)
-        self._faults = {fault.place: fault for fault in chain_check.faults}
-        self.durable = [self._records_by_hash[digest_of_body(body)] for body in chain_check.sound_prefix]
+                assert_never(diagnosis.rule.action)
+        self._damaged_records = {fault.position: fault for fault in chain_check.faults}
+        self.durable_records = [self._records_by_hash[digest_of_body(body)] for body in chain_check.valid_prefix]
         self._head = chain_check.head
-        if diagnosis.may_promise:
-            sectors.witness = (chain_check.last, chain_check.head)
+        if diagnosis.may_vote:
+            sectors.witness = (chain_check.last_position, chain_check.head)
         return diagnosis
 
     def erase(self) -> None:
@@ -165,28 +167,28 @@ class FaultyDisk(Disk):
         self._sectors = Sectors()
         self._sectors.witness = (0, self._genesis)
         self._snapshots = {how: self._sectors.copy() for how in self._snapshots}
-        self.durable, self._marks = [], ()
-        self.is_full = self._is_lost = self.has_fallen_back = False
+        self.durable_records, self._quarantine_reasons = [], ()
+        self.is_full = self._is_lost = self.has_lost_synced_records = False
 
-    def mark(self, row: str) -> None:
+    def quarantine(self, row: str) -> None:
         """Put the store in quarantine from the next start on."""
-        self._marks = (*self._marks, row)
+        self._quarantine_reasons = (*self._quarantine_reasons, row)
 
     @property
-    def marks(self) -> tuple[str, ...]:
+    def quarantine_reasons(self) -> tuple[str, ...]:
         """The reasons for the quarantine."""
-        return self._marks
+        return self._quarantine_reasons
 
     # ---- repair ----------------------------------------------------------------------------------
 
-    def missing(self) -> tuple[Fault, ...]:
-        """The damaged records, in order."""
-        return tuple(self._faults[place] for place in sorted(self._faults))
+    def list_damaged_records(self) -> tuple[DamagedRecord, ...]:
+        """List the damaged records, in order."""
+        return tuple(self._damaged_records[place] for place in sorted(self._damaged_records))
 
     def repair(self, place: int, record: Record) -> None:
         """Restore a damaged record. `record` must have the original hash."""
         self._write_out()
-        fault = self._faults.pop(place)
+        fault = self._damaged_records.pop(place)
         assert fault.digest is not None
         assert fault.kind is not None
         self._records_by_hash[fault.digest] = record
@@ -196,13 +198,13 @@ class FaultyDisk(Disk):
 
     # ---- faults ----------------------------------------------------------------------------------
 
-    def begin_fault(self, how: DiskTrouble) -> None:
+    def begin_fault(self, how: DiskFaultMode) -> None:
         """Begin a fault. Faults of the same kind may overlap."""
         self._write_out()
-        self._active.setdefault(how, []).append(self.hits[how])
+        self._active_faults.setdefault(how, []).append(self.hit_counts[how])
         match how:
             case "slow":
-                self.sync_us = max(self._usual_sync_us, MIN_SLOW_SYNC_US) * SLOW_FACTOR
+                self.sync_us = max(self._normal_sync_us, MIN_SLOW_SYNC_US) * SLOW_FACTOR
             case "failing":
                 self.is_full = True
             case "lost":
@@ -210,40 +212,40 @@ class FaultyDisk(Disk):
             case "lying" | "lose-last-writes" | "rolled-back":
                 self._snapshots.setdefault(how, self._sectors.copy())
             case "corrupt" | "zeroed" | "stale" | "misdirected" | "unwitnessed":
-                self.hits[how] += self._sectors.damage(how, self._stream)
+                self.hit_counts[how] += self._sectors.damage(how, self._stream)
             case "unreadable":
                 pass
             case _:
                 assert_never(how)
 
-    def end_fault(self, how: DiskTrouble) -> int:
+    def end_fault(self, how: DiskFaultMode) -> int:
         """End a fault and return its hit count. Lost records stay lost."""
         self._write_out()
         if how == "rolled-back":
             self._revert_to_snapshot(how)
-        hits = self.struck(how)
-        del self._active[how][0]
-        if self._active[how]:
+        hits = self.count_hits(how)
+        del self._active_faults[how][0]
+        if self._active_faults[how]:
             return hits
-        del self._active[how]
+        del self._active_faults[how]
         self._snapshots.pop(how, None)
         if how == "slow":
-            self.sync_us = self._usual_sync_us
+            self.sync_us = self._normal_sync_us
         elif how == "failing":
             self.is_full = self._is_lost
         return hits
 
-    def struck(self, how: DiskTrouble) -> int:
-        """How often the fault has had an effect since it began."""
-        return self.hits[how] - self._active[how][0]
+    def count_hits(self, how: DiskFaultMode) -> int:
+        """Count how often the fault has had an effect since it began."""
+        return self.hit_counts[how] - self._active_faults[how][0]
 
-    def _revert_to_snapshot(self, how: DiskTrouble) -> None:
+    def _revert_to_snapshot(self, how: DiskFaultMode) -> None:
         """Discard the writes since the fault began. `lose-last-writes` keeps the newer witness."""
         older, newer = self._snapshots[how], self._sectors
         if len(older) < len(newer):
-            self.hits[how] += len(newer) - len(older)
+            self.hit_counts[how] += len(newer) - len(older)
             self._sectors = older.copy()
-            self.has_fallen_back = True
+            self.has_lost_synced_records = True
             if how == "lose-last-writes":
                 self._sectors.witness = newer.witness
 
@@ -274,13 +276,13 @@ class FaultyDisk(Disk):
             fate = self._stream.below(10)
             if fate < 4:
                 self._sectors.put(link, body)
-                last_written = link.place
+                last_written = link.position
                 continue
             lost += 1
             if fate < 8:
-                self._sectors.put_nothing(link)
+                self._sectors.put_unwritten(link)
             else:
                 self._sectors.put_torn(link, body, self._stream)
-                last_written = link.place
-        self._sectors.cut(last_written)
+                last_written = link.position
+        self._sectors.truncate(last_written)
         return lost

@@ -22,14 +22,14 @@ from ipchain.consensus.core import (
     Send,
     SetTimer,
 )
-from ipchain.diagram.recording import Recording
+from ipchain.diagram.recording import MessageRecording
 from ipchain.encoding import size_bytes
 from ipchain.errors import invariant
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.executed_block import BlockExecuted
-from ipchain.office.footprint import RecordSizes, StoreSize
+from ipchain.office.footprint import RecordSizeCache, StoreGrowthTracker
 from ipchain.office.history import list_block_records
 from ipchain.office.messages import Relay
 from ipchain.office.office import Office
@@ -44,7 +44,7 @@ from ipchain.scenario_driver.office_setup import (
     make_byzantine,
     with_equivocation_detector,
 )
-from ipchain.simulation.crash_point import CrashNow, Effects, Work, cut_at_crash_point
+from ipchain.simulation.crash_point import CrashNow, Effects, ProcessorWork, cut_at_crash_point
 from ipchain.simulation.disk import Disk
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.service_queue import Receiver
@@ -60,23 +60,23 @@ PendingEffects = tuple[Effects, int]
 OnSent = Callable[[Micros, "OfficeHost", Sequence[OfficeId], Sequence[Micros]], None]
 """Called for every message that a host sends, with its receivers and their arrival times."""
 
-Garbles = Callable[[Micros, OfficeId, OfficeId, Message], bool]
+GarbleCheck = Callable[[Micros, OfficeId, OfficeId, Message], bool]
 """Called with arrival time, sender and receiver of each copy of a message. True: it is garbled, do not deliver it."""
 
 
-class Timing(Protocol):
+class ProcessorModel(Protocol):
     """What a host needs of its `processor.Processor`."""
 
-    def timed(self, effects: Effects) -> Effects:
-        """The effects of one input with the work that they wait for."""
+    def insert_work(self, effects: Effects) -> Effects:
+        """Return the effects of one input, each preceded by the processor work that it must wait for."""
         ...
 
-    def begin(self, now: Micros, work: Work) -> Micros:
+    def begin(self, now: Micros, work: ProcessorWork) -> Micros:
         """Begin this work, and return when it ends."""
         ...
 
     def stop(self, now: Micros) -> None:
-        """A crash ends the work."""
+        """Abort the work in progress, because the office has crashed."""
         ...
 
 
@@ -87,35 +87,35 @@ class OfficeHost:
         "_behaviours",
         "_garbles",
         "_network",
+        "_on_crash_point",
         "_peers",
         "_receivers",
+        "_record_sizes",
         "_scenario",
         "_scheduler",
-        "_short",
-        "_sizes",
-        "_stopped",
-        "_suspended",
+        "_short_trace",
+        "_suspended_effects",
         "_trace",
-        "_waits",
+        "_wait_receiver",
         "_written_at",
         "_written_bytes",
-        "busy",
         "clock",
         "config",
         "crash_point",
         "disk",
         "inbox",
-        "inherited",
+        "inherited_records",
         "input_handler",
+        "is_busy",
         "is_paused",
-        "ledger",
         "office",
         "office_id",
+        "on_sent",
         "peer_ids",
         "processor",
         "receive",
         "recording",
-        "sent",
+        "refounding_step",
         "start_number",
         "timers",
     )  # fmt: skip
@@ -129,16 +129,16 @@ class OfficeHost:
         trace: Trace,
         *,
         stopped: Callable[[Micros, OfficeId], None],
-        garbles: Garbles | None = None,
+        garbles: GarbleCheck | None = None,
         short: ShortTrace | None = None,
-        sizes: RecordSizes | None = None,
+        sizes: RecordSizeCache | None = None,
     ) -> None:
         self.office_id: Final = config.me
         self.config = config
         self.disk = Disk(scenario.network.disk_us)
-        self.ledger = ""
+        self.refounding_step = ""
         """The step that refounded its ledger; empty for the first ledger."""
-        self.inherited: tuple[Record, ...] = ()
+        self.inherited_records: tuple[Record, ...] = ()
         """What it has from before a refounding: its own entries, then the blocks. No disk fault reaches these."""
         self.office: Office | None = None
         """None while the office is down."""
@@ -147,16 +147,16 @@ class OfficeHost:
         self.start_number = 0
         """Counts the starts. Callbacks from before a restart compare it and do nothing."""
         self.inbox: deque[Input] = deque()
-        self.busy = False
+        self.is_busy = False
         self.is_paused = False
         self.clock: OfficeClock | None = None
         """None while the clock is right."""
         self.crash_point: CrashBoundary | None = None
         self.peer_ids: tuple[OfficeId, ...] = ()
-        self.processor: Timing | None = None
+        self.processor: ProcessorModel | None = None
         """None in a scenario without `costs`."""
-        self.sent: OnSent | None = None
-        self.recording: Recording | None = None
+        self.on_sent: OnSent | None = None
+        self.recording: MessageRecording | None = None
         """None unless the run is repeated for its diagram."""
         self.receive: Callable[[Micros, OfficeId, Message], Sequence[Effect]] = self._drop
         """The scheduler calls it. While the office is free it is the office's own method, which saves a call."""
@@ -164,18 +164,18 @@ class OfficeHost:
         self._scheduler = scheduler
         self._network = network
         self._trace = trace
-        self._sizes = None if trace.stored is None else sizes or RecordSizes()
+        self._record_sizes = None if trace.stored is None else sizes or RecordSizeCache()
         self._written_bytes: list[int] = []
         self._written_at: list[Micros] = []
-        self._stopped = stopped
+        self._on_crash_point = stopped
         self._garbles = garbles
-        self._short = short
+        self._short_trace = short
         self._receivers: Mapping[OfficeId, Receiver] = {}
         self._peers: tuple[Receiver, ...] = ()
         self.timers = Timers(self, scheduler)
-        self._waits = _Waits(self._continue_effects)
+        self._wait_receiver = _WaitReceiver(self._continue_effects)
         self._behaviours: tuple[str, ...] = ()
-        self._suspended: PendingEffects | None = None
+        self._suspended_effects: PendingEffects | None = None
         """Where to continue after a sync that ended during a pause."""
 
     def connect(self, receivers: Mapping[OfficeId, Receiver]) -> None:
@@ -186,25 +186,29 @@ class OfficeHost:
 
     @property
     def records(self) -> Sequence[Record]:
-        """All that survives a crash."""
-        return (*self.inherited, *self.disk.durable) if self.inherited else self.disk.durable
+        """The records that survive a crash."""
+        return (
+            (*self.inherited_records, *self.disk.durable_records)
+            if self.inherited_records
+            else self.disk.durable_records
+        )
 
-    def count_stored(self) -> None:
+    def record_storage_use(self) -> None:
         """Add all that the office has written to the trace's storage meter, once the run is over."""
         if self._trace.stored is not None:
-            StoreSize(self._trace.stored, self.office_id).add_all(self._written_at, self._written_bytes)
+            StoreGrowthTracker(self._trace.stored, self.office_id).add_all(self._written_at, self._written_bytes)
 
     def local_time(self, now: Micros) -> Micros:
-        """What the office's clock shows."""
-        return now if self.clock is None else self.clock.reads(now)
+        """Return the time that the office's clock shows."""
+        return now if self.clock is None else self.clock.read(now)
 
     @property
     def is_free(self) -> bool:
         """True when the office can take an input at once."""
-        return self.office is not None and not self.busy and not self.is_paused
+        return self.office is not None and not self.is_busy and not self.is_paused
 
     @property
-    def can_skip(self) -> bool:
+    def can_skip_quiet_time(self) -> bool:
         """Whether quiet time may be skipped: not while the office is paused, Byzantine, or has votes to compare."""
         has_notes = isinstance(self.input_handler, EquivocationDetector) and self.input_handler.has_new_notes
         return not (self.is_paused or self._behaviours or has_notes)
@@ -225,8 +229,8 @@ class OfficeHost:
         self.start_number += 1
         self.timers.running.clear()
         self.inbox.clear()
-        self.busy = False
-        self._suspended = None
+        self.is_busy = False
+        self._suspended_effects = None
 
     def report_start(self, now: Micros, reported: Height | None = None) -> None:
         """Record the start of the office that `open` has built, and the events of its blocks above `reported`."""
@@ -248,7 +252,7 @@ class OfficeHost:
         assert input_handler is not None
         self.enqueue(now, lambda then: input_handler.start(self.local_time(then)))
         if self._behaviours:
-            self.behave(now, self._behaviours)
+            self.set_behaviours(now, self._behaviours)
 
     def crash(self, now: Micros) -> None:
         """Stop the office. It loses its memory and unsynced records."""
@@ -272,8 +276,8 @@ class OfficeHost:
         self.is_paused = False
         self.update_receiver()
         self._trace.record(now, OfficeResumed(self.office_id, len(self.inbox)))
-        if self._suspended is not None and self.office is not None:
-            rest, self._suspended = self._suspended, None
+        if self._suspended_effects is not None and self.office is not None:
+            rest, self._suspended_effects = self._suspended_effects, None
             self._continue_effects(now, self.start_number, rest)
         self._drain(now)
 
@@ -284,7 +288,7 @@ class OfficeHost:
         self.clock.set(now, errors)
         self.update_receiver()
 
-    def behave(self, now: Micros, behaviours: tuple[str, ...]) -> None:
+    def set_behaviours(self, now: Micros, behaviours: tuple[str, ...]) -> None:
         """Set the office's Byzantine behaviours. With none it is honest."""
         self._behaviours = behaviours
         if self.office is None:
@@ -293,7 +297,7 @@ class OfficeHost:
             self.input_handler = make_byzantine(self._scenario, self.config, self.office, lambda: self.records)
             self.update_receiver()
         input_handler = self.input_handler
-        self.enqueue(now, lambda then: input_handler.behave(self.local_time(then), behaviours))
+        self.enqueue(now, lambda then: input_handler.set_behaviours(self.local_time(then), behaviours))
 
     def enqueue(self, now: Micros, call: Input, *, is_first: bool = False) -> None:
         """Give an input to a running office as soon as it is free."""
@@ -311,27 +315,27 @@ class OfficeHost:
             ):
                 self.crash_point, effects = None, cut
             if self.processor is not None:
-                effects = self.processor.timed(effects)
+                effects = self.processor.insert_work(effects)
         for effect in effects[effect_index:] if effect_index else effects:
             effect_index += 1
             # The most frequent effects come first.
             if type(effect) is Observe:
-                if self._short is None or type(effect.event) is not BlockExecuted:
+                if self._short_trace is None or type(effect.event) is not BlockExecuted:
                     self._trace.record(now, effect.event)
                     continue
-                for event in self._short.events(effect.event):
+                for event in self._short_trace.iter_entry_events(effect.event):
                     self._trace.record(now, event)
             elif type(effect) is Send:
                 self._send(now, effect.to, effect.message)
             elif type(effect) is Persist:
                 disk = self.disk
                 if self.recording is not None:
-                    self.recording.changes(self.office_id)
-                if self._sizes is not None and not disk.is_full:
-                    self._written_bytes.append(self._sizes.of(effect.record))
+                    self.recording.record_write(self.office_id)
+                if self._record_sizes is not None and not disk.is_full:
+                    self._written_bytes.append(self._record_sizes.measure(effect.record))
                     self._written_at.append(now)
                 if not (disk.sync_us or disk.is_full):
-                    disk.durable.append(effect.record)
+                    disk.durable_records.append(effect.record)
                     continue
                 disk.write(effect.record)
                 if disk.is_full:
@@ -349,9 +353,9 @@ class OfficeHost:
                 self.timers.running.pop(effect.timer, None)
             elif type(effect) is CrashNow:
                 self.crash(now)
-                self._stopped(now, self.office_id)
+                self._on_crash_point(now, self.office_id)
                 return
-            elif type(effect) is Work and self.processor is not None:
+            elif type(effect) is ProcessorWork and self.processor is not None:
                 self._wait(self.processor.begin(now, effect), effects, effect_index)
                 return
             else:
@@ -359,9 +363,9 @@ class OfficeHost:
 
     def _wait(self, until: Micros, effects: Effects, effect_index: int) -> None:
         """Wait for the disk or the processor."""
-        self.busy = True
+        self.is_busy = True
         self.update_receiver()
-        self._scheduler.put(until, self._waits, self.start_number, (effects, effect_index))
+        self._scheduler.put(until, self._wait_receiver, self.start_number, (effects, effect_index))
 
     def _continue_effects(self, now: Micros, start_number: int, rest: PendingEffects) -> None:
         """The disk or the processor is done: carry out the remaining effects, which may have to wait again."""
@@ -370,12 +374,12 @@ class OfficeHost:
             return
         if self.is_paused:
             # A paused office does not see the sync finish, so a crash may still lose the record.
-            self._suspended = rest
+            self._suspended_effects = rest
             return
         effects, effect_index = rest
         if type(effects[effect_index - 1]) is Persist:
             self.disk.sync()
-        self.busy = False
+        self.is_busy = False
         self.carry_out(now, effects, effect_index)
         self.update_receiver()
         if self.inbox:
@@ -383,10 +387,10 @@ class OfficeHost:
 
     def _drain(self, now: Micros) -> None:
         """Process the inbox while the office is free."""
-        while self.inbox and self.office is not None and not (self.busy or self.is_paused):
+        while self.inbox and self.office is not None and not (self.is_busy or self.is_paused):
             call = self.inbox.popleft()
             if self.recording is not None:
-                self.recording.begins(now, self.office_id)
+                self.recording.record_input(now, self.office_id)
             effects = call(now)
             if effects:
                 self.carry_out(now, effects)
@@ -395,13 +399,13 @@ class OfficeHost:
         sender = self.office_id
         size = size_bytes(message)
         network = self._network
-        arrivals = network.arrivals(now, network.link(sender, to), size)
+        arrivals = network.draw_arrivals(now, network.get_link(sender, to), size)
         receivers = (to,) * len(arrivals)
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, [*arrivals]))
-        if self.sent is not None:
-            self.sent(now, self, receivers, arrivals)
+        if self.on_sent is not None:
+            self.on_sent(now, self, receivers, arrivals)
         if self.recording is not None:
-            self.recording.sends(now, sender, message, receivers, arrivals)
+            self.recording.record_send(now, sender, message, receivers, arrivals)
         for arrival in arrivals:
             if arrival != NEVER and (self._garbles is None or not self._garbles(arrival, sender, to, message)):
                 self._scheduler.put(arrival, self._receivers[to], sender, message)
@@ -415,12 +419,12 @@ class OfficeHost:
         else:
             receivers, arrivals = self.peer_ids, self._network.broadcast(now, sender, size)
         if arrivals is None:
-            receivers, arrivals = self._network.copies(now, sender, receivers, size)
+            receivers, arrivals = self._network.draw_deliveries(now, sender, receivers, size)
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, arrivals))
-        if self.sent is not None:
-            self.sent(now, self, receivers, arrivals)
+        if self.on_sent is not None:
+            self.on_sent(now, self, receivers, arrivals)
         if self.recording is not None:
-            self.recording.sends(now, sender, message, receivers, arrivals)
+            self.recording.record_send(now, sender, message, receivers, arrivals)
         if receivers is self.peer_ids and garbles is None and NEVER not in arrivals:
             self._scheduler.put_all(arrivals, self._peers, sender, message)
             return
@@ -434,7 +438,7 @@ class OfficeHost:
         """Choose `receive` for the current state. Call it after every change of state."""
         if self.input_handler is None:
             self.receive = self._drop
-        elif self.busy or self.is_paused:
+        elif self.is_busy or self.is_paused:
             self.receive = self._queue
         elif self.clock is not None or self.recording is not None:
             self.receive = self._receive_in_local_time
@@ -444,11 +448,11 @@ class OfficeHost:
     def _receive_in_local_time(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         assert self.input_handler is not None
         if self.recording is not None:
-            self.recording.reads(now, sender, self.office_id, message)
+            self.recording.record_receipt(now, sender, self.office_id, message)
         if self.clock is not None and self.clock.is_correct_from(now):
             self.clock = None
             self.update_receiver()
-        return self.input_handler.receive(now if self.clock is None else self.clock.reads(now), sender, message)
+        return self.input_handler.receive(now if self.clock is None else self.clock.read(now), sender, message)
 
     def _queue(self, _now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         self.inbox.append(lambda now: self._receive_in_local_time(now, sender, message))
@@ -461,7 +465,7 @@ class OfficeHost:
         return NOTHING
 
 
-class _Waits:
+class _WaitReceiver:
     """The scheduler delivers the end of a host's wait like a message, with the start's number as its sender."""
 
     __slots__ = ("receive",)
@@ -492,7 +496,7 @@ class Timers:
         self._scheduler.now = now
         if self.running.get(timer) != serial or host.office is None:
             return
-        if host.busy or host.is_paused or host.inbox:
+        if host.is_busy or host.is_paused or host.inbox:
             host.enqueue(now, partial(self._expire, timer=timer, serial=serial))
         elif effects := self._expire(now, timer, serial):
             host.carry_out(now, effects)
@@ -503,5 +507,5 @@ class Timers:
             return NOTHING
         del self.running[timer]
         if host.recording is not None:
-            host.recording.begins(now, host.office_id)
-        return host.input_handler.timeout(now if host.clock is None else host.clock.reads(now), timer)
+            host.recording.record_input(now, host.office_id)
+        return host.input_handler.timeout(now if host.clock is None else host.clock.read(now), timer)

@@ -25,12 +25,12 @@ _PRUNE_AT = 64
 class HeardMessage(Struct, frozen=True, order=True, gc=False):
     """A message's arrival time, and its sender's record count and start number. The greater one proves more."""
 
-    records: int
+    record_count: int
     start_number: int
-    arrival: Micros
+    arrives_at: Micros
 
 
-class LastHeard:
+class LastHeardTracker:
     """The record counts of the messages between all offices.
 
     A real frame carries this count. Here it is noted when a message leaves, and counts once the message has arrived.
@@ -44,7 +44,7 @@ class LastHeard:
         self.stopped_at: dict[OfficeId, Micros] = {}
         """Since when each office that is down has received nothing."""
 
-    def sent(
+    def record_sent(
         self,
         now: Micros,
         sender: OfficeId,
@@ -62,33 +62,33 @@ class LastHeard:
                 if len(messages) >= _PRUNE_AT:
                     # Only the best one matters, and the best one from before the receiver stopped.
                     down_at = self.stopped_at.get(receiver, now)
-                    best = (self.latest(moment, sender, receiver) for moment in dict.fromkeys((down_at, now)))
-                    messages[:] = [*filter(None, best), *[message for message in messages if message.arrival > now]]
+                    best = (self.find_latest(moment, sender, receiver) for moment in dict.fromkeys((down_at, now)))
+                    messages[:] = [*filter(None, best), *[message for message in messages if message.arrives_at > now]]
 
-    def latest(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> HeardMessage | None:
-        """The message with the highest record count that the receiver has from the sender; of equals, the newest."""
-        arrived = [message for message in self._messages.get((sender, receiver), ()) if message.arrival <= now]
+    def find_latest(self, now: Micros, sender: OfficeId, receiver: OfficeId) -> HeardMessage | None:
+        """Return the sender's message with the highest record count that has arrived; of equals, the newest."""
+        arrived = [message for message in self._messages.get((sender, receiver), ()) if message.arrives_at <= now]
         return max(arrived, default=None)
 
-    def forget(self, now: Micros, receiver: OfficeId, *, is_file_lost: bool) -> None:
-        """An office starts. It lacks what arrived while it was down, and everything if its disk lost the file."""
+    def forget_on_restart(self, now: Micros, receiver: OfficeId, *, is_file_lost: bool) -> None:
+        """Forget what arrived while the office was down, or everything if its disk lost the file."""
         stopped_at = self.stopped_at.pop(receiver, now)
         after = -1 if is_file_lost else stopped_at
         for (_, addressee), messages in self._messages.items():
             if addressee == receiver:
-                messages[:] = [message for message in messages if not after < message.arrival <= now]
+                messages[:] = [message for message in messages if not after < message.arrives_at <= now]
 
     def forget_sender(self, sender: OfficeId) -> None:
-        """The sender has a new key and store, so its earlier messages prove nothing."""
+        """Forget the messages of a sender with a new key and store, because they prove nothing any more."""
         for (origin, _), messages in self._messages.items():
             if origin == sender:
                 messages.clear()
 
-    def lose(self, now: Micros, is_open: Callable[[OfficeId, OfficeId], bool]) -> None:
+    def drop_on_closed_links(self, now: Micros, is_open: Callable[[OfficeId, OfficeId], bool]) -> None:
         """Drop the messages in flight on closed links."""
         for (sender, receiver), messages in self._messages.items():
             if not is_open(sender, receiver):
-                messages[:] = [message for message in messages if message.arrival <= now]
+                messages[:] = [message for message in messages if message.arrives_at <= now]
 
 
 QUERY_BYTES: Final = 200
@@ -103,11 +103,11 @@ class PeerQueries:
     def __init__(
         self, hosts: Mapping[OfficeId, OfficeHost], scheduler: Scheduler, network: Network, polls: RandomStream
     ) -> None:
-        self._polls = polls
+        self._poll_stream = polls
         self._hosts = hosts
         self._scheduler = scheduler
         self._network = network
-        self.heard: Final = LastHeard()
+        self.last_heard: Final = LastHeardTracker()
 
     def ask(
         self,
@@ -128,27 +128,31 @@ class PeerQueries:
             if (
                 peer_host.office is not None
                 and not peer_host.is_paused
-                and peer_host.ledger == host.ledger
-                and self._network.link(me, peer).is_open
+                and peer_host.refounding_step == host.refounding_step
+                and self._network.get_link(me, peer).is_open
             ):
                 reply = query(then, peer_host)
                 travel(then, peer, me, lambda later: on_reply_arrival(later, reply))
 
         def on_reply_arrival(then: Micros, reply: Reply) -> None:
-            if host.start_number == start_number and host.office is not None and self._network.link(peer, me).is_open:
+            if (
+                host.start_number == start_number
+                and host.office is not None
+                and self._network.get_link(peer, me).is_open
+            ):
                 on_reply(then, reply)
 
         travel(now, me, peer, on_query_arrival)
 
     def _travel(self, now: Micros, sender: OfficeId, receiver: OfficeId, arrive: Callable[[Micros], None]) -> None:
         network = self._network
-        arrival = network.arrivals(now, network.link(sender, receiver), QUERY_BYTES)[0]
+        arrival = network.draw_arrivals(now, network.get_link(sender, receiver), QUERY_BYTES)[0]
         if arrival != NEVER:
             self._scheduler.at(arrival, arrive)
 
     def _travel_as_poll(
         self, now: Micros, sender: OfficeId, receiver: OfficeId, arrive: Callable[[Micros], None]
     ) -> None:
-        link = self._network.link(sender, receiver)
-        if link.is_open and not (link.loss and self._polls.one32() < link.loss):
-            self._scheduler.at(max(now + link.mean_us, link.held_until), arrive)
+        link = self._network.get_link(sender, receiver)
+        if link.is_open and not (link.loss and self._poll_stream.one32() < link.loss):
+            self._scheduler.at(max(now + link.mean_delay_us, link.held_until), arrive)

@@ -24,12 +24,12 @@ from ipchain.rights.receipt import Receipt
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import PICOS_PER_MICRO
 from ipchain.scenario.sections.costs import REPLY, REQUEST, ClientLine, Costs, Picos, Prices
-from ipchain.simulation.crash_point import CrashNow, Effects, Work
+from ipchain.simulation.crash_point import CrashNow, Effects, ProcessorWork
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.scheduler import Scheduler
 from ipchain.trace import EntryExecuted, Worked
 
-REPORTS: Final = 100
+WORK_REPORTS_PER_RUN: Final = 100
 """A run is divided into this many intervals, and each office reports its work in each."""
 
 
@@ -42,29 +42,29 @@ class Processor:
         self._scheduler = scheduler
         self._prices: Callable[[str], Prices] = cache(partial(costs.of, host.office_id))
         peers = len(scenario.offices) - 1
-        self._copies = min(1, peers) if costs.multicast else peers
+        self._copies_per_broadcast = min(1, peers) if costs.multicast else peers
         self._client_link = scenario.clients or ClientLine()
         self._processing_us = scenario.network.processing_us
         self._extra_us: Micros = 0
         self._slowed_count = 0
-        self._count = SignatureCount()
-        self._paid = SignatureCount()
-        self._reported = SignatureCount()
-        self._owed: Picos = 0
-        self._unanswered: set[str] = set()
+        self._signatures = SignatureCount()
+        self._charged_signatures = SignatureCount()
+        self._reported_signatures = SignatureCount()
+        self._pending_cost_ps: Picos = 0
+        self._unanswered_references: set[str] = set()
         self._busy_us: Micros = 0
         self._busy_until: Micros = 0
-        self._since: Micros = 0
+        self._last_report_at: Micros = 0
         host.processor, host.config = self, self._with_signature_counters(host.config)
 
     def _with_signature_counters(self, config: OfficeConfig) -> OfficeConfig:
-        watch = partial(CountingSigner, self._count)
+        watch = partial(CountingSigner, self._signatures)
         return replace(
             config,
             signer=watch(config.signer),
-            verifier=CountingVerifier(self._count, config.verifier),
-            ring=config.ring and config.ring.watched(watch),
-            consensus_ring=config.consensus_ring and config.consensus_ring.watched(watch),
+            verifier=CountingVerifier(self._signatures, config.verifier),
+            ring=config.ring and config.ring.with_wrapper(watch),
+            consensus_ring=config.consensus_ring and config.consensus_ring.with_wrapper(watch),
         )
 
     # ---- inputs ----------------------------------------------------------------------------------
@@ -81,18 +81,20 @@ class Processor:
         host = self._host
         assert host.input_handler is not None
         if host.recording is not None:
-            host.recording.reads(now, sender, host.office_id, message)
+            host.recording.record_receipt(now, sender, host.office_id, message)
         self._slowed_count += self._extra_us > 0
-        self._owed += (self._processing_us + self._extra_us) * PICOS_PER_MICRO + self._cost("receive", message)
+        self._pending_cost_ps += (self._processing_us + self._extra_us) * PICOS_PER_MICRO + self._cost(
+            "receive", message
+        )
         return host.input_handler.receive(host.local_time(now), sender, message) or _ONLY_WORK
 
-    def take_request(self, reference: str, request: object, effects: Sequence[Effect]) -> Effects:
+    def charge_request(self, reference: str, request: object, effects: Sequence[Effect]) -> Effects:
         """Charge for a client's request, which had these effects. Its reply is charged when it is executed."""
         prices = self._prices(REQUEST)
-        self._owed += prices["receive"] + prices["receive_byte"] * max(
+        self._pending_cost_ps += prices["receive"] + prices["receive_byte"] * max(
             self._client_link.request_bytes, request_bytes(request)
         )
-        self._unanswered.add(reference)
+        self._unanswered_references.add(reference)
         return effects or _ONLY_WORK
 
     def slow_down(self, each_us: Micros) -> int:
@@ -104,24 +106,28 @@ class Processor:
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def timed(self, effects: Effects) -> Effects:
+    def insert_work(self, effects: Effects) -> Effects:
         """Return the effects of one input, each preceded by the processor work that it must wait for."""
         prices = self._prices("")
-        count, paid = self._count, self._paid
-        self._owed += (count.made - paid.made) * prices["sign"] + (count.checked - paid.checked) * prices["verify"]
-        paid.made, paid.checked = count.made, count.checked
+        count, paid = self._signatures, self._charged_signatures
+        self._pending_cost_ps += (count.signed - paid.signed) * prices["sign"] + (
+            count.verified - paid.verified
+        ) * prices["verify"]
+        paid.signed, paid.verified = count.signed, count.verified
         for effect in effects:
             if type(effect) is Observe and type(effect.event) is EntryExecuted:
-                self._owed += prices["execute"] + self._reply_cost(effect.event)
+                self._pending_cost_ps += prices["execute"] + self._reply_cost(effect.event)
             elif type(effect) is Observe and type(effect.event) is BlockExecuted:
-                self._owed += sum(prices["execute"] + self._reply_cost(receipt) for receipt in effect.event.receipts)
-        timed: list[Effect | CrashNow | Work] = [*self._work(0)]
+                self._pending_cost_ps += sum(
+                    prices["execute"] + self._reply_cost(receipt) for receipt in effect.event.receipts
+                )
+        timed: list[Effect | CrashNow | ProcessorWork] = [*self._work(0)]
         for effect in effects:
             if type(effect) is Send:
                 timed += self._work(self._cost("send", effect.message))
             elif type(effect) is Broadcast:
-                timed += self._work(self._cost("send", effect.message) * self._copies)
-            if type(effect) is not Work:
+                timed += self._work(self._cost("send", effect.message) * self._copies_per_broadcast)
+            if type(effect) is not ProcessorWork:
                 timed.append(effect)
         return timed
 
@@ -131,47 +137,47 @@ class Processor:
         return prices[verb] + (per_byte and per_byte * size_bytes(message))
 
     def _reply_cost(self, entry: EntryExecuted | Receipt) -> Picos:
-        if entry.signer != self.office_id or entry.reference not in self._unanswered:
+        if entry.signer != self.office_id or entry.reference not in self._unanswered_references:
             return 0
-        self._unanswered.remove(entry.reference)
+        self._unanswered_references.remove(entry.reference)
         prices = self._prices(REPLY)
         return prices["send"] + prices["send_byte"] * self._client_link.reply_bytes
 
-    def _work(self, cost: Picos) -> tuple[Work, ...]:
-        duration_us, self._owed = divmod(self._owed + cost, PICOS_PER_MICRO)
-        return (Work(duration_us),) if duration_us else ()
+    def _work(self, cost: Picos) -> tuple[ProcessorWork, ...]:
+        duration_us, self._pending_cost_ps = divmod(self._pending_cost_ps + cost, PICOS_PER_MICRO)
+        return (ProcessorWork(duration_us),) if duration_us else ()
 
     # ---- utilisation -----------------------------------------------------------------------------
 
-    def begin(self, now: Micros, work: Work) -> Micros:
-        """The host begins this work. Returns when it ends."""
+    def begin(self, now: Micros, work: ProcessorWork) -> Micros:
+        """Begin this work, and return when it ends."""
         self._busy_us += work.duration_us
         self._busy_until = now + work.duration_us
         return self._busy_until
 
     def stop(self, now: Micros) -> None:
-        """A crash ends the work."""
+        """Abort the work in progress, because the office has crashed."""
         self._busy_us -= max(0, self._busy_until - now)
         self._busy_until = now
 
-    def add_skipped(self, busy_us: Micros, signed: int, verified: int) -> None:
+    def add_skipped_work(self, busy_us: Micros, signed: int, verified: int) -> None:
         """Add the work of skipped time to the next report: its duration, and the signatures made and checked."""
         self._busy_us += busy_us
-        self._reported.made -= signed
-        self._reported.checked -= verified
+        self._reported_signatures.signed -= signed
+        self._reported_signatures.verified -= verified
 
     def report(self, now: Micros) -> Worked:
         """Return the work since the last report. Work that is still to be done counts in the next."""
         remaining_us = max(0, self._busy_until - now)
-        signed = self._count.made - self._reported.made
-        verified = self._count.checked - self._reported.checked
-        worked = Worked(self.office_id, self._since, self._busy_us - remaining_us, signed, verified)
+        signed = self._signatures.signed - self._reported_signatures.signed
+        verified = self._signatures.verified - self._reported_signatures.verified
+        worked = Worked(self.office_id, self._last_report_at, self._busy_us - remaining_us, signed, verified)
 
-        self._since = now
+        self._last_report_at = now
         self._busy_us = remaining_us
-        self._reported = copy(self._count)
+        self._reported_signatures = copy(self._signatures)
         return worked
 
 
-_ONLY_WORK: Final = (Work(0),)
+_ONLY_WORK: Final = (ProcessorWork(0),)
 """For an input without effects, which the host would otherwise not ask about."""

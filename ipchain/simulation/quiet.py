@@ -19,7 +19,7 @@ from ipchain.consensus.core import SKIPPED
 from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
 from ipchain.office.relay import RELAY_TIMER
 from ipchain.scenario.model import Scenario
-from ipchain.scenario_driver.host import Routine
+from ipchain.scenario_driver.host import RecurringAction
 from ipchain.scenario_driver.network import Network
 from ipchain.simulation.office_host import OfficeHost, Timers
 from ipchain.simulation.processor import Processor
@@ -31,7 +31,7 @@ SAMPLE_PERIODS: Final = 12
 
 SHORTEST_SAMPLE_US: Final[Micros] = 30 * SECOND
 
-AGEING: Final = 4
+SAMPLE_RENEWAL_FACTOR: Final = 4
 """A sample is renewed when its situation is this many times as old, because the counters in messages grow longer."""
 
 Records = Sequence[tuple[Micros, Event]]
@@ -52,13 +52,13 @@ class _SteadyState(NamedTuple):
     began_at: Micros
     valid_until: Micros
     timers: Mapping[Timers, frozenset[str]]
-    kinds: frozenset[str]
+    message_kinds: frozenset[str]
     traffic: QuietSkipped
     work: Mapping[OfficeId, Sequence[int]]
 
 
-class QuietLedger:
-    """Detects whether one ledger is quiet, and measures its steady state (`pace`)."""
+class QuietLedgerMonitor:
+    """Detects whether one ledger is quiet, and measures its steady state."""
 
     def __init__(
         self,
@@ -72,7 +72,7 @@ class QuietLedger:
         assert self._model.heartbeat_us is not None
         self.heartbeat_us: Final = self._model.heartbeat_us(settings)
         self.timeout_us: Final = self._model.message_table.leader_timeout_us(settings)
-        self.pace: _SteadyState | None = None
+        self.steady_state: _SteadyState | None = None
         self.unchanged_since: Micros = 0
         self._hosts, self._processors, self._network, self._trace = hosts, processors, network, trace
         # Relayers ask one office a second, in turn. A sample has whole turns.
@@ -82,9 +82,9 @@ class QuietLedger:
         self._sample: _Sample | None = None
         self._state: object = None
         self._heights: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
-        self._changes = 0
+        self._change_count = 0
         self._skipped_until: Micros = 0
-        self._clocks: list[Micros] = []
+        self._local_times_before_skip: list[Micros] = []
         self.follow_changes(trace)
 
     def follow_changes(self, trace: Trace) -> None:
@@ -92,12 +92,12 @@ class QuietLedger:
         trace.listen(dict.fromkeys((FaultBegan, FaultEnded, ProofCarried), (self._count_change,)))
 
     def _count_change(self, _now: Micros, _event: Event) -> None:
-        self._changes += 1
+        self._change_count += 1
 
     def is_quiet(self, now: Micros) -> bool:
-        """True if `pace` says what the ledger does from now on. Otherwise this begins or ends a sample."""
+        """Return True if `steady_state` describes the ledger from now on. Otherwise begin or end a sample."""
         situation = self._describe_situation()
-        state = (situation, [len(host.disk.durable) for host in self._hosts.values()])
+        state = (situation, [len(host.disk.durable_records) for host in self._hosts.values()])
         if situation is None or state != self._state:
             self._state = state
             self.unchanged_since = now
@@ -108,7 +108,10 @@ class QuietLedger:
         if self._sample is not None:
             return now >= self._sample.since + self._sample_us and self._end_sample(now, self._sample, situation)
         # If it could not skip for long, a timer may repeat that did not in the last sample.
-        if self._has_pace(now, situation) and now < max(self.unchanged_since, self._skipped_until) + self._sample_us:
+        if (
+            self._has_steady_state(now, situation)
+            and now < max(self.unchanged_since, self._skipped_until) + self._sample_us
+        ):
             return True
         if now >= self.unchanged_since + self.timeout_us:
             self._begin_sample(now)
@@ -118,21 +121,21 @@ class QuietLedger:
         """Return all that determines what a quiet ledger sends; None while its time cannot be skipped."""
         hosts, heights = self._hosts, self._heights
         running = {code: host.office for code, host in hosts.items() if host.office is not None}
-        waiting = [office.waiting() for office in running.values()]
+        waiting = [office.count_pending_entries() for office in running.values()]
         # In a Byzantine protocol, a pending entry causes view changes with growing timeouts.
         if (any(waiting) and self._model.trust == "may lie") or not self._network.is_steady:
             return None
-        if not all(host.can_skip for host in hosts.values()):
+        if not all(host.can_skip_quiet_time for host in hosts.values()):
             return None
         heights.update((code, office.height) for code, office in running.items())
         top = max(heights.values())
         behind = [height if height < top else None for height in heights.values()]
         starts = [(code, hosts[code].start_number) for code in running]
         members = [(office.roster.at(office.height), office.roster.newest, office.keys) for office in running.values()]
-        return self._changes, self._network.changes, starts, behind, waiting, members
+        return self._change_count, self._network.change_count, starts, behind, waiting, members
 
-    def _has_pace(self, now: Micros, situation: object) -> bool:
-        pace = self.pace
+    def _has_steady_state(self, now: Micros, situation: object) -> bool:
+        pace = self.steady_state
         if pace is None or pace.situation != situation or now >= pace.valid_until:
             return False
         return all(names <= timers.running.keys() for timers, names in pace.timers.items())
@@ -146,8 +149,8 @@ class QuietLedger:
         """Return True if nothing happened in the sample, and then make it the steady state."""
         self._report_work(now)
         self._trace.end_copy()
-        previous = self.pace
-        self.pace = None
+        previous = self.steady_state
+        self.steady_state = None
         self._sample = None
         self._skipped_until = now
         if any(type(event) not in {Sent, Lost, Worked} for _, event in sample.records):
@@ -159,11 +162,11 @@ class QuietLedger:
         is_same = previous is not None and (previous.situation, previous.timers) == (situation, repeating)
         began_at = previous.began_at if previous is not None and is_same else sample.since
         window = ((sample.since, sample.since + self._sample_us),)
-        relayed = {code: self._trace.relayed.inside(code, window) * DAY // self._sample_us for code in self._hosts}
+        relayed = {code: self._trace.relayed.sum_bytes(code, window) * DAY // self._sample_us for code in self._hosts}
         traffic = _estimate_daily_traffic(sample.records, now - sample.since, self.heartbeat_us, relayed)
         kinds = frozenset(kind for _, kind, _, _ in traffic.sent)
-        valid_until = began_at + AGEING * (now - began_at)
-        self.pace = _SteadyState(
+        valid_until = began_at + SAMPLE_RENEWAL_FACTOR * (now - began_at)
+        self.steady_state = _SteadyState(
             situation,
             began_at,
             valid_until,
@@ -179,19 +182,19 @@ class QuietLedger:
             self._trace.record(now, processor.report(now))
 
     def skip(self, now: Micros, until: Micros) -> None:
-        """Count what the ledger would send and work in this time."""
-        assert self.pace is not None
+        """Record the traffic and processor work that the ledger would have had in this time."""
+        assert self.steady_state is not None
         self._skipped_until = until
-        traffic = self.pace.traffic
+        traffic = self.steady_state.traffic
         self._trace.record(now, skipped := QuietSkipped(until, traffic.sent, traffic.by_office, traffic.lost))
-        for office, work in self.pace.work.items():
-            self._processors[office].add_skipped(*(skipped.part_of(now, per_day) for per_day in work))
+        for office, work in self.steady_state.work.items():
+            self._processors[office].add_skipped_work(*(skipped.part_of(now, per_day) for per_day in work))
         if self._model.hears_of_skips:
-            self._clocks = [host.local_time(now) for host in self._hosts.values()]
+            self._local_times_before_skip = [host.local_time(now) for host in self._hosts.values()]
 
     def resume(self, now: Micros) -> None:
         """Tell the cores that count the time since the last heartbeat how far their clocks have jumped."""
-        for host, before in zip(self._hosts.values(), self._clocks, strict=False):
+        for host, before in zip(self._hosts.values(), self._local_times_before_skip, strict=False):
             if host.office is not None:
                 local_time = host.local_time(now)
                 host.office.timeout(local_time, f"{SKIPPED}{local_time - before}")
@@ -203,13 +206,13 @@ class QuietSkipper:
     def __init__(
         self,
         scheduler: Scheduler,
-        ledgers: Sequence[QuietLedger],
+        ledgers: Sequence[QuietLedgerMonitor],
         is_carried: Callable[[Micros], bool] = lambda _since: True,
     ) -> None:
         assert isinstance(scheduler, HeapScheduler)
-        self._scheduler, self._ledgers, self._is_carried = scheduler, ledgers, is_carried
+        self._scheduler, self._ledgers, self._are_relayers_idle = scheduler, ledgers, is_carried
         self._heartbeat_us = max(ledger.heartbeat_us for ledger in ledgers)
-        self._shortest_us = 2 * max(self._heartbeat_us, *(ledger.timeout_us for ledger in ledgers))
+        self._min_skip_us = 2 * max(self._heartbeat_us, *(ledger.timeout_us for ledger in ledgers))
         # Checks in step with the heartbeats could find an office at work every time.
         self._check_interval_us = min(min(ledger.heartbeat_us, ledger.timeout_us) for ledger in ledgers) * 7 // 8 + 1
         self._steady_states: list[_SteadyState] = []
@@ -217,12 +220,16 @@ class QuietSkipper:
 
     def _try_to_skip(self, now: Micros) -> None:
         scheduler, ledgers = self._scheduler, self._ledgers
-        self._steady_states = [ledger.pace for ledger in ledgers if ledger.is_quiet(now) and ledger.pace is not None]
-        if len(self._steady_states) == len(ledgers) and self._is_carried(
+        self._steady_states = [
+            ledger.steady_state for ledger in ledgers if ledger.is_quiet(now) and ledger.steady_state is not None
+        ]
+        if len(self._steady_states) == len(ledgers) and self._are_relayers_idle(
             max(ledger.unchanged_since for ledger in ledgers)
         ):
-            due = min(scheduler.first_time(self._ends_skip), *(pace.valid_until for pace in self._steady_states))
-            if due - now >= self._shortest_us:
+            due = min(
+                scheduler.find_earliest_time(self._ends_skip), *(pace.valid_until for pace in self._steady_states)
+            )
+            if due - now >= self._min_skip_us:
                 # By whole heartbeats, so that what comes next meets them as it would in a full run.
                 by_us = (due - now - 1) // self._heartbeat_us * self._heartbeat_us
                 scheduler.postpone(self._repeats, due, by_us)
@@ -244,8 +251,8 @@ class QuietSkipper:
             is_set = host.running.get(subject) == message
             return is_set and any(subject in pace.timers.get(host, ()) for pace in self._steady_states)
         if host is self._scheduler:
-            return type(subject) is Routine and not subject.keeps_time
-        return any(type(message).__name__ in pace.kinds for pace in self._steady_states)
+            return type(subject) is RecurringAction and not subject.is_observer
+        return any(type(message).__name__ in pace.message_kinds for pace in self._steady_states)
 
     def _ends_skip(self, entry: Entry) -> bool:
         """False for what is postponed, and for what has no effect and so may come while time is skipped."""
@@ -255,10 +262,10 @@ class QuietSkipper:
             if (
                 office is None
                 or host.running.get(subject) != message
-                or (subject == RELAY_TIMER and not office.waiting())
+                or (subject == RELAY_TIMER and not office.count_pending_entries())
             ):
                 return False
-        return type(subject) is not Routine and not self._repeats(entry)
+        return type(subject) is not RecurringAction and not self._repeats(entry)
 
 
 def _estimate_daily_traffic(

@@ -15,7 +15,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import NOTHING, Broadcast, Effect, Message, Persist, Record, Send
 from ipchain.errors import invariant
 from ipchain.identity.key_changes import RotateKey
-from ipchain.identity.key_history import Renewal
+from ipchain.identity.key_history import KeyRenewal
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.office import Office
@@ -23,11 +23,11 @@ from ipchain.office.state import Request
 from ipchain.office.used_references import FIRST_RESERVED_NUMBER
 from ipchain.random_streams import RandomStream
 from ipchain.recovery import restart
-from ipchain.recovery.diagnosis import Action, Diagnosis, StoreState
+from ipchain.recovery.diagnosis import Diagnosis, RecoveryAction, StoreState
 from ipchain.recovery.new_store import configure_for_new_store, decides_alone
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Crash, DiskFault, DiskTrouble
+from ipchain.scenario.sections.faults import Crash, DiskFault, DiskFaultMode
 from ipchain.scenario.sections.steps import NewStore
 from ipchain.scenario_driver.network import Network
 from ipchain.simulation import faulty_disk
@@ -64,7 +64,7 @@ class Learner(Office):
         return self._without_promises(super().start(now))
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
-        """A timer ran out."""
+        """Handle an expired timer."""
         return self._without_promises(super().timeout(now, timer))
 
     def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
@@ -92,18 +92,19 @@ _CUT_OFF_TICK_US: Final[Micros] = 5 * SECOND
 
 @dataclass(slots=True)
 class _RecoveryInProgress:
-    """The recovery of one start. `told` has the record count that each peer has acknowledged since its own start.
+    """The recovery of one start of an office.
 
-    A real node polls for ever. Here the timer is suspended while a poll would bring no news, so idle time is free.
+    `acknowledged_counts` has the record count that each peer has acknowledged since its own start. A real node polls
+    for ever. Here the timer is suspended while a poll would bring no news, so idle time is free.
     """
 
-    machine: restart.Restart
-    told: dict[OfficeId, int] = field(default_factory=dict)
-    resting_timer: Callable[[Micros], None] | None = None
+    machine: restart.RestartProtocol
+    acknowledged_counts: dict[OfficeId, int] = field(default_factory=dict)
+    suspended_timer: Callable[[Micros], None] | None = None
     awaited: tuple[tuple[OfficeId, ...], int] | None = None
 
 
-def is_needed(scenario: Scenario) -> bool:
+def needs_recovery(scenario: Scenario) -> bool:
     """True if the scenario has a disk fault, a crash point or a new store. Otherwise plain disks suffice."""
     if any(isinstance(step.act, NewStore) for step in scenario.steps):
         return True
@@ -131,11 +132,11 @@ class Recovery:
         self._restart = start_office
         self._model = MODELS[scenario.consensus.model]
         self._queries = PeerQueries(hosts, scheduler, network, RandomStream(scenario.seed, "polls"))
-        self._starts: dict[OfficeId, _RecoveryInProgress] = {}
+        self._recoveries: dict[OfficeId, _RecoveryInProgress] = {}
         self._diagnoses: dict[OfficeId, Diagnosis] = {}
-        self._reported: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
+        self._reported_heights: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
         """The newest block that each office has reported."""
-        self._longest_sent = dict.fromkeys(hosts, 0)
+        self._max_sent_record_counts = dict.fromkeys(hosts, 0)
         """The highest record count with which each office has sent a message that was not lost at once."""
         self._store_heights: dict[OfficeId, Height] = {}
         """For each replaced store, the height of the ledger at that time."""
@@ -149,7 +150,7 @@ class Recovery:
         }
         for office, host in hosts.items():
             host.disk = self._disks[office]
-        trace.listen({BlockCommitted: (self.reported,), OfficeStopped: (self._stopped,)})
+        trace.listen({BlockCommitted: (self.observe_commit,), OfficeStopped: (self._observe_stop,)})
 
     # ---- a start ---------------------------------------------------------------------------------
 
@@ -157,16 +158,16 @@ class Recovery:
         """Verify the disk and build the office from it; None if the disk is unusable."""
         me, disk = host.office_id, self._disks[host.office_id]
         diagnosis = self._diagnoses[me] = disk.open()
-        host.sent = self._sent if diagnosis.may_promise else None  # messages from quarantine depend on no record
-        is_file_lost = disk.has_fallen_back or diagnosis.case is StoreState.ABSENT or not disk.durable
-        self._queries.heard.forget(now, me, is_file_lost=is_file_lost)
-        if diagnosis.case is not StoreState.NORMAL:
-            row = disk.marks[0] if diagnosis.case is StoreState.QUARANTINED else diagnosis.case.value
-            self._trace.record(now, StoreOpened(me, row, diagnosis.may_promise, len(disk.durable)))
-        if diagnosis.row.action in {Action.HALT, Action.REFUSE}:
+        host.on_sent = self._on_sent if diagnosis.may_vote else None  # messages from quarantine depend on no record
+        is_file_lost = disk.has_lost_synced_records or diagnosis.state is StoreState.ABSENT or not disk.durable_records
+        self._queries.last_heard.forget_on_restart(now, me, is_file_lost=is_file_lost)
+        if diagnosis.state is not StoreState.NORMAL:
+            row = disk.quarantine_reasons[0] if diagnosis.state is StoreState.QUARANTINED else diagnosis.state.value
+            self._trace.record(now, StoreOpened(me, row, diagnosis.may_vote, len(disk.durable_records)))
+        if diagnosis.rule.action in {RecoveryAction.HALT, RecoveryAction.REFUSE}:
             return None
         config = replace(config, records=tuple(host.records))
-        if not diagnosis.may_promise:
+        if not diagnosis.may_vote:
             return Learner(replace(config, make_core=self._model.learner), self._model.learner_messages)
         if me in self._store_heights:
             config = configure_for_new_store(
@@ -181,12 +182,12 @@ class Recovery:
         deployment = restart.Deployment(
             (host.start_number,),
             # A disk falls back at a power cut or a restore. A node sees either, but not whether anything was lost.
-            may_be_copy=self._disks[me].has_fallen_back,
-            height=max(office.height, self._store_heights.get(me, 0)),
+            may_be_copy=self._disks[me].has_lost_synced_records,
+            known_height=max(office.height, self._store_heights.get(me, 0)),
             decides_alone=decides_alone(self._model, len(self._peers(host)) + 1) and office.status.leader == me,
         )
-        record_count = len(self._disks[me].durable)
-        machine = restart.Restart(
+        record_count = len(self._disks[me].durable_records)
+        machine = restart.RestartProtocol(
             self._peers(host),
             self._model,
             self._diagnoses[me],
@@ -194,19 +195,19 @@ class Recovery:
             asks=host.start_number > 1,
             deployment=deployment,
         )
-        self._starts[me] = _RecoveryInProgress(machine)
-        for peer, start in self._starts.items():
-            start.told.pop(me, None)
+        self._recoveries[me] = _RecoveryInProgress(machine)
+        for peer, start in self._recoveries.items():
+            start.acknowledged_counts.pop(me, None)
             self._wake(now, peer)
-        host.busy = True
+        host.is_busy = True
         host.update_receiver()
         self._carry_out(now, host, machine, machine.start())
 
     def _carry_out(
-        self, now: Micros, host: OfficeHost, machine: restart.Restart, outputs: Sequence[restart.Output]
+        self, now: Micros, host: OfficeHost, machine: restart.RestartProtocol, outputs: Sequence[restart.RestartOutput]
     ) -> None:
         me, start_number, disk = host.office_id, host.start_number, self._disks[host.office_id]
-        start = self._starts[me]
+        start = self._recoveries[me]
 
         def is_running() -> bool:
             return host.start_number == start_number and host.office is not None
@@ -215,44 +216,47 @@ class Recovery:
             """Answer at the peer. A voter's query also states its record count, as every frame does."""
             assert peer.office is not None
             if records is not None and is_running():
-                self._longest_sent[me] = max(self._longest_sent[me], records)
-                self._queries.heard.sent(then, me, (peer.office_id,), (then,), records, start_number)
-            return peer.office.height, self._queries.heard.latest(then, me, peer.office_id)
+                self._max_sent_record_counts[me] = max(self._max_sent_record_counts[me], records)
+                self._queries.last_heard.record_sent(then, me, (peer.office_id,), (then,), records, start_number)
+            return peer.office.height, self._queries.last_heard.find_latest(then, me, peer.office_id)
 
         def on_reply(
             peer: OfficeId, records: int | None, then: Micros, reply: tuple[Height, HeardMessage | None]
         ) -> None:
             height, last_message = reply
             if records is None:
-                machine.hints(peer, height, last_message.start_number if last_message else 0)
+                machine.record_peer_status(peer, height, last_message.start_number if last_message else 0)
             else:
-                start.told[peer] = records
-            answer = (last_message.records, last_message.start_number) if last_message else (None, 0)
-            self._carry_out(then, host, machine, machine.last_heard(peer, *answer))
+                start.acknowledged_counts[peer] = records
+            answer = (last_message.record_count, last_message.start_number) if last_message else (None, 0)
+            self._carry_out(then, host, machine, machine.handle_last_heard(peer, *answer))
 
         def on_record(place: int, then: Micros, record: Record | None) -> None:
-            if record is not None and any(fault.place == place for fault in disk.missing()):
+            if record is not None and any(fault.position == place for fault in disk.list_damaged_records()):
                 disk.repair(place, record)
-                self._carry_out(then, host, machine, machine.record_written(place))
+                self._carry_out(then, host, machine, machine.handle_record_written(place))
 
         def timeout(then: Micros) -> None:
             if not is_running():
                 return
-            if (awaited := machine.awaited) and awaited != start.awaited:
+            if (awaited := machine.awaited_quorum) and awaited != start.awaited:
                 start.awaited = awaited
                 self._trace.record(then, PeersAwaited(me, *awaited))
-            if machine.state in {restart.State.VOTING, restart.State.LEARNER} and not self._uninformed_peers(host):
-                start.resting_timer = timeout
+            if machine.state in {
+                restart.RestartState.VOTING,
+                restart.RestartState.LEARNER,
+            } and not self._uninformed_peers(host):
+                start.suspended_timer = timeout
             else:
-                self._carry_out(then, host, machine, machine.timeout())
+                self._carry_out(then, host, machine, machine.handle_timeout())
 
         for output in outputs:
             if not is_running():
                 return  # it crashed during `Start`
             match output:
                 case restart.AskLastHeard(peer):
-                    records = len(disk.durable) if machine.state is restart.State.VOTING else None
-                    is_poll = machine.state is not restart.State.ASKING
+                    records = len(disk.durable_records) if machine.state is restart.RestartState.VOTING else None
+                    is_poll = machine.state is not restart.RestartState.ASKING
                     self._queries.ask(
                         now,
                         host,
@@ -265,42 +269,42 @@ class Recovery:
                     self._queries.ask(now, host, peer, partial(self._find, digest), partial(on_record, place))
                 case restart.SetTimer(after_us):
                     self._scheduler.at(now + (_CUT_OFF_TICK_US if self._is_cut_off(host) else after_us), timeout)
-                case restart.Start():
+                case restart.StartOffice():
                     self._release(now, host)
-                case restart.Quarantine():
-                    disk.mark(SET_BACK)
+                case restart.QuarantineStore():
+                    disk.quarantine(SET_BACK)
                     self._restart(now, me)
-                case restart.Reopen():
+                case restart.ReopenStore():
                     self._start_again(now, host)
                 case _:
                     invariant(False, "recovery.one-process-per-office", output=output)
 
     def _uninformed_peers(self, host: OfficeHost) -> list[OfficeHost]:
         """The running peers to which a poll of this office would be news."""
-        start, records = self._starts[host.office_id], len(host.disk.durable)
-        if start.machine.state is not restart.State.VOTING:
+        start, records = self._recoveries[host.office_id], len(host.disk.durable_records)
+        if start.machine.state is not restart.RestartState.VOTING:
             return []
-        peers = (self._hosts[peer] for peer in self._peers(host) if start.told.get(peer) != records)
+        peers = (self._hosts[peer] for peer in self._peers(host) if start.acknowledged_counts.get(peer) != records)
         return [peer for peer in peers if peer.office is not None]
 
     def _is_cut_off(self, host: OfficeHost) -> bool:
-        peers, link = self._uninformed_peers(host), self._network.link
+        peers, link = self._uninformed_peers(host), self._network.get_link
         return bool(peers) and not any(link(host.office_id, peer.office_id).is_open for peer in peers)
 
     def _wake(self, now: Micros, office: OfficeId) -> None:
-        start = self._starts[office]
-        if start.resting_timer is not None:
-            self._scheduler.at(now + restart.TICK_US, start.resting_timer)
-            start.resting_timer = None
+        start = self._recoveries[office]
+        if start.suspended_timer is not None:
+            self._scheduler.at(now + restart.TICK_US, start.suspended_timer)
+            start.suspended_timer = None
 
     def _find(self, digest: bytes, _now: Micros, peer: OfficeHost) -> Record | None:
-        return self._disks[peer.office_id].find(digest)
+        return self._disks[peer.office_id].find_record(digest)
 
     def _release(self, now: Micros, host: OfficeHost) -> None:
         # The office starts first, and then gets the inputs that have waited.
         waiting = list(host.inbox)
         host.inbox.clear()
-        host.busy = False
+        host.is_busy = False
         host.update_receiver()
         self._start(now, host)
         for queued_input in waiting:
@@ -311,13 +315,17 @@ class Recovery:
         office, me = host.office, host.office_id
         assert office is not None
         height, reported = office.height, None
-        if self._diagnoses[me].may_promise:
-            reported, disk = self._reported[me], self._disks[me]
-            if disk.has_fallen_back and height < reported and self._longest_sent[me] <= len(disk.durable):
+        if self._diagnoses[me].may_vote:
+            reported, disk = self._reported_heights[me], self._disks[me]
+            if (
+                disk.has_lost_synced_records
+                and height < reported
+                and self._max_sent_record_counts[me] <= len(disk.durable_records)
+            ):
                 # No peer has heard of these blocks, so no promise is lost: the office fetches them again.
-                self._reported[me] = reported = height
-                self._trace.record(now, StoreOpened(me, LOST_UNHEARD, True, len(disk.durable)))
-            disk.has_fallen_back = False
+                self._reported_heights[me] = reported = height
+                self._trace.record(now, StoreOpened(me, LOST_UNHEARD, True, len(disk.durable_records)))
+            disk.has_lost_synced_records = False
         host.report_start(now, reported)
         host.start(now)
 
@@ -327,51 +335,55 @@ class Recovery:
 
     # ---- events of the world ---------------------------------------------------------------------
 
-    def reported(self, now: Micros, event: Event) -> None:
-        """An office reported a block."""
+    def observe_commit(self, now: Micros, event: Event) -> None:
+        """Note the height of a block that an office has reported."""
         assert isinstance(event, BlockCommitted)
-        self._reported[event.office] = max(self._reported[event.office], event.height)
+        self._reported_heights[event.office] = max(self._reported_heights[event.office], event.height)
         self._wake(now, event.office)
 
-    def _stopped(self, now: Micros, event: Event) -> None:
+    def _observe_stop(self, now: Micros, event: Event) -> None:
         assert isinstance(event, OfficeStopped)
-        self._queries.heard.stopped_at.setdefault(event.office, now)
+        self._queries.last_heard.stopped_at.setdefault(event.office, now)
 
-    def _sent(self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]) -> None:
+    def _on_sent(
+        self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]
+    ) -> None:
         """Record a message of an office that is not quarantined."""
-        me, records = host.office_id, len(host.disk.durable)
-        if records > self._longest_sent[me]:
+        me, records = host.office_id, len(host.disk.durable_records)
+        if records > self._max_sent_record_counts[me]:
             self._wake(now, me)
             if arrivals.count(NEVER) < len(arrivals):
-                self._longest_sent[me] = records
-        self._queries.heard.sent(now, me, receivers, arrivals, records, host.start_number)
+                self._max_sent_record_counts[me] = records
+        self._queries.last_heard.record_sent(now, me, receivers, arrivals, records, host.start_number)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
         network = self._network
-        self._queries.heard.lose(now, lambda sender, receiver: network.link(sender, receiver).is_open)
+        self._queries.last_heard.drop_on_closed_links(
+            now, lambda sender, receiver: network.get_link(sender, receiver).is_open
+        )
 
     # ---- faults ----------------------------------------------------------------------------------
 
-    def common_height(self, office: OfficeId) -> Height | None:
-        """The height of all intact ledgers; None while they differ, or one of another office is unavailable."""
+    def find_common_height(self, office: OfficeId) -> Height | None:
+        """Return the height of all intact ledgers, or None while they differ or another office's is unavailable."""
         heights: set[Height | None] = set()
         for code, host in self._hosts.items():
             is_own_and_down = code == office and host.office is None
-            if self._diagnoses[code].may_promise and not is_own_and_down:
+            if self._diagnoses[code].may_vote and not is_own_and_down:
                 heights.add(host.office.height if host.office is not None and host.is_free else None)
         return heights.pop() if len(heights) == 1 else None
 
-    def renew_key(self, now: Micros, renewal: Renewal) -> None:
+    def renew_key(self, now: Micros, renewal: KeyRenewal) -> None:
         """Stop all offices and add this change to their consortium file. The caller starts them."""
-        change = renewal.signed.change
+        change = renewal.signed_change.change
         assert isinstance(change, RotateKey)
         for office, host in self._hosts.items():
             host.crash(now)
             host.config = with_renewal(host.config, renewal)
             keys = (change.role.value, change.old.hex(), change.new.hex())
             self._trace.record(
-                now, KeyChanged(office, renewal.after, change.office, *keys, revoked=False, contested=())
+                now, KeyChanged(office, renewal.after_height, change.office, *keys, revoked=False, contested=())
             )
 
     def replace_store(self, now: Micros, office: OfficeId) -> None:
@@ -380,27 +392,27 @@ class Recovery:
         host.crash(now)
         self._disks[office].erase()
         self._trace.record(now, StoreOpened(office, NEW_STORE, may_vote=True, records=0))
-        self._queries.heard.forget_sender(office)
-        self._reported[office] = self._longest_sent[office] = 0
-        self._store_heights[office] = max(self._reported.values())
+        self._queries.last_heard.forget_sender(office)
+        self._reported_heights[office] = self._max_sent_record_counts[office] = 0
+        self._store_heights[office] = max(self._reported_heights.values())
 
-    def moved(self, office: OfficeId, reported: Height) -> None:
-        """The office has an empty store for a refounded ledger, whose blocks it has reported up to this height."""
-        self._queries.heard.forget_sender(office)
-        self._reported[office], self._longest_sent[office] = reported, 0
+    def reset_after_refounding(self, office: OfficeId, reported: Height) -> None:
+        """Note that the office has an empty store for a refounded ledger, which it has reported up to this height."""
+        self._queries.last_heard.forget_sender(office)
+        self._reported_heights[office], self._max_sent_record_counts[office] = reported, 0
 
     def _peers(self, host: OfficeHost) -> tuple[OfficeId, ...]:
         """The other offices on its ledger."""
-        return tuple(peer for peer in host.peer_ids if self._hosts[peer].ledger == host.ledger)
+        return tuple(peer for peer in host.peer_ids if self._hosts[peer].refounding_step == host.refounding_step)
 
-    def break_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> None:
+    def break_disk(self, now: Micros, office: OfficeId, how: DiskFaultMode) -> None:
         """Begin a disk fault."""
         host = self._hosts[office]
         self._disks[office].begin_fault(how)
         if how == "unreadable" and host.office is not None:
             self._start_again(now, host)
 
-    def repair_disk(self, now: Micros, office: OfficeId, how: DiskTrouble) -> int:
+    def repair_disk(self, now: Micros, office: OfficeId, how: DiskFaultMode) -> int:
         """End a disk fault and return how often it had an effect.
 
         If the damage shows only at a start, the office is crashed; the caller starts it.
@@ -409,6 +421,6 @@ class Recovery:
             self._hosts[office].crash(now)
         return self._disks[office].end_fault(how)
 
-    def all_hits(self, office: OfficeId, how: DiskTrouble) -> int:
-        """How often disk faults of this kind have had an effect since the run began."""
-        return self._disks[office].hits[how]
+    def count_disk_fault_hits(self, office: OfficeId, how: DiskFaultMode) -> int:
+        """Count how often disk faults of this kind have had an effect since the run began."""
+        return self._disks[office].hit_counts[how]

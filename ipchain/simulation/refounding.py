@@ -49,14 +49,14 @@ from ipchain.trace import (
 )
 
 
-class _Ledger(NamedTuple):
+class _RefoundedLedger(NamedTuple):
     """A refounded ledger: the event of its first member, and the blocks with which it began."""
 
-    began: Refounded
+    first_event: Refounded
     blocks: tuple[BlockRecord, ...]
 
 
-class _OtherLedger:
+class _UnreachableReceiver:
     """Stands in for a receiver that is on another ledger than the sender."""
 
     def __init__(self, office_id: OfficeId, trace: Trace) -> None:
@@ -88,9 +88,9 @@ class Refoundings:
         self._scheduler = scheduler
         self._recovery = recovery
         self._model = MODELS[world.scenario.consensus.model]
-        self._fences = {office: _OtherLedger(office, trace) for office in hosts}
-        self._ledgers: dict[str, _Ledger] = {}
-        self.reported: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
+        self._unreachable_receivers = {office: _UnreachableReceiver(office, trace) for office in hosts}
+        self._ledgers: dict[str, _RefoundedLedger] = {}
+        self.reported_heights: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
         """The newest block of its ledger that each office has reported."""
         self._last_block_at: dict[OfficeId, Micros] = dict.fromkeys(hosts, 0)
         self._quorum_since: dict[OfficeId, tuple[bool, Micros]] = dict.fromkeys(hosts, (True, 0))
@@ -98,15 +98,15 @@ class Refoundings:
         changes = (OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, OfficeHalted)
         trace.listen(
             {
-                **dict.fromkeys(changes, (lambda now, _: self.look_soon(now),)),
-                BlockCommitted: (self._committed,),
-                DecisionEnacted: (self._enacted,),
+                **dict.fromkeys(changes, (lambda now, _: self.schedule_quorum_check(now),)),
+                BlockCommitted: (self._observe_commit,),
+                DecisionEnacted: (self._observe_enactment,),
             }
         )
 
     # ---- whether the clause applies --------------------------------------------------------------
 
-    def look_soon(self, now: Micros) -> None:
+    def schedule_quorum_check(self, now: Micros) -> None:
         """Schedule a check of the quorums, because offices or links have changed."""
         self._world.at(now, self._update_quorums)
 
@@ -118,11 +118,11 @@ class Refoundings:
 
     def _find_reachable(self, code: OfficeId) -> dict[OfficeId, Office]:
         """Return this office and the running offices of its ledger that it reaches, directly or through others."""
-        ledger, link = self._hosts[code].ledger, self._world.link
+        ledger, link = self._hosts[code].refounding_step, self._world.get_link
         running = {
             other: host.office
             for other, host in self._hosts.items()
-            if host.office is not None and host.ledger == ledger and not host.is_paused
+            if host.office is not None and host.refounding_step == ledger and not host.is_paused
         }
         reached = [code] if code in running else []
         for via in reached:  # a breadth-first search: the list grows during the loop
@@ -144,7 +144,7 @@ class Refoundings:
         present_weight = sum(member.weight for member in members.members if member.office in voters)
         return present_weight >= self._model.quorum(sum(members.weights))
 
-    def _refusal_of_time(self, now: Micros, present: Mapping[OfficeId, Office], after_us: Micros) -> str:
+    def _check_waiting_period(self, now: Micros, present: Mapping[OfficeId, Office], after_us: Micros) -> str:
         """Return a refusal unless the quorum has been lost for `after_us`.
 
         Connected offices have no quorum either if an entry has been pending all that time, as with Byzantine members.
@@ -154,12 +154,16 @@ class Refoundings:
         since = max(since, *(self._last_block_at[member] for member in present))
         if not reaches:
             return "too-soon" if now - since < after_us else ""
-        waits_us = 0 if office.waiting_since is None else self._hosts[code].local_time(now) - office.waiting_since
+        waits_us = (
+            0
+            if office.oldest_pending_since is None
+            else self._hosts[code].local_time(now) - office.oldest_pending_since
+        )
         return "quorum-exists" if min(waits_us, now - since) < after_us else ""
 
-    def _committed(self, now: Micros, event: Event) -> None:
+    def _observe_commit(self, now: Micros, event: Event) -> None:
         assert isinstance(event, BlockCommitted)
-        self.reported[event.office] = max(self.reported[event.office], event.height)
+        self.reported_heights[event.office] = max(self.reported_heights[event.office], event.height)
         # A block from before the quorum was lost may become final long after, as under authority rotation.
         self._last_block_at[event.office] = min(now, event.ledger_time)
 
@@ -173,7 +177,7 @@ class Refoundings:
         present = self._find_reachable(act.at_office)
         if not present:
             return "member-absent"
-        if reason := self._refusal_of_time(now, present, clause.after_us):
+        if reason := self._check_waiting_period(now, present, clause.after_us):
             return reason
         holder = max(present, key=lambda code: len(list_block_records(self._hosts[code].records)))
         blocks = list_block_records(self._hosts[holder].records)
@@ -208,15 +212,15 @@ class Refoundings:
             act.at_office,
             step,
             act.at_office,
-            host.ledger,
+            host.refounding_step,
             len(blocks),
             head,
             name,
             act.members,
             tuple(sorted(signatures)),
         )
-        self._ledgers[step] = _Ledger(began, (*blocks, block))
-        host.inherited = (*host.inherited, submission)
+        self._ledgers[step] = _RefoundedLedger(began, (*blocks, block))
+        host.inherited_records = (*host.inherited_records, submission)
         self._move(now, act.members, step)
         return ""
 
@@ -230,15 +234,15 @@ class Refoundings:
 
     # ---- moving to the new ledger ----------------------------------------------------------------
 
-    def _enacted(self, now: Micros, event: Event) -> None:
+    def _observe_enactment(self, now: Micros, event: Event) -> None:
         assert isinstance(event, DecisionEnacted)
-        ledger, admitted = self._hosts[event.office].ledger, OfficeId(event.concerns)
+        ledger, admitted = self._hosts[event.office].refounding_step, OfficeId(event.concerns)
         is_news = bool(ledger) and event.height > len(self._ledgers[ledger].blocks)
         if is_news and event.kind == "admit-office" and admitted in self._hosts and self._model.next_epoch:
             self._world.at(now, partial(self._admit, admitted, ledger))
 
     def _admit(self, code: OfficeId, ledger: str, now: Micros) -> None:
-        if self._hosts[code].ledger != ledger:
+        if self._hosts[code].refounding_step != ledger:
             self._move(now, (code,), ledger)
 
     def _move(self, now: Micros, offices: Sequence[OfficeId], ledger: str) -> None:
@@ -251,23 +255,25 @@ class Refoundings:
             code, old_blocks = host.office_id, list_block_records(host.records)
             pairs = enumerate(zip(old_blocks, blocks, strict=False))
             shared = next((height for height, (old, new) in pairs if old.header != new.header), began.last_block)
-            self.reported[code] = min(self.reported[code], shared)
-            host.ledger, host.inherited = ledger, (*_list_own_entries(host), *blocks)
+            self.reported_heights[code] = min(self.reported_heights[code], shared)
+            host.refounding_step, host.inherited_records = ledger, (*_list_own_entries(host), *blocks)
             host.config = replace(host.config, make_core=make_core)
             host.disk.erase()
             if self._recovery is not None:
-                self._recovery.moved(code, self.reported[code])
+                self._recovery.reset_after_refounding(code, self.reported_heights[code])
             self._world.record(now, replace(began, office=code))
         for host in self._hosts.values():
-            same = {code for code, other in self._hosts.items() if other.ledger == host.ledger}
-            host.connect({code: (self._receivers if code in same else self._fences)[code] for code in self._hosts})
+            same = {code for code, other in self._hosts.items() if other.refounding_step == host.refounding_step}
+            host.connect(
+                {code: (self._receivers if code in same else self._unreachable_receivers)[code] for code in self._hosts}
+            )
         # Messages that are under way to or from these offices belong to the old ledger.
         receivers = {*self._hosts.values(), *self._receivers.values()}
         self._scheduler.remove(
             lambda entry: entry[1] in receivers and (entry[1].office_id in offices or entry[2] in offices)
         )
         for code in offices:
-            self._driver.restart_if_free(now, code)
+            self._driver.restart_unless_faulted(now, code)
 
 
 def _list_own_entries(host: OfficeHost) -> tuple[Record, ...]:

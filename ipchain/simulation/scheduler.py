@@ -25,7 +25,7 @@ Entry = tuple[Micros, Any, Any, Any]
 _get_time: Final[Callable[[Entry], Micros]] = itemgetter(0)
 
 
-class Stop(Exception):
+class StopScheduler(Exception):
     """Raised by an action to return from `Scheduler.run`."""
 
 
@@ -104,7 +104,7 @@ class Scheduler:
         return entry[1] is self and entry[3] == self._running_serial
 
     def run(self, perform: Callable[[Any, Micros, Any], None]) -> None:
-        """Work through everything until an action raises Stop.
+        """Run all entries in order until an action raises StopScheduler.
 
         A message is given to `host.receive(time, sender, message)`; what it returns, unless empty, goes to
         `perform(host, time, effects)`.
@@ -123,7 +123,7 @@ class Scheduler:
                     if effects:
                         self.now = time
                         perform(host, time, effects)
-            except Stop:
+            except StopScheduler:
                 # The rest of the bucket waits for the next call.
                 buckets[number] = [field for entry in entries for field in entry]
                 heappush(order, number)
@@ -164,7 +164,7 @@ class HeapScheduler(Scheduler):
                 self._heap.append((time, serial, host, sender, message))  # a sorted list is a heap
         return removed
 
-    def first_time(self, is_wanted: Callable[[Entry], bool]) -> Micros:
+    def find_earliest_time(self, is_wanted: Callable[[Entry], bool]) -> Micros:
         """Return the time of the first such entry, which must exist. The cost grows with the entries before it."""
         heap, passed = self._heap, []
         while not is_wanted((heap[0][0], *heap[0][2:])):
@@ -186,7 +186,7 @@ class HeapScheduler(Scheduler):
     def run(self, perform: Callable[[Any, Micros, Any], None]) -> None:
         """As `Scheduler.run`."""
         heap = self._heap
-        with suppress(Stop):
+        with suppress(StopScheduler):
             while True:  # Python 3.11 does not optimise a function that only loops on a condition
                 if not heap:
                     break

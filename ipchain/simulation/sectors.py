@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import Final, Literal, assert_never
 
 from ipchain.random_streams import RandomStream
-from ipchain.recovery.record_chain import DIGEST_BYTES, RecordLink, RecordRow, RowPair, SecondCopy
+from ipchain.recovery.record_chain import DIGEST_BYTES, HashCopyRow, RecordLink, RecordRow, RowPair
 
 SECTOR_BYTES: Final = 512
 
@@ -47,7 +47,7 @@ class Sectors:
         return len(self._records)
 
     def copy(self) -> "Sectors":
-        """An independent copy."""
+        """Return an independent copy."""
         duplicate = Sectors()
         duplicate._records = list(self._records)
         duplicate._hashes = list(self._hashes)
@@ -58,7 +58,7 @@ class Sectors:
 
     def put(self, link: RecordLink, body: bytes) -> None:
         """Append or overwrite a record and its hashes."""
-        at = link.place - 1
+        at = link.position - 1
         sectors = _split_into_sectors(link, body)
         if at == len(self._records):
             self._records.append(sectors)
@@ -71,14 +71,14 @@ class Sectors:
         arrive = [sector if stream.happens(1, 2) else BLANK for sector in _split_into_sectors(link, body)]
         self._records.append(tuple(arrive))
         hashes = bytes([link.kind]) + link.digest + link.chain
-        self._write_hashes(link.place - 1, hashes if stream.happens(1, 2) else bytes(_HASHES_BYTES))
+        self._write_hashes(link.position - 1, hashes if stream.happens(1, 2) else bytes(_HASHES_BYTES))
 
-    def put_nothing(self, link: RecordLink) -> None:
+    def put_unwritten(self, link: RecordLink) -> None:
         """Append a record whose space was allocated but never written."""
         self._records.append((BLANK,))
-        self._write_hashes(link.place - 1, bytes(_HASHES_BYTES))
+        self._write_hashes(link.position - 1, bytes(_HASHES_BYTES))
 
-    def cut(self, last: int) -> None:
+    def truncate(self, last: int) -> None:
         """Truncate after this position."""
         del self._records[last:]
         sector, row = divmod(last, _HASHES_PER_SECTOR)
@@ -86,8 +86,8 @@ class Sectors:
         if sector < len(self._hashes):
             self._hashes[sector] = self._hashes[sector][: row * _HASHES_BYTES].ljust(SECTOR_BYTES, b"\0")
 
-    def entries(self) -> Iterator[RowPair]:
-        """The raw contents at each position, unverified."""
+    def iter_rows(self) -> Iterator[RowPair]:
+        """Yield the raw contents at each position, unverified."""
         for place, sectors in enumerate(self._records, 1):
             raw = b"".join(sectors)
             before, digest = raw[:DIGEST_BYTES], raw[DIGEST_BYTES : 2 * DIGEST_BYTES]
@@ -96,7 +96,7 @@ class Sectors:
             written = RecordRow(place, kind, raw[_HEAD_BYTES : _HEAD_BYTES + length], digest, before)
             sector, row = divmod(place - 1, _HASHES_PER_SECTOR)
             hashes = self._hashes[sector][row * _HASHES_BYTES : (row + 1) * _HASHES_BYTES]
-            second_copy = SecondCopy(place, hashes[0], hashes[1 : 1 + DIGEST_BYTES], hashes[1 + DIGEST_BYTES :])
+            second_copy = HashCopyRow(place, hashes[0], hashes[1 : 1 + DIGEST_BYTES], hashes[1 + DIGEST_BYTES :])
             yield RowPair(place, written, second_copy)
 
     def _write_hashes(self, index: int, hashes: bytes) -> None:

@@ -14,7 +14,7 @@ from ipchain.scenario.sections.faults import Busy
 from ipchain.simulation.scheduler import Scheduler
 
 
-def is_needed(scenario: Scenario) -> bool:
+def needs_service_queue(scenario: Scenario) -> bool:
     """True if messages take processing time, always or during a fault."""
     return bool(scenario.network.processing_us) or any(isinstance(fault.what, Busy) for fault in scenario.faults)
 

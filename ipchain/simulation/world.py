@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from ipchain.adversary.byzantine_office import ByzantineOffice
 from ipchain.consensus.core import CoreStatus, Effect, Message
-from ipchain.diagram.recording import Recording
+from ipchain.diagram.recording import MessageRecording
 from ipchain.identity.confidential import IdealTexts
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
@@ -24,7 +24,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest, seal_confidential_request
 from ipchain.office.config import SharedExecution
-from ipchain.office.footprint import RecordSizes
+from ipchain.office.footprint import RecordSizeCache
 from ipchain.office.history import list_block_records
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.new_day import NewDay
@@ -36,7 +36,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
 from ipchain.scenario_driver.gc_pause import gc_disabled
-from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer, Routine
+from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer, RecurringAction
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.scenario_driver.office_setup import (
@@ -52,11 +52,11 @@ from ipchain.simulation import recovery, service_queue
 from ipchain.simulation.crash_point import Effects
 from ipchain.simulation.fault_injector import SimulatedFaultInjector
 from ipchain.simulation.office_host import OfficeHost
-from ipchain.simulation.processor import REPORTS, Processor
-from ipchain.simulation.quiet import QuietLedger, QuietSkipper
+from ipchain.simulation.processor import WORK_REPORTS_PER_RUN, Processor
+from ipchain.simulation.quiet import QuietLedgerMonitor, QuietSkipper
 from ipchain.simulation.recovery import Recovery
 from ipchain.simulation.refounding import Refoundings
-from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler, Stop
+from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler, StopScheduler
 from ipchain.simulation.service_queue import ServiceQueue
 from ipchain.simulation.short_trace import ShortTrace
 from ipchain.trace import (
@@ -71,24 +71,24 @@ from ipchain.trace import (
 
 _FEW_OFFICES: Final = 7
 
-Noise = Callable[[Micros, OfficeId, OfficeId, Message], str]
+GarbleMessage = Callable[[Micros, OfficeId, OfficeId, Message], str]
 """Garbles a message and returns why the receiver refuses it. Takes the time, the sender and the receiver."""
 
 
 def choose_scheduler(scenario: Scenario) -> Scheduler:
-    """The clock that suits the number of offices. Only a heap can skip time."""
+    """Choose the scheduler that suits the number of offices. Only a heap can skip time."""
     return HeapScheduler() if scenario.skip_quiet or len(scenario.offices) <= _FEW_OFFICES else Scheduler()
 
 
 class SimulatedWorld:
-    """One run of one scenario. Call `run` once, then read `trace` and `ledgers`.
+    """One run of one scenario. Call `run` once, then read `trace` and `get_ledgers`.
 
     `signatures` changes only the signatures in the trace. `keep_messages` keeps single messages in the trace, and
     `share_execution` lets offices with equal states reuse each other's results; neither changes the digest. Only a
     scenario that garbles messages needs `noise`.
 
-    Several worlds can share a `scheduler`, a `calendar` and `texts`: call `begin` on all, then `play` on all, then
-    `end`. A ledger with `links` is given its `keys`, which its peers need before it exists.
+    Several worlds can share a `scheduler`, a `calendar` and `texts`: call `begin` on all, then `run_to_end` on all,
+    then `end`. A ledger with `links` is given its `keys`, which its peers need before it exists.
     """
 
     def __init__(
@@ -99,7 +99,7 @@ class SimulatedWorld:
         signatures: Signatures = "ideal",
         keep_messages: bool = True,
         share_execution: bool = True,
-        noise: Noise | None = None,
+        noise: GarbleMessage | None = None,
         scheduler: Scheduler | None = None,
         calendar: RunCalendar | None = None,
         keys: tuple[Mapping[OfficeId, Signer], Verifier] | None = None,
@@ -121,7 +121,7 @@ class SimulatedWorld:
         configs = build_office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
         short = ShortTrace(scenario, self.trace) if has_short_trace(scenario) else None
         garbles = None if noise is None else partial(self._garbles, noise)
-        sizes = RecordSizes()
+        sizes = RecordSizeCache()
         self.hosts = {
             office: OfficeHost(
                 scenario,
@@ -142,7 +142,7 @@ class SimulatedWorld:
             if scenario.costs is not None
         }
         queues: Mapping[OfficeId, ServiceQueue | Processor] = self._processors
-        if not queues and service_queue.is_needed(scenario):
+        if not queues and service_queue.needs_service_queue(scenario):
             each_us = scenario.network.processing_us
             queues = {
                 office: ServiceQueue(self.scheduler, office, host, each_us) for office, host in self.hosts.items()
@@ -152,7 +152,7 @@ class SimulatedWorld:
         self._receivers = {*self.hosts.values(), *queues.values()}
         self.recovery: Recovery | None = None
         """None if no disk of this scenario can fail."""
-        if recovery.is_needed(scenario):
+        if recovery.needs_recovery(scenario):
             self.recovery = Recovery(scenario, self.hosts, self.scheduler, self.network, self.trace, self.restart)
         self._refoundings: Refoundings | None = None
         if has_refounding(scenario):
@@ -169,7 +169,7 @@ class SimulatedWorld:
         """Run the whole scenario. A KeyboardInterrupt ends the run early, and the trace says so."""
         with suppress(KeyboardInterrupt):
             self.begin(progress)
-            self.play()
+            self.run_to_end()
         self.end()
 
     def begin(self, progress: ReportProgress | None = None) -> None:
@@ -181,17 +181,17 @@ class SimulatedWorld:
             watch_progress(self, progress, events=lambda: self.scheduler.serial, stop=self._stop, traces=(self.trace,))
         self.driver.begin()
         if scenario.skip_quiet and scenario.part_of is None:
-            QuietSkipper(self.scheduler, (self.quiet_ledger(),))
-        for part in range(1, REPORTS) if self._processors else ():
-            self.at(scenario.duration_us * part // REPORTS, self._report_work)
+            QuietSkipper(self.scheduler, (self.build_quiet_monitor(),))
+        for part in range(1, WORK_REPORTS_PER_RUN) if self._processors else ():
+            self.at(scenario.duration_us * part // WORK_REPORTS_PER_RUN, self._report_work)
         for office in self.hosts:
             self.restart(0, office)
 
-    def quiet_ledger(self) -> QuietLedger:
+    def build_quiet_monitor(self) -> QuietLedgerMonitor:
         """Return the view of this world that `QuietSkipper` needs."""
-        return QuietLedger(self.scenario, self.hosts, self._processors, self.network, self.trace)
+        return QuietLedgerMonitor(self.scenario, self.hosts, self._processors, self.network, self.trace)
 
-    def play(self) -> None:
+    def run_to_end(self) -> None:
         """Advance the clock until this run is over. Other worlds on the same clock advance with it."""
         with gc_disabled():
             while self._ended is None:
@@ -206,25 +206,25 @@ class SimulatedWorld:
         self._report_work(now)
         self.driver.close(now)
         for host in self.hosts.values():
-            host.count_stored()
+            host.record_storage_use()
         offices = [
             OfficeAtEnd(office, host.office, host.records, self.ciphers[office]) for office, host in self.hosts.items()
         ]
         self.driver.record_end_state(now, offices)
         self.record(now, RunEnded(why))
 
-    def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
-        """The blocks on each office's disk, with their proofs."""
+    def get_ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
+        """Return the blocks on each office's disk, with their proofs."""
         return {office: list_block_records(host.records) for office, host in self.hosts.items()}
 
-    def copies(self) -> Mapping[OfficeId, Office]:
+    def get_ledger_copies(self) -> Mapping[OfficeId, Office]:
         """Return the offices that are running."""
         return {code: host.office for code, host in self.hosts.items() if host.office is not None}
 
-    def on_record(self) -> Mapping[Shape, int] | None:
+    def count_records(self) -> Mapping[Shape, int] | None:
         """Count the records of all registers at the end, by shape. None if no running office has the longest ledger."""
-        most_advanced = max(self.copies().values(), key=lambda office: office.height, default=None)
-        if most_advanced is None or most_advanced.height < max(map(len, self.ledgers().values())):
+        most_advanced = max(self.get_ledger_copies().values(), key=lambda office: office.height, default=None)
+        if most_advanced is None or most_advanced.height < max(map(len, self.get_ledgers().values())):
             return None
         return count_record_shapes(
             most_advanced.registers, tuple(self.hosts), self.driver.calendar.legal_date(self.trace.compact[-1][0])
@@ -234,14 +234,14 @@ class SimulatedWorld:
         """Add listeners to the trace."""
         self.trace.listen(listeners)
 
-    def record_messages(self, recording: Recording) -> None:
+    def record_messages(self, recording: MessageRecording) -> None:
         """Let the offices report each message and input. Call it before the run; the trace stays the same."""
         for host in self.hosts.values():
             host.recording = recording
 
     @property
     def lateness(self) -> None:
-        """Virtual time is never late."""
+        """None, because virtual time is never late."""
         return
 
     def _stop(self, why: str) -> None:
@@ -250,7 +250,7 @@ class SimulatedWorld:
         self.scheduler.remove(lambda entry: entry[1] in self._receivers)
         for host in self.hosts.values():
             host.cancel_pending()
-        raise Stop
+        raise StopScheduler
 
     def _report_work(self, now: Micros) -> None:
         for processor in self._processors.values():
@@ -258,10 +258,12 @@ class SimulatedWorld:
 
     def _reached_crash_point(self, now: Micros, office: OfficeId) -> None:
         # A slow disk may have delayed the crash beyond the end of its fault.
-        self.at(now, partial(self.driver.restart_if_free, office=office))
+        self.at(now, partial(self.driver.restart_unless_faulted, office=office))
 
-    def _garbles(self, noise: Noise, arrival: Micros, sender: OfficeId, receiver: OfficeId, message: Message) -> bool:
-        if not self.network.garbles(sender, receiver):
+    def _garbles(
+        self, noise: GarbleMessage, arrival: Micros, sender: OfficeId, receiver: OfficeId, message: Message
+    ) -> bool:
+        if not self.network.draw_corruption(sender, receiver):
             return False
 
         def refuse(now: Micros) -> None:
@@ -290,16 +292,19 @@ class SimulatedWorld:
                 action(now)
 
         self.scheduler.at(
-            moment, Routine(unless_ended, keeps_time=action.keeps_time) if type(action) is Routine else unless_ended
+            moment,
+            RecurringAction(unless_ended, is_observer=action.is_observer)
+            if type(action) is RecurringAction
+            else unless_ended,
         )
 
     def is_up(self, office: OfficeId) -> bool:
         """False between a crash and the restart."""
         return self.hosts[office].office is not None
 
-    def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
-        """The link between two offices as it is now."""
-        return self.network.link(sender, receiver)
+    def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
+        """Return the current link from one office to another."""
+        return self.network.get_link(sender, receiver)
 
     def is_paused(self, office: OfficeId) -> bool:
         """True between a pause and its end."""
@@ -309,10 +314,10 @@ class SimulatedWorld:
         """True when the next input can be given to the office at once."""
         return self.hosts[office].is_free
 
-    def knows(self, office: OfficeId, reference: str) -> bool:
+    def has_request(self, office: OfficeId, reference: str) -> bool:
         """True if the office accepted a request with this reference and still has it."""
         host = self.hosts[office]
-        return host.office is not None and host.office.knows(reference)
+        return host.office is not None and host.office.knows_reference(reference)
 
     def submit(
         self,
@@ -329,24 +334,24 @@ class SimulatedWorld:
         def call(then: Micros) -> Effects:
             assert host.input_handler is not None
             assert host.office is not None
-            is_new = not host.office.knows(reference)
+            is_new = not host.office.knows_reference(reference)
             filed = (
                 seal_confidential_request(request, reference, cipher, is_new=is_new)
                 if isinstance(request, ConfidentialRequest)
                 else request
             )
             effects = host.input_handler.submit(host.local_time(then), legal_date(then), reference, filed)
-            on_accepted(then, host.office.knows(reference))
+            on_accepted(then, host.office.knows_reference(reference))
             costs_nothing = host.processor is None or is_date
-            return effects if costs_nothing else self._processors[office].take_request(reference, filed, effects)
+            return effects if costs_nothing else self._processors[office].charge_request(reference, filed, effects)
 
         # An office that was busy or paused reads the calendar before its inbox.
         is_date = type(request) is NewDay
         host.enqueue(now, call, is_first=is_date)
 
-    def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
-        """The office's key ring for this role."""
-        return self.hosts[office].config.changing_ring(role)
+    def get_key_ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
+        """Return the office's key ring for this role."""
+        return self.hosts[office].config.get_ring(role)
 
     def relay_entry(self, now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
         """Deliver an entry as if a peer had relayed it."""
@@ -395,7 +400,7 @@ class SimulatedWorld:
                 self.recovery.begin(now, host)
             return
         host.open(now, Office)
-        host.report_start(now, None if self._refoundings is None else self._refoundings.reported[office])
+        host.report_start(now, None if self._refoundings is None else self._refoundings.reported_heights[office])
         host.start(now)
 
     def pause(self, now: Micros, office: OfficeId) -> None:
@@ -410,7 +415,7 @@ class SimulatedWorld:
         """Make the office's next write fail, which stops it."""
         self.hosts[office].disk.is_full = True
 
-    def make_room(self, _now: Micros, office: OfficeId) -> None:
+    def free_disk_space(self, _now: Micros, office: OfficeId) -> None:
         """Allow writes again."""
         self.hosts[office].disk.is_full = False
 
@@ -418,15 +423,15 @@ class SimulatedWorld:
         """Give the office's clock these errors."""
         self.hosts[office].set_clock(now, errors)
 
-    def behave(self, now: Micros, office: OfficeId, behaviours: tuple[str, ...]) -> None:
+    def set_behaviours(self, now: Micros, office: OfficeId, behaviours: tuple[str, ...]) -> None:
         """Set the office's Byzantine behaviours. They survive a restart."""
-        self.hosts[office].behave(now, behaviours)
+        self.hosts[office].set_behaviours(now, behaviours)
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
         """Replace these links of the network."""
-        self.network.replace(links)
+        self.network.replace_links(links)
         if self._refoundings is not None:
-            self._refoundings.look_soon(self.scheduler.now)
+            self._refoundings.schedule_quorum_check(self.scheduler.now)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop this world's messages that are in flight on closed links."""
@@ -434,7 +439,7 @@ class SimulatedWorld:
 
         def cut_off(entry: Entry) -> bool:
             _time, host, sender, _message = entry
-            return host in self._receivers and not network.link(sender, host.office_id).is_open
+            return host in self._receivers and not network.get_link(sender, host.office_id).is_open
 
         for _time, host, sender, message in self.scheduler.remove(cut_off):
             trace.record_message(now, Lost(sender, host.office_id, type(message).__name__, "partition"))

@@ -20,7 +20,7 @@ _MAX_ANSWERS_PER_FILE: Final = 3
 
 
 def build_answer_properties(answer: "Answer | None") -> list[tuple[str, object]]:
-    """The properties of a test that carry this answer."""
+    """Build the user properties of a test that carry this answer."""
     from ipchain.report.markdown import list_opening_lines  # noqa: PLC0415 - see above
     from ipchain.sentences.visible_text import escape_controls  # noqa: PLC0415 - see above
 
@@ -49,7 +49,7 @@ class _RunAnswer:
         return self.register in _COUNTED_AS
 
 
-class Answers:
+class AnswerReporter:
     """Collects the answers, and prints them before pytest's own summary."""
 
     def __init__(self) -> None:

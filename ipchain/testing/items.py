@@ -27,7 +27,7 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts
 from ipchain.report.provenance import format_command_for_summary
-from ipchain.report.summary import Judged, Summary, VerdictWord, collect_run_inputs, summarise
+from ipchain.report.summary import Judged, RunVerdictName, Summary, collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import SUFFIX, CodeAccess
 from ipchain.scenario.loader import load, load_cell, to_scenario_text
@@ -37,7 +37,7 @@ from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.testing.answers import build_answer_properties
 from ipchain.testing.lock import describe_difference
-from ipchain.testing.unmet import Unmet, WishUnmet
+from ipchain.testing.unmet import MustCheckFailed, WishUnmet
 from ipchain.version import VERSION
 
 REGRESSIONS: Final = "regressions"
@@ -50,7 +50,7 @@ _MAX_COMPARISON_CHECKS: Final = 20
 
 
 def describe_failure(
-    summary: Summary, verdict: VerdictWord, path: str, lines: Sequence[str], command: str, shrunk_case: str = ""
+    summary: Summary, verdict: RunVerdictName, path: str, lines: Sequence[str], command: str, shrunk_case: str = ""
 ) -> str:
     """Explain why a run failed. `lines` are those of the scenario file, and `command` reproduces the run.
 
@@ -68,13 +68,13 @@ def find_shrunk_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
     return ""
 
 
-def describe_comparison_failure(name: str, verdict: VerdictWord, unmet: Sequence[Check], command: str) -> str:
-    """Why a comparison failed as a whole: in how many runs each of these checks held."""
+def describe_comparison_failure(name: str, verdict: RunVerdictName, unmet: Sequence[Check], command: str) -> str:
+    """Explain why a comparison failed as a whole: in how many runs each of these checks held."""
     lines = [escape_controls(f"{name}, all runs together: {_VERDICT_LABELS[verdict]}")]
     for check in unmet[:_MAX_COMPARISON_CHECKS]:
-        held_count = sum(len(cell.held) for cell in check.cells)
-        tested_count = sum(cell.tested for cell in check.cells)
-        label = _VERDICT_LABELS[check.word]
+        held_count = sum(len(cell.passed_seeds) for cell in check.cells)
+        tested_count = sum(cell.tested_count for cell in check.cells)
+        label = _VERDICT_LABELS[check.verdict]
         lines.append(
             escape_controls(f"  {label}  {check.id}: held in {held_count} of {tested_count} runs that tested it")
         )
@@ -83,8 +83,8 @@ def describe_comparison_failure(name: str, verdict: VerdictWord, unmet: Sequence
     return "\n".join([*lines, escape_controls(f"Reproduce: {command}")])
 
 
-def describe_unmet_wishes(summary: Summary) -> Iterator[str]:
-    """A sentence for everything that should hold and does not, or was not tested."""
+def describe_unmet_should_checks(summary: Summary) -> Iterator[str]:
+    """Yield a sentence for each `should` check that failed or was not tested."""
     for check in summary.checks:
         if check.severity == "should" and check.needs_attention:
             yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.id}: {check.observed}")
@@ -94,7 +94,7 @@ _VERDICT_LABELS: Final = {verdict: label.lower() for verdict, label in VERDICT_L
 
 
 def _write_failure_lines(
-    summary: Summary, verdict: VerdictWord, path: str, lines: Sequence[str], command: str, shrunk_case: str
+    summary: Summary, verdict: RunVerdictName, path: str, lines: Sequence[str], command: str, shrunk_case: str
 ) -> Iterator[str]:
     origin = summary.made_from
     cell = f", {'+'.join(origin.cell.values())}" if origin.cell else ""
@@ -160,7 +160,7 @@ class ScenarioFile(pytest.File):
         if comparing is None:
             # It has no cells, so `--ipchain-where` excludes it.
             for seed in () if where else seeds or (scenario.seed,):
-                yield RunItem.of(self, f"{scenario.name}[seed={seed}]", scenario=scenario, seed=seed)
+                yield RunItem.create(self, f"{scenario.name}[seed={seed}]", scenario=scenario, seed=seed)
             return
         cells = select_cells(comparing, where)
         text = to_scenario_text(scenario)
@@ -168,9 +168,9 @@ class ScenarioFile(pytest.File):
         seeds = seeds or comparing.seeds
         for cell, value in scenarios.items():
             for seed in seeds:
-                yield RunItem.of(self, f"{cell.name}[seed={seed}]", scenario=value, seed=seed)
+                yield RunItem.create(self, f"{cell.name}[seed={seed}]", scenario=value, seed=seed)
         if any(not expectation.runs.is_all for variant in scenarios.values() for expectation in variant.expect):
-            yield TogetherItem.of(self, "together", scenario=scenario, cells=cells, seeds=seeds)
+            yield TogetherItem.create(self, "together", scenario=scenario, cells=cells, seeds=seeds)
 
 
 class _ScenarioItem(pytest.Item):
@@ -179,8 +179,8 @@ class _ScenarioItem(pytest.Item):
     scenario: Scenario
 
     @classmethod
-    def of(cls, parent: ScenarioFile, name: str, *, scenario: Scenario, **what: Any) -> "_ScenarioItem":
-        """The test of this name, with the tags of the scenario as marks."""
+    def create(cls, parent: ScenarioFile, name: str, *, scenario: Scenario, **what: Any) -> "_ScenarioItem":
+        """Create the test of this name, with the tags of the scenario as marks."""
         item: _ScenarioItem = cls.from_parent(parent, name=name, scenario=scenario, **what)
         for tag in scenario.tags:
             if tag not in _PYTEST_MARKS:
@@ -198,11 +198,11 @@ class _ScenarioItem(pytest.Item):
         """Fail the test, or skip it if it is not tested and `--ipchain-untested=skip` is set."""
         if verdict == "not-tested" and self.config.getoption("ipchain_untested") == "skip":
             pytest.skip(f"not tested\n{message}")
-        raise Unmet(message)
+        raise MustCheckFailed(message)
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], *args: Any, **how: Any) -> Any:
         """Show a verdict as text, and other exceptions with their traceback."""
-        if isinstance(excinfo.value, Unmet | WishUnmet):
+        if isinstance(excinfo.value, MustCheckFailed | WishUnmet):
             return str(excinfo.value)
         return super().repr_failure(excinfo, *args, **how)
 
@@ -222,11 +222,11 @@ class RunItem(_ScenarioItem):
     def runtest(self) -> None:
         """Run the scenario and judge it."""
         result = runner.run(self.scenario, seed=self.seed, strict=self.config.getoption("ipchain_strict"))
-        if result.interrupted:
+        if result.is_interrupted:
             raise KeyboardInterrupt
         summary = summarise(result, collect_run_inputs(result, dump_resolved_yaml(result.scenario).encode()), None)
         # An incomplete run does not pass.
-        verdict = "not-tested" if summary.verdict == "holds" and not result.complete else summary.verdict
+        verdict = "not-tested" if summary.verdict == "holds" and not result.is_complete else summary.verdict
         self.user_properties += [
             ("ipchain", VERSION),
             ("seed", str(self.seed)),
@@ -245,8 +245,8 @@ class RunItem(_ScenarioItem):
             self.fail(verdict, describe_failure(summary, verdict, self.scenario.path, lines, command, smallest))
         locked = self.config.getoption("ipchain_lock")
         if locked and (mismatch := describe_difference(self.config.rootpath, self.nodeid, summary.trace_sha256)):
-            raise Unmet(f"{mismatch}\nReproduce: {command}")
-        for wish in describe_unmet_wishes(summary):
+            raise MustCheckFailed(f"{mismatch}\nReproduce: {command}")
+        for wish in describe_unmet_should_checks(summary):
             self.warn(WishUnmet(f"{wish}\nReproduce: {command}"))
 
 
@@ -273,18 +273,24 @@ class TogetherItem(_ScenarioItem):
             raise KeyboardInterrupt
         if (answer := summarize_comparison(result, figures=()).answer) is not None:
             self.user_properties += [("answer", escape_controls(answer.text())), ("register", answer.register)]
-        partial_checks = [check for check in result.checks if not check.runs.is_all]
-        unmet = [check for check in partial_checks if check.needed and check.word != "holds"]
+        partial_checks = [check for check in result.checks if not check.required_runs.is_all]
+        unmet = [check for check in partial_checks if check.is_required and check.verdict != "holds"]
         if unmet:
-            word = find_worst_verdict(check.word for check in unmet)
-            self.fail(word, describe_comparison_failure(self.scenario.name, word, unmet, self._again()))
+            word = find_worst_verdict(check.verdict for check in unmet)
+            self.fail(
+                word, describe_comparison_failure(self.scenario.name, word, unmet, self._format_reproduce_command())
+            )
         for check in partial_checks:
-            if check.word != "holds":
+            if check.verdict != "holds":
                 self.warn(
-                    WishUnmet(describe_comparison_failure(self.scenario.name, check.word, [check], self._again()))
+                    WishUnmet(
+                        describe_comparison_failure(
+                            self.scenario.name, check.verdict, [check], self._format_reproduce_command()
+                        )
+                    )
                 )
 
-    def _again(self) -> str:
+    def _format_reproduce_command(self) -> str:
         where = [part for text in self.config.getoption("ipchain_where") for part in ("--where", text)]
         seeds: str = self.config.getoption("ipchain_seeds")
         words = ["ipchain", "run", self.scenario.path, *(["--seeds", seeds] if seeds else []), *where]

@@ -14,7 +14,7 @@ from ipchain.errors import ComputerError
 from ipchain.report.folder import check_writable as writable
 from ipchain.version import VERSION
 
-NAME: Final = "ipchain.lock"
+LOCK_FILE_NAME: Final = "ipchain.lock"
 _HEAD: Final = re.compile(r"# Traces of ipchain (\S+)\. ")
 
 
@@ -25,12 +25,12 @@ class LockedHash(NamedTuple):
     version: str
 
 
-def read(root: Path) -> dict[str, LockedHash]:
-    """The hashes by test id; empty without a file. Lines without a hash are comments.
+def read_lock_file(root: Path) -> dict[str, LockedHash]:
+    """Read the trace hashes by test id; empty without a file. Lines without a hash are comments.
 
     Raises pytest.UsageError for an invalid file.
     """
-    path = root / NAME
+    path = root / LOCK_FILE_NAME
     try:
         lines = path.read_text(encoding="utf-8").splitlines() if path.exists() else []
     except (OSError, UnicodeDecodeError) as error:
@@ -49,21 +49,22 @@ def read(root: Path) -> dict[str, LockedHash]:
 
 def check_writable(root: Path) -> None:
     """Raise pytest.UsageError if the file cannot be written, before any scenario runs."""
-    read(root)
+    read_lock_file(root)
     try:
-        writable(root / NAME, "another folder")
+        writable(root / LOCK_FILE_NAME, "another folder")
     except ComputerError as error:
         raise pytest.UsageError(str(error)) from None
 
 
 def describe_difference(root: Path, test: str, digest: str) -> str:
-    """A message if this run differs from the lock file, else an empty string."""
-    known = read(root).get(test)
+    """Describe how this run differs from the lock file. Return an empty string if it does not."""
+    known = read_lock_file(root).get(test)
     if known is None:
-        return f"{NAME} has no line for this run\n  played: {digest}\nIf that is meant: pytest --ipchain-update-lock"
+        remedy = "If that is meant: pytest --ipchain-update-lock"
+        return f"{LOCK_FILE_NAME} has no line for this run\n  played: {digest}\n{remedy}"
     if known.digest == digest:
         return ""
-    mismatch = f"another run than the one in {NAME}: {known.digest}\n  played: {digest}\n"
+    mismatch = f"another run than the one in {LOCK_FILE_NAME}: {known.digest}\n  played: {digest}\n"
     if known.version in ("", VERSION):
         return f"{mismatch}If that is meant: pytest --ipchain-update-lock"
     return (
@@ -73,26 +74,26 @@ def describe_difference(root: Path, test: str, digest: str) -> str:
     )
 
 
-class Writer:
+class LockFileWriter:
     """Collects the hashes of the runs and writes them at the end. The lines of other runs stay."""
 
     def __init__(self, root: Path) -> None:
         self._root = root
-        self._played: dict[str, LockedHash] = {}
+        self._new_hashes: dict[str, LockedHash] = {}
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         """Record the trace hash of a finished run."""
         properties = dict(report.user_properties)
         if report.when == "call" and "trace_sha256" in properties and "scenario" not in properties:
-            self._played[report.nodeid] = LockedHash(str(properties["trace_sha256"]), VERSION)
+            self._new_hashes[report.nodeid] = LockedHash(str(properties["trace_sha256"]), VERSION)
 
     def pytest_sessionfinish(self) -> None:
         """Write the file, in the order of versions and tests."""
-        if not self._played:
+        if not self._new_hashes:
             return
-        locked, lines = read(self._root) | self._played, []
+        locked, lines = read_lock_file(self._root) | self._new_hashes, []
         for version in sorted({entry.version for entry in locked.values()}):
             if version:
                 lines.append(f"# Traces of ipchain {version}. Written by pytest --ipchain-update-lock.")
             lines += [f"{entry.digest}  {test}" for test, entry in sorted(locked.items()) if entry.version == version]
-        (self._root / NAME).write_text("\n".join(lines) + "\n", encoding="utf-8", newline="\n")
+        (self._root / LOCK_FILE_NAME).write_text("\n".join(lines) + "\n", encoding="utf-8", newline="\n")

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from ipchain.testing.answers import Answers, build_answer_properties
+from ipchain.testing.answers import AnswerReporter, build_answer_properties
 from ipchain.testing.unmet import WishUnmet as WishUnmet  # noqa: PLC0414 - users name it here in `filterwarnings`
 from ipchain.version import VERSION
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Give pytest our options."""
+    """Add ipchain's command-line options."""
     group = parser.getgroup("ipchain", "scenarios of ipchain")
     group.addoption("--ipchain-seeds", default="", metavar="SEEDS", help="seeds instead of the files' own: 1-20")
     group.addoption(
@@ -50,16 +50,16 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Validate the options before collection."""
-    config.pluginmanager.register(Answers(), "ipchain-answers")
+    config.pluginmanager.register(AnswerReporter(), "ipchain-answers")
     if config.getoption("ipchain_update_lock") and not hasattr(config, "workerinput"):
-        from ipchain.testing.lock import Writer, check_writable  # noqa: PLC0415 - see above
+        from ipchain.testing.lock import LockFileWriter, check_writable  # noqa: PLC0415 - see above
 
         check_writable(config.rootpath)
-        config.pluginmanager.register(Writer(config.rootpath), "ipchain-lock-writer")
+        config.pluginmanager.register(LockFileWriter(config.rootpath), "ipchain-lock-writer")
     if config.getoption("ipchain_lock"):
-        from ipchain.testing.lock import read  # noqa: PLC0415 - see above
+        from ipchain.testing.lock import read_lock_file  # noqa: PLC0415 - see above
 
-        read(config.rootpath)
+        read_lock_file(config.rootpath)
     if not config.getoption("ipchain_seeds"):
         return
     from ipchain.errors import UsageError  # noqa: PLC0415 - see above
@@ -78,7 +78,7 @@ def pytest_report_header(config: pytest.Config) -> str:
 
 
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Collector | None:
-    """Take the files that are scenarios."""
+    """Collect the files that are scenarios."""
     if not any(fnmatch(file_path.name, pattern) for pattern in parent.config.getini("ipchain_files")):
         return None
     from ipchain.testing.items import ScenarioFile  # noqa: PLC0415 - see above

@@ -3,7 +3,7 @@
 import pytest
 
 
-class Unmet(Exception):
+class MustCheckFailed(Exception):
     """A `must` check failed or was not tested. Reported without a traceback."""
 
 

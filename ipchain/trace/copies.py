@@ -27,32 +27,35 @@ class Copies(Event, frozen=True):
     office: OfficeId
     originals: Sequence[EntryExecuted]
 
-    def one_by_one(self, now: Micros) -> list[tuple[Micros, Event]]:
+    def expand(self, now: Micros) -> list[tuple[Micros, Event]]:
         """Return the reports as this office's own."""
         return [(now, replace(report, office=self.office)) for report in self.originals]
 
 
 class FirstReports:
-    """`blocks` has, for each height, the first report of each entry."""
+    """Collects, for each height, the first report of each entry."""
 
     def __init__(self) -> None:
-        self.blocks: defaultdict[Height, list[EntryExecuted]] = defaultdict(list)
+        self.reports_by_height: defaultdict[Height, list[EntryExecuted]] = defaultdict(list)
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Keep a report if it is the first of its entry."""
-        if type(event) is EntryExecuted and event.index == len(self.blocks[event.height]):
-            self.blocks[event.height].append(event)
+        if type(event) is EntryExecuted and event.index == len(self.reports_by_height[event.height]):
+            self.reports_by_height[event.height].append(event)
 
 
 def with_originals(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Micros, Event]]:
-    """The records, with `Copies` in place of each `EntriesRepeated`."""
+    """Yield the records, with `Copies` in place of each `EntriesRepeated`."""
     first = FirstReports()
     for record in records:
         now, event = record
         if type(event) is EntryExecuted:
             first.observe(now, event)
         elif type(event) is EntriesRepeated:
-            yield now, Copies(event.office, first.blocks[event.height][event.index : event.index + event.count])
+            yield (
+                now,
+                Copies(event.office, first.reports_by_height[event.height][event.index : event.index + event.count]),
+            )
             continue
         yield record
 
@@ -60,18 +63,18 @@ def with_originals(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Mi
 def expand_copies(
     records: Iterable[tuple[Micros, Event]], offices: Sequence[OfficeId] | None = None
 ) -> Iterator[tuple[Micros, Event]]:
-    """The records with each report of these offices, or of all, written out."""
+    """Yield the records, with the repeated reports of these offices, or of all, written out."""
     for now, event in with_originals(records):
         if type(event) is not Copies:
             yield now, event
         elif offices is None or event.office in offices:
-            yield from event.one_by_one(now)
+            yield from event.expand(now)
 
 
 def omit_repeated_entries(
     records: Iterable[tuple[Micros, Event]], listed: EntriesByBlock
 ) -> list[tuple[Micros, Event]]:
-    """The records without the entries of blocks that are `listed` already. It adds the others."""
+    """Return the records without the entries of blocks that are `listed` already. Add the other blocks to `listed`."""
     written = []
     for now, event in records:
         is_listed = type(event) is BlockCommitted and listed.get(event.block) == event.entries
@@ -82,7 +85,7 @@ def omit_repeated_entries(
 
 
 def restore_entries(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Micros, Event]]:
-    """The inverse of `omit_repeated_entries`."""
+    """Undo `omit_repeated_entries`."""
     listed: EntriesByBlock = {}
     for now, event in records:
         if type(event) is BlockCommitted and (entries := listed.setdefault(event.block, event.entries)):

@@ -8,7 +8,7 @@ from msgspec import Struct
 from ipchain.names import SECOND, Micros
 from ipchain.structs import replaceable
 
-BEYOND_REPAIR_US: Final = 5 * SECOND
+ABORT_LATENESS_US: Final = 5 * SECOND
 """In real time. A computer recovers from a short stall; one that is this late is overloaded."""
 
 
@@ -21,10 +21,10 @@ class Lateness(Struct, frozen=True):
     allowed_us: Micros
 
     @property
-    def is_too_much(self) -> bool:
+    def exceeds_allowance(self) -> bool:
         """True if the run no longer keeps the times of its scenario."""
         return self.worst_us > self.allowed_us
 
-    def is_beyond_repair(self, speed: Fraction) -> bool:
+    def should_abort(self, speed: Fraction) -> bool:
         """True if the run should be aborted. `speed` is seconds of the run per real second."""
-        return self.is_too_much and self.worst_us > BEYOND_REPAIR_US * speed
+        return self.exceeds_allowance and self.worst_us > ABORT_LATENESS_US * speed

@@ -11,7 +11,7 @@ from itertools import accumulate, islice
 from ipchain.names import Micros, OfficeId
 
 
-class Meter:
+class ByteMeter:
     """Counts bytes for each office over time."""
 
     __slots__ = ("_readings",)
@@ -33,8 +33,8 @@ class Meter:
         totals.extend(islice(accumulate(sizes_bytes, initial=totals[-1]), 1, None))
         moments.extend(islice(accumulate(times, max, initial=moments[-1]), 1, None))
 
-    def inside(self, office: OfficeId, windows: Iterable[tuple[Micros, Micros]]) -> int:
-        """The office's bytes in these half-open windows."""
+    def sum_bytes(self, office: OfficeId, windows: Iterable[tuple[Micros, Micros]]) -> int:
+        """Sum the office's bytes in these half-open time intervals."""
         if office not in self._readings:
             return 0
         moments, totals = self._readings[office]

@@ -24,11 +24,11 @@ _DECODER: Final = json.Decoder(tuple[Micros, Sent | Lost])
 
 
 class PackedMessages(Event, frozen=True):
-    """Stands for the messages of one part of a trace in `Trace.compact`. It never reaches digest or journal.
+    """Stands for the messages of one segment of a trace in `Trace.compact`. It never reaches digest or journal.
 
-    The part lasts from `first_us` to `last_us`; its other events were at `positions`. `copies`, `size_bytes` and `lost`
-    count a message once per receiver. `by_kind` has copies and bytes for each kind of message; `by_office` is what
-    the function of that name gives.
+    The segment lasts from `first_us` to `last_us`; its other events were at `positions`. `copies`, `size_bytes` and
+    `lost` count a message once per receiver. `by_kind` has copies and bytes for each kind of message; `by_office` is
+    the result of `count_traffic_by_office`.
     """
 
     first_us: Micros
@@ -43,11 +43,11 @@ class PackedMessages(Event, frozen=True):
     by_office: tuple[tuple[OfficeId, int, int], ...] = ()
 
     def unpack(self) -> list[tuple[Micros, Sent | Lost]]:
-        """The messages, in order."""
+        """Decompress and return the messages, in order."""
         return _DECODER.decode_lines(self.lines())
 
     def interleave(self, messages: Iterable[Item], others: Iterable[Item]) -> list[Item]:
-        """The messages and the other events of this part, in their original order."""
+        """Merge the messages and the other events of this segment into their original order."""
         merged: list[Item] = []
         remaining = iter(messages)
         for position, other in zip(self.positions, others, strict=True):
@@ -61,17 +61,17 @@ class PackedMessages(Event, frozen=True):
 
 
 def encode_json_lines(records: Sequence[tuple[Micros, Event]]) -> bytes:
-    """One line `[moment,{"event":...}]` per record."""
+    """Encode each record as one line `[moment,{"event":...}]`."""
     return json.Encoder().encode_lines(records)
 
 
 def store_in_memory(data: bytes) -> Callable[[], bytes]:
-    """The default `Store`."""
+    """Keep the bytes in memory. This is the default `Store`."""
     return lambda: data
 
 
-def by_office(records: Iterable[tuple[Micros, Event]]) -> tuple[tuple[OfficeId, int, int], ...]:
-    """Rows of office, messages and bytes. A message counts once at its sender, and at each office that it reaches."""
+def count_traffic_by_office(records: Iterable[tuple[Micros, Event]]) -> tuple[tuple[OfficeId, int, int], ...]:
+    """Count messages and bytes per office. A message counts once at its sender, and at each office that it reaches."""
     routes: dict[tuple[OfficeId, tuple[OfficeId, ...]], list[int]] = defaultdict(list)
     for _, event in records:
         if type(event) is Sent:
@@ -89,8 +89,8 @@ def by_office(records: Iterable[tuple[Micros, Event]]) -> tuple[tuple[OfficeId, 
     return tuple((office, count, totals[office]) for office, count in counts.items())
 
 
-def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Micros, Event]]:
-    """One `PackedMessages` for the messages among these records, followed by the other records."""
+def pack_messages(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Micros, Event]]:
+    """Return one `PackedMessages` for the messages among these records, followed by the other records."""
     arrivals: list[Micros] = []
     positions = array("I")
     copies: Counter[str] = Counter()
@@ -116,6 +116,6 @@ def pack(records: Sequence[tuple[Micros, Event]], store: Store) -> list[tuple[Mi
         positions=positions,
         read=store(zlib.compress(encode_json_lines(messages), 1)),
         by_kind=tuple((kind, count, sizes[kind]) for kind, count in copies.items()),
-        by_office=by_office(messages),
+        by_office=count_traffic_by_office(messages),
     )
     return [(packed.first_us, packed), *(records[position] for position in positions)]

@@ -32,7 +32,7 @@ from ipchain.trace.events import RegisterShown
 from ipchain.workbench import expectations
 from ipchain.workbench.expectations import Expectations
 from ipchain.workbench.hints import list_cell_values, order_switches, serialise_value
-from ipchain.workbench.loading import Loaded
+from ipchain.workbench.loading import LoadedText
 from ipchain.workbench.slot_errors import translate_or_keep_english
 
 _MAX_RIGHTS: Final = 200
@@ -117,7 +117,7 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     """The text of each scenario that the page links to, by its path."""
 
 
-def build_run_view(result: Result, story: Scenario, loaded: Loaded) -> AnswerView:
+def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> AnswerView:
     """Build the view of a finished run. `story` is the scenario as it was loaded, before the run changed anything."""
     answer = result.answer
     summary, run = reading_of(result)
@@ -130,14 +130,14 @@ def build_run_view(result: Result, story: Scenario, loaded: Loaded) -> AnswerVie
     return AnswerView(
         title=_get_title(story),
         description=with_translations(story.description),
-        sentences=layout.opening,
+        sentences=layout.failure_texts,
         register=answer.register,
         questions=(structs.replace(first, unknown=unknown), *others),
         remarks=(*loaded.remarks, *layout.remarks),
         steps=tuple(structs.replace(line, became=expand_reason_codes(line.became)) for line in answer.steps),
         rows=rows,
         switches=order_switches(rows),
-        expectations=expectations.summarise_run(run, loaded.set_aside),
+        expectations=expectations.summarise_run(run, loaded.ignored_expectations),
         picture=render_standalone_picture(summary, run),
         rights=_list_right_options(run),
         registers=tuple(map(_summarise_import, story.holdings)),
@@ -154,7 +154,7 @@ def _build_question_view(
     step_rows = {row.switch: row for row in rows if row.kind == "step"}
 
     steps_by_ground = {}
-    for ground in reply.because:
+    for ground in reply.grounds:
         steps_by_ground[as_sentence(ground)] = [step for step in _list_named_steps(ground) if step in step_rows]
     deciding_rows = [step_rows[step] for step in answered.steps if step in step_rows]
 
@@ -163,7 +163,7 @@ def _build_question_view(
         answer=explained.answer,
         kind=answered.kind,
         slots=answered.slots,
-        short=short.answer,
+        short=short.headline,
         reason=short.reason,
         value=serialise_value(reply.value),
         grounds=answered.because,
@@ -175,9 +175,9 @@ def _build_question_view(
 def _list_named_steps(fact: object) -> Iterator[str]:
     """Yield the ids of the steps that a sentence names, at any depth. The name of an act keeps its step as a fact."""
     if isinstance(fact, Sentence):
-        if isinstance(step := fact.facts.get("step"), str):
+        if isinstance(step := fact.arguments.get("step"), str):
             yield step
-        for inner_fact in fact.facts.values():
+        for inner_fact in fact.arguments.values():
             yield from _list_named_steps(inner_fact)
     elif isinstance(fact, tuple):
         for part in fact:
@@ -185,7 +185,7 @@ def _list_named_steps(fact: object) -> Iterator[str]:
 
 
 def build_comparison_view(
-    summary: ComparisonSummary, story: Scenario, loaded: Loaded, seeds: tuple[int, int]
+    summary: ComparisonSummary, story: Scenario, loaded: LoadedText, seeds: tuple[int, int]
 ) -> AnswerView:
     """Build the view of a comparison. `seeds` is the number of seeds that were run, and the number in the file."""
     answer = build_comparison_answer(summary)
@@ -218,11 +218,11 @@ def build_comparison_view(
         questions=tuple(
             build_question_view(sentences[start], sentences[start + 1 : end]) for start, end in pairwise(starts)
         ),
-        basis=say("seeds-played", count=seeds[0], total=seeds[1]).stored(),
+        basis=say("seeds-played", count=seeds[0], total=seeds[1]).localize(),
         remarks=(*loaded.remarks, *answer.differences, *answer.unknown),
         rows=rows,
         switches=order_switches(rows),
-        expectations=expectations.summarise_comparison(story, summary, loaded.set_aside),
+        expectations=expectations.summarise_comparison(story, summary, loaded.ignored_expectations),
         duration_s=story.duration_us // 1_000_000,
     )
 
@@ -231,10 +231,10 @@ def build_advice_view(needs: Needs, advice: Advice) -> AnswerView:
     """Build the view of advice. It has no rows: the page makes one for each need from the text of the file."""
     return AnswerView(
         title=_get_title(needs),
-        sentences=(describe_recommendation(advice).stored(),),
+        sentences=(describe_recommendation(advice).localize(),),
         register="whole",
-        facts=tuple((label.stored(), text.stored()) for label, text in list_key_facts(advice)),
-        basis=describe_run_count(advice).stored(),
+        facts=tuple((label.localize(), text.localize()) for label, text in list_key_facts(advice)),
+        basis=describe_run_count(advice).localize(),
         replays=advice.replays,
     )
 
@@ -254,7 +254,7 @@ def _summarise_import(holdings: Holdings) -> ImportSummary:
 def _list_right_options(run: RunFacts) -> tuple[RightOption, ...]:
     scenario = run.scenario
     parties = {party.id for party in scenario.parties}
-    final_owners = {event.right: event.owners[0][0] for _, event in run.events(RegisterShown) if event.owners}
+    final_owners = {event.right: event.owners[0][0] for _, event in run.list_events(RegisterShown) if event.owners}
 
     def build_option(right: str, words: str, first_owner: str, office: str) -> RightOption:
         owner = final_owners.get(right, first_owner)

@@ -18,20 +18,20 @@ from ipchain.scenario.data.offices import (
 )
 from ipchain.scenario.needs.reading import NEEDS_FILE
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Choice,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
-    Pair,
+    RangeOf,
     Scalar,
     Shape,
+    ShapeByYamlForm,
+    TaggedGroup,
     Variants,
 )
 from ipchain.scenario.reading.scalars import SCALARS
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language, load_section
 from ipchain.sentences.translation import load_translations
 
@@ -63,8 +63,8 @@ _SECTIONS: Final = {
 
 def describe_format() -> Json:
     """Describe the format, the offices, and the words of every language."""
-    scenario_keys = [key for key in TOP.fields if key.key in _KEYS_WITH_FIELDS]
-    needs_keys = [key for key in NEEDS_FILE.fields if key.key not in {"ipchain", "language", "seed"}]
+    scenario_keys = [key for key in TOP_LEVEL_KEYS.fields if key.name in _KEYS_WITH_FIELDS]
+    needs_keys = [key for key in NEEDS_FILE.fields if key.name not in {"ipchain", "language", "seed"}]
     return {
         "scenario": _describe_keys(scenario_keys),
         "needs": _describe_keys(needs_keys),
@@ -96,16 +96,16 @@ def _collect_words(language: Language) -> Json:
 def _describe_keys(keys: Iterable[Key]) -> list[Json]:
     return [
         {
-            "key": key.key,
+            "key": key.name,
             "meaning": _translate_meaning(key),
-            "required": key.required,
+            "required": key.is_required,
             "default": key.default,
             "models": key.models,
-            "verbs": VERBS_OF_NAMED_STEP.get(key.key, ()),
+            "verbs": VERBS_OF_NAMED_STEP.get(key.name, ()),
             "shape": _describe_shape(key.shape),
         }
         for key in keys
-        if not key.unavailable
+        if not key.is_unavailable
     ]
 
 
@@ -122,23 +122,27 @@ def _describe_shape(shape: Shape) -> Json:
             example = SCALARS[shape.kind].description.partition("such as ")[2].partition(" or ")[0]
             return {"is": "scalar", "kind": shape.kind, "example": example}
         case OneOf():
-            return {"is": "word", "words": [word for word in shape.words if word not in shape.unavailable]}
+            return {"is": "word", "words": [word for word in shape.keywords if word not in shape.unavailable_keywords]}
         case ListOf():
-            return {"is": "list", "of": _describe_shape(shape.of), "least": shape.least}
-        case Pair():
-            return {"is": "list", "of": _describe_shape(shape.of), "least": 2}
+            return {"is": "list", "of": _describe_shape(shape.item_shape), "least": shape.min_length}
+        case RangeOf():
+            return {"is": "list", "of": _describe_shape(shape.item_shape), "least": 2}
         case MappingOf():
             return {"is": "keyed", "key": _describe_shape(shape.key), "of": _describe_shape(shape.value)}
-        case ByForm():
+        case ShapeByYamlForm():
             return {
                 "is": "either",
-                "forms": [_describe_shape(form) for form in (shape.single, shape.group, shape.items) if form],
+                "forms": [
+                    _describe_shape(form)
+                    for form in (shape.scalar_shape, shape.mapping_shape, shape.list_shape)
+                    if form
+                ],
             }
-        case Group():
-            return {"is": "group", "keys": _describe_keys(shape.fields), "exclusive": shape.exclusive}
-        case Choice():
-            keys, words = _describe_keys(shape.common), _describe_keys(shape.words)
-            return {"is": "choice", "keys": keys, "words": words, "exclusive": shape.exclusive}
+        case KeyGroup():
+            return {"is": "group", "keys": _describe_keys(shape.fields), "exclusive": shape.mutually_exclusive}
+        case TaggedGroup():
+            keys, words = _describe_keys(shape.common_keys), _describe_keys(shape.keywords)
+            return {"is": "choice", "keys": keys, "words": words, "exclusive": shape.mutually_exclusive}
         case Variants():
             return {"is": "scalar", "kind": "text", "example": ""}
         case _:

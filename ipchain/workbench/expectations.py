@@ -45,7 +45,7 @@ class Expectations(Struct, frozen=True):
     """
 
     state: Literal["hold", "fail", "rest", "none"] = "none"
-    said: LocalizedText = make_literal_clause("").stored()
+    said: LocalizedText = make_literal_clause("").localize()
     lines: tuple[ExpectationLine, ...] = ()
 
 
@@ -60,7 +60,7 @@ def summarise_run(run: RunFacts, set_aside: Mapping[int, LocalizedText]) -> Expe
     verdicts: dict[Finding, ExpectationVerdict] = {Finding.HOLDS: "holds", Finding.DOES_NOT_HOLD: "fails"}
     judged = (
         (expectation, verdicts.get(verdict.finding, "open"), in_every_language(partial(translate, verdict.observed)))
-        for expectation, verdict in run.judged
+        for expectation, verdict in run.expectation_verdicts
     )
     return _summarise(run.scenario, judged, set_aside)
 
@@ -121,5 +121,5 @@ def _describe_requirement(expectation: Expectation, names: RunNames) -> Localize
     return (
         with_translations(expectation.say)
         if expectation.say
-        else names.written(partial(describe_requirement, expectation))
+        else names.build_localized_text(partial(describe_requirement, expectation))
     )

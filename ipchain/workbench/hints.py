@@ -12,14 +12,14 @@ from typing import Any, Final, Literal
 from msgspec import Struct
 
 from ipchain.answers.causes import parenthesise_reason
-from ipchain.answers.model import Reply
-from ipchain.answers.replays import Replays, can_replay, values_differ
+from ipchain.answers.model import QuestionReply
+from ipchain.answers.replays import ButForTester, can_replay, values_differ
 from ipchain.answers.replies import reply_to
 from ipchain.answers.rows import Row
 from ipchain.answers.short import format_heading, shorten_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import QuestionTold
-from ipchain.scenario.changes import Change, Unplayable, find_changed_fields
+from ipchain.scenario.changes import CounterfactualChange, InvalidChange, find_changed_fields
 from ipchain.scenario.completing.change_names import describe_change, describe_event
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.completing.run_names import RunNames
@@ -71,24 +71,24 @@ def list_cell_values(question: QuestionTold) -> list[tuple[str, Any]]:
     return [(reply.cell, reply.value) for reply in question.replies]
 
 
-class Hints:
+class HintBuilder:
     """Computes the hints of one scenario. `run` is None for a comparison."""
 
     def __init__(self, story: Scenario, run: RunFacts | None) -> None:
-        self._story = story
+        self._scenario = story
         self._run = run
-        self._replays: Replays[Reply] | None = None
+        self._replays: ButForTester[QuestionReply] | None = None
 
-    def thrown(self, row: Row) -> list[str]:
+    def list_off_after_toggle(self, row: Row) -> list[str]:
         """List the switches that are off once this row's is toggled."""
-        switched_off = self._story.switched_off
+        switched_off = self._scenario.switched_off
         if row.switch in switched_off:
             return [switch for switch in switched_off if switch != row.switch]
         return [*switched_off, row.switch]
 
-    def unplayable(self, row: Row, why: LocalizedText) -> Hint:
+    def build_no_answer_hint(self, row: Row, why: LocalizedText) -> Hint:
         """Build the hint that says why the toggled scenario has no answer."""
-        written = self._story.written or self._story
+        written = self._scenario.written or self._scenario
         clause = _say("cannot", change=self._name_toggle(row), why=as_clause(why))
         if subject := find_subject_lost_by_switch(row.switch, written):
             subject_name = describe_event(subject, written, RunNames(written))
@@ -97,12 +97,12 @@ class Hints:
             )
         return self._build_hint(row, "unplayable", clause, None, "")
 
-    def of_run(self, row: Row, toggled: Scenario, toggled_run: RunFacts, until_ns: int | None) -> Hint:
+    def build_from_run(self, row: Row, toggled: Scenario, toggled_run: RunFacts, until_ns: int | None) -> Hint:
         """Build the hint from the run of the scenario in which this row's switch is toggled."""
         assert self._run is not None, "a comparison has no run"
-        question = list_questions(self._story)[0]
+        question = list_questions(self._scenario)[0]
         before, after = reply_to(self._run, question), reply_to(toggled_run, question)
-        short = shorten_answer(after.answer).answer
+        short = shorten_answer(after.answer).headline
         is_metric = isinstance(after.value, float)
 
         if before.answer == after.answer or not values_differ([before.value], [after.value]):
@@ -112,10 +112,10 @@ class Hints:
 
         finding: Finding = "differs"
         if row.state == "on" and after.value not in (None, "unknown") and can_replay(self._run):
-            self._replays = self._replays or Replays(self._run, question, before, reply_to, until_ns)
-            self._replays.until_ns = until_ns
-            with suppress(Unplayable):
-                trial = self._replays.test(self._build_change(row, toggled, self._replays))
+            self._replays = self._replays or ButForTester(self._run, question, before, reply_to, until_ns)
+            self._replays.deadline_ns = until_ns
+            with suppress(InvalidChange):
+                trial = self._replays.test_change(self._build_change(row, toggled, self._replays))
                 has_same_answer = trial.answer is not None and not values_differ([trial.answer.value], [after.value])
                 if has_same_answer and trial.finding in ("decides", "chance"):
                     finding = trial.finding
@@ -123,12 +123,12 @@ class Hints:
         key = "no-subject" if after.value is None else "decides"
         if finding == "chance":
             key = "chance-figure" if is_metric else "chance"
-        if short == shorten_answer(before.answer).answer:
+        if short == shorten_answer(before.answer).headline:
             short = format_heading(after.answer)
         clause = _say(key, change=self._name_toggle(row), answer=parenthesise_reason(after.answer))
         return self._build_hint(row, finding, clause, short, serialise_value(after.value))
 
-    def of_comparison(self, row: Row, before: QuestionTold, after: QuestionTold, short: LocalizedText) -> Hint:
+    def build_from_comparison(self, row: Row, before: QuestionTold, after: QuestionTold, short: LocalizedText) -> Hint:
         """Build the hint from two comparisons over the same seeds. A comparison names no causes."""
         old, new = list_cell_values(before), list_cell_values(after)
         has_changed = len(old) != len(new) or any(
@@ -142,26 +142,28 @@ class Hints:
         clause = _say(key, change=self._name_toggle(row), answer=as_clause(short))
         return self._build_hint(row, "differs" if has_changed else "same", clause, short, serialise_value(new))
 
-    def _build_change(self, row: Row, toggled: Scenario, replays: Replays[Reply]) -> Change:
+    def _build_change(self, row: Row, toggled: Scenario, replays: ButForTester[QuestionReply]) -> CounterfactualChange:
         """Express the toggle as a change for the test of `but_for`."""
         remaining = set(list_switchable_ids(toggled))
-        removed = [name for name in list_switchable_ids(self._story) if name not in remaining]
+        removed = [name for name in list_switchable_ids(self._scenario) if name not in remaining]
         if row.kind != "setting":
-            return replays.change("+".join(removed))
-        altered = find_changed_fields(self._story, toggled, replays.story)
+            return replays.parse_change("+".join(removed))
+        altered = find_changed_fields(self._scenario, toggled, replays.scenario)
         altered = {key: altered[key] for key in altered.keys() - _FIELDS_WITHOUT_EFFECT}
-        return Change(row.switch, "setting", gone=frozenset(removed), altered=altered)
+        return CounterfactualChange(row.switch, "setting", removed_ids=frozenset(removed), changed_fields=altered)
 
     def _name_toggle(self, row: Row) -> Sentence:
-        written = self._story.written or self._story
-        if row.switch in self._story.switched_off:
+        written = self._scenario.written or self._scenario
+        if row.switch in self._scenario.switched_off:
             return _say("with", what=make_literal_clause(row.name))
         if row.kind != "setting":
-            return describe_change(Change(row.switch, "without", (row.switch,)), written, RunNames(written))
+            return describe_change(
+                CounterfactualChange(row.switch, "without", (row.switch,)), written, RunNames(written)
+            )
 
         default = next(
             entry.setting.default
-            for entry in describe_changed_settings(self._story)
+            for entry in describe_changed_settings(self._scenario)
             if entry.setting.name == row.switch
         )
         key = f"set-{row.switch.removesuffix('.model').replace('.', '-')}-{default}"

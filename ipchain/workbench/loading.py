@@ -31,23 +31,23 @@ _EXPECT: Final = "expect"
 _SWITCHES: Final = "switched_off"
 
 
-class Loaded(NamedTuple):
-    """A loaded text: the scenario or needs file (`asked`), and remarks on what had to be ignored.
+class LoadedText(NamedTuple):
+    """A loaded text: the scenario or needs file (`document`), and remarks on what had to be ignored.
 
-    `set_aside` maps the index of each ignored expectation under `expect` to the reason.
+    `ignored_expectations` maps the index of each ignored expectation under `expect` to the reason.
     """
 
-    asked: Scenario | Needs
+    document: Scenario | Needs
     remarks: tuple[LocalizedText, ...] = ()
-    set_aside: Mapping[int, LocalizedText] = {}
+    ignored_expectations: Mapping[int, LocalizedText] = {}
 
 
-def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | None = None) -> Loaded:
+def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | None = None) -> LoadedText:
     """Load the text, with `switches` switched off if they are given. Raises ScenarioError and UsageError."""
     raw = text.encode(errors="surrogatepass")
     source = make_source_in_memory(name + SUFFIX, raw, {})
     if is_needs_file(source):
-        return Loaded(load_needs(source))
+        return LoadedText(load_needs(source))
 
     source = make_source_in_memory(source.path, raw, files)
     lists = _OptionalLists(source, switches)
@@ -62,11 +62,11 @@ def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | No
         index: _build_remark("set-aside", problem, source) for index, problem in lists.ignored[_EXPECT].items()
     }
     if all(problem.code == IGNORED_OPTION_CODE for problem in question_problems):
-        return Loaded(Scenario(story), tuple(remarks), set_aside)
+        return LoadedText(Scenario(story), tuple(remarks), set_aside)
 
     valid_questions: list[YamlData] = [encode_question(question) for question in story.ask]
     overrides = (*story.overrides, f"ask={format_inline_yaml(valid_questions)}")
-    return Loaded(load_text(text, source.path, files, overrides=overrides), tuple(remarks), set_aside)
+    return LoadedText(load_text(text, source.path, files, overrides=overrides), tuple(remarks), set_aside)
 
 
 def _load_valid_part(source: ScenarioSource, lists: "_OptionalLists") -> tuple[model.Scenario, list[Problem]]:

@@ -42,7 +42,7 @@ def play(text, seed=1, **how):
 
 def broken(result):
     """What did not hold, in a run that was judged to its end."""
-    assert result.complete
+    assert result.is_complete
     return [(one.id, one.observed) for one in result.verdicts if one.finding.name == "DOES_NOT_HOLD"]
 
 

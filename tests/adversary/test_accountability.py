@@ -3,7 +3,7 @@
 import pytest
 from liars import broken, lies, play, refusals, story
 
-from ipchain.checkers.consensus.accusations import OnlyByzantineAccused
+from ipchain.checkers.consensus.accusations import SoundAccusationsGuarantee
 from ipchain.identity.keys import IdealSignatures
 from ipchain.office import equivocation_detector
 from ipchain.scenario.loader import parse
@@ -93,7 +93,7 @@ def test_an_expectation_that_asks_too_little_or_too_much_is_explained(check, cod
 
 def test_a_false_accusation_is_caught_and_a_true_one_is_not():
     def found(*events):
-        guarantee = OnlyByzantineAccused(frozenset({"QX"}), IdealSignatures("accusations"))
+        guarantee = SoundAccusationsGuarantee(frozenset({"QX"}), IdealSignatures("accusations"))
         for now, event in enumerate(events):
             guarantee.observe(now, event)
         return guarantee.tally
@@ -102,8 +102,10 @@ def test_a_false_accusation_is_caught_and_a_true_one_is_not():
         return Contradicted(office, against, "prepare", 0, 1, "a", "b")
 
     true = found(accuses("QM", "QX"), accuses("QX", "QM"), LedgerShown("QM", True, 1, "", ""))
-    assert (true.breach, true.checks) == (None, 2)
-    assert found(accuses("QM", "QN")).breach.offices == ("QM",)
-    assert found(EvidenceHeld("QM", "QX", "equivocation", "", b"nothing")).breach is not None
+    assert (true.first_violation, true.evaluation_count) == (None, 2)
+    assert found(accuses("QM", "QN")).first_violation.offices == ("QM",)
+    assert found(EvidenceHeld("QM", "QX", "equivocation", "", b"nothing")).first_violation is not None
     forgot = FaultBegan("rot", "disk", ("QN",))
-    assert found(forgot, accuses("QM", "QN")).breach is None, "a disk that forgets makes liars of honest offices"
+    assert found(forgot, accuses("QM", "QN")).first_violation is None, (
+        "a disk that forgets makes liars of honest offices"
+    )

@@ -103,6 +103,6 @@ def test_measures_date_entries_as_the_registers_did(misdate, day):
     (claim,) = list_priority_claims(records, start)
     assert (claim.judged_on - result.scenario.calendar).days <= 1
     assert find_licence_conflicts(records, start).false_rejections == ()
-    assert find_licence_conflicts(records, start).refused == ("again",)
+    assert find_licence_conflicts(records, start).refused_requests == ("again",)
     claims = Interoperability(result.scenario, records).claims
     assert {found.due_on for found in claims} <= {date(2026, 12, 31), date(2027, 1, 1)}

@@ -180,7 +180,7 @@ def test_every_office_files_what_it_registers():
 
 def test_no_real_office_lies_however_many_there_are():
     needs, _ = parse_needs(json.dumps({"filings": dict.fromkeys(list(list_offices_with_file())[:20], 1)}), "x")
-    trial = Trial("pbft", "", "lie", liars=15, lie="silent", patience_us=10_000_000)
+    trial = Trial("pbft", "", "lie", byzantine_count=15, byzantine_behaviour="silent", patience_us=10_000_000)
 
     assert [office.invented for office in load_text(build_comparison_text(needs, {trial: ()})).offices] == [True] * 20
 

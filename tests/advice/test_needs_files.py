@@ -12,7 +12,7 @@ from ipchain.errors import UsageError
 from ipchain.scenario.data.offices import list_real_offices
 from ipchain.scenario.files import list_shipped_needs
 from ipchain.scenario.needs.reading import build_needs_schema, load_needs, parse_needs
-from ipchain.scenario.needs.table import NEEDS, BudgetNeed, NeedTrial, PowerNeed
+from ipchain.scenario.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed
 from ipchain.sentences.catalogue import LANGUAGES, load_section
 
 THREE = "filings: {EM: 900, IT: 90, MT: 9}\n"
@@ -81,17 +81,17 @@ def test_a_file_is_read_as_people_type_it():
     asked = "needs:\n  wait: 3 seconds\n  storage: 2 GB / year\n  cut_off: NO\n  down: 0\n"
     needs, _ = parse_needs("filings:\n  EUIPO: 160,000\n  NO: 0\n" + asked, "x")
 
-    assert needs.filings == {"EM": 160_000, "NO": 0}
-    assert needs.wanted == {"wait": 3_000_000, "cut_off": ("NO",), "storage": 2 * 10**9}
-    assert parse_needs(THREE + "joining:\nneeds:\n", "x")[0].wanted == {}
-    assert parse_needs(THREE + "needs: {traffic: 2 GB/yr}", "x")[0].wanted == {"traffic": 2 * 10**9}
+    assert needs.filings_per_year == {"EM": 160_000, "NO": 0}
+    assert needs.requirements == {"wait": 3_000_000, "cut_off": ("NO",), "storage": 2 * 10**9}
+    assert parse_needs(THREE + "joining:\nneeds:\n", "x")[0].requirements == {}
+    assert parse_needs(THREE + "needs: {traffic: 2 GB/yr}", "x")[0].requirements == {"traffic": 2 * 10**9}
     assert "GB" in parse_needs(THREE + "needs: {traffic: 2}", "x")[1][0].note
 
 
 def test_thousands_keep_their_commas_in_braces():
     needs, _ = parse_needs("filings: {EM: 1,000,000, IT: 50,000, MT: 1,000}", "x")
 
-    assert needs.filings == {"EM": 1_000_000, "IT": 50_000, "MT": 1_000}
+    assert needs.filings_per_year == {"EM": 1_000_000, "IT": 50_000, "MT": 1_000}
 
 
 @pytest.mark.sampled(3)
@@ -106,7 +106,7 @@ def test_a_shipped_file_loads_by_name_and_fits_the_schema(name, file):
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_need_has_its_sentences(language):
     for name, need in NEEDS.items():
-        kinds = ("need", "without", *["figure"] * isinstance(need, NeedTrial | BudgetNeed | PowerNeed))
+        kinds = ("need", "without", *["figure"] * isinstance(need, SimulatedNeed | BudgetNeed | PowerNeed))
         assert {f"{kind}-{name}" for kind in kinds} <= load_section(language, "advice").keys()
 
 

@@ -8,13 +8,13 @@ import pytest
 
 import ipchain
 from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.judge import Judge, Unplayed
+from ipchain.experiment.advice.judge import CandidateJudge, RunsMissing
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice import wording
 from ipchain.report.advice.sheet import render_advice_page
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.needs.model import Candidate, Trial
+from ipchain.scenario.needs.model import CandidateDesign, Trial
 from ipchain.scenario.needs.reading import load_needs, parse_needs
 from ipchain.scenario.needs.table import NEEDS
 from ipchain.scenario.needs.trials import build_comparison_text
@@ -46,21 +46,23 @@ def advised(name):
 def asked(text, question):
     """The answer to one question to the adviser, with only the runs that it needs."""
     needs, runs = parse_needs(text, "x")[0], {}
-    judge = Judge(needs, runs)
+    judge = CandidateJudge(needs, runs)
     while True:
         try:
             return question(judge, needs)
-        except Unplayed:
-            for trial, seed in judge.wanted:
+        except RunsMissing:
+            for trial, seed in judge.missing_runs:
                 (run,) = compare(
                     load_text(build_comparison_text(needs, {trial: ()})), seeds=[seed], where=WorkerPool(1)
                 ).runs
                 runs[trial.name, seed] = run
-            judge.wanted.clear()
+            judge.missing_runs.clear()
 
 
 def outcome(text, model, need, remedies=()):
-    return asked(text, lambda judge, needs: judge.outcome(needs, Candidate(model), frozenset(remedies), NEEDS[need]))
+    return asked(
+        text, lambda judge, needs: judge.judge_need(needs, CandidateDesign(model), frozenset(remedies), NEEDS[need])
+    )
 
 
 @pytest.mark.slow
@@ -146,9 +148,9 @@ def test_a_change_below_the_limit_of_theory_is_found():
     def changes(judge, needs):
         harder = [needs.with_need("down", count) for count in range(2, 7)]
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(type(needs), "candidates", (Candidate("pbft"),))
-            found = Adviser(judge).find_register_changes(Candidate("pbft"), "down")
-        return found, next(one.count("down") for one in harder if not judge.fits(one, Candidate("pbft")))
+            patch.setattr(type(needs), "candidates", (CandidateDesign("pbft"),))
+            found = Adviser(judge).find_register_changes(CandidateDesign("pbft"), "down")
+        return found, next(one.count("down") for one in harder if not judge.meets_needs(one, CandidateDesign("pbft")))
 
     found, first_miss = asked(text, changes)
 
@@ -158,7 +160,7 @@ def test_a_change_below_the_limit_of_theory_is_found():
 
 def test_faults_among_many_offices_are_played_with_the_validators_and_a_few_others():
     needs = load_needs("madrid")
-    trial = Trial("pbft", "", "lie", liars=1, lie="silent", patience_us=30_000_000)
+    trial = Trial("pbft", "", "lie", byzantine_count=1, byzantine_behaviour="silent", patience_us=30_000_000)
     scenario = load_text(build_comparison_text(needs, {trial: ()}))
 
     assert (len(needs.members), len(scenario.governance.constitution.validators)) == (115, 13)

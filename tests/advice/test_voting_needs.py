@@ -9,8 +9,8 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.api.scenario_data import to_yaml_data
 from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.decisions import VotingRules
-from ipchain.experiment.advice.judge import Judge
+from ipchain.experiment.advice.decisions import VotingRuleEvaluator
+from ipchain.experiment.advice.judge import CandidateJudge
 from ipchain.experiment.advice.search import advise
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
@@ -20,7 +20,7 @@ from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs.model import Trial
 from ipchain.scenario.needs.reading import parse_needs
 from ipchain.scenario.needs.table import NEEDS as NEEDS_TABLE
-from ipchain.scenario.needs.trials import VOTE_US, build_comparison_text
+from ipchain.scenario.needs.trials import VOTING_PERIOD_US, build_comparison_text
 from ipchain.scenario.yaml.writing import format_yaml_document
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
@@ -50,7 +50,9 @@ def test_unanimity_is_excluded_for_lapsing_and_the_exclusion_replays(tmp_path):
 
 def decided(file):
     """Advice on the voting rule alone, which takes no run."""
-    return Adviser(Judge(parse_needs(format_yaml_document(to_yaml_data(file)), "t")[0], {})).decisions()
+    return Adviser(
+        CandidateJudge(parse_needs(format_yaml_document(to_yaml_data(file)), "t")[0], {})
+    ).voting_rule_advice()
 
 
 def figures(row):
@@ -65,8 +67,8 @@ SEVEN_OF_EIGHT = {"filings": EIGHT, "needs": {"fewest_to_block": 2, "least_power
 def test_a_quota_that_no_usual_rule_has_is_found():
     decisions = decided(SEVEN_OF_EIGHT)
 
-    assert (decisions.choice, decisions.chosen.rule) == ("offices-7-of-8", {"quota": "87.5 %"})
-    assert figures(decisions.chosen) == pytest.approx(
+    assert (decisions.choice, decisions.chosen_row.rule) == ("offices-7-of-8", {"quota": "87.5 %"})
+    assert figures(decisions.chosen_row) == pytest.approx(
         {"fewest_to_block": 2, "least_power": 0.125, "filings_behind": 0.388, "adopted": 0.164}, abs=0.001
     )
 
@@ -76,8 +78,8 @@ def test_a_rule_that_rejects_everything_is_not_chosen_for_seldom_lapsing():
     unanimity = next(row for row in decisions.rows if row.name == "unanimity")
 
     assert [one.need for one in unanimity.results if one.reason] == ["adopted"]
-    assert (decisions.chosen.rule["quota_of"], decisions.chosen.fewest_to_decide) == ("cast", 4)
-    assert figures(decisions.chosen)["adopted"] > 0.7
+    assert (decisions.chosen_row.rule["quota_of"], decisions.chosen_row.fewest_to_decide) == ("cast", 4)
+    assert figures(decisions.chosen_row)["adopted"] > 0.7
 
 
 @pytest.mark.parametrize("seed", range(1, 7))
@@ -131,7 +133,10 @@ def test_motions_counted_without_a_ledger_end_as_in_a_run(name):
     own = "rule: {model: two-chamber, weights: {EM: 5, KE: 2}, veto: AP, present: 2/3}"
     needs = parse_needs(f"filings: {{EM: 9000, KE: 500, AP: 400}}\nvoters: {{turnout: 70 %}}\n{own}", "t")[0]
     (run,) = compare(load_text(build_comparison_text(needs, {Trial(name, "", "votes"): ()})), where=WorkerPool(1)).runs
-    rules, played = VotingRules(needs), {need: run.figure(NEEDS_TABLE[need].figure) for need in ("lapsed", "losing")}
-    played["time_to_decide"] = run.figure("decision_time.median") * needs.voters.open_for_us / VOTE_US
+    rules, played = (
+        VotingRuleEvaluator(needs),
+        {need: run.figure(NEEDS_TABLE[need].metric) for need in ("lapsed", "losing")},
+    )
+    played["time_to_decide"] = run.figure("decision_time.median") * needs.voters.open_for_us / VOTING_PERIOD_US
 
-    assert {need: rules.figure(name, need) for need in played} == pytest.approx(played, rel=0.03)
+    assert {need: rules.get_metric(name, need) for need in played} == pytest.approx(played, rel=0.03)

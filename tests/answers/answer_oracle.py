@@ -145,7 +145,7 @@ def _steps(result, answer):
 
 def _expected(result, answer):
     is_plain = answer.expected.en.startswith("As expected")
-    if is_plain and not (result.ok and result.complete and answer.register == "whole"):
+    if is_plain and not (result.ok and result.is_complete and answer.register == "whole"):
         yield f"'{answer.expected.en}' for a run that {result.finding.value}, with a register that is {answer.register}"
     if answer.expected.en.startswith("Not as expected") != (result.finding is Finding.DOES_NOT_HOLD):
         yield f"'{answer.expected.en}' for a run that {result.finding.value}"

@@ -120,8 +120,8 @@ class Reader:
         """The codes of the offices or parties whose true names are printed."""
         found = []
         for name in clauses_in(clause):
-            if name.key == "plain" and tag in name.facts:
-                code, text = name.facts[tag], name.text(self.language)
+            if name.key == "plain" and tag in name.arguments:
+                code, text = name.arguments[tag], name.text(self.language)
                 if tag == "party":
                     true = {self.parties.get(code, code), f"{self.parties.get(code)} (invented)"}
                 else:
@@ -133,15 +133,15 @@ class Reader:
     def lists(self, clause, offices):
         """True if these offices are named; a long list counts the last."""
         named = self.named(clause, "office")
-        more = sum(one.facts["count"] for one in clauses_in(clause) if one.key == "list-and-more")
+        more = sum(one.arguments["count"] for one in clauses_in(clause) if one.key == "list-and-more")
         return set(named) <= set(offices) and len(set(named)) + more == len(offices)
 
     def by_office(self, clause, offices):
         """What is said of each office. A single one need not be named."""
-        groups = [one for one in clauses_in(clause) if {"what", "offices"} <= one.facts.keys()]
+        groups = [one for one in clauses_in(clause) if {"what", "offices"} <= one.arguments.keys()]
         if not groups:
             return dict.fromkeys(offices, clause)
-        found = {at: one.facts["what"] for one in groups for at in self.named(one.facts["offices"], "office")}
+        found = {at: one.arguments["what"] for one in groups for at in self.named(one.arguments["offices"], "office")}
         if any(one.key == "list-and-more" for one in clauses_in(clause)):
             raise CannotTell("a long list of offices")
         return found
@@ -193,16 +193,16 @@ class Reader:
         )
 
     def _title(self, clause, title):
-        if not (self.has(clause, "record") and self.owns(clause.facts["owners"], title["record"])):
+        if not (self.has(clause, "record") and self.owns(clause.arguments["owners"], title["record"])):
             return False
-        if "in_law" not in clause.facts:
+        if "in_law" not in clause.arguments:
             is_alike = all(one == title["record"] for one in title["in_law"].values())
             return is_alike and self.has(clause, "in-law") == bool(title["in_law"])
-        return self.everywhere(clause.facts["in_law"], title["in_law"], lambda said, _, one: self.owns(said, one))
+        return self.everywhere(clause.arguments["in_law"], title["in_law"], lambda said, _, one: self.owns(said, one))
 
     def status(self, clause, question, value):
         def says(said, office, one):
-            if pieces := [piece.facts["what"] for piece in clauses_in(said) if piece.key == "for-classes"]:
+            if pieces := [piece.arguments["what"] for piece in clauses_in(said) if piece.key == "for-classes"]:
                 every = (one, *one["divisions"].values())
                 return len(pieces) == len(every) and all(map(stands, pieces, [office] * len(every), every))
             return all(stands(said, office, each) for each in (one, *one.get("divisions", {}).values()))
@@ -212,7 +212,7 @@ class Reader:
             own, (right, *_) = self.model.at(office), held(self.model, question.right, office).get(office, [""])
             if one["is"] == "if-renewed":
                 days.append(self.day(date.fromisoformat(life_of(own, right, office).stays[-1][1]) - timedelta(days=1)))
-            states = [piece.facts["state"] for piece in clauses_in(said) if "state" in piece.facts]
+            states = [piece.arguments["state"] for piece in clauses_in(said) if "state" in piece.arguments]
             filed = next((step.act.nice_classes for step in own.taken("register", right)), ())
             is_less = one["classes"] and set(filed) - set(one["classes"]) and not own.is_divided(right)
             has_classes = classes == one["classes"] if classes or is_less else True
@@ -245,7 +245,7 @@ class Reader:
             day = life.stays[-1][1] if one == "ended" else one
             days = (date.fromisoformat(day) - date.fromisoformat(life.filed_on)).days
             is_never = self.begins(said, "ended")
-            is_state = not is_never or [x.facts["state"] for x in clauses_in(said) if "state" in x.facts] == [
+            is_state = not is_never or [x.arguments["state"] for x in clauses_in(said) if "state" in x.arguments] == [
                 life.stays[-1][0]
             ]
             return is_never == (one == "ended") and is_state and (self.numbers(said) or [0]) == [max(0, days)]
@@ -256,16 +256,18 @@ class Reader:
         if question.at_office:
             (word,) = value.values()
             days = [
-                date(*map(one.facts.get, ("year", "month", "day"))) for one in clauses_in(clause) if one.key == "date"
+                date(*map(one.arguments.get, ("year", "month", "day")))
+                for one in clauses_in(clause)
+                if one.key == "date"
             ]
             is_dated = word not in {"in-effect", "ended"} or (
                 self.days(clause) == [self.day(days[0])] and is_day_of_effect(self.model, question, word, days[0])
             )
             return self.begins(clause, word) and is_dated
-        groups = [one for one in clauses_in(clause) if "offices" in one.facts]
+        groups = [one for one in clauses_in(clause) if "offices" in one.arguments]
         for word in set(value.values()):
             forms = (
-                (one, WHERE[word][self.index].format(re.escape(self.text(one.facts["offices"])))) for one in groups
+                (one, WHERE[word][self.index].format(re.escape(self.text(one.arguments["offices"])))) for one in groups
             )
             said = [one for one, form in forms if re.match(form, self.text(one))]
             if len(said) != 1 or not self.lists(said[0], [at for at, one in value.items() if one == word]):
@@ -295,7 +297,7 @@ class Reader:
         if isinstance(value, dict):
             said = {one.key: one for one in clauses_in(clause)}
             states = (one for one in clauses_in(clause) if one.key == "asked-state")
-            states = {at: one.facts["state"] for one in states for at in self.named(one, "office")}
+            states = {at: one.arguments["state"] for one in states for at in self.named(one, "office")}
             licensees = self.named(said["asked-licensees"], "party") if "asked-licensees" in said else []
             is_so = (states, licensees) == (value["states"], value["licensees"])
             return is_so and self.owns(said["asked-owner"], value["owners"])
@@ -311,7 +313,7 @@ class Reader:
         return self.begins(clause, value)
 
     def confidential(self, clause, _question, value):
-        first = clause.facts["clauses"][0]
+        first = clause.arguments["clauses"][0]
         return self.lists(first, value) and self.begins(first, "nobody") == (not value)
 
     def power(self, clause, _question, value):

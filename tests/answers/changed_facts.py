@@ -22,28 +22,31 @@ def changed(run, fact, is_time=False):
         step = unit_of(fact) if is_time else 1
         yield from (fact + step, fact - step)
     elif isinstance(fact, LocalizedText):
-        yield make_literal_clause(f"not {fact.en}").stored()
+        yield make_literal_clause(f"not {fact.en}").localize()
     elif not isinstance(fact, Sentence):
         others = (*run.steps, *(step.deal for step in run.steps.values() if step.deal), *_STATES)
         yield from [one for one in dict.fromkeys(others) if one != fact and (one in _STATES) == (fact in _STATES)]
     elif fact.key == "date":
         yield from (format_date(day_of(fact) + timedelta(days=days)) for days in (1, -1))
     elif (
-        fact.key == "plain" and isinstance(fact.facts["text"], LocalizedText) and not tag_of(fact) and fact[0].isdigit()
+        fact.key == "plain"
+        and isinstance(fact.arguments["text"], LocalizedText)
+        and not tag_of(fact)
+        and fact[0].isdigit()
     ):
         yield make_literal_clause(f"1{fact}")
     elif fact.key == "plain" and tag_of(fact) != "step":
-        yield from (one for one in _names(run, tag_of(fact)) if one.facts.get(tag_of(fact), one) != _code(fact))
+        yield from (one for one in _names(run, tag_of(fact)) if one.arguments.get(tag_of(fact), one) != _code(fact))
     else:
         for name in printed(fact):
             is_time = f"{{{name}:t}}" in get_template(ENGLISH, fact.section, fact.key)
-            for other in changed(run, fact.facts[name], is_time):
-                if (copy := Section(fact.section)(fact.key, **{**fact.facts, name: other})) != fact:
+            for other in changed(run, fact.arguments[name], is_time):
+                if (copy := Section(fact.section)(fact.key, **{**fact.arguments, name: other})) != fact:
                     yield copy
 
 
 def _code(name):
-    return name.facts.get(tag_of(name), name)
+    return name.arguments.get(tag_of(name), name)
 
 
 def _names(run, tag):

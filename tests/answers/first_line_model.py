@@ -47,7 +47,7 @@ def printed(clause):
 
 
 def tag_of(fact):
-    return next((tag for tag in TAGS if tag in fact.facts), None) if fact.key == "plain" else None
+    return next((tag for tag in TAGS if tag in fact.arguments), None) if fact.key == "plain" else None
 
 
 def value(fact):
@@ -57,11 +57,11 @@ def value(fact):
     if not isinstance(fact, Sentence):
         return fact.en if isinstance(fact, LocalizedText) else fact
     if fact.key == "plain":
-        return value(fact.facts[tag_of(fact) or "text"])
+        return value(fact.arguments[tag_of(fact) or "text"])
     if fact.key.startswith("while-"):
-        return fact.key.rpartition("-")[2], value(fact.facts["offices"])
+        return fact.key.rpartition("-")[2], value(fact.arguments["offices"])
     inner = {"list": "items", "asked-while": "act", "spaced": "clause"}.get(fact.key)
-    return value(fact.facts[inner]) if inner else day_of(fact) if fact.key == "date" else fact
+    return value(fact.arguments[inner]) if inner else day_of(fact) if fact.key == "date" else fact
 
 
 def is_clause(fact):
@@ -72,15 +72,15 @@ def parts_of(fact):
     """The clauses and names in a fact, without looking into names."""
     if isinstance(fact, Sentence):
         yield fact
-        fact = tuple(fact.facts[name] for name in printed(fact)) if is_clause(fact) else ()
+        fact = tuple(fact.arguments[name] for name in printed(fact)) if is_clause(fact) else ()
     for one in fact if isinstance(fact, tuple) else ():
         yield from parts_of(one)
 
 
 def is_named_rightly(run, name):
     """The words of a name are those that the scenario has for its code."""
-    tag, words = tag_of(name), name.facts["text"]
-    code = name.facts[tag]
+    tag, words = tag_of(name), name.arguments["text"]
+    code = name.arguments[tag]
     if tag in {"office", "party"}:
         (one,) = (
             one
@@ -110,7 +110,7 @@ def act_of(step):
 
 
 def fits(clause, truth):
-    pairs = ((value(clause.facts[name]), true) for name, true in truth.items() if name in clause.facts)
+    pairs = ((value(clause.arguments[name]), true) for name, true in truth.items() if name in clause.arguments)
     return all(true(fact) if callable(true) else fact == true for fact, true in pairs)
 
 
@@ -124,7 +124,7 @@ def judge(run, line):
     """`line` has the sentences of a first line."""
     clauses = [one for one in parts_of(line) if is_clause(one) and one.key not in JOINS]
     # An answer speaks of the step in its question.
-    steps = [value(one.facts["act"]) for one in clauses if one.key == "did-query"]
+    steps = [value(one.arguments["act"]) for one in clauses if one.key == "did-query"]
     every = claims(run.model, line, about={"steps": steps})
     known = (one for one in every if not run.model.result.parts or one.key in BETWEEN_LEDGERS)
     legal = {id(claim.facts): claim for claim in known}
@@ -132,10 +132,10 @@ def judge(run, line):
     false = [f"the name {one}" for one in parts_of(line) if tag_of(one) and not holds(is_named_rightly, run, one)]
     for clause in clauses:
         if not clause.key.startswith("while-"):
-            said |= {name: value(fact) for name, fact in clause.facts.items()}
+            said |= {name: value(fact) for name, fact in clause.arguments.items()}
         said["keys"].append(clause.key)
         claim, read = (
-            legal.get(id(clause.facts)),
+            legal.get(id(clause.arguments)),
             RULES.get(f"ask.{clause.key}" if clause.section == "ask" else clause.key),
         )
         is_legal = claim is not None and CHECKS[clause.key] is not frame
@@ -153,7 +153,7 @@ def fitting(clause, read, run, said):
 
 def is_covered(clause, truth):
     """Each printed fact is in the truth, or is made of clauses, which are judged in their turn."""
-    others = (clause.facts[name] for name in printed(clause) if name not in truth)
+    others = (clause.arguments[name] for name in printed(clause) if name not in truth)
     return all(any(is_clause(one) and one.key not in JOINS for one in parts_of(fact)) for fact in others)
 
 
@@ -212,7 +212,7 @@ def asked_while(run, _said):
 
 @rule("with-circumstance")
 def answered_while(run, said):
-    office = value(said["clause"].facts["office"])
+    office = value(said["clause"].arguments["office"])
     for step in run.steps.values():
         if step.verb in {"query", "verify"} and step.act.at_office == office:
             yield {"circumstance": under_fault(run, office, run.decided[step.id].at)}

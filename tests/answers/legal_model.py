@@ -319,20 +319,20 @@ def tags(fact, name):
         return [code for one in fact for code in tags(one, name)]
     if not isinstance(fact, Sentence):
         return []
-    if fact.key == "plain" and name in fact.facts:
-        return [fact.facts[name]]
-    return tags(tuple(fact.facts.values()), name)
+    if fact.key == "plain" and name in fact.arguments:
+        return [fact.arguments[name]]
+    return tags(tuple(fact.arguments.values()), name)
 
 
 def day_of(fact):
-    return date(fact.facts["year"], fact.facts["month"], fact.facts["day"])
+    return date(fact.arguments["year"], fact.arguments["month"], fact.arguments["day"])
 
 
 class Claim:
     """One legal clause. `within` has the keys of the clauses around it, and `about` what they speak of."""
 
     def __init__(self, model, clause, within, about):
-        self.model, self.key, self.facts, self.within = model, clause.key, clause.facts, within
+        self.model, self.key, self.facts, self.within = model, clause.key, clause.arguments, within
         self.steps = about.get("steps", [])
         self.step = model.steps[self.steps[0]] if self.steps else None
         self.right = about.get("right") or (self.step.right if self.step else None)
@@ -359,9 +359,9 @@ def claims(model, fact, within=(), about=None):
         for one in fact:
             yield from claims(model, one, within, about)
     elif isinstance(fact, Sentence):
-        facts = fact.facts
+        facts = fact.arguments
         if act := facts.get("act"):
-            deal = [name for name, step in model.steps.items() if step.deal and step.deal == act.facts.get("deal")]
+            deal = [name for name, step in model.steps.items() if step.deal and step.deal == act.arguments.get("deal")]
             about = {"steps": tags(act, "step") or deal}
         if fact.key.startswith("reply-"):
             about = {"steps": [facts["step"]]}
@@ -425,7 +425,7 @@ def counted(word):
     def check(claim):
         sets = [claim.model.standings(claim.step.id, office) for office in claim.model.files]
         listed = claim.facts.get("offices")
-        unnamed = listed.facts["count"] if claim.offices and listed.key == "list-and-more" else 0
+        unnamed = listed.arguments["count"] if claim.offices and listed.key == "list-and-more" else 0
         is_counted = not claim.offices or claim.facts["count"] == len(claim.offices) + unnamed
         most = sum(word in one for one in sets)
         return (
@@ -500,7 +500,7 @@ def owner_in_law(claim):
 
 def challenged(claim):
     about = claim.facts["challenge"]
-    (office,), (party,) = tags(about, "office"), tags(about.facts["party"], "party")
+    (office,), (party,) = tags(about, "office"), tags(about.arguments["party"], "party")
     asked = (
         about.key.removeprefix("challenge-of-"),
         party,
@@ -508,14 +508,14 @@ def challenged(claim):
         claim.facts["classes"],
     )
     around = next((one for one in claim.within if one.key.startswith("counts-from")), None)
-    day = day_of(around.facts["day"]).isoformat() if around is not None and "day" in around.facts else ""
+    day = day_of(around.arguments["day"]).isoformat() if around is not None and "day" in around.arguments else ""
     rows = claim.model.rows(claim.right, "challenges", office)
     return any((ground, by, result, lost, since) == (*asked, day) for _, ground, by, _, _, result, lost, since in rows)
 
 
 def has_interest(claim):
     (office,), (party,) = claim.offices, claim.names("party")
-    rank = next((one.facts["rank"] for one in claim.within if one.key.startswith("with-rank")), None)
+    rank = next((one.arguments["rank"] for one in claim.within if one.key.startswith("with-rank")), None)
     rows = claim.model.rows(claim.right, "interests", office)
     is_listed = any(row[1:3] == (claim.key.removeprefix("interest-"), party) and rank in {None, row[3]} for row in rows)
     return is_listed and claim.model.state(claim.right, office) in LIVE
@@ -677,7 +677,7 @@ def royalty(claim):
         return (step.right, act.at_office) not in model.lives or is_shown or model.is_divided(step.right)
     charged, paid, stops, periods, until = vars(sums).values()
     is_over = all(model.state(step.right, office) not in LIVE for office in act.territory)
-    debts = [one.facts["number"] for one in clauses_in(claim.facts.get("debts")) if one.key == "royalty-to"]
+    debts = [one.arguments["number"] for one in clauses_in(claim.facts.get("debts")) if one.key == "royalty-to"]
     return {
         "royalty-stopped": lambda: (
             claim.day == stops
@@ -704,7 +704,7 @@ def ends_with(model, step, day):
 def clauses_in(fact):
     if isinstance(fact, Sentence):
         yield fact
-        fact = tuple(fact.facts.values())
+        fact = tuple(fact.arguments.values())
     for one in fact if isinstance(fact, tuple) else ():
         yield from clauses_in(one)
 
@@ -733,7 +733,7 @@ def lacks_consent(claim):
 
 
 def conflicts(claim):
-    names = [item.facts["text"] for item in claim.facts["steps"].facts["items"]]
+    names = [item.arguments["text"] for item in claim.facts["steps"].arguments["items"]]
     act, others = claim.step.act, [claim.model.steps[name].act for name in names]
     return all((act.exclusive or one.exclusive) and set(act.territory) & set(one.territory) for one in others)
 
@@ -946,7 +946,7 @@ def contradicted(model, clauses, seen):
             if result.parts and claim.key not in BETWEEN_LEDGERS:
                 continue
             seen[claim.key] += 1
-            days = [day_of(one.facts["day"]) for one in claim.within if one.key in {"as-of", "line-as-of"}][:1]
+            days = [day_of(one.arguments["day"]) for one in claim.within if one.key in {"as-of", "line-as-of"}][:1]
             is_of_event = any(one.startswith(OF_EVENTS) for one in (claim.key, *(one.key for one in claim.within)))
             if days != [model.day] and not is_of_event:
                 yield f"{claim.key} names the days {days}, and the run ends on {model.day}: {clause}"

@@ -18,8 +18,8 @@ from ipchain.answers import compose, on_rights, on_run, queries, replies
 from ipchain.answers.compose import build_answer, build_draft
 from ipchain.answers.replies import reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.run_law import RunLaw
-from ipchain.metrics.flaws import Flaws
+from ipchain.experiment.facts.run_law import LegalState
+from ipchain.metrics.flaws import FlawedEntries
 from ipchain.rights import recorded_dealings
 from ipchain.rights.right import Right
 from ipchain.scenario.completing.questions import list_questions
@@ -32,10 +32,10 @@ from ipchain.sentences.clauses import question_clause, with_as_of_date
 def clauses_of(run):
     """What stands beside the answers: a failure, the remarks and the steps' lines."""
     draft = build_draft(run)
-    told = (draft.failure.first, draft.failure.more) if draft.failure else ()
-    yield from ((None, with_as_of_date(clause, run.day)) for clause in told if clause)
+    told = (draft.failure.main_clause, draft.failure.extra_clause) if draft.failure else ()
+    yield from ((None, with_as_of_date(clause, run.end_date)) for clause in told if clause)
     yield from ((None, clause) for clause in draft.remarks)
-    yield from ((step, line) for step, (line, _) in draft.steps.items())
+    yield from ((step, line) for step, (line, _) in draft.step_outcomes.items())
 
 
 def wrong_in(model, question, reply, seen):
@@ -49,7 +49,7 @@ def wrong_in(model, question, reply, seen):
         wrong = []
         seen.update([("not judged", kind), ("why not", str(why))])
     # The grounds speak of the day of their question.
-    said = ((question.step or None, with_as_of_date(clause, model.day)) for clause in (reply.answer, *reply.because))
+    said = ((question.step or None, with_as_of_date(clause, model.day)) for clause in (reply.answer, *reply.grounds))
     wrong += () if model.is_split else contradicted(model, said, seen)
     return [f"{encode_question(question)}: {one}" for one in wrong]
 
@@ -64,7 +64,7 @@ def falsehoods_in(result, seen, story=None):
     With the `story` of the result, the model can play it on, and questions are also put for another day.
     """
     run, dice = RunFacts(result), random.Random(f"questions {result.scenario.seed}")
-    if not all(part.law.is_known for part in run.parts.values() or (run,)):
+    if not all(part.legal_state.is_known for part in run.ledgers.values() or (run,)):
         yield "the replay judges an entry otherwise than the run"
     model = _model_of(result, story)
     yield from contradicted(model, clauses_of(run), seen)
@@ -173,10 +173,12 @@ def finds(mistake, seed):
 def _after_all_terms(story, run):
     """Nothing is renewed often enough to outlive a last jump of 60 years; an application may wait that long."""
     last = story["steps"][-1]
-    is_waiting = any(part.is_live for right in run.law.rights.values() for part in right.parts_on(run.day))
-    if last.get("jump") != "60 years" or not run.outcome(last["id"]) or is_waiting:
+    is_waiting = any(
+        part.is_live for right in run.legal_state.rights.values() for part in right.list_parts_on(run.end_date)
+    )
+    if last.get("jump") != "60 years" or not run.get_step_outcome(last["id"]) or is_waiting:
         return
-    for step in run.effects:
+    for step in run.legal_effects:
         reply = reply_to(run, build_question({"legal_effect": step}, run.scenario))
         if "in-effect" in (reply.value or {}).values():
             yield f"in effect after all terms: {reply.question}"
@@ -190,14 +192,14 @@ def _after_all_terms(story, run):
 
 def _changed_by_splitting(one, two, seen):
     """Unless the answer warns of the law across ledgers, both runs give an act the same effect at an office."""
-    if two.crossed or any("across ledgers" in said.en for said in build_answer(two).left_out):
+    if two.crossed_steps or any("across ledgers" in said.en for said in build_answer(two).left_out):
         return
-    for step in one.effects.keys() & two.effects.keys():
-        if one.results[step].reason != two.results[step].reason:
+    for step in one.legal_effects.keys() & two.legal_effects.keys():
+        if one.step_results[step].reason != two.step_results[step].reason:
             seen["(steps with another outcome on two ledgers)"] += 1
             continue
-        said = {row.office: (row.has_effect, row.since) for row in one.effects[step]}
-        for row in two.effects[step]:
+        said = {row.office: (row.has_effect, row.since) for row in one.legal_effects[step]}
+        for row in two.legal_effects[step]:
             seen["(effects on two ledgers)"] += 1
             if said.get(row.office, (row.has_effect, row.since)) != (row.has_effect, row.since):
                 yield f"{step} at {row.office}: {said[row.office]} on one ledger, {row.has_effect} on two"
@@ -235,17 +237,19 @@ def _of_all(read, run, question):
 
 def _holders(run, question, read=on_run.answer_confidential):
     """Whoever holds the entry counts as a reader."""
-    tried = {step: [structs.replace(one, came_of_it="read") for one in some] for step, some in run.tried.items()}
-    with patch.dict(run.tried, tried):
+    tried = {
+        step: [structs.replace(one, came_of_it="read") for one in some] for step, some in run.read_attempts.items()
+    }
+    with patch.dict(run.read_attempts, tried):
         return read(run, question)
 
 
 def _one_more(electorate, game_of=on_run.build_blocking_game):
     found = game_of(electorate)
-    return SimpleNamespace(veto_players=found.veto_players[1:], fewest_to_block=found.fewest_to_block + 1)
+    return SimpleNamespace(veto_players=found.veto_players[1:], smallest_blocking_size=found.smallest_blocking_size + 1)
 
 
-def _twice(law, right, accounts=RunLaw.accounts):
+def _twice(law, right, accounts=LegalState.list_accounts):
     return [
         structs.replace(one, owed=tuple((to, amount and 2 * amount) for to, amount in one.owed))
         for one in accounts(law, right)
@@ -257,14 +261,14 @@ def _in_chinese(language, section, key, find=sentence.find_template):
 
 
 WRONG_ANSWERS = {
-    "owner": lambda: patch.object(on_rights, "_list_with_divisions", lambda run, name: [run.law.rights[name]]),
+    "owner": lambda: patch.object(on_rights, "_list_with_divisions", lambda run, name: [run.legal_state.rights[name]]),
     "status": lambda: patch.object(on_rights, "day_before", lambda day: day),
     "ranks_from": lambda: patch.object(on_rights, "_find_rivals", lambda *_: ()),
     "settles": lambda: patch.object(on_rights.rights, "has_ended", lambda _: False),
     "legal_effect": lambda: patch.object(
         on_rights.effects, "classify_effect", lambda row: "in-effect" if row.has_effect == "yes" else "no-effect"
     ),
-    "owed": lambda: patch.object(RunLaw, "accounts", _twice),
+    "owed": lambda: patch.object(LegalState, "list_accounts", _twice),
     "outcome": _answering("outcome", ("yes", "yes"), "no"),
     "confidential": lambda: patch.dict(replies._READERS, confidential=_holders),
     "decision": _answering("decision", ("rejected", "motion-rejected"), "lapsed"),
@@ -289,10 +293,10 @@ MISTAKES = {
         Right, "find_licence_end", lambda right, licence, office, on: right.find_end_at(office, on, licence.goods)
     ),
     "licence-of-expired-mark": lambda: patch.object(recorded_dealings, "_find_end", lambda *_: None),
-    "forged-sale-has-effect": lambda: patch.object(Flaws, "by_step", lambda *_: {}),
+    "forged-sale-has-effect": lambda: patch.object(FlawedEntries, "find_flaws_by_step", lambda *_: {}),
     "yes-after-new-title": lambda: patch.object(compose, "reply_to", _yes_by_the_title),
     "no-filing-was-entered": lambda: patch.object(RunFacts, "_longest_copy", lambda _: []),
-    "stale-certificate-valid": lambda: patch.object(RunLaw, "outdated", lambda *_: None),
+    "stale-certificate-valid": lambda: patch.object(LegalState, "explain_outdated_certificate", lambda *_: None),
     "stale-answer": lambda: patch.object(queries, "_describe_staleness", lambda *_: None),
     "effect-at-wipo": lambda: patch.object(recorded_dealings, "INTERNATIONAL_BUREAU", "nowhere"),
     "no-day": lambda: patch.object(clauses, "makes_legal_claim", lambda _: False),

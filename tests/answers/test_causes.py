@@ -20,7 +20,7 @@ from ipchain.experiment.runner import run
 from ipchain.report.data.stored import restore_facts
 from ipchain.report.run_folder import read_run
 from ipchain.scenario.loader import load, load_all_cells, parse
-from ipchain.scenario.sections.faults import FaultKind, KeyEvent, RelayTrouble
+from ipchain.scenario.sections.faults import FaultKind, KeyEvent, RelayFaultMode
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.sentence import Section
@@ -206,7 +206,7 @@ def test_a_licence_is_no_cause_of_who_owns_a_right():
 
 def test_every_kind_of_fault_has_a_name():
     kinds = {*get_args(FaultKind), "broker-down", "broker-slow"} - {"key", "relay", "broker"}
-    kinds |= {f"key-{one}" for one in get_args(KeyEvent)} | {f"relay-{one}" for one in get_args(RelayTrouble)}
+    kinds |= {f"key-{one}" for one in get_args(KeyEvent)} | {f"relay-{one}" for one in get_args(RelayFaultMode)}
     assert {kind for kind in kinds if f"fault-{kind}" not in Section("but-for")} == set()
 
 
@@ -242,19 +242,19 @@ def under_load(request):
 
 
 @pytest.mark.sampled(32)
-@pytest.mark.parametrize("name", [name for name, one in METRICS.items() if not one.unavailable])
+@pytest.mark.parametrize("name", [name for name, one in METRICS.items() if not one.is_unavailable])
 def test_a_replay_measures_a_figure_as_the_run_does(under_load, name):
     question = Question("metric", name=name)
     reply = reply_to(under_load, question)
-    again = replays.Replays(under_load, question, reply, reply_to, None)
-    assert again._play(again.story, 0, again._unchanged[0], keeps_day=True).answer.value == reply.value
+    again = replays.ButForTester(under_load, question, reply, reply_to, None)
+    assert again._play(again.scenario, 0, again._baseline_runs[0], keeps_day=True).answer.value == reply.value
 
 
 @pytest.mark.slow
 def test_a_run_cut_short_a_cell_and_one_of_several_ledgers_are_not_replayed(played):
     result = run(two_sales())
     cell = run(replace(load_all_cells(load("two-stories"))[0], ask=load("lying-office").ask))
-    parts = RunFacts(run(load("stolen-signers"))).parts.values()
+    parts = RunFacts(run(load("stolen-signers"))).ledgers.values()
     for facts in (
         RunFacts(replace(result, ended="budget")),
         RunFacts(replace(result, digest="")),
@@ -266,7 +266,7 @@ def test_a_run_cut_short_a_cell_and_one_of_several_ledgers_are_not_replayed(play
 
 
 def test_replays_stop_with_the_budget_of_the_run(played):
-    ((cause,),) = find_all_causes(RunFacts(replace(run(two_sales()), left_us=0)))
+    ((cause,),) = find_all_causes(RunFacts(replace(run(two_sales()), remaining_budget_us=0)))
     assert (cause.finding, played) == ("unknown", [])
     assert "budget" in cause.said.en
 
@@ -276,8 +276,8 @@ def test_ctrl_c_in_a_replay_keeps_the_run(monkeypatch, tmp_path):
     monkeypatch.setattr(replays, "run", lambda one, **options: replace(run(one, **options), ended="interrupted"))
     done = play.run_and_save(PlannedRun("recorded-use", 1), play.RunSettings(tmp_path, "ideal", "all", False, ()))
 
-    assert done.code is Exit.INTERRUPTED
-    assert read_run(done.shown.folder).summary.answer.questions[0].but_for == ()
+    assert done.exit_code is Exit.INTERRUPTED
+    assert read_run(done.printable.folder).summary.answer.questions[0].but_for == ()
 
 
 @pytest.mark.slow
@@ -316,6 +316,6 @@ def test_a_central_database_under_answers_that_cannot_be_played_says_so():
 @pytest.mark.slow
 def test_why_adds_its_findings_to_the_summary(tmp_path):
     settings = play.RunSettings(tmp_path, "ideal", "all", False, (), searches_causes=True)
-    folder = play.run_and_save(PlannedRun("recorded-use", 1), settings).shown.folder
+    folder = play.run_and_save(PlannedRun("recorded-use", 1), settings).printable.folder
     (asked,) = json.loads((folder / "summary.json").read_bytes())["answer"]["questions"]
     assert [one["change"] for one in asked["but_for"] if one["finding"] == "decides"] == ["use", "decision"]

@@ -54,7 +54,7 @@ def effects(*steps, law="2027-02", **wanted):
         }
     )
     run = RunFacts(result)
-    assert {step: run.effects[step][0].has_effect for step in wanted} == wanted
+    assert {step: run.legal_effects[step][0].has_effect for step in wanted} == wanted
     assert [one.finding for one in result.verdicts[: len(wanted)]] == [Finding.HOLDS] * len(wanted)
     assert list(falsehoods_in(result, Counter())) == []
     return run
@@ -77,14 +77,16 @@ def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_bu
         resale="no",
         later="yes",
     )
-    assert pattern("answer.thief-undone").fullmatch(describe_key_theft(run).more)
+    assert pattern("answer.thief-undone").fullmatch(describe_key_theft(run).extra_clause)
     assert wording("law.title-lost") in {line.step: line.became.en for line in build_answer(run).steps}["granted"]
     assert render_run_page(collect_run_data(runner.run(run.scenario)), "zh")
 
 
 @pytest.mark.parametrize(("law", "upheld"), [("2027-01", "yes"), ("2027-02", "no")])
 def test_it_stays_contested_if_the_challenge_fails_and_under_an_older_law(law, upheld):
-    assert "stands" in describe_key_theft(effects(FORGED, *claim("ann", upheld), law=law, forged="unknown")).more
+    assert (
+        "stands" in describe_key_theft(effects(FORGED, *claim("ann", upheld), law=law, forged="unknown")).extra_clause
+    )
 
 
 def test_the_sale_by_which_the_winner_came_to_own_the_right_stands():

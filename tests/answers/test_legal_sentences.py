@@ -25,7 +25,7 @@ from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.rights.ruling import Refused
-from ipchain.scenario.checking.left_out import OMISSIONS, describe_omissions
+from ipchain.scenario.checking.left_out import LAW_SIMPLIFICATIONS, describe_law_simplifications
 from ipchain.scenario.loader import build_question, examine, load, parse
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.catalogue import load_section
@@ -181,7 +181,7 @@ def test_what_has_ended_or_was_forged_has_no_effect_under_any_edition(name, said
     assert said in answer.law.en
     assert reply(result, legal_effect=step).value == {"EM": "contested" if "forged" in name else "ended"}
     (shown,) = collect_run_data(result).legal.acts
-    assert shown.has == ()
+    assert shown.effective_offices == ()
 
 
 @pytest.mark.slow
@@ -236,7 +236,7 @@ def test_two_ledgers_with_two_owners_say_so_whatever_is_asked():
     answer, owner = answer_to(result), reply(result, owner=result.scenario.steps[0].right)
     two, told = 'different owners of AURORA: Volga Trading on "europe" and Aurora Foods on "east"', all_of(answer)
     assert two in told
-    assert two in owner.because[0]
+    assert two in owner.grounds[0]
     assert {one for title in owner.value.values() for one in title["in_law"].values()} == {"contested"}
     assert "entered the exclusive licence of AURORA to Carpathia from Aurora Foods, who was no longer" in told
     assert "refused the licence of AURORA to Carpathia from Volga Trading, who was an owner" in told
@@ -489,7 +489,7 @@ def test_a_certificate_is_checked_against_the_step_before_unless_the_office_is_c
     customs = {"id": "customs", "verify": {"certificate_of": "paper", "at_office": "CN"}}
     steps = act("paper", "certify"), act("end", "surrender") | {"at": "20 s"}, customs
     result = played(story(*steps, faults=faults, consensus={"model": "raft", "first_leader": "EM"}))
-    assert RunFacts(result).outcome("customs") == outcome
+    assert RunFacts(result).get_step_outcome("customs") == outcome
     assert ("CNIPA did not know that" in lines_of(answer_to(result))["customs"]) == (outcome == "valid")
 
 
@@ -511,7 +511,7 @@ def test_a_word_of_lawyers_in_the_wrong_place_gets_its_remedy(step, remedy):
 def test_an_order_of_a_court_counts_in_the_replay():
     offices = {"EM": {}, "DE": {}, "QP": {"name": "Court", "near": "EM", "role": "court"}}
     result = played(story(licence(), act("order", "freeze", "QP"), sale(), offices=offices))
-    assert RunFacts(result).results["sale"].reason == "frozen"
+    assert RunFacts(result).step_results["sale"].reason == "frozen"
     answer_to(result)
     assert reply(result, legal_effect="licence").value == {"EM": "in-effect"}
 
@@ -620,17 +620,17 @@ TOUCHING = {
 
 
 @pytest.mark.sampled(9)
-@pytest.mark.parametrize("row", OMISSIONS, ids=lambda row: row.key)
+@pytest.mark.parametrize("row", LAW_SIMPLIFICATIONS, ids=lambda row: row.key)
 def test_an_omission_is_told_before_and_after_a_run_that_touches_it(row):
     result, said = played(TOUCHING[row.key]), load_section("en", "left-out")[row.key]
     answer = build_answer(RunFacts(result))
-    assert any(said in one for one in describe_omissions(result.scenario))
+    assert any(said in one for one in describe_law_simplifications(result.scenario))
     assert any(said in one.en for one in answer.left_out)
 
 
 def test_fees_are_left_out_only_where_the_answer_is_about_them():
     def notes(**check):
-        return len(list(describe_omissions(played(story(PATENT, YEAR, expect=[{"at_end": check}])).scenario)))
+        return len(list(describe_law_simplifications(played(story(PATENT, YEAR, expect=[{"at_end": check}])).scenario)))
 
     assert notes(right="later", status="examination") == 1
     assert notes(right="later", owner="ann") == notes(right="nova", status="registered") == 0
@@ -638,7 +638,9 @@ def test_fees_are_left_out_only_where_the_answer_is_about_them():
 
 def test_a_work_has_no_fees_to_leave_out():
     work = act("novel", "register", "DE", right="later", kind="work", owner="ann")
-    assert not any('"novel"' in one for one in describe_omissions(played(story(work, {"jump": "7 years"})).scenario))
+    assert not any(
+        '"novel"' in one for one in describe_law_simplifications(played(story(work, {"jump": "7 years"})).scenario)
+    )
 
 
 @pytest.mark.slow
@@ -657,7 +659,11 @@ def test_a_kind_that_the_office_does_not_keep_names_the_files_that_have_it():
 @pytest.mark.parametrize("law", LAWS)
 def test_a_plain_story_touches_no_omission(law):
     assert (
-        list(describe_omissions(played(story(EXTENDED, sale(), licence(from_="bob", to="cem"), law=law)).scenario))
+        list(
+            describe_law_simplifications(
+                played(story(EXTENDED, sale(), licence(from_="bob", to="cem"), law=law)).scenario
+            )
+        )
         == []
     )
 

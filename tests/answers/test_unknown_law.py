@@ -56,13 +56,15 @@ def test_acts_are_recorded_and_no_date_changes_the_right(law):
     assert not load_profiles_under(law, ["KE"])["KE"].is_known
     result = played({**STORY, "law": law})
     run = RunFacts(result)
-    right = run.law.rights["aurora"]
-    assert [(one.office, one.state.value, one.expires_on, one.opposable_until) for one in right.parts_on(run.day)] == [
+    right = run.legal_state.rights["aurora"]
+    assert [
+        (one.office, one.state.value, one.expires_on, one.opposable_until) for one in right.list_parts_on(run.end_date)
+    ] == [
         ("KE", "filed", None, None),
         ("AP", "filed", None, None),
     ]
     assert right.international is None
-    assert {(row.has_effect, row.reason, row.grounds) for row in run.effects["sale"]} == {
+    assert {(row.has_effect, row.reason, row.grounds) for row in run.legal_effects["sale"]} == {
         ("unknown", "law-unknown", ())
     }
     assert "(law unknown)" in build_answer(run).law.en
@@ -71,7 +73,7 @@ def test_acts_are_recorded_and_no_date_changes_the_right(law):
 
 def test_a_check_of_its_law_is_not_tested():
     result = played({**STORY, "expect": [{"settles": {**MARK, "open_at": ["KE"]}}]})
-    assert [one.finding.name for _, one in RunFacts(result).judged if not one.built_in] == ["NOT_TESTED"]
+    assert [one.finding.name for _, one in RunFacts(result).expectation_verdicts if not one.built_in] == ["NOT_TESTED"]
 
 
 def test_the_model_finds_a_default_that_is_given_as_law():

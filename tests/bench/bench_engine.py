@@ -136,7 +136,7 @@ def simulate(scenario: Scenario) -> tuple[float, SimulatedWorld, bool]:
             show_events(checkers, world.trace.compact)
     world.trace.digest()
     seconds = time.process_time() - started
-    verdicts = [checker.verdict(scenario.duration_us) for checker in checkers]
+    verdicts = [checker.evaluate(scenario.duration_us) for checker in checkers]
     return seconds, world, combine_verdicts(verdicts) is Finding.HOLDS
 
 

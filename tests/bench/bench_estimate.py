@@ -10,7 +10,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from ipchain.scenario.checking.estimate import Estimate, estimate_run_cost, estimate_work
+from ipchain.scenario.checking.estimate import RunCostEstimate, estimate_run_cost, estimate_work
 from ipchain.scenario.loader import load
 
 MOST = 3
@@ -42,7 +42,7 @@ def measured(file, runs):
         _, status, used = os.wait4(process.pid, 0)
     assert status == 0, file.read_text()
     disk_bytes = sum(one.stat().st_size for one in (runs / "latest").rglob("*") if one.is_file())
-    return Estimate(int((used.ru_utime + used.ru_stime) * 10**6), used.ru_maxrss * 1024, disk_bytes)
+    return RunCostEstimate(int((used.ru_utime + used.ru_stime) * 10**6), used.ru_maxrss * 1024, disk_bytes)
 
 
 def main():

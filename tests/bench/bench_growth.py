@@ -97,7 +97,7 @@ def seconds(name, scenario):
         render_run_page(collect_run_data(result), "en")
     else:
         with tempfile.TemporaryDirectory() as runs:
-            write_run_folder(result, Path(runs), Stopwatch().invocation(), keep_trace=True)
+            write_run_folder(result, Path(runs), Stopwatch().build_invocation(), keep_trace=True)
     return time.process_time() - began
 
 

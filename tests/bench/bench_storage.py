@@ -23,12 +23,12 @@ from ipchain.node.storage import tables
 from ipchain.node.storage.opening import create_store, open_store
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.store import Store
-from ipchain.node.storage.witness import Witness
+from ipchain.node.storage.witness import WitnessFile
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.record_kinds import StoredRecord
 
 IDENTITY = StoreIdentity("bench", "EM", b"k" * 32)
-LIMITS = ReserveLimits(low_bytes=0)
+LIMITS = ReserveLimits(min_free_bytes=0)
 GROUP = 32
 
 
@@ -57,7 +57,7 @@ def _appends(place: Path, size_bytes: int, rounds: int, appends: int) -> None:
     ways: dict[str, Callable[[int], None]] = {
         "bare file": lambda group: _bare(file, one.body * group),
         "store": lambda group: store.append([one] * group),
-        "without witness": lambda group: _without(patch.object(Witness, "write", _nothing), store, one, group),
+        "without witness": lambda group: _without(patch.object(WitnessFile, "write", _nothing), store, one, group),
         "without second copy": lambda group: _without(patch.object(tables, "insert", _one_table), store, one, group),
     }
     for group in (1, GROUP):
@@ -101,7 +101,7 @@ def _nothing(*_given):
 
 def _one_table(database, sealed):
     for one, body in sealed:
-        row = (one.place, one.kind, one.digest, one.before, body)
+        row = (one.position, one.kind, one.digest, one.before, body)
         database.run("INSERT INTO records (place, kind, digest, before, body) VALUES (?, ?, ?, ?, ?)", row)
 
 

@@ -177,7 +177,7 @@ class DirectPort:
             if office != self._me:
                 self.send(office, message)
 
-    def next(self):
+    def take_message(self):
         return self.heard.popleft() if self.heard else None
 
 
@@ -471,7 +471,7 @@ def over_broker(model, size, *, durable=True, signed=True):
                 folder=folder / office,
                 broker=BrokerLogin(broker.address),
                 cipher=ciphers[office],
-                waits=True,
+                waits_for_begin=True,
             )
             pids[office] = _forked(config, folder / f"{office}.log", durable=durable)
         system = OverBroker(folder, pids, broker._process.pid)

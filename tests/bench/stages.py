@@ -17,7 +17,7 @@ from unittest.mock import patch
 from bench_throughput import cpu_of
 from own_offices import over_broker
 
-from ipchain.node.control_connections import Client
+from ipchain.node.control_connections import ControlConnection
 from ipchain.node.mqtt.port import MqttPort
 from ipchain.node.record_writer import StoreWriter
 
@@ -63,7 +63,7 @@ class Notes:
 
 def watched(notes):
     """Patches that let the offices take notes."""
-    write, arrived, asked = StoreWriter.write, MqttPort._arrived, Client.data_received
+    write, arrived, asked = StoreWriter.write, MqttPort._on_publish, ControlConnection.data_received
 
     def noting_write(self, records, kept):
         kinds = {type(record).__name__ for record in records}
@@ -88,8 +88,8 @@ def watched(notes):
 
     return (
         patch.object(StoreWriter, "write", noting_write),
-        patch.object(MqttPort, "_arrived", noting_arrived),
-        patch.object(Client, "data_received", noting_asked),
+        patch.object(MqttPort, "_on_publish", noting_arrived),
+        patch.object(ControlConnection, "data_received", noting_asked),
     )
 
 

@@ -23,7 +23,7 @@ from msgspec.structs import replace
 
 from ipchain.experiment.certificates import export_certificates
 from ipchain.identity.purposes import KeyRole
-from ipchain.interop.certificate_file import Extract, format_certificate
+from ipchain.interop.certificate_file import CertificateExtract, format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.node.keys.consortium import parse_consortium
 from ipchain.report.verification import verify_certificate
@@ -233,7 +233,7 @@ def of_release(release):
             samples.extractfile(one).read() for one in ("certificates/JP-mark.certificate.txt", "pbft/consortium.yaml")
         )
     consortium = parse_consortium(file, "the sample")
-    keys = format_keys_file(known_keys.export_initial_keys(consortium.history, consortium.scenario))
+    keys = format_keys_file(known_keys.export_initial_keys(consortium.key_history, consortium.scenario))
     yield "release 0.2.0: running offices", text, keys, GENUINE
 
 
@@ -315,7 +315,7 @@ def refusals(cases, secrets):
         ("freeze", "frozen_at", []),
         ("unfreeze", "frozen_at", ["EM"]),
     ):
-        reason, place = "extract-contradicts-entry", 1 + Extract.__struct_fields__.index(field)
+        reason, place = "extract-contradicts-entry", 1 + CertificateExtract.__struct_fields__.index(field)
         yield f"{reason}: {act}, {field}", *changed(f"act: {act}", ("file", 4, place), value), ("not-genuine", reason)
     alone = changed("pbft", ("certificate", 10), lambda vouchers: vouchers[1:2])
     yield "outcome-not-proven", *alone, ("not-proven", "outcome-not-proven")

@@ -33,7 +33,7 @@ def misses_at_offices(model):
     with TemporaryDirectory() as folder:
         text, _ = play(Path(folder), model)
         consortium = read_consortium(Path(folder) / "consortium.yaml")
-    keys = format_keys_file(export_initial_keys(consortium.history, consortium.scenario))
+    keys = format_keys_file(export_initial_keys(consortium.key_history, consortium.scenario))
     assert verify_certificate(text, keys).is_proof
     changed = [text[:at] + bytes([text[at] ^ bit]) + text[at + 1 :] for at in range(len(text)) for bit in (1, 4)]
     passed = sum(not verify_certificate(one, keys).reason for one in changed)

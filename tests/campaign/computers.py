@@ -35,7 +35,7 @@ from ipchain.node.log import Log
 from ipchain.node.mqtt.connection import BrokerLogin
 from ipchain.node.start import run_node
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
 from ipchain.recovery.record_chain import StoreIdentity
 
@@ -102,11 +102,12 @@ class VirtualProcess:
         me, keys = self.office, home / "keys"
         signer = open_signer(keys, file, me, None, test_keys=True)
         config = NodeConfig(
-            file.wire(), file.scenario, signer, file.verifier(), home / "data",
+            file.build_wire_consortium(), file.scenario, signer, file.build_verifier(), home / "data",
             BrokerLogin(parse_broker_address("mqtt://127.0.0.1:1")), open_cipher(keys, file, me, None, test_keys=True),
-            keys=load_event_keys(keys, file, me, signer, None, test_keys=True), store_height=file.store_height(me),
+            keys=load_event_keys(keys, file, me, signer, None, test_keys=True),
+            store_replaced_at_height=file.find_store_height(me),
         )  # fmt: skip
-        identity = StoreIdentity(file.network, me, file.store_key(me))
+        identity = StoreIdentity(file.network, me, file.find_store_key(me))
         if new:
             create_first_store(keys, config.folder, identity)
         with (home / "log").open("a", buffering=1) as log:
@@ -232,7 +233,7 @@ def virtual_time(seed):
     random, clients, votes = Random(f"computers:{seed}"), [], {}
     loop = RunTimeLoop(skipping=True, free_work=True)
     exclusive, longest_s = random.random() < 0.7, random.choice([0.001, 0.01, 0.05])
-    began_ns, open_frame = 1_780_000_000 * 10**9, Opener.open
+    began_ns, open_frame = 1_780_000_000 * 10**9, FrameOpener.open
 
     def client_of(_login, arrived, will):
         return _Client(clients, random.uniform(0, longest_s), exclusive, arrived, will)
@@ -261,7 +262,7 @@ def virtual_time(seed):
         "ipchain.node.start._probe_broker": no_probe,
         "ipchain.node.start.ThreadPoolExecutor": _Inline,
         "ipchain.node.storage.opening.ReserveLimits": lambda: ReserveLimits(4096, 4096, 30),
-        "ipchain.node.wire.opener.Opener.open": watched,
+        "ipchain.node.wire.opener.FrameOpener.open": watched,
         "ipchain.identity.keys.crypto_sign": lambda message, secret: _HashKey(secret[32:]).sign(message),
         "ipchain.identity.keys.VerifyKey": _HashKey,
     }

@@ -78,7 +78,7 @@ def constitution(chance, most=10):
 def winning(sender):
     """Every coalition that the tally adopts, from the smallest up."""
     for electorate in list_electorates_by_turn(sender, KIND):
-        voters = electorate.entitled
+        voters = electorate.eligible_voters
         for size in range(1, len(voters) + 1):
             for yes in combinations(voters, size):
                 if decide_outcome(electorate, {one: "yes" if one in yes else "no" for one in voters}) == "adopted":
@@ -109,7 +109,7 @@ def fault_of_pair(seed):
 
     every, fit = list(winning(sender)), compute_fit(sender, receiver, KIND, test)
     counted = (len(every), sum(is_followed(yes, sender, receiver, test) for yes in every), min(map(len, every)))
-    if (fit.winning, fit.followed, fit.fewest) != counted:
+    if (fit.winning_count, fit.followed_count, fit.smallest_winning_size) != counted:
         return f"{fit}, counted {counted}", False
     remedies = find_remedies(sender, receiver, KIND, test)
     if remedies is None or fit.share == 1:
@@ -121,7 +121,7 @@ def fault_of_pair(seed):
     lower = [Fraction(part, len(sender.members)) for part in range(len(sender.members), 0, -1)]
     raised = next((quota for quota in higher if is_whole(with_quota(sender, quota), receiver)), None)
     lowered = next((quota for quota in lower if is_whole(sender, with_quota(receiver, quota))), None)
-    is_same = (remedies.raised, remedies.lowered) == (raised, lowered)
+    is_same = (remedies.raised_sender_quota, remedies.lowered_receiver_quota) == (raised, lowered)
     return "" if is_same else f"{remedies}, tried {raised} and {lowered}", False
 
 
@@ -220,7 +220,10 @@ def main():
         pair, began = large(model), time.process_time()
         fit, remedies = compute_fit(*pair, KIND), find_remedies(*pair, KIND)
         took = time.process_time() - began
-        print(f"200 members, {model}: fit {float(fit.share):.1%}, quota {remedies.raised}, {took:.2f} processor s")
+        print(
+            f"200 members, {model}: fit {float(fit.share):.1%}, quota {remedies.raised_sender_quota}, "
+            f"{took:.2f} processor s"
+        )
     played = [(seed, holds(text)) for seed in range(1, asked.motions + 1) for text in motions(seed)]
     failed = [seed for seed, is_held in played if not is_held]
     print(f"{len(played) - len(failed)} of {len(played)} named changes made a refused decision followed", *failed)

@@ -15,7 +15,7 @@ from concurrent.futures import ProcessPoolExecutor
 from fractions import Fraction
 from multiprocessing import get_context
 
-from ipchain.metrics.binomial import Count, compute_bounds
+from ipchain.metrics.binomial import BinomialCount, compute_bounds
 from ipchain.metrics.bootstrap import (
     CONFIDENCE,
     MEAN,
@@ -91,7 +91,7 @@ def main():
         begun = time.monotonic()
         counts = campaign(shape, chosen.runs, chosen.trials, chosen.draws, chosen.jobs)
         shares = {way: Fraction(count, chosen.trials) for way, count in counts.items()}
-        usual = compute_bounds(Count(counts["BCa", True], chosen.trials), "both")
+        usual = compute_bounds(BinomialCount(counts["BCa", True], chosen.trials), "both")
         told = "".join(f"{100 * float(shares[way]):>20.2f} %" for way in WAYS)
         print(
             f"{shape:<12}{told}   {100 * float(usual.low):.1f} to {100 * float(usual.high):.1f} %"

@@ -22,7 +22,7 @@ from ipchain.diagram.rows import MAX_LINES  # noqa: E402
 from ipchain.errors import InvariantViolation  # noqa: E402
 from ipchain.experiment.comparisons.workers import WorkerPool  # noqa: E402
 from ipchain.experiment.explanation import explain_violation  # noqa: E402
-from ipchain.experiment.runner import run, run_through  # noqa: E402
+from ipchain.experiment.runner import run, run_without_metrics  # noqa: E402
 from ipchain.names import SECOND  # noqa: E402
 from ipchain.report.data.run import collect_run_data  # noqa: E402
 from ipchain.report.page.render import render_run_page  # noqa: E402
@@ -35,7 +35,7 @@ def first_explained(mutant, schedules):
     """The first schedule with a diagram, and that diagram."""
     for seed in range(schedules):
         try:
-            result = run_through(draw_schedule(mutant.models[0], seed), signatures="ideal")
+            result = run_without_metrics(draw_schedule(mutant.models[0], seed), signatures="ideal")
         except InvariantViolation:
             continue
         if diagram := explain_violation(result):
@@ -53,7 +53,10 @@ def is_sound(name, asked):
         if asked.shrink:
             scenario = parse(
                 shrink(
-                    result.scenario, diagram.check, left=Deadline.after(20 * SECOND).left_us, where=WorkerPool(1)
+                    result.scenario,
+                    diagram.check,
+                    left=Deadline.from_budget(20 * SECOND).compute_remaining_us,
+                    where=WorkerPool(1),
                 ).body,
                 name,
             )[0]

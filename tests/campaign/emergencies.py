@@ -18,7 +18,7 @@ from ipchain.answers.compose import build_draft
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.runner import run_through
+from ipchain.experiment.runner import run_without_metrics
 from ipchain.office.history import list_block_records
 from ipchain.search.fuzz.settings import draw_emergency_schedule
 from ipchain.simulation.office_host import OfficeHost
@@ -52,13 +52,13 @@ class Oracle:
         def move(refoundings, now, offices, ledger):
             hosts = refoundings._hosts
             self.compare(hosts)
-            is_new = all(host.ledger != ledger for host in hosts.values())
+            is_new = all(host.refounding_step != ledger for host in hosts.values())
             if is_new:
                 self.behind = {code for code, host in hosts.items() if host.office is None}
                 old = {code: list_block_records(host.records) for code, host in hosts.items()}
             honest(refoundings, now, offices, ledger)
             if is_new:
-                self.before.append((ledger, hosts[offices[0]].inherited, old))
+                self.before.append((ledger, hosts[offices[0]].inherited_records, old))
             self.compare(hosts)
 
         return move
@@ -100,29 +100,35 @@ def judged(model, seed):
         mock.patch.object(OfficeHost, "start", at_start),
         mock.patch.object(SimulatedWorld, "end", at_end),
     ):
-        result = run_through(draw_emergency_schedule(model, seed), signatures="ideal")
+        result = run_without_metrics(draw_emergency_schedule(model, seed), signatures="ideal")
     run = RunFacts(result)
     broken = {one.id: one for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
     wrong = [f"{one.id}: {one.observed}" for one in broken.values() if one.severity == "must"]
-    said = {"the answer": build_draft(run).register == "split", "same-ledger": "same-ledger" in broken}
+    said = {"the answer": build_draft(run).register_state == "split", "same-ledger": "same-ledger" in broken}
     wrong += [
         f"{who} says split={told}, the chains the opposite" for who, told in said.items() if told != oracle.is_split
     ]
-    if "nothing-lost" in broken and not run.lost:
+    if "nothing-lost" in broken and not run.dropped_by_refounding:
         wrong.append(f"nothing-lost: {broken['nothing-lost'].observed}")
     # With several refoundings, or damaged disks, the chains at the end do not show all that was final.
     if len(oracle.before) == 1 and not any(
         one.kind == "disk" or getattr(one.what, "at", None) for one in result.scenario.faults
     ):
-        listed = {entry.reference for entry in run.held.lost(oracle.before[0][0]) if entry.verb == "register"}
+        listed = {
+            entry.reference
+            for entry in run.refounding_history.list_lost_entries(oracle.before[0][0])
+            if entry.verb == "register"
+        }
         if listed != oracle.lost(result):
             wrong.append(f"lost {sorted(oracle.lost(result))}, listed {sorted(listed)}")
     facts = {
         "refounded": bool(oracle.before),
         "refounded twice or more": len(oracle.before) > 1,
         "split": oracle.is_split,
-        "lost entries": bool(run.lost),
-        "had a refusal": any(run.outcome(one.id) == "refused" for one in run.steps.values() if one.verb == "refound"),
+        "lost entries": bool(run.dropped_by_refounding),
+        "had a refusal": any(
+            run.get_step_outcome(one.id) == "refused" for one in run.steps.values() if one.verb == "refound"
+        ),
     }
     return [name for name, is_so in facts.items() if is_so], wrong
 

@@ -111,7 +111,10 @@ def search(name, target, guarded, chosen):
             left=lambda: max(0, int((ends - time.monotonic()) * SECOND)),
             where=WorkerPool(1),
         )
-        print(f"  {small.changes}{'' if small.is_whole else ' (time ran out)'}\n  {small.observed}", flush=True)
+        print(
+            f"  {small.reduction_summary}{'' if small.is_complete else ' (time ran out)'}\n  {small.observed}",
+            flush=True,
+        )
     return True
 
 

@@ -25,7 +25,7 @@ from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.experiment.validation.twins import build_partition_filter, list_partitions
 from ipchain.names import MILLISECOND, SECOND
-from ipchain.simulation.scheduler import Stop
+from ipchain.simulation.scheduler import StopScheduler
 
 MEMBERS, ROUNDS = 4, 3
 SIDES = list_partitions(MEMBERS + 1)
@@ -74,7 +74,7 @@ def forks(model, rounds):
         """Once these offices have all there is, there is nothing left that they could disagree about."""
         entered = {(one.place, entry) for one in running.decisions for entry in one.entries if one.place in honest}
         if len(entered) == len(honest) * len(running.places):
-            raise Stop
+            raise StopScheduler
 
     for number, side in enumerate(rounds):
         running.connect(number * ROUND_US, build_partition_filter([running.places[place] for place in side]))

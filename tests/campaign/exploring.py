@@ -19,7 +19,7 @@ sys.path[:0] = [str(Path(__file__).parents[1] / folder) for folder in ("consensu
 from registry import BY_ID  # noqa: E402 - found by the line above
 
 from ipchain.search.exploration.explore import build_exploration  # noqa: E402
-from ipchain.search.exploration.global_state import Allowed  # noqa: E402
+from ipchain.search.exploration.global_state import ExplorationLimits  # noqa: E402
 from ipchain.search.exploration.search import SearchResult  # noqa: E402
 
 PLANTED = {"R04": 3, "R33": 4, "m07": 3, "m33": 4, "m40": 4, "m46": 4, "m47": 4, "R39": 3, "R17": 3}
@@ -36,7 +36,7 @@ def explored(mutant: str) -> SearchResult:
     """What a search finds while this mistake is planted."""
     with pytest.MonkeyPatch.context() as patches:
         BY_ID[mutant].plant(patches)
-        allowed = Allowed(rings=5, reads=1) if mutant in WITH_READS else Allowed()
+        allowed = ExplorationLimits(rings=5, reads=1) if mutant in WITH_READS else ExplorationLimits()
         return build_exploration(BY_ID[mutant].models[0], PLANTED[mutant], allowed).run(SURPRISES, WORLDS)
 
 
@@ -47,10 +47,14 @@ def main() -> int:
     missed = 0
     for mutant in parser.parse_args().only.split(","):
         found = explored(mutant)
-        missed += not found.broken
+        missed += not found.violation
         model, progress = BY_ID[mutant].models[0], found.progress
         took = f"{progress.worlds:>6,} worlds, surprises: {progress.surprises}"
-        what = f"{found.broken.partition(':')[0]} in {len(found.story)} steps" if found.broken else "NOT FOUND"
+        what = (
+            f"{found.violation.partition(':')[0]} in {len(found.counterexample)} steps"
+            if found.violation
+            else "NOT FOUND"
+        )
         print(f"{mutant} {model}, {PLANTED[mutant]} offices  {took}: {what}; {BY_ID[mutant].says}", flush=True)
     return int(missed > 0)
 

@@ -15,7 +15,7 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass, replace
 
 from ipchain.identity.holder_names import Spelling, transliterate
-from ipchain.identity.holders import Enrol, Holders, Merge, Split
+from ipchain.identity.holders import EnrolHolder, HolderRegistry, MergeHolders, SplitHolder
 from ipchain.metrics.identities import count_linkage_pairs
 from ipchain.random_streams import RandomStream
 
@@ -179,9 +179,9 @@ def drawn_records(holders, seed):
 
 def resolved(records):
     """The registry after all enrolments. Every record gives the same `party`, so the truth cannot leak."""
-    registry = Holders()
+    registry = HolderRegistry()
     for one in records:
-        assert not isinstance(registry.enter(one.office, Enrol(one.name, "holder", one.spelling)), str), one
+        assert not isinstance(registry.execute(one.office, EnrolHolder(one.name, "holder", one.spelling)), str), one
     return registry
 
 
@@ -193,8 +193,8 @@ def correct(registry, records):
     """Two offices that know the truth split, then merge. Returns how often they did each."""
 
     def enter(act):
-        assert registry.enter("QM", act) == ()
-        assert not isinstance(registry.enter("QN", act), str)
+        assert registry.execute("QM", act) == ()
+        assert not isinstance(registry.execute("QN", act), str)
         done[type(act).__name__] += 1
 
     done, groups, first = Counter(), defaultdict(lambda: defaultdict(list)), {}
@@ -202,11 +202,11 @@ def correct(registry, records):
         groups[registry.records[one.name].holder][one.holder].append(one.name)
     for by_truth in groups.values():
         for names in list(by_truth.values())[1:]:
-            enter(Split(tuple(names)))
+            enter(SplitHolder(tuple(names)))
     for one in records:
         other = first.setdefault(one.holder, one.name)
         if registry.records[other].holder != registry.records[one.name].holder:
-            enter(Merge(other, one.name))
+            enter(MergeHolders(other, one.name))
     return done
 
 
@@ -217,8 +217,11 @@ def merged_and_split_again(registry, records, count):
         groups[before[one.name]].append(one.name)
     names = [groups[holder] for holder in sorted(groups)][: 2 * count]
     pairs = list(zip(names[::2], names[1::2], strict=True))
-    for act in (*(Merge(older[0], newer[0]) for older, newer in pairs), *(Split(tuple(newer)) for _, newer in pairs)):
-        assert [bool(registry.enter(office, act)) for office in OFFICES[:2]] == [False, True]
+    for act in (
+        *(MergeHolders(older[0], newer[0]) for older, newer in pairs),
+        *(SplitHolder(tuple(newer)) for _, newer in pairs),
+    ):
+        assert [bool(registry.execute(office, act)) for office in OFFICES[:2]] == [False, True]
     return before == {name: one.holder for name, one in registry.records.items()}
 
 

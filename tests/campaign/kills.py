@@ -73,9 +73,13 @@ class Outcome:
     """One run, judged."""
 
     def __init__(self, world, votes):
-        ledgers = world.ledgers()
+        ledgers = world.get_ledgers()
         entered = {office: _entered(world, office, blocks) for office, blocks in ledgers.items()}
-        taken_in = {(office, reference) for office, remote in world.remotes.items() for reference in remote.known}
+        taken_in = {
+            (office, reference)
+            for office, remote in world.remote_offices.items()
+            for reference in remote.accepted_references
+        }
         self.taken_in = len(taken_in)
         self.kills = sum(isinstance(event, OfficeStopped) for _, event in world.trace)
         self.completed = [event for _, event in world.trace if isinstance(event, RunEnded)] == [RunEnded("completed")]
@@ -145,8 +149,12 @@ def play(scenario, *, with_broker=False):
         elif with_broker and now < last_us and next(looks) % BROKER_EVERY == 0:
             world.stop_broker(now)
             lost.append(now)
-        taken_in = {(office, reference) for office, remote in world.remotes.items() for reference in remote.known}
-        if now > last_us and all(entered[office] >= taken_in for office in world.remotes):
+        taken_in = {
+            (office, reference)
+            for office, remote in world.remote_offices.items()
+            for reference in remote.accepted_references
+        }
+        if now > last_us and all(entered[office] >= taken_in for office in world.remote_offices):
             raise StopRun("completed")
 
     world = ProcessWorld(scenario, watchers=({EntryExecuted: (see,)},), on_frame=votes.on_frame)

@@ -13,14 +13,14 @@ from msgspec.structs import replace
 
 from ipchain.interop import border, proofs
 from ipchain.interop.border import Border
-from ipchain.interop.exchange import Exchange
+from ipchain.interop.exchange import RecordExchange
 from ipchain.interop.hash_lock import HashLocks
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.link import Link
 from ipchain.interop.link_end import LinkEnd
 from ipchain.interop.packets import Packet, Reply, Signers
 from ipchain.interop.publishing import PieceAssembler, Publisher
-from ipchain.interop.sharing import Sharing
+from ipchain.interop.sharing import RecordSharing
 from ipchain.rights import crossing, judge
 from ipchain.rights.ruling import Entered, Refused
 from ipchain.rights.shared_record import SharedRecord
@@ -37,7 +37,7 @@ def expiry_by_the_senders_clock(patch):
 
     def wrong(self, entry, end, packet, proof):
         with pytest.MonkeyPatch.context() as inner:
-            inner.setattr(border, "is_late", lambda packet, _at: proof.head.time >= packet.expires_at)
+            inner.setattr(border, "is_packet_expired", lambda packet, _at: proof.head.time >= packet.expires_at)
             return take(self, entry, end, packet, proof)
 
     patch.setattr(Border, "_take", wrong)
@@ -58,28 +58,28 @@ def old_members_believed(patch):
     fault_of = proofs.find_proof_fault
 
     def wrong(proof, link, believed):
-        return fault_of(proof, link, believed) and fault_of(proof, link, Signers(0, link.members))
+        return fault_of(proof, link, believed) and fault_of(proof, link, Signers(0, link.peer_signers))
 
     patch.setattr(proofs, "find_proof_fault", wrong)
 
 
 def one_signature_too_few(patch):
     def wrong(proof, link, believed):
-        return "" if len(proof.signers) >= link.needed_of(believed) - 1 else "too-few-signatures"
+        return "" if len(proof.signers) >= link.count_required_signatures(believed) - 1 else "too-few-signatures"
 
-    patch.setattr(proofs, "fault_of_count", wrong)
+    patch.setattr(proofs, "find_signer_count_fault", wrong)
 
 
 def signatures_unchecked(patch):
-    patch.setattr(proofs, "fault_of_signatures", lambda *_: "")
+    patch.setattr(proofs, "find_signature_fault", lambda *_: "")
 
 
 def path_unchecked(patch):
-    patch.setattr(proofs, "fault_of_path", lambda _proof: "")
+    patch.setattr(proofs, "find_merkle_path_fault", lambda _proof: "")
 
 
 def a_packet_repeated(patch):
-    patch.setattr(Inbox, "was_entered", lambda *_: False)
+    patch.setattr(Inbox, "was_received", lambda *_: False)
 
 
 def an_answer_repeated(patch):
@@ -100,13 +100,13 @@ def an_answer_repeated(patch):
 
 
 def a_refusal_leaves_no_answer(patch):
-    put = LinkEnd.put
+    put = LinkEnd.append_item
 
     def wrong(self, registers, stamp, item):
         if not (isinstance(item, Reply) and item.reason):
             put(self, registers, stamp, item)
 
-    patch.setattr(LinkEnd, "put", wrong)
+    patch.setattr(LinkEnd, "append_item", wrong)
 
 
 def a_sale_without_the_title(patch):
@@ -114,26 +114,26 @@ def a_sale_without_the_title(patch):
 
 
 def non_members_count(patch):
-    fault_of = proofs.fault_of_signatures
+    fault_of = proofs.find_signature_fault
 
     def wrong(proof, link, believed):
         return fault_of(proof, link, replace(believed, offices=(*believed.offices, *proof.signers)))
 
-    patch.setattr(proofs, "fault_of_signatures", wrong)
+    patch.setattr(proofs, "find_signature_fault", wrong)
 
 
 def an_expelled_notary_signs(patch):
-    list_members = Border.list_members
+    list_members = Border.announce_signers
 
     def wrong(self, height, at, constitution):
-        self._seated = set(constitution.members)
+        self._current_and_former_members = set(constitution.members)
         return list_members(self, height, at, constitution)
 
-    patch.setattr(Border, "list_members", wrong)
+    patch.setattr(Border, "announce_signers", wrong)
 
 
 def more_signatures_not_asked(patch):
-    patch.setattr(Inbox, "need", lambda *_: None)
+    patch.setattr(Inbox, "require_signatures", lambda *_: None)
 
 
 # ---- moves --------------------------------------------------------------------------------------
@@ -162,16 +162,18 @@ def a_sale_on_the_way(patch):
 
 
 def the_sender_keeps_the_title(patch):
-    send = Exchange.send
+    send = RecordExchange.judge_outgoing
 
     def wrong(self, act, cargo, at):
         sent = send(self, act, cargo, at)
         if cargo != "title" or isinstance(sent, Refused):
             return sent
         right = sent.ruling.right
-        return replace(sent, ruling=Entered(replace(right, abroad=replace(right.abroad, title="here"))))
+        return replace(
+            sent, ruling=Entered(replace(right, cross_ledger=replace(right.cross_ledger, title_place="here")))
+        )
 
-    patch.setattr(Exchange, "send", wrong)
+    patch.setattr(RecordExchange, "judge_outgoing", wrong)
 
 
 def an_old_answer_takes_it_away(patch):
@@ -181,13 +183,15 @@ def an_old_answer_takes_it_away(patch):
     def wrong(cargo, dossier, to, case, *, taken):
         right = settle(cargo, dossier, to, case, taken=taken).right
         is_gone = cargo == "title" and taken
-        return Entered(replace(right, abroad=replace(right.abroad, title="elsewhere")) if is_gone else right)
+        return Entered(
+            replace(right, cross_ledger=replace(right.cross_ledger, title_place="elsewhere")) if is_gone else right
+        )
 
     patch.setattr(crossing, "settle", wrong)
 
 
 def one_notary_is_enough(patch):
-    patch.setattr(Link, "needed_of", lambda *_: 1)
+    patch.setattr(Link, "count_required_signatures", lambda *_: 1)
 
 
 def a_replaced_key_believed(patch):
@@ -201,18 +205,18 @@ def a_replaced_key_believed(patch):
 
 
 def a_handover_ignored(patch):
-    patch.setattr(Inbox, "follow", lambda *_: True)
+    patch.setattr(Inbox, "accept_handover", lambda *_: True)
 
 
 def a_silent_link_never_sleeps(patch):
-    patch.setattr(Inbox, "state", lambda self, _at: "stopped" if self._is_stopped else "open")
+    patch.setattr(Inbox, "get_state", lambda self, _at: "stopped" if self._is_stopped else "open")
 
 
 def both_locks_lapse_together(patch):
     unlock = HashLocks.open
 
     def wrong(self, packet, secret, at):
-        return unlock(self, packet, secret, at + self._link.expires_us * (packet.sender == self._link.here))
+        return unlock(self, packet, secret, at + self._link.expires_us * (packet.sender == self._link.local_ledger))
 
     patch.setattr(HashLocks, "open", wrong)
 
@@ -234,7 +238,7 @@ def a_release_before_the_expiry(patch):
 
     def wrong(self, entry, end, number):
         with pytest.MonkeyPatch.context() as inner:
-            inner.setattr(border, "is_late", lambda *_: True)
+            inner.setattr(border, "is_packet_expired", lambda *_: True)
             return release(self, entry, end, number)
 
     patch.setattr(Border, "_release", wrong)
@@ -244,11 +248,11 @@ def a_release_before_the_expiry(patch):
 
 
 def a_stale_packet_wins(patch):
-    patch.setattr(SharedRecord, "is_later", lambda self, item: self.items.get(item.key) != item)
+    patch.setattr(SharedRecord, "is_newer_version", lambda self, item: self.items.get(item.key) != item)
 
 
 def news_is_not_passed_on(patch):
-    copy = Sharing.copy
+    copy = RecordSharing.store_update
 
     def wrong(self, *args):
         changed = dict(self._changed)
@@ -256,11 +260,11 @@ def news_is_not_passed_on(patch):
         self._changed = changed
         return copied
 
-    patch.setattr(Sharing, "copy", wrong)
+    patch.setattr(RecordSharing, "store_update", wrong)
 
 
 def news_is_taken_before_its_predecessor(patch):
-    patch.setattr(Inbox, "is_early", lambda *_: False)
+    patch.setattr(Inbox, "is_out_of_order", lambda *_: False)
 
 
 def only_the_last_piece_counts(patch):
@@ -270,22 +274,24 @@ def only_the_last_piece_counts(patch):
 
 
 def a_division_has_no_links(patch):
-    links_of, follow = Publisher.links_of, Publisher.follow
-    patch.setattr(Publisher, "links_of", lambda self, name: () if "/" in name else links_of(self, name))
-    patch.setattr(Publisher, "follow", lambda *args: [name for name in follow(*args) if "/" not in name])
+    links_of, follow = Publisher.iter_links, Publisher.start_publishing
+    patch.setattr(Publisher, "iter_links", lambda self, name: () if "/" in name else links_of(self, name))
+    patch.setattr(Publisher, "start_publishing", lambda *args: [name for name in follow(*args) if "/" not in name])
 
 
 def _never_published(patch, is_left_out):
-    lacking = Publisher.lacking
-    patch.setattr(Publisher, "lacking", lambda *args: [item for item in lacking(*args) if not is_left_out(item)])
+    lacking = Publisher.list_missing_items
+    patch.setattr(
+        Publisher, "list_missing_items", lambda *args: [item for item in lacking(*args) if not is_left_out(item)]
+    )
 
 
 def licences_are_not_published(patch):
-    _never_published(patch, lambda item: item.sort == "licences")
+    _never_published(patch, lambda item: item.item_type == "licences")
 
 
 def an_item_is_published_only_once(patch):
-    _never_published(patch, lambda item: item.version > 1 and item.sort != "title")
+    _never_published(patch, lambda item: item.version > 1 and item.item_type != "title")
 
 
 def a_change_keeps_its_version(patch):
@@ -293,8 +299,10 @@ def a_change_keeps_its_version(patch):
 
 
 def _not_copied(patch, is_ignored):
-    copy = Sharing.copy
-    patch.setattr(Sharing, "copy", lambda self, *args: (None, []) if is_ignored(*args) else copy(self, *args))
+    copy = RecordSharing.store_update
+    patch.setattr(
+        RecordSharing, "store_update", lambda self, *args: (None, []) if is_ignored(*args) else copy(self, *args)
+    )
 
 
 def the_items_of_a_reply_are_ignored(patch):

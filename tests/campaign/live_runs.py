@@ -78,10 +78,10 @@ def main() -> int:
         begun = time.monotonic()
         simulated, live = both(scenario, speed, chosen.transport)
         told = differences(simulated, live)
-        different += bool(told) and not live.live.lateness.is_too_much
+        different += bool(told) and not live.live.lateness.exceeds_allowance
         late = live.live.lateness
-        too_late += bool(told) and late.is_too_much
-        word = "same" if not told else "too late" if late.is_too_much else "differs"
+        too_late += bool(told) and late.exceeds_allowance
+        word = "same" if not told else "too late" if late.exceeds_allowance else "differs"
         print(
             f"{word:<8} {name:<24} {live.finding.value:<15} {compared(simulated, live)}; "
             f"{late.worst_us / 1000:.1f} ms late of {late.allowed_us / 1000:.0f} allowed, "

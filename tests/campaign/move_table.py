@@ -16,7 +16,7 @@ from statistics import median
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
-from ipchain.metrics.packets import Journeys, list_directions
+from ipchain.metrics.packets import PacketJourneys, list_directions
 from ipchain.scenario.loader import parse
 from ipchain.trace import EntryExecuted, OnLedger, ProofRefused
 
@@ -69,7 +69,7 @@ def scenario_of(proof, fault, *, moves=True):
 
 
 def what_happened(result):
-    (journey,) = Journeys(result.trace.compact)
+    (journey,) = PacketJourneys(result.trace.compact)
     seen = [event.seen for _, event in result.trace.compact if type(event) is OnLedger]
     broken = {one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
     stopped = ", link stopped" * any(type(one) is ProofRefused and one.reason == "two-stories" for one in seen)
@@ -95,7 +95,7 @@ def _trust(scenario):
     if scenario.links[0].proof == "hash-lock":
         return "no halt past the lock"
     way = list_directions(scenario)[0]
-    return f"fewer than {way.fewest_to_lie} of {len(way.link.list_signers(way.sender))} lie"
+    return f"fewer than {way.min_offices_to_forge} of {len(way.link.list_signers(way.sender))} lie"
 
 
 def row(proof, fault, seeds):
@@ -104,7 +104,7 @@ def row(proof, fault, seeds):
     transit, crossing, entries, messages, happened = [], [], [], [], Counter()
     for seed in seeds:
         result = _played(scenario, seed)
-        (one,) = Journeys(result.trace.compact)
+        (one,) = PacketJourneys(result.trace.compact)
         transit.append(one.arrived_at and one.arrived_at - one.sent_at)
         crossing.append(one.settled_at and one.settled_at - one.sent_at)
         entries.append(_entries(result))

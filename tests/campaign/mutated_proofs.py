@@ -91,7 +91,7 @@ def crossings(real):
     west.decide(ExpelOffice(linked.CODES[8]))
     linked.carry(west, east)
     west.do(linked.W1, linked.recognition(west))
-    east.do(linked.E1, linked.Send("bridge", "heartbeat"))
+    east.do(linked.E1, linked.SendPacket("bridge", "heartbeat"))
     linked.carry(east, west)
     west.do(linked.W1, linked.move())
     west.decide(ExpelOffice(linked.W4))
@@ -118,7 +118,7 @@ def link_verdicts(draw, real, count):
 
     def verdict(raw):
         inbox = Inbox(east.links["bridge"])
-        inbox.believed = believed
+        inbox.trusted_signers = believed
         try:
             return inbox.admit(decode(raw, Proof), east.now) or ACCEPTED
         except EncodingError:

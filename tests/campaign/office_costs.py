@@ -24,7 +24,7 @@ from ipchain.live.processes.broker_proxy import BrokerProxy
 from ipchain.metrics.yearly import forecast
 from ipchain.names import HOUR, SECOND, YEAR
 from ipchain.node.broker.program import Make, find_program
-from ipchain.node.storage.quarantine_marks import DATABASE, LOG
+from ipchain.node.storage.quarantine_marks import DATABASE_FILE, WAL_FILE
 
 MODELS = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 FILINGS = {"EM": 160_000, "IT": 50_000, "PL": 15_000, "LT": 2_000, "EE": 1_200, "MT": 800}
@@ -88,10 +88,10 @@ def forecast_errors(model, seed, seconds=4 * HOUR // SECOND):
 def database_bytes(folder):
     """Of a copy, because opening a database moves its log."""
     with TemporaryDirectory() as aside:
-        for name in (DATABASE, LOG):
+        for name in (DATABASE_FILE, WAL_FILE):
             if (folder / name).exists():
                 shutil.copyfile(folder / name, Path(aside, name))
-        with closing(sqlite3.connect(Path(aside, DATABASE))) as database:
+        with closing(sqlite3.connect(Path(aside, DATABASE_FILE))) as database:
             (pages,), (size,) = (database.execute(f"PRAGMA page_{what}").fetchone() for what in ("count", "size"))
     return (pages - UNUSED_PAGES) * size
 
@@ -103,15 +103,15 @@ def real_costs(scenario):
     class CountingProxy(BrokerProxy):
         def count(self, packet):
             if played.has_started and scenario.warm_up_us <= played._run.now() < scenario.duration_us:
-                paid["traffic"][self.office] += len(packet.head) + len(packet.body)
+                paid["traffic"][self.office] += len(packet.header) + len(packet.body)
 
-        def from_office(self, packet):
+        def handle_office_packet(self, packet):
             self.count(packet)
-            return super().from_office(packet)
+            return super().handle_office_packet(packet)
 
-        def from_broker(self, packet, connection):
+        def handle_broker_packet(self, packet, connection):
             self.count(packet)
-            super().from_broker(packet, connection)
+            super().handle_broker_packet(packet, connection)
 
     class MeasuredWorld(world.ProcessWorld):
         has_started = False
@@ -122,7 +122,9 @@ def real_costs(scenario):
 
         async def close(self):
             await super().close()
-            paid["storage"] = {office: database_bytes(remote.data) for office, remote in self.remotes.items()}
+            paid["storage"] = {
+                office: database_bytes(remote.data_folder) for office, remote in self.remote_offices.items()
+            }
 
     played = MeasuredWorld(scenario)
     with patch.object(world, "BrokerProxy", CountingProxy):

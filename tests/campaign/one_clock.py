@@ -24,7 +24,7 @@ def digests(*scenarios):
     """The digest of each scenario, when all share one clock."""
     clock = Scheduler() if len(scenarios) > 1 else None
     worlds = [SimulatedWorld(one, scheduler=clock, keep_messages=False, noise=build_noise(one)) for one in scenarios]
-    for step in (SimulatedWorld.begin, SimulatedWorld.play, SimulatedWorld.end):
+    for step in (SimulatedWorld.begin, SimulatedWorld.run_to_end, SimulatedWorld.end):
         for world in worlds:
             step(world)
     return [world.trace.digest() for world in worlds]

@@ -17,11 +17,11 @@ import ipchain
 from ipchain.answers.standard_questions import list_further_questions, list_standard_questions
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.data.head import gather_named
+from ipchain.report.data.head import gather_scenario_names
 from ipchain.report.data.picture import gather_picture
 from ipchain.report.data.story import gather_story
 from ipchain.report.page.picture import build_drawing, render_picture
-from ipchain.report.page.scenes import PictureSource, Scenes
+from ipchain.report.page.scenes import PictureSource, SceneDescriber
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
@@ -35,7 +35,7 @@ def questions(facts):
     for kind, slots in QUESTION_SLOTS.items():
         some = [one for one in every if one.kind == kind][:MOST_OF_A_KIND]
         yield from some
-        days = (first + (facts.day - first) / 2, facts.day + timedelta(4000)) if "as_of" in slots else ()
+        days = (first + (facts.end_date - first) / 2, facts.end_date + timedelta(4000)) if "as_of" in slots else ()
         yield from (structs.replace(one, as_of=day) for one in some[:1] for day in days)
 
 
@@ -50,11 +50,11 @@ def look(name):
         facts.scenario, began = replace(facts.scenario, ask=(question,)), time.process_time()
         try:
             told = PictureSource(
-                gather_picture(facts, story, summary.answer), gather_named(scenario), story, summary.answer
+                gather_picture(facts, story, summary.answer), gather_scenario_names(scenario), story, summary.answer
             )
             sizes.append(len(render_picture(told, "zh", with_land=False)))
             times.append(time.process_time() - began)
-            rows = build_drawing(Scenes(told, "en")).bars.rows
+            rows = build_drawing(SceneDescriber(told, "en")).bars.rows
             assert all(0 <= one.x < one.x + one.width <= 100.01 for row in rows for one in row.stretches)
         except Exception:  # noqa: BLE001 - every failure is counted
             failed += 1

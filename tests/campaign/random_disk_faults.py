@@ -22,7 +22,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.generated_scenarios import generate_office_codes
 from ipchain.names import SECOND
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.sections.faults import Crash, CrashBoundary, DiskFault, DiskTrouble, Fault
+from ipchain.scenario.sections.faults import Crash, CrashBoundary, DiskFault, DiskFaultMode, Fault
 from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
 
 HEALED_S = 45
@@ -40,7 +40,9 @@ def drawn(model, seed):
         # One at a time: an office that is down cannot report what it received.
         begins, length = 5 + number * 40 // len(ill), 40 // len(ill)
         ends = begins + chance.between(length // 2, length - 1)
-        faults.append(_fault("disk", DiskFault((office,), chance.choose(get_args(DiskTrouble))), begins, ends, number))
+        faults.append(
+            _fault("disk", DiskFault((office,), chance.choose(get_args(DiskFaultMode))), begins, ends, number)
+        )
         if chance.happens(1, 2):
             crash = Crash((office,), chance.choose((None, *get_args(CrashBoundary))))
             faults.append(_fault("crash", crash, begins + 1, ends - 1, number))

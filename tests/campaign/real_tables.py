@@ -64,14 +64,14 @@ def differences(path, parse, office, hints):
     rows = rows_of(path)
     found = [
         f"row {one.row}: {field} is {getattr(one, field)!r}, not {value!r}"
-        for one in reading.taken
+        for one in reading.imported
         for field, value in parse(rows[one.row - 2]).items()
         if getattr(one, field) != value
     ]
-    if missing := len(rows) - len(reading.taken) - len(reading.refused) - len(reading.repeated):
+    if missing := len(rows) - len(reading.imported) - len(reading.refused) - len(reading.duplicates):
         found.append(f"{missing} rows are missing")
     causes = dict(Counter(one.why for one in reading.refused))
-    print(f"{path.name}: {len(reading.taken)} of {len(rows)} taken, {len(found)} differ; refused: {causes}")
+    print(f"{path.name}: {len(reading.imported)} of {len(rows)} taken, {len(found)} differ; refused: {causes}")
     return found
 
 

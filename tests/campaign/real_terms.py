@@ -41,8 +41,8 @@ def played(law, filed_on, expiry):
     enter(1, filed_on, Register("mark", "trade-mark", "owner", "", (), (), "", (), ""))
     renewals = 0
     while True:
-        last_day = registers.right("mark").part("EM", registers.today).expires_on - DAY
-        shown = [registers.view("mark", day).statuses[0][1] for day in (last_day, last_day + DAY)]
+        last_day = registers.right("mark").find_part("EM", registers.today).expires_on - DAY
+        shown = [registers.build_view("mark", day).statuses[0][1] for day in (last_day, last_day + DAY)]
         assert shown == ["registered", "in-grace"], shown
         assert enter(renewals + 2, last_day, Renew("mark")), last_day
         if last_day.year >= expiry.year - 1:

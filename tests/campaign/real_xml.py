@@ -131,7 +131,7 @@ def differences(path, office, parse):
     reading = read_register(
         files, Hints(), build_office_law(load_profile(office).legal), date(2026, 12, 1), office=office
     )
-    taken, refused = ({one.number: one for one in group} for group in (reading.taken, reading.refused))
+    taken, refused = ({one.number: one for one in group} for group in (reading.imported, reading.refused))
     expected = [record for root in roots(paths) for record in parse(root)]
     wrong = [f"{number}: not in the file" for number in taken.keys() - {record["number"] for record in expected}]
     for record in expected:
@@ -142,7 +142,7 @@ def differences(path, office, parse):
             wrong += [f"{number}: {name} {read[name]}, not {so}" for name, so in record.items() if read[name] != so]
         elif number not in refused or record["owners"]:
             wrong.append(f"{number}: not taken")
-    states = sorted({f"{one.status} = {one.state}" for one in reading.taken})
+    states = sorted({f"{one.status} = {one.state}" for one in reading.imported})
     print(
         f"{path.name}: {len(expected)} records, {len(taken)} taken, {len(refused)} name no owner, {len(wrong)} differ"
     )

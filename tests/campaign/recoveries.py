@@ -32,7 +32,7 @@ from random import Random
 from computers import RealProcess, VirtualProcess, virtual_time
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
@@ -252,7 +252,7 @@ class Schedule:
         change = RotateKey(office, KeyRole.CONSENSUS, derive_public_key(old), derive_public_key(new))
         by_new, by_recovery = (sign_key_change(change, NETWORK, office, key) for key in (new, recovery))
         self.consortium = renew_consortium(
-            self.consortium, [SignedChange(change, by_new=by_new, by_recovery=by_recovery)], height
+            self.consortium, [SignedKeyChange(change, by_new=by_new, by_recovery=by_recovery)], height
         )
         (self.folder / "consortium.yaml").unlink()
         write_consortium(self.folder / "consortium.yaml", self.consortium)
@@ -345,7 +345,7 @@ class Schedule:
         if "snapshot" in how:
             (self.folder / "snapshot/data").rename(self.data(office))
         else:
-            identity = StoreIdentity(NETWORK, office, self.consortium.store_key(office))
+            identity = StoreIdentity(NETWORK, office, self.consortium.find_store_key(office))
             restore_store(self.folder / "backup.db", self.data(office), identity)
         if "all restart" in how:
             await self.kill(*self.offices)

@@ -22,15 +22,15 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
 from ipchain.governance.council import Council
-from ipchain.identity.holders import Holders
+from ipchain.identity.holders import HolderRegistry
 from ipchain.interop import following
 from ipchain.interop.border import Border
-from ipchain.interop.following import Following
+from ipchain.interop.following import DecisionFollower
 from ipchain.interop.packets import Decision
-from ipchain.interop.registry import Identities
+from ipchain.interop.registry import IdentityReplica
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.metrics import identities
-from ipchain.metrics.packets import Journeys
+from ipchain.metrics.packets import PacketJourneys
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.loader import parse
 from ipchain.trace import StepDecided
@@ -166,29 +166,29 @@ def one_office_too_many(patch):
 
 
 def an_open_motion_sent(patch):
-    decision = Following.decision
+    decision = DecisionFollower.build_notice
 
     def wrong(self, motion):
-        poll, made = self._council.poll(motion), decision(self, motion)
+        poll, made = self._council.get_poll(motion), decision(self, motion)
         return (
             Decision(motion, poll.motion.content, 0, 4, SEATS["west"], ()) if made == "not-adopted" and poll else made
         )
 
-    patch.setattr(Following, "decision", wrong)
+    patch.setattr(DecisionFollower, "build_notice", wrong)
 
 
 def an_old_decision_followed(patch):
-    refusal = Following.refusal
+    refusal = DecisionFollower.find_refusal
 
     def wrong(self, link, decision):
         self._followed.clear()
         return refusal(self, link, decision)
 
-    patch.setattr(Following, "refusal", wrong)
+    patch.setattr(DecisionFollower, "find_refusal", wrong)
 
 
 def followed_without_effect(patch):
-    patch.setattr(Council, "follow", lambda *_: None)
+    patch.setattr(Council, "adopt_followed_decision", lambda *_: None)
 
 
 def a_revocation_not_sent(patch):
@@ -196,37 +196,39 @@ def a_revocation_not_sent(patch):
 
 
 def a_revocation_ignored(patch):
-    patch.setattr(Identities, "take_key", lambda *_: [])
+    patch.setattr(IdentityReplica, "apply_key_notice", lambda *_: [])
 
 
 def a_revoked_key_still_signs(patch):
-    fault = KeyRegistry.fault
-    patch.setattr(KeyRegistry, "fault", lambda *asked: fault(*asked).replace("key-revoked", ""))
+    fault = KeyRegistry.find_key_fault
+    patch.setattr(KeyRegistry, "find_key_fault", lambda *asked: fault(*asked).replace("key-revoked", ""))
 
 
 def an_old_key_notice_wins(patch):
-    take_key = Identities.take_key
+    take_key = IdentityReplica.apply_key_notice
 
     def wrong(self, notice, height):
         self._versions.clear()
         return take_key(self, notice, height)
 
-    patch.setattr(Identities, "take_key", wrong)
+    patch.setattr(IdentityReplica, "apply_key_notice", wrong)
 
 
 def one_office_merges(patch):
-    patch.setattr(Holders, "_waits", lambda *_: None)
+    patch.setattr(HolderRegistry, "_waits", lambda *_: None)
 
 
 def a_change_of_holder_ignored(patch):
-    take = Identities.take_holders
+    take = IdentityReplica.apply_holder_notice
     patch.setattr(
-        Identities, "take_holders", lambda self, notice: take(self, notice) if notice.records[0].version != 2 else ()
+        IdentityReplica,
+        "apply_holder_notice",
+        lambda self, notice: take(self, notice) if notice.records[0].version != 2 else (),
     )
 
 
 def an_old_holder_notice_wins(patch):
-    patch.setattr(Identities, "take_holders", lambda _self, notice: notice.records)
+    patch.setattr(IdentityReplica, "apply_holder_notice", lambda _self, notice: notice.records)
 
 
 MISTAKES = {
@@ -276,9 +278,11 @@ def _schedules(seeds):
         if found := faults_of(result):
             bad += 1
             print(f"seed {seed}: {found}", flush=True)
-        answers.update(f"{one.sent.kind}: {one.reason or 'with effect'}" for one in Journeys(result.trace.compact))
-        revoked = identities.Identities(result.scenario, result.trace.compact).revocations.values()
-        took_s[has_faults(seed)] += [one.took_us / 1e6 for one in revoked if one.took_us is not None]
+        answers.update(
+            f"{one.sent.kind}: {one.reason or 'with effect'}" for one in PacketJourneys(result.trace.compact)
+        )
+        revoked = identities.IdentityMetrics(result.scenario, result.trace.compact).revocations.values()
+        took_s[has_faults(seed)] += [one.duration_us / 1e6 for one in revoked if one.duration_us is not None]
     for what, count in sorted(answers.items()):
         print(f"{count:>8,}  {what}")
     for faults, times in took_s.items():

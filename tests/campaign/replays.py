@@ -22,7 +22,7 @@ from ipchain.live.in_process.world import InProcessWorld
 from ipchain.live.processes.world import ProcessWorld
 from ipchain.names import MINUTE
 from ipchain.node.recording import SUFFIX
-from ipchain.node.replay import Replayed, replay
+from ipchain.node.replay import RecordingReplayResult, replay
 from ipchain.problems import ScenarioError
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
@@ -52,7 +52,7 @@ def plays() -> Iterator[Scenario]:
                 yield scenario
 
 
-def lives_of(scenario: Scenario, transport: str, folder: Path, minutes: int) -> list[Replayed]:
+def lives_of(scenario: Scenario, transport: str, folder: Path, minutes: int) -> list[RecordingReplayResult]:
     """Run live for at most this long, and replay every recording."""
 
     def enough(now: int) -> None:
@@ -85,11 +85,12 @@ def main() -> int:
         print(
             f"{'differs' if differences else 'same':<8} {scenario.name:<24} {scenario.consensus.model:<11} "
             f"seed {scenario.seed:<3} {transport:<7} {len(lives):>3} lives, "
-            f"{sum(life.inputs for life in lives):>7,} inputs, {sum(life.effects for life in lives):>8,} effects",
+            f"{sum(life.input_count for life in lives):>7,} inputs, "
+            f"{sum(life.effect_count for life in lives):>8,} effects",
             flush=True,
         )
         for life in differences:
-            print(f"         {life.opening.office}, life {life.opening.life}: {life.difference}")
+            print(f"         {life.header.office}, life {life.header.start_number}: {life.difference}")
     return min(different, 1)
 
 

@@ -76,7 +76,7 @@ class Row:
     @property
     def ratio(self) -> float:
         """How many times the least size it has."""
-        return self.small.after.total / LEAST[self.mutant][0] if self.small else float("inf")
+        return self.small.shrunk_size.total / LEAST[self.mutant][0] if self.small else float("inf")
 
 
 def shrunk(mutant: str, left: Callable[[], int | None] = no_time_limit) -> Row:
@@ -123,9 +123,13 @@ def main() -> int:
                 continue
             ratios.append(row.ratio)
             small = row.small
-            sizes = f"{small.before.total:>3} -> {small.after.total:>2}, least {least} ({row.ratio:.1f} times)"
-            late = ("" if small.is_whole else "; out of time") + ("" if row.is_mended else "; DOES NOT HOLD WITHOUT IT")
-            print(f"{row.mutant:<4} {sizes}  {small.check}, {small.played} runs{late}; {why}", flush=True)
+            sizes = (
+                f"{small.original_size.total:>3} -> {small.shrunk_size.total:>2}, least {least} ({row.ratio:.1f} times)"
+            )
+            late = ("" if small.is_complete else "; out of time") + (
+                "" if row.is_mended else "; DOES NOT HOLD WITHOUT IT"
+            )
+            print(f"{row.mutant:<4} {sizes}  {small.check}, {small.run_count} runs{late}; {why}", flush=True)
     if not ratios:
         return 1
     print(

@@ -100,8 +100,8 @@ def play(scenario):
     votes, samples, filed = SignedVotes(), defaultdict(list), []
 
     def look(now):
-        filed.append((now, sum(len(remote.known) for remote in world.remotes.values())))
-        for office, remote in world.remotes.items():
+        filed.append((now, sum(len(remote.accepted_references) for remote in world.remote_offices.values())))
+        for office, remote in world.remote_offices.items():
             kib = memory_kib(remote._process.pid) if office != KILLED and remote._process else None
             if kib is not None:
                 samples[office].append((now, kib))

@@ -45,7 +45,12 @@ def drawn(count):
         day = max(harness.today, harness.registers.today)
         yield (
             f"story {seed}",
-            (list(harness.registers.extracts(harness.profiles, day)), day, {}, build_office_laws(harness.profiles)),
+            (
+                list(harness.registers.build_extracts(harness.profiles, day)),
+                day,
+                {},
+                build_office_laws(harness.profiles),
+            ),
         )
 
 

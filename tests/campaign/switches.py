@@ -65,7 +65,7 @@ def _on_the_command_line(name, text, files):
         again = load_text(dump_resolved_yaml(story), name, files).value
     except ScenarioError as error:
         return f"the command line refuses it: {error}"
-    if story != load_edited(name, text, files).asked.value:
+    if story != load_edited(name, text, files).document.value:
         return "the command line plays another story"
     return "" if _played(story) == _played(again) else "the resolved form is another story"
 

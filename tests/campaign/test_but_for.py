@@ -51,7 +51,7 @@ def test_a_change_that_takes_another_step_along_is_found(monkeypatch):
     changed = replays.apply_change
 
     def greedy(story, change, moments):
-        return changed(story, structs.replace(change, gone=change.gone | {"second-sale"}), moments)
+        return changed(story, structs.replace(change, removed_ids=change.removed_ids | {"second-sale"}), moments)
 
     monkeypatch.setattr(replays, "apply_change", greedy)
     assert wrong("double-sale")

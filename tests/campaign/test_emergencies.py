@@ -3,7 +3,7 @@
 import pytest
 from emergencies import judged
 
-from ipchain.checkers.governance.held_blocks import HeldBlocks
+from ipchain.checkers.governance.held_blocks import BlockTree
 from ipchain.consensus.catalogue import MODELS
 
 
@@ -20,7 +20,7 @@ def test_every_report_of_a_second_ledger_agrees_with_the_chains(model):
     ids=["a second ledger", "a lost entry"],
 )
 def test_the_oracle_notices_what_a_report_leaves_out(monkeypatch, name, wrong):
-    monkeypatch.setattr(HeldBlocks, name, wrong, raising=False)
+    monkeypatch.setattr(BlockTree, name, wrong, raising=False)
 
     assert any(judged("hub", seed)[1] for seed in range(1, 20))
 

@@ -9,5 +9,5 @@ from exploring import explored
 def test_a_planted_mistake_is_found_with_one_surprise(mutant):
     found = explored(mutant)
 
-    assert found.broken
+    assert found.violation
     assert found.progress.surprises == 1

@@ -17,8 +17,8 @@ def test_fit_and_smallest_change_equal_enumeration():
 @pytest.mark.slow
 def test_two_hundred_members_are_counted():
     fit = compute_fit(*large("weighted"), KIND)
-    assert fit.fewest < fit.needed == 134
-    assert 0 < fit.followed < fit.winning < 2**199
+    assert fit.smallest_winning_size < fit.required_yes_count == 134
+    assert 0 < fit.followed_count < fit.winning_count < 2**199
 
 
 @pytest.mark.slow

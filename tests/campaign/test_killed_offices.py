@@ -6,10 +6,10 @@ from signed_votes import SignedVotes
 
 from ipchain.consensus.pbft.messages import CommitVote
 from ipchain.consensus.raft.messages import RequestVoteReply
-from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Member, Membership
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 
 pytestmark = pytest.mark.slow
 
@@ -34,9 +34,9 @@ def test_offices_that_are_killed_lose_nothing_and_vote_in_one_way(killed):
 
 def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch):
     world, votes = killed
-    ledgers = dict(world.ledgers())
+    ledgers = dict(world.get_ledgers())
     ledgers["EM"] = ledgers["EM"][: len(ledgers["EM"]) // 2]
-    monkeypatch.setattr(world, "ledgers", lambda: ledgers)
+    monkeypatch.setattr(world, "get_ledgers", lambda: ledgers)
     assert [fault.split(":")[0] for fault in Outcome(world, votes).faults] == ["lost"]
 
 
@@ -49,9 +49,9 @@ def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch)
 )
 def test_an_office_that_votes_in_two_ways_is_noticed(protocol, first, second, recipients):
     offices = ("AU", "EM", "RU")
-    signer = Ed25519Signer("EM", "run", simulated_seed(1, "EM"))
+    signer = Ed25519Signer("EM", "run", derive_simulated_seed(1, "EM"))
     circle = EpochMembers(Membership(tuple(map(Member, offices))), Ed25519Verifier("run", {"EM": signer.public_key}))
-    sealer = Sealer(Consortium("run", protocol, 1, {1: circle}), signer, 1)
+    sealer = FrameSealer(Consortium("run", protocol, 1, {1: circle}), signer, 1)
     votes = SignedVotes()
     votes.on_frame("EM", recipients[0], sealer.seal(first, recipients[0]))
     votes.on_frame("EM", recipients[0], sealer.seal(first, recipients[0]))

@@ -81,7 +81,7 @@ def test_a_mistake_in_publishing_is_shrunk_to_a_filing_a_crossing_and_a_licence(
     with planted(mistake):
         small = shrink(schedule_of("ledgers", FOUND_AT[mistake], draw=3), "same-record", where=WorkerPool(1))
 
-    assert (small.after.steps <= 3, small.after.faults) == (True, 0)
+    assert (small.shrunk_size.steps <= 3, small.shrunk_size.faults) == (True, 0)
     assert run(parse(small.body, "small")[0]).ok
 
 

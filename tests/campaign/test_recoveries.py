@@ -16,7 +16,7 @@ from ipchain.names import DAY
 from ipchain.node.control_client import connect
 from ipchain.node.status_page import describe_health_problem
 from ipchain.node.wire.last_heard import Recalled
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import Reason, WireError
 
 LOSE_DISK = partial(Schedule.lose_disk, office="AU")
@@ -24,7 +24,7 @@ COPY = partial(Schedule.start_copy, office="EM", how="beside")
 UNNOTICED_COPY = partial(Schedule.start_copy, office="EM", how="unnoticed")
 RESTORE = partial(Schedule.restore, office="EM", how="backup")
 FIRST_NUMBER = "ipchain.node.config.NodeConfig.first_number"
-RESTART = "ipchain.recovery.restart.Restart."
+RESTART = "ipchain.recovery.restart.RestartProtocol."
 
 
 @pytest.fixture
@@ -183,10 +183,10 @@ def test_a_filing_that_the_ledger_once_refused_for_its_number_can_be_repeated(mo
 @pytest.mark.slow
 def test_an_office_that_is_connected_but_rejected_says_so_until_it_is_heard_again():
     async def incidents(schedule):
-        def deaf(opener, sender, *frame, honest=Opener.open):
+        def deaf(opener, sender, *frame, honest=FrameOpener.open):
             return WireError(Reason.MUTED, sender) if sender == "EM" else honest(opener, sender, *frame)
 
-        with patch.object(Opener, "open", deaf):
+        with patch.object(FrameOpener, "open", deaf):
             await asyncio.sleep(7)
             status = await schedule.status("EM")
             assert (status.hears, status.is_heard, status.unheard_by) == (True, False, ("AU", "JP", "RU"))

@@ -15,7 +15,7 @@ from ipchain.consensus.pbft.certificates import prepared_certificate_holds
 from ipchain.consensus.tendermint.certificates import certificate_holds
 from ipchain.node.keys import read_consortium, renew_consortium, write_consortium
 from ipchain.node.keys.event_keys import EventKeys, pack_event_keys, unpack_event_keys
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 
 pytestmark = pytest.mark.slow
 
@@ -61,7 +61,7 @@ async def replace_store_during_a_decision(schedule, office, messages):
     first, down, *_, last = (other for other in schedule.offices if other != office)
     await asyncio.sleep(3)
     await schedule.kill(down)
-    left, stopped, honest = iter(range(messages - 1, -1, -1)), asyncio.Event(), Opener.open
+    left, stopped, honest = iter(range(messages - 1, -1, -1)), asyncio.Event(), FrameOpener.open
 
     def counting(*frame):
         opened = honest(*frame)
@@ -72,7 +72,7 @@ async def replace_store_during_a_decision(schedule, office, messages):
             stopped.set()
         return opened
 
-    with patch.object(Opener, "open", counting):
+    with patch.object(FrameOpener, "open", counting):
         schedule.file(first)
         await stopped.wait()
     await asyncio.sleep(0.05)
@@ -172,7 +172,7 @@ def test_a_renewal_after_a_block_that_nobody_has_is_refused_at_the_start_and_can
         await destroy(schedule, "EM")
         await schedule.renew_key("EM", early=-100)
         await asyncio.sleep(5)
-        height = schedule.consortium.changes[-1].after - 100
+        height = schedule.consortium.changes[-1].after_height - 100
         for office in schedule.offices:
             assert not schedule.processes[office].runs
             assert f"--after {height}'" in schedule.log(office)[-1]["why"]
@@ -194,7 +194,7 @@ def test_the_new_epoch_stands_in_the_file_its_fingerprint_and_a_recording():
         file = read_consortium(path)
         assert [one.begins_epoch for one in file.changes] == [True]
         assert (
-            unpack_event_keys(pack_event_keys(EventKeys(file.began, file.changes, None, None)), None).renewals
+            unpack_event_keys(pack_event_keys(EventKeys(file.initial_keys, file.changes, None, None)), None).renewals
             == file.changes
         )
         path.write_text(path.read_text().replace("    new-turns: yes\n", ""))

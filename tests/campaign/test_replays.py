@@ -15,4 +15,4 @@ def test_a_live_run_that_was_written_down_is_lived_again_effect_by_effect(index,
 
     assert len(lives) >= len(scenario.offices)
     assert [life.difference for life in lives] == [None] * len(lives)
-    assert all(life.effects for life in lives)
+    assert all(life.effect_count for life in lives)

@@ -10,6 +10,6 @@ def test_a_planted_mistake_is_shown_by_little_more_than_it_needs(mutant):
     row = shrunk(mutant)
 
     assert row.small is not None
-    assert row.small.is_whole
+    assert row.small.is_complete
     assert row.is_mended
-    assert row.small.after.total <= 2 * LEAST[mutant][0]
+    assert row.small.shrunk_size.total <= 2 * LEAST[mutant][0]

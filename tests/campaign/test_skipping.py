@@ -12,7 +12,7 @@ from ipchain.report.office_tables import build_series_table
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import parse
 from ipchain.scenario_driver.office_clock import ClockError
-from ipchain.simulation.quiet import QuietLedger
+from ipchain.simulation.quiet import QuietLedgerMonitor
 
 LATE_FILING = """
 ipchain: 1
@@ -58,7 +58,7 @@ def test_a_filing_after_three_quiet_days_has_its_date_and_the_run_says_what_it_s
 
 
 def test_clocks_that_miss_the_skips_are_found(monkeypatch):
-    errors, skip = [], QuietLedger.skip
+    errors, skip = [], QuietLedgerMonitor.skip
 
     def skip_unseen(ledger, now, until):
         skip(ledger, now, until)
@@ -66,7 +66,7 @@ def test_clocks_that_miss_the_skips_are_found(monkeypatch):
         for host in ledger._hosts.values():
             host.set_clock(now, errors)
 
-    monkeypatch.setattr(QuietLedger, "skip", skip_unseen)
+    monkeypatch.setattr(QuietLedgerMonitor, "skip", skip_unseen)
     result = played(LATE_FILING, skips=True)
     assert RunFacts(result).registers.extracts[0].filed_on < date(2026, 1, 4)
     assert true_dates(result) is Finding.DOES_NOT_HOLD

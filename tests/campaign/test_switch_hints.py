@@ -3,7 +3,7 @@
 import pytest
 from switches import judged
 
-from ipchain.workbench.hints import Hints
+from ipchain.workbench.hints import HintBuilder
 
 
 @pytest.mark.slow
@@ -16,6 +16,6 @@ def test_each_hint_is_the_answer_of_the_thrown_text(name):
 
 
 def test_a_hint_that_did_not_throw_its_switch_is_found(monkeypatch):
-    monkeypatch.setattr(Hints, "thrown", lambda *_: [])
+    monkeypatch.setattr(HintBuilder, "list_off_after_toggle", lambda *_: [])
 
     assert any(wrong for _, wrong in judged("asia-cut-off"))

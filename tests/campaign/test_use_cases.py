@@ -61,7 +61,7 @@ def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     reading = Run(result)
     assert judge(reading, failure_of(result))[1:] == ([], [])
     for reply in build_draft(RunFacts(result)).replies:
-        assert judge(reading, (reply.question, reply.answer)).false == judge(reading, reply.because).false == []
+        assert judge(reading, (reply.question, reply.answer)).false == judge(reading, reply.grounds).false == []
     assert cause.value == other.value
     assert own.kind == "metric" or (cause.finding == "same") == (own.value == other.value)
     assert ("◆" in row.answer) == (cause.finding == "decides")
@@ -139,7 +139,7 @@ def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise
     (lacks,) = (one for one in clauses_in(failure_of(result)) if one.key == "split-lacks-acts")
     lines = {one.step: one.became.en for one in answer_to(result).steps}
 
-    assert value(lacks.facts["acts"]) == {"first-sale"}
+    assert value(lacks.arguments["acts"]) == {"first-sale"}
     assert pattern("answer.line-judged-apart").search(lines["second-sale"])
     assert not pattern("answer.line-every-ledger").search(lines["second-sale"])
 
@@ -178,7 +178,7 @@ def test_a_planted_wrong_day_of_a_retroactive_end_is_found(monkeypatch):
 
     def wrong(facts, issue, right=queries._describe_retroactive_end):
         said = right(facts, issue)
-        return legal_clause(said.key, **{**said.facts, "day": format_date(facts.day)})
+        return legal_clause(said.key, **{**said.arguments, "day": format_date(facts.end_date)})
 
     monkeypatch.setattr(queries, "_describe_retroactive_end", wrong)
     assert any("asked-retroactive" in one for one in judged(result)[0])

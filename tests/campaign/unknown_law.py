@@ -29,13 +29,15 @@ def with_kenya(seed):
 def misses(seed, seen):
     result = played(with_kenya(seed))
     run = RunFacts(result)
-    yield from (repr(one) for _, one in run.judged if one.built_in and one.finding is Finding.DOES_NOT_HOLD)
+    yield from (
+        repr(one) for _, one in run.expectation_verdicts if one.built_in and one.finding is Finding.DOES_NOT_HOLD
+    )
     yield from falsehoods_in(result, seen)
     for step in run.steps.values():
         if getattr(step.act, "at_office", "") == "KE":
             seen["(steps at KE)"] += 1
-            if run.results[step.id].reason in BY_LAW and step.verb != "pay":
-                yield f"{step.id} is refused by a law that nobody knows: {run.results[step.id].reason}"
+            if run.step_results[step.id].reason in BY_LAW and step.verb != "pay":
+                yield f"{step.id} is refused by a law that nobody knows: {run.step_results[step.id].reason}"
 
 
 if __name__ == "__main__":

@@ -72,7 +72,7 @@ def answer_to(result, *changes):
 def failure_of(result):
     """The sentences that come before the question, with their keys and facts."""
     told = build_draft(RunFacts(result)).failure
-    return tuple(filter(None, (told.first, told.more))) if told else ()
+    return tuple(filter(None, (told.main_clause, told.extra_clause))) if told else ()
 
 
 def central_of(result):
@@ -93,7 +93,7 @@ def judged(result, answer=None):
     wrong = [one for pair in answers for one in falsehoods(*pair)]
     for question, reply in zip(list_questions(result.scenario), build_draft(facts).replies, strict=True):
         wrong += wrong_in(model, question, reply, seen)
-    if facts.split is None:
+    if facts.fork is None:
         wrong += contradicted(model, clauses_of(facts), seen)
     return wrong, sum(count for key, count in seen.items() if isinstance(key, str) and not key.startswith("("))
 
@@ -110,10 +110,10 @@ def judged_first(result):
         seen = Counter()
 
         def is_true(answer, question=question, reply=reply, seen=seen):
-            wrong = wrong_in(reading.model, question, replace(reply, answer=answer, because=()), seen)
+            wrong = wrong_in(reading.model, question, replace(reply, answer=answer, grounds=()), seen)
             return not wrong and not judge(reading, (reply.question, answer)).false
 
-        false += [reply.answer] * (not is_true(reply.answer)) + judge(reading, reply.because).false
+        false += [reply.answer] * (not is_true(reply.answer)) + judge(reading, reply.grounds).false
         if seen["judged", question.kind]:
             noticed |= {other: not holds(is_true, other) for other in changed(reading, reply.answer)}
         else:

@@ -43,8 +43,16 @@ from ipchain.consensus.catalogue import MODELS, core_factory
 from ipchain.consensus.core import CoreContext
 from ipchain.encoding import encode
 from ipchain.identity.roster import Roster
-from ipchain.node.wire.fields import FIELDS, Code, Fields, Flag, Many, Number, Octets
-from ipchain.node.wire.frame import HEADER_BYTES, LEAST_FRAME_BYTES, MAGIC, unpack
+from ipchain.node.wire.fields import (
+    FIELDS,
+    ArrayRange,
+    BooleanRange,
+    BytesRange,
+    IntegerRange,
+    OfficeCodeRange,
+    StructRange,
+)
+from ipchain.node.wire.frame import HEADER_BYTES, MAGIC, MIN_FRAME_BYTES, unpack
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import list_message_kinds
 from ipchain.node.wire.reasons import Reason, WireError
@@ -91,21 +99,21 @@ def too_slow(took_us):
 def drawn(allowed, dice):
     """A value this range admits, as nested lists; ends more often than chance would have it."""
     match allowed:
-        case Number(least, most):
+        case IntegerRange(least, most):
             return dice.choice((least, most, dice.randint(least, min(most, 200)), dice.randint(least, most)))
-        case Flag():
+        case BooleanRange():
             return dice.random() < 0.5
-        case Code():
+        case OfficeCodeRange():
             return dice.choice(OFFICES)
-        case Octets(least, most):
+        case BytesRange(least, most):
             return dice.randbytes(min(most, max(least, dice.randint(0, 90))))
-        case Many(Code(), _, _, True):
+        case ArrayRange(OfficeCodeRange(), _, _, True):
             return sorted(dice.sample(OFFICES, dice.randint(0, len(OFFICES))))
-        case Many(each, least, _):
+        case ArrayRange(each, least, _):
             return [drawn(each, dice) for _ in range(max(least, dice.randint(0, 3)))]
-        case Fields(kind, ranges):
+        case StructRange(kind, ranges):
             values = {name: drawn(inner, dice) for name, inner in ranges.items()}
-            if allowed.paired:
+            if allowed.has_paired_signatures:
                 values["signatures"] = [dice.randbytes(64) for _ in values["signers"]]
             return [kind.__struct_config__.tag, *values.values()]
 
@@ -318,7 +326,7 @@ def judged(target, topic, frame, now):
             raise Finding(f"decoded before it was looked at: {answer.reason}")
     elif isinstance(answer, Envelope):
         payload = frame[HEADER_BYTES:-64]
-        if len(frame) < LEAST_FRAME_BYTES or encode(answer.message) != payload:
+        if len(frame) < MIN_FRAME_BYTES or encode(answer.message) != payload:
             raise Finding("let through, but not canonical")
         if msgpack.unpackb(payload, strict_map_key=False) != plain(answer.message):
             raise Finding("let through, but another decoder reads something else")

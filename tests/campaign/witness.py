@@ -18,8 +18,11 @@ def main(names):
     for name in names or [name for name, _ in list_shipped_scenarios() if not name.startswith("comparisons/")]:
         facts = RunFacts(run(load(name, overrides=("witness={every: 50 ms}", "built_in=on")), keep_messages=False))
         (verdict,) = (one for one in facts.result.verdicts if one.id == "witness-agrees" and one.built_in)
-        register = build_draft(facts).register
-        has_failed = any(part.split or part.lost or part.taken_back for part in facts.parts.values() or (facts,))
+        register = build_draft(facts).register_state
+        has_failed = any(
+            part.fork or part.dropped_by_refounding or part.rolled_back_entries
+            for part in facts.ledgers.values() or (facts,)
+        )
         false_alarms += verdict.finding is Finding.DOES_NOT_HOLD and not has_failed
         print(f"{name:44} {register:8} {verdict.finding.value:14} {verdict.observed}", flush=True)
     print(f"{false_alarms} false alarms")

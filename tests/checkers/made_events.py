@@ -42,7 +42,7 @@ def licence(right="mark"):
 
 def signed(action: Action, signer="EM", number=1, reference="step") -> SignedTransaction:
     kind, payload = encode_action(action)
-    return sign(Transaction(signer, number, 739_000, reference, kind, payload), NOTARY.signer(signer))
+    return sign(Transaction(signer, number, 739_000, reference, kind, payload), NOTARY.create_signer(signer))
 
 
 def executed(

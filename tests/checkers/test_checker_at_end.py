@@ -26,7 +26,7 @@ def judged(records, check, *, up=OFFICES, why="completed"):
     checker = AtEndChecker(Expectation("end", "at_end", check, "must", "", "", "", 1), NAMES)
     ledgers = [(600 * SECOND, shown(office, 3, up=office in up)) for office in OFFICES]
     watch(checker, [*ledgers, *records, ended(600, why)])
-    return checker.verdict(600 * SECOND)
+    return checker.evaluate(600 * SECOND)
 
 
 ALL = [register(office, licensees=("daintree", "carpathia")) for office in OFFICES]

@@ -5,7 +5,7 @@ from made_events import OFFICES
 from test_checker_law import BROKEN, END, HOLDS, UNTESTED, expectation, judged
 from wording import wording
 
-from ipchain.checkers.expectations.law_expectations import ConfidentialChecker
+from ipchain.checkers.expectations.law_expectations import ConfidentialityChecker
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.trace import ContentsTried
 
@@ -15,7 +15,7 @@ def tried(office, came_of_it="not-named", act="licence"):
 
 
 def found(records, readers=("EM",), **more):
-    verdict = judged(ConfidentialChecker(expectation("confidential", ReadBy("licence", readers))), records, **more)
+    verdict = judged(ConfidentialityChecker(expectation("confidential", ReadBy("licence", readers))), records, **more)
     return verdict.finding, verdict.observed
 
 

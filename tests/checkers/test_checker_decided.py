@@ -35,7 +35,7 @@ def step_decided(at, outcome="final", reason="", name="out"):
 def verdict(*records, expectation=None, end=END, why="completed", open_for=0):
     checker = DecisionChecker(expectation or wanted(), open_for)
     watch(checker, [*records, ended(end // SECOND, why)])
-    return checker.verdict(end)
+    return checker.evaluate(end)
 
 
 @pytest.mark.parametrize("outcome", ["adopted", "rejected", "lapsed"])

@@ -9,7 +9,7 @@ import pytest
 from msgspec.structs import replace as changed
 from wording import wording
 
-from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots, count_result, find_certain_result
+from ipchain.checkers.governance.ballot_recount import BallotRecountGuarantee, count_result, find_certain_result
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
@@ -35,14 +35,14 @@ from ipchain.governance.motions import ReadmitOffice, SuspendOffice, Upgrade
 from ipchain.governance.tally import decide_outcome, find_certain_outcome
 from ipchain.governance.voting_record import cast
 from ipchain.names import MILLISECOND, SECOND
-from ipchain.office.state import State
+from ipchain.office.state import ReplicatedState
 from ipchain.rights.register import Registers
 from ipchain.scenario.loader import parse
 from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
 
 A, B, C, D = OFFICES = generate_office_codes(4)
-NAME = DecisionsFollowFromBallots.name
+NAME = BallotRecountGuarantee.name
 SETTINGS = {"raft": RaftSettings(), "pbft": PbftSettings()}
 
 STEPS = (
@@ -136,8 +136,10 @@ def test_without_motions_there_is_nothing_to_judge():
 
 def one_vote_less(monkeypatch):
     """The count is off by one."""
-    needed = Electorate.needed
-    monkeypatch.setattr(Electorate, "needed", lambda self, chamber, base: max(1, needed(self, chamber, base) - 1))
+    needed = Electorate.count_needed_votes
+    monkeypatch.setattr(
+        Electorate, "count_needed_votes", lambda self, chamber, base: max(1, needed(self, chamber, base) - 1)
+    )
 
 
 def second_ballots_count(monkeypatch):
@@ -172,14 +174,14 @@ def late_ballots_count(monkeypatch):
 
 def votes_never_end(monkeypatch):
     monkeypatch.setattr(council, "close_due", lambda record, _at: (record, ()))
-    monkeypatch.setattr(council, "close", lambda record, _name, _at: (record, council.Ruling()))
+    monkeypatch.setattr(council, "close", lambda record, _name, _at: (record, council.GovernanceRuling()))
 
 
 def decided_by_the_last_ballot_only(monkeypatch):
     from ipchain.governance import voting_record as record
 
     def patient(electorate, choices):
-        return find_certain_outcome(electorate, choices) if len(choices) == len(electorate.entitled) else None
+        return find_certain_outcome(electorate, choices) if len(choices) == len(electorate.eligible_voters) else None
 
     monkeypatch.setattr(record, "find_certain_outcome", patient)
 
@@ -229,11 +231,11 @@ def test_the_sentence_names_the_suspended_office_that_wrote(monkeypatch):
 
 @pytest.mark.parametrize(("verb", "is_flagged"), [("rotate-key", False), ("revoke-key", False), ("register", True)])
 def test_who_only_reads_may_hand_in_a_change_of_a_key_and_nothing_else(verb, is_flagged):
-    checker = DecisionsFollowFromBallots(Constitution(OFFICES[:3], observers=(D,)))
+    checker = BallotRecountGuarantee(Constitution(OFFICES[:3], observers=(D,)))
     entry = next(event for _, event in sound().trace if type(event) is EntryExecuted and event.outcome == "final")
     checker.observe(SECOND, changed(entry, signer=D, verb=verb))
 
-    assert (checker.tally.breach is not None) == is_flagged
+    assert (checker.tally.first_violation is not None) == is_flagged
 
 
 # ---- planted at one office ----------------------------------------------------------------------
@@ -245,14 +247,16 @@ class Late(Council):
     __slots__ = ()
 
     def end_block(self, height, at):
-        held = self._now
-        self._become(replace(held, adopted=()))
+        held = self._state
+        self._set_state(replace(held, pending_decisions=()))
         happened = super().end_block(height, at)
-        due = tuple(one for one in held.adopted if one.from_height == height)
-        self._become(replace(self._now, adopted=(*held.adopted, *self._now.adopted)))
+        due = tuple(one for one in held.pending_decisions if one.from_height == height)
+        self._set_state(
+            replace(self._state, pending_decisions=(*held.pending_decisions, *self._state.pending_decisions))
+        )
         for one in due:
-            standing, enacted = council._enact(self._now, one)
-            self._become(standing)
+            standing, enacted = council._enact(self._state, one)
+            self._set_state(standing)
             happened = (*happened, enacted)
         return happened
 
@@ -281,10 +285,10 @@ class Generous(Council):
 
     __slots__ = ()
 
-    def enter(self, height, index, at, entry, office, act):
+    def execute_entry(self, height, index, at, entry, office, act):
         if hasattr(act, "choice"):
             act = changed(act, choice="yes")
-        return super().enter(height, index, at, entry, office, act)
+        return super().execute_entry(height, index, at, entry, office, act)
 
 
 def test_a_ballot_that_one_office_reads_otherwise_is_caught(monkeypatch):
@@ -297,7 +301,7 @@ def test_a_ballot_that_one_office_reads_otherwise_is_caught(monkeypatch):
 
 
 def test_an_office_whose_registers_do_not_hear_of_a_suspension_is_caught(monkeypatch):
-    apply = State.apply
+    apply = ReplicatedState.apply
 
     def deaf(self, height, batch, decisions):
         made = apply(self, height, batch, decisions)
@@ -306,15 +310,15 @@ def test_an_office_whose_registers_do_not_hear_of_a_suspension_is_caught(monkeyp
         return made
 
     odd = []
-    init = State.__init__
+    init = ReplicatedState.__init__
 
     def opened(self, *how, **options):
         init(self, *how, **options)
         if len(odd) < 1:
             odd.append(self)
 
-    monkeypatch.setattr(State, "__init__", opened)
-    monkeypatch.setattr(State, "apply", deaf)
+    monkeypatch.setattr(ReplicatedState, "__init__", opened)
+    monkeypatch.setattr(ReplicatedState, "apply", deaf)
     monkeypatch.setattr("ipchain.simulation.world.SharedExecution", lambda: None)
     found = verdict_of(play())
 
@@ -326,7 +330,7 @@ def test_an_office_whose_registers_do_not_hear_of_a_suspension_is_caught(monkeyp
 
 
 def judged(records, played):
-    checker = DecisionsFollowFromBallots(played.scenario.governance.constitution)
+    checker = BallotRecountGuarantee(played.scenario.governance.constitution)
     for now, event in records:
         if type(event) in checker.watches:
             checker.observe(now, event)
@@ -349,7 +353,7 @@ def test_every_event_of_governance_that_is_missing_or_altered_at_any_office_is_c
         other = (*records[:place], (now, changed(event, height=event.height + 1)), *records[place + 1 :])
         named = (*records[:place], (now, changed(event, motion="other")), *records[place + 1 :])
         for odd in (missing, twice, other, named):
-            breach = judged(odd, played).breach
+            breach = judged(odd, played).first_violation
             assert breach is not None, event
             assert breach.offices == (event.office,), event
 
@@ -364,7 +368,7 @@ def test_a_ballot_shown_otherwise_than_it_was_signed_is_caught(field, value):
         for now, event in played.trace
     )
 
-    assert judged(records, played).breach is not None
+    assert judged(records, played).first_violation is not None
 
 
 def test_a_refused_ballot_that_counts_is_caught():
@@ -376,7 +380,7 @@ def test_a_refused_ballot_that_counts_is_caught():
         else (now, event)
         for now, event in played.trace
     )
-    breach = judged(records, played).breach
+    breach = judged(records, played).first_violation
 
     assert wording("observed.ballot.refused", reason="too-late") in breach.observed
 
@@ -385,12 +389,12 @@ def test_the_untouched_trace_is_judged_the_same_as_the_run():
     played = sound()
     tally = judged(played.trace, played)
 
-    assert tally.breach is None
-    assert tally.checks == verdict_of(played).checks
-    judged_again = DecisionsFollowFromBallots(played.scenario.governance.constitution)
+    assert tally.first_violation is None
+    assert tally.evaluation_count == verdict_of(played).checks
+    judged_again = BallotRecountGuarantee(played.scenario.governance.constitution)
     judged_again.close(1)
     judged_again.close(1)
-    assert judged_again.tally.checks == 0
+    assert judged_again.tally.evaluation_count == 0
 
 
 def test_blocks_that_nobody_showed_leave_it_untested():
@@ -398,8 +402,8 @@ def test_blocks_that_nobody_showed_leave_it_untested():
     records = [(now, event) for now, event in played.trace if getattr(event, "height", 3) != 3]
     tally = judged(records, played)
 
-    assert tally.checks == 0
-    assert "block 3" in tally.untested
+    assert tally.evaluation_count == 0
+    assert "block 3" in tally.untested_reason
 
 
 # ---- the second count ---------------------------------------------------------------------------
@@ -430,7 +434,7 @@ def test_both_counts_agree_on_every_set_of_ballots(model, of, veto):
             cast_by = {
                 office: choice
                 for office, choice in zip(FOUR, choices, strict=True)
-                if choice and office in electorate.entitled
+                if choice and office in electorate.eligible_voters
             }
             assert count_result(electorate, cast_by) == decide_outcome(electorate, cast_by)
             assert find_certain_result(electorate, cast_by) == (find_certain_outcome(electorate, cast_by) or "")
@@ -469,7 +473,7 @@ def namesakes(field=None, value=None):
         for checker in checkers:
             if type(event) in checker.watches:
                 checker.observe(now, shown)
-    return {one.id for one in checkers if one.verdict(world.scheduler.now).finding is Finding.DOES_NOT_HOLD}
+    return {one.id for one in checkers if one.evaluate(world.scheduler.now).finding is Finding.DOES_NOT_HOLD}
 
 
 def test_a_motion_may_be_called_like_a_right():

@@ -4,7 +4,7 @@ import pytest
 from made_events import AURORA, executed, filing, tally_of
 from msgspec.structs import replace
 
-from ipchain.checkers.ledger.ended_keys import KeysEndInTime
+from ipchain.checkers.ledger.ended_keys import KeyValidityGuarantee
 from ipchain.encoding import encode
 from ipchain.identity.key_changes import KeyRevocation, KeyRotation, encode_key_act
 from ipchain.ledger.key_registry import KEY_REPLACED, KEY_REVOKED
@@ -32,12 +32,12 @@ def change(act, height=2, outcome="final", office="AU"):
 
 @pytest.mark.parametrize("act", [REPLACED, REVOKED])
 def test_the_block_of_the_change_is_the_last_of_the_old_key(act):
-    at_the_boundary = tally_of(KeysEndInTime(), change(act), entered(height=2))
-    one_later = tally_of(KeysEndInTime(), change(act), entered(height=3))
+    at_the_boundary = tally_of(KeyValidityGuarantee(), change(act), entered(height=2))
+    one_later = tally_of(KeyValidityGuarantee(), change(act), entered(height=3))
 
-    assert at_the_boundary.breach is None
-    assert one_later.breach.observed.key == "keys.took-effect"
-    assert one_later.breach.offices == ("AU",)
+    assert at_the_boundary.first_violation is None
+    assert one_later.first_violation.observed.key == "keys.took-effect"
+    assert one_later.first_violation.offices == ("AU",)
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ def test_the_block_of_the_change_is_the_last_of_the_old_key(act):
     ids=["too early", "unknown", "replaced twice", "after a revocation"],
 )
 def test_an_entry_under_any_other_key_that_takes_effect_is_flagged(events):
-    assert tally_of(KeysEndInTime(), *events).breach.observed.key == "keys.took-effect"
+    assert tally_of(KeyValidityGuarantee(), *events).first_violation.observed.key == "keys.took-effect"
 
 
 @pytest.mark.parametrize(
@@ -71,18 +71,20 @@ def test_an_entry_under_any_other_key_that_takes_effect_is_flagged(events):
     ],
 )  # fmt: skip
 def test_what_the_ledger_allows_is_not_flagged(events):
-    assert tally_of(KeysEndInTime(), *events).breach is None
+    assert tally_of(KeyValidityGuarantee(), *events).first_violation is None
 
 
 def test_an_entry_that_is_turned_away_although_its_key_counts_is_flagged():
     wrongly = entered(NEW, 3, outcome="refused", reason=KEY_REPLACED)
-    assert tally_of(KeysEndInTime(), change(REPLACED), wrongly).breach.observed.key == "keys.turned-away"
+    assert (
+        tally_of(KeyValidityGuarantee(), change(REPLACED), wrongly).first_violation.observed.key == "keys.turned-away"
+    )
 
 
 def test_entries_of_offices_whose_keys_stay_test_nothing():
-    tally = tally_of(KeysEndInTime(), change(REPLACED), entered(signer="RU", height=3))
-    assert tally.checks == 0
-    assert tally.untested.key == "keys.none-ended"
+    tally = tally_of(KeyValidityGuarantee(), change(REPLACED), entered(signer="RU", height=3))
+    assert tally.evaluation_count == 0
+    assert tally.untested_reason.key == "keys.none-ended"
 
 
 def turned(old, new="", height=4, office="AU", role="consensus"):
@@ -105,7 +107,7 @@ def counted(key, height, office="AU"):
     ids=["after its end", "too early", "revoked", "revoked and replaced", "never in force"],
 )
 def test_a_vote_that_counts_under_any_other_key_than_that_of_its_block_is_flagged(events):
-    breach = tally_of(KeysEndInTime(), *events).breach
+    breach = tally_of(KeyValidityGuarantee(), *events).first_violation
     assert (breach.observed.key, breach.offices) == ("keys.vote-counted", ("AU",))
 
 
@@ -120,4 +122,4 @@ def test_a_vote_that_counts_under_any_other_key_than_that_of_its_block_is_flagge
     ids=["its last block", "the old one revoked too", "another office's copy", "another key"],
 )
 def test_a_vote_under_the_key_of_its_block_is_not_flagged(events):
-    assert tally_of(KeysEndInTime(), *events).breach is None
+    assert tally_of(KeyValidityGuarantee(), *events).first_violation is None

@@ -15,7 +15,7 @@ def judged(records, what, *, entry="", offices=OFFICES, end=600, why="completed"
     check = Eventually(what, offices, entry)
     checker = EventuallyChecker(Expectation("it", "eventually", check, "must", "", "", "", 1, **when))
     watch(checker, [*records, ended(end, why)])
-    return checker.verdict(end * SECOND)
+    return checker.evaluate(end * SECOND)
 
 
 def blocks(*placed):
@@ -171,7 +171,7 @@ class TestItMustLast:
 
     def test_blocks_that_a_restart_loses_count_from_when_they_are_back(self):
         assert (self.same_ledger(*self.LOST).finding, self.same_ledger(*self.LOST).offices) == (BROKEN, ("AU",))
-        assert self.same_ledger(*self.LOST, *blocks((220, "AU", 2))).observed.facts["took"] == 20 * SECOND
+        assert self.same_ledger(*self.LOST, *blocks((220, "AU", 2))).observed.arguments["took"] == 20 * SECOND
         assert self.same_ledger(*self.LOST, *blocks((240, "AU", 2))).finding is BROKEN
 
     def test_an_office_that_stops_following_is_flagged(self):
@@ -198,6 +198,6 @@ def test_checks_that_share_a_run_see_only_the_forks_among_their_own_offices():
         )
         for at in (("AU", "EM"), ("EM", "RU"))
     )
-    assert both.verdict(0).finding is UNTESTED
+    assert both.evaluate(0).finding is UNTESTED
     folds.show([(SECOND, block("AU", 1, name="other")), *FIRST[1:], ended(600)])
-    assert [one.verdict(600 * SECOND).finding for one in (both, others)] == [BROKEN, HOLDS]
+    assert [one.evaluate(600 * SECOND).finding for one in (both, others)] == [BROKEN, HOLDS]

@@ -2,7 +2,7 @@ from made_events import block, ended, fault, step, watch
 from wording import wording
 
 from ipchain.checkers.guarantees import GuaranteeChecker
-from ipchain.checkers.ledger.ledgers import SameLedger
+from ipchain.checkers.ledger.ledgers import AgreementGuarantee
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Always, Expectation
@@ -17,9 +17,9 @@ def written(kind="always", **when):
 
 
 def verdict(records, expectation=None, why="completed"):
-    checker = GuaranteeChecker(SameLedger(), expectation)
+    checker = GuaranteeChecker(AgreementGuarantee(), expectation)
     watch(checker, [*records, ended(600, why)])
-    return checker.verdict(END)
+    return checker.evaluate(END)
 
 
 def forked(at):
@@ -63,9 +63,9 @@ def test_a_run_that_was_cut_short_tests_nothing_but_shows_a_break():
 
 
 def test_a_trace_without_its_end_tests_nothing():
-    checker = GuaranteeChecker(SameLedger())
+    checker = GuaranteeChecker(AgreementGuarantee())
     watch(checker, HELD)
-    assert checker.verdict(END).finding is Finding.NOT_TESTED
+    assert checker.evaluate(END).finding is Finding.NOT_TESTED
 
 
 def test_during_a_fault_only_breaks_inside_it_count():
@@ -99,6 +99,6 @@ def test_a_fault_that_never_came_is_named():
 
 
 def test_asking_twice_gives_the_same_verdict():
-    checker = GuaranteeChecker(SameLedger())
+    checker = GuaranteeChecker(AgreementGuarantee())
     watch(checker, [*forked(5), ended(600)])
-    assert checker.verdict(END) == checker.verdict(END)
+    assert checker.evaluate(END) == checker.evaluate(END)

@@ -4,7 +4,7 @@ import pytest
 from made_events import tally_of
 
 from ipchain.checkers.consensus.hotstuff_rules import HotStuffRules
-from ipchain.checkers.consensus.voters import Voters
+from ipchain.checkers.consensus.voters import VoterHistory
 from ipchain.trace import DecisionEnacted, NodeProposed, QuorumReached, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")
@@ -13,7 +13,7 @@ FIVE = (*FOUR, "QX")
 
 def seats():
     """The four are members at first; the fifth one may be admitted, and sits from the next block on."""
-    return Voters(FOUR, lambda height: height + 1, dict.fromkeys(FIVE, 1))
+    return VoterHistory(FOUR, lambda height: height + 1, dict.fromkeys(FIVE, 1))
 
 
 class History:
@@ -45,7 +45,7 @@ class History:
         return self
 
     def breach(self, chain=3):
-        return tally_of(HotStuffRules(chain, seats()), *self.events).breach
+        return tally_of(HotStuffRules(chain, seats()), *self.events).first_violation
 
 
 def chain(*nodes):
@@ -66,12 +66,12 @@ def test_a_chain_without_faults_holds_and_is_counted():
     history = chain("a", "b", "c").final("a")
 
     tally = tally_of(HotStuffRules(3, seats()), *history.events)
-    assert tally.breach is None
-    assert tally.checks == 3 + 9 + 1
+    assert tally.first_violation is None
+    assert tally.evaluation_count == 3 + 9 + 1
 
 
 def test_no_proposal_is_no_test():
-    assert tally_of(HotStuffRules(3, seats())).checks == 0
+    assert tally_of(HotStuffRules(3, seats())).evaluation_count == 0
 
 
 # ---- votes: H-I1, H-I3, H-I4, H-I8 ---------------------------------------------------------------

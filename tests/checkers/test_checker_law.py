@@ -6,7 +6,7 @@ import pytest
 from made_events import OFFICES, ended, shown, step, watch
 from wording import wording
 
-from ipchain.checkers.expectations.law_expectations import DealChecker, LegalEffectChecker, SettlesChecker
+from ipchain.checkers.expectations.law_expectations import DealChecker, LegalEffectChecker, StatusSettlementChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Expectation
@@ -49,7 +49,7 @@ def ledgers(up=OFFICES):
 
 def judged(checker, records, *, up=OFFICES, why="completed"):
     watch(checker, [*ledgers(up), *records, ended(600, why)])
-    return checker.verdict(END)
+    return checker.evaluate(END)
 
 
 def of_effect(records, *, up=OFFICES, why="completed", **check):
@@ -67,8 +67,8 @@ class TestLegalEffect:
             THREE, has=("EM",), has_not=("RU",), unknown=("AU",), coverage=Fraction(1, 3), gap_days=(("EM", 28),)
         )
         assert (found.finding, found.checks) == (HOLDS, 3)
-        assert (found.observed.key, found.observed.facts["of"]) == ("observed:legal_effect", 3)
-        assert [(part.key, part.facts) for part in found.observed.facts["what"]] == [
+        assert (found.observed.key, found.observed.arguments["of"]) == ("observed:legal_effect", 3)
+        assert [(part.key, part.arguments) for part in found.observed.arguments["what"]] == [
             ("legal_effect.has", {"offices": ("EM",)}),
             ("legal_effect.has-not", {"offices": ("RU",)}),
             ("legal_effect.unknown", {"offices": ("AU",)}),
@@ -153,7 +153,7 @@ class TestDeal:
 
 
 def of_status(records, *, up=OFFICES, why="completed", **check):
-    return judged(SettlesChecker(expectation("settles", Settles("mark", **check))), records, up=up, why=why)
+    return judged(StatusSettlementChecker(expectation("settles", Settles("mark", **check))), records, up=up, why=why)
 
 
 class TestSettles:

@@ -29,7 +29,7 @@ class Fixed:
     def observe(self, now, event):
         self.seen.append((now, event.waiting))
 
-    def figure(self, stat, windows, *, end, verb=None, office=None, whole=False):
+    def compute_statistic(self, stat, windows, *, end, verb=None, office=None, whole=False):
         self.asked.append((stat, tuple(windows), verb, office, whole))
         values = [value for now, value in self.seen if any(first <= now < last for first, last in windows)]
         return (Fraction(sum(values)), len(values)) if values else (None, 0)
@@ -43,7 +43,7 @@ def judged(records, limit, *, why="completed", end=600, gauge=None, **when):
     expectation = Expectation("fast", "limit", limit, "must", "", "", "", 1, **when)
     checker = LimitChecker(expectation, gauge or Fixed())
     watch(checker, [*records, ended(end, why)])
-    return checker.verdict(end * SECOND)
+    return checker.evaluate(end * SECOND)
 
 
 def below(high, **fields):
@@ -71,7 +71,7 @@ def test_a_run_cut_short_is_no_test():
 
 def test_a_figure_refused_for_too_few_samples_says_so():
     class TooFew(Fixed):
-        def figure(self, *_args, **_kwargs):
+        def compute_statistic(self, *_args, **_kwargs):
             return None, 12
 
     found = judged([], Limit("time_to_final", "p99", high=Fraction(1)), gauge=TooFew())

@@ -5,7 +5,7 @@ from made_events import AURORA, asked, block, executed, fault, filing, started, 
 from msgspec import structs
 from wording import pattern, wording
 
-from ipchain.checkers.ledger.liveness import RegistersAgreeAfterFaults
+from ipchain.checkers.ledger.liveness import LivenessGuarantee
 from ipchain.names import SECOND
 from ipchain.trace import OfficeHalted, OfficeStopped
 
@@ -13,7 +13,7 @@ OFFICES = ("AU", "EM", "RU")
 
 
 def judged(*records, end=600, bound=60, entry_s=0):
-    checker = RegistersAgreeAfterFaults(bound * SECOND, Fraction(entry_s * SECOND))
+    checker = LivenessGuarantee(bound * SECOND, Fraction(entry_s * SECOND))
     first = [(0, started(office)) for office in OFFICES]
     first += [(SECOND, block(office, 1)) for office in OFFICES]
     watch(checker, [*first, *((at * SECOND if at < 10_000 else at, event) for at, event in records)])
@@ -32,65 +32,65 @@ def cut(last=200):
 
 def test_an_office_that_catches_up_in_time_holds():
     tally = judged(*cut(), (259, block("AU", 2)))
-    assert tally.breach is None
-    assert tally.checks == 3
+    assert tally.first_violation is None
+    assert tally.evaluation_count == 3
 
 
 def test_the_bound_itself_is_in_time_and_a_second_later_is_not():
-    assert judged(*cut(), (260, block("AU", 2))).breach is None
+    assert judged(*cut(), (260, block("AU", 2))).first_violation is None
     late = judged(*cut(), (261, block("AU", 2)))
-    assert late.breach.at == 260 * SECOND
-    assert late.breach.offices == ("AU",)
+    assert late.first_violation.at == 260 * SECOND
+    assert late.first_violation.offices == ("AU",)
 
 
 def test_blocks_made_final_after_the_fault_are_not_asked_for():
-    assert judged(*cut(), (230, block("AU", 2)), (258, block("EM", 3))).breach is None
+    assert judged(*cut(), (230, block("AU", 2)), (258, block("EM", 3))).first_violation is None
 
 
 def test_only_the_last_fault_counts():
     first = [(at // SECOND, event) for at, event in fault("early", 10, 20)]
-    assert judged(*first, *cut(), (230, block("AU", 2))).breach is None
+    assert judged(*first, *cut(), (230, block("AU", 2))).first_violation is None
 
 
 def test_a_run_that_ends_within_the_bound_is_no_test():
     tally = judged(*cut(), end=259)
-    assert tally.breach is None
-    assert tally.checks == 0
-    assert "less than 1 min" in tally.untested
+    assert tally.first_violation is None
+    assert tally.evaluation_count == 0
+    assert "less than 1 min" in tally.untested_reason
 
 
 def test_a_fault_that_never_ends_is_no_test():
     tally = judged(*cut(last=None))
-    assert tally.checks == 0
-    assert "cut was still in force" in tally.untested
+    assert tally.evaluation_count == 0
+    assert "cut was still in force" in tally.untested_reason
 
 
 def test_a_stopped_office_need_not_catch_up_and_a_halted_one_should_have():
-    assert judged(*cut(), (210, OfficeStopped("AU", 0))).breach is None
+    assert judged(*cut(), (210, OfficeStopped("AU", 0))).first_violation is None
     halted = judged(*cut(), (210, OfficeHalted("AU", "fork")), (230, block("AU", 2)))
-    assert "halted itself" in halted.breach.observed
+    assert "halted itself" in halted.first_violation.observed
 
 
 def test_a_request_due_before_the_fault_ended_must_be_decided():
     request = (120, asked("step", "AU", due=120 * SECOND))
     answered = executed(filing(), AURORA, office="AU", signer="AU", height=3)
-    assert judged(*cut(), (230, block("AU", 2)), request, (240, answered)).breach is None
+    assert judged(*cut(), (230, block("AU", 2)), request, (240, answered)).first_violation is None
     open_still = judged(*cut(), (230, block("AU", 2)), request)
-    assert open_still.breach.offices == ("AU",)
+    assert open_still.first_violation.offices == ("AU",)
     elsewhere = executed(filing(), AURORA, office="EM", signer="AU", height=3)
-    assert judged(*cut(), (230, block("AU", 2)), request, (240, elsewhere)).breach is not None
+    assert judged(*cut(), (230, block("AU", 2)), request, (240, elsewhere)).first_violation is not None
 
 
 def test_an_entry_that_came_back_from_the_disk_is_decided():
     request = (120, asked("step", "AU", due=120 * SECOND))
     elsewhere = executed(filing(), AURORA, office="EM", signer="AU", height=2)
-    assert judged(*cut(), request, (150, elsewhere), (230, started("AU", 2, again=True))).breach is None
+    assert judged(*cut(), request, (150, elsewhere), (230, started("AU", 2, again=True))).first_violation is None
 
 
 @pytest.mark.parametrize("verb", ["certify", "verify", "query"])
 def test_what_enters_nothing_is_not_waited_for(verb):
     request = (120, asked("look", "AU", due=120 * SECOND, verb=verb))
-    assert judged(*cut(), (230, block("AU", 2)), request).breach is None
+    assert judged(*cut(), (230, block("AU", 2)), request).first_violation is None
 
 
 def test_work_goes_on_after_the_last_fault():
@@ -98,45 +98,45 @@ def test_work_goes_on_after_the_last_fault():
     request = (301, asked("later", "AU", due=301 * SECOND))
     answered = executed(filing(), AURORA, office="AU", signer="AU", height=3, reference="later")
     stalled = judged(*cut(), (230, block("AU", 2)), request)
-    assert stalled.breach.offices == ("AU",)
-    assert stalled.breach.at == 361 * SECOND
-    assert judged(*cut(), (230, block("AU", 2)), request, (361, answered)).breach is None
-    assert judged(*cut(), (230, block("AU", 2)), request, (362, answered)).breach is not None
+    assert stalled.first_violation.offices == ("AU",)
+    assert stalled.first_violation.at == 361 * SECOND
+    assert judged(*cut(), (230, block("AU", 2)), request, (361, answered)).first_violation is None
+    assert judged(*cut(), (230, block("AU", 2)), request, (362, answered)).first_violation is not None
 
 
 def test_a_request_of_the_last_minute_is_not_waited_for():
     request = (541, asked("last", "AU", due=541 * SECOND))
-    assert judged(*cut(), (230, block("AU", 2)), request).breach is None
+    assert judged(*cut(), (230, block("AU", 2)), request).first_violation is None
 
 
 def test_without_faults_the_last_minute_counts():
-    assert judged((500, block("EM", 2)), (599, block("RU", 2)), (600, block("AU", 2))).breach is None
+    assert judged((500, block("EM", 2)), (599, block("RU", 2)), (600, block("AU", 2))).first_violation is None
     behind = judged((500, block("EM", 2)), (599, block("RU", 2)))
-    assert behind.breach.offices == ("AU",)
-    assert judged((541, block("EM", 2))).breach is None
+    assert behind.first_violation.offices == ("AU",)
+    assert judged((541, block("EM", 2))).first_violation is None
 
 
 def test_a_run_shorter_than_the_bound_is_no_test():
-    assert judged(end=59).checks == 0
+    assert judged(end=59).evaluation_count == 0
 
 
 def test_a_run_in_which_nothing_happened_is_no_test():
-    checker = RegistersAgreeAfterFaults()
+    checker = LivenessGuarantee()
     checker.close(600 * SECOND)
-    assert checker.tally.checks == 0
-    assert wording("observed.agree.nothing-asked") == checker.tally.untested
+    assert checker.tally.evaluation_count == 0
+    assert wording("observed.agree.nothing-asked") == checker.tally.untested_reason
 
 
 def test_a_run_without_a_fault_speaks_of_none():
-    assert judged().held == wording("observed.agree.without-fault", bound="1 min", checks="3 checks")
-    assert judged(*cut(), (259, block("AU", 2))).held == wording(
+    assert judged().success_description == wording("observed.agree.without-fault", bound="1 min", checks="3 checks")
+    assert judged(*cut(), (259, block("AU", 2))).success_description == wording(
         "observed.agree.held", bound="1 min", checks="3 checks"
     )
 
 
 def test_who_writes_it_down_may_ask_for_more_speed():
-    assert judged(*cut(), (205, block("AU", 2)), bound=5).breach is None
-    assert "5 s after" in judged(*cut(), (206, block("AU", 2)), bound=5).breach.observed
+    assert judged(*cut(), (205, block("AU", 2)), bound=5).first_violation is None
+    assert "5 s after" in judged(*cut(), (206, block("AU", 2)), bound=5).first_violation.observed
 
 
 # ---- small blocks --------------------------------------------------------------------------------
@@ -152,19 +152,19 @@ def queue(decided, *, end=600):
 
 def test_a_queue_gets_the_time_that_blocks_need_for_it():
     """The last one is decided 58 s after the fault; one that has 29 others before it gets 118 s."""
-    assert queue(30).breach is None
-    assert queue(30).checks == 33
+    assert queue(30).first_violation is None
+    assert queue(30).evaluation_count == 33
 
 
 def test_a_queue_that_stands_still_is_seen_with_small_blocks_too():
-    stalled = queue(0).breach
+    stalled = queue(0).first_violation
     assert stalled.at == 260 * SECOND
     assert "has not decided r0" in stalled.observed
     assert pattern(
         "observed.agree.undecided", bound="1 min 18 s", since="3 min 20 s", office="AU", request="r10"
-    ).fullmatch(queue(10).breach.observed)
+    ).fullmatch(queue(10).first_violation.observed)
 
 
 def test_a_request_whose_time_is_not_over_is_not_judged():
     """At 270 s only the first six had their 60 s and 2 s for each before them."""
-    assert queue(0, end=270).checks == 9
+    assert queue(0, end=270).evaluation_count == 9

@@ -13,7 +13,7 @@ def judged(records, outcome="final", because="", *, end=600, why="completed", **
     expectation = Expectation("sale", "outcome", Outcome("sale", outcome, because), "must", "", "", "", 1, **when)
     checker = OutcomeChecker(expectation)
     watch(checker, [*records, ended(end, why)])
-    return checker.verdict(end * SECOND)
+    return checker.evaluate(end * SECOND)
 
 
 def test_a_step_that_ends_as_asked_and_in_time_holds():

@@ -4,14 +4,14 @@ import pytest
 from made_events import block, tally_of
 
 from ipchain.checkers.consensus.pbft_rules import PbftRules
-from ipchain.checkers.consensus.voters import Voters
+from ipchain.checkers.consensus.voters import VoterHistory
 from ipchain.trace import CheckpointStable, DecisionEnacted, OfficeStarted, QuorumReached, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")
 
 
 def checker(next_epoch=None):
-    return PbftRules(4, Voters(FOUR, next_epoch, {"US": 1}))
+    return PbftRules(4, VoterHistory(FOUR, next_epoch, {"US": 1}))
 
 
 def prepares(*offices, view=0, sequence=1, choice="a"):
@@ -83,14 +83,14 @@ NEAR_MISSES = {
 def test_a_history_that_breaks_a_predicate_is_flagged_at_its_last_event(what):
     history = BREAKS[what]
     tally = tally_of(checker(), *history)
-    assert tally.breach.at == len(history)
-    assert tally_of(checker(), *history[:-1]).breach is None
+    assert tally.first_violation.at == len(history)
+    assert tally_of(checker(), *history[:-1]).first_violation is None
 
 
 @pytest.mark.parametrize("what", NEAR_MISSES)
 def test_the_nearest_history_that_breaks_nothing_is_left_alone(what):
     tally = tally_of(checker(), *NEAR_MISSES[what])
-    assert tally.breach is None
+    assert tally.first_violation is None
 
 
 def test_a_quorum_is_one_of_those_who_sit_at_that_height():
@@ -102,14 +102,14 @@ def test_a_quorum_is_one_of_those_who_sit_at_that_height():
         *prepares("AU", "CN", "EM", sequence=8),
         *commits("AU", sequence=8),
     ]
-    assert tally_of(checker(lambda _height: 9), *early).breach is None
+    assert tally_of(checker(lambda _height: 9), *early).first_violation is None
     late = [
         admitted,
         OfficeStarted("AU", 8, "h", True),
         *prepares("AU", "CN", "EM", sequence=9),
         *commits("AU", sequence=9),
     ]
-    assert tally_of(checker(lambda _height: 9), *late).breach is not None
+    assert tally_of(checker(lambda _height: 9), *late).first_violation is not None
 
 
 def test_an_empty_block_that_changes_a_state_is_flagged_unless_the_offices_decided_something():
@@ -117,6 +117,6 @@ def test_an_empty_block_that_changes_a_state_is_flagged_unless_the_offices_decid
     first, second, third = (block("AU", height, root=root) for height, root in ((1, "r"), (2, "s"), (3, "s")))
     enacted = DecisionEnacted("AU", 3, "m", "suspend-office", "CN")
     for history in ((first, second), (first, second, third)):
-        assert tally_of(checker(), *history).breach.at == 2
-    assert tally_of(checker(), first, second, enacted, third).breach is None
-    assert tally_of(checker(), first, block("AU", 2, root="s", entries=("e",))).breach is None
+        assert tally_of(checker(), *history).first_violation.at == 2
+    assert tally_of(checker(), first, second, enacted, third).first_violation is None
+    assert tally_of(checker(), first, block("AU", 2, root="s", entries=("e",))).first_violation is None

@@ -42,7 +42,7 @@ def enacted(motion, obstacle="", at=100):
 def judged(read, check, records=(), why="completed"):
     checker = PowerChecker(Expectation("who", "power", check, "must", "", "", "", 1), read)
     watch(checker, [*records, ended(600, why)])
-    return checker.verdict(600 * SECOND)
+    return checker.evaluate(600 * SECOND)
 
 
 @pytest.mark.parametrize(
@@ -79,9 +79,9 @@ def test_every_rule_must_be_so_and_the_one_that_is_not_is_named():
     read = scenario("{quota: 2/3, decisions: {change-rules: {veto: [QX]}}}")
     found = judged(read, Power(veto_players=()))
     assert (found.finding, found.checks) == (BROKEN, 2)
-    first = found.observed.facts["facts"][0]
-    assert (first.key, first.facts["kinds"]) == ("power.for", ("change-rules",))
-    assert pattern("observed.power.facts", who="QX", block=1).fullmatch(first.facts["facts"])
+    first = found.observed.arguments["facts"][0]
+    assert (first.key, first.arguments["kinds"]) == ("power.for", ("change-rules",))
+    assert pattern("observed.power.facts", who="QX", block=1).fullmatch(first.arguments["facts"])
     assert judged(read, Power(veto_players=(), decision="suspend-office")).finding is HOLDS
     assert judged(read, Power(veto_players=("QX",), decision="change-rules")).finding is HOLDS
 
@@ -130,6 +130,6 @@ def test_a_game_too_large_to_count_is_not_tested_instead_of_guessed(monkeypatch)
     def endless(*_):
         raise GameTooLarge(128, 20, 3_000_000, 2_000_000)
 
-    monkeypatch.setattr(power, "compute_power_facts", endless)
+    monkeypatch.setattr(power, "summarise_voting_power", endless)
     found = judged(scenario(EQUAL), Power(veto_players=()))
     assert (found.finding, found.checks) == (UNTESTED, 0)

@@ -17,7 +17,7 @@ def final(height, term, *members):
 
 
 def breach(*events):
-    return tally_of(RaftRules(FOUR), *events).breach
+    return tally_of(RaftRules(FOUR), *events).first_violation
 
 
 def test_a_leader_needs_the_votes_of_more_than_half():

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 from made_events import block, watch
 
-from ipchain.checkers.consensus.accusations import HonestProofsHold
-from ipchain.checkers.consensus.hotstuff_rules import HotStuffOrder
-from ipchain.checkers.consensus.steady_leader import CALM_AFTER_TIMEOUTS, SteadyLeader
+from ipchain.checkers.consensus.accusations import HonestProofsGuarantee
+from ipchain.checkers.consensus.hotstuff_rules import HotStuffVoteOrderRules
+from ipchain.checkers.consensus.steady_leader import CALM_AFTER_TIMEOUTS, SteadyLeaderGuarantee
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
 from ipchain.experiment.generated_scenarios import build_uniform_network, generate_scenario
@@ -38,11 +38,11 @@ GIVES_UP = {
 def breaks(model, *records, **changes):
     crash = Fault("crash", "crash", Crash(("QN",)), 0, None, 1, "", 0)
     settings = replace(MODELS[model].settings(), **changes)
-    checker = SteadyLeader(
+    checker = SteadyLeaderGuarantee(
         generate_scenario(settings, OFFICES, build_uniform_network(1), seed=1, duration_us=1, faults=(crash,))
     )
     watch(checker, records)
-    return checker.tally.breach is not None
+    return checker.tally.first_violation is not None
 
 
 @pytest.mark.parametrize("model", GIVES_UP)
@@ -76,10 +76,10 @@ def test_a_primary_that_has_added_a_block_may_hand_over():
 
 @pytest.mark.parametrize(("view", "is_wrong"), [(2, False), (3, True), (EPOCH_STRIDE + 2, False)])
 def test_liars_alone_take_no_honest_office_into_a_later_view_of_hotstuff(view, is_wrong):
-    checker = HotStuffOrder(frozenset({"QP"}), tolerated=True)
+    checker = HotStuffVoteOrderRules(frozenset({"QP"}), tolerated=True)
     votes = (("QM", 1), ("QP", view - 1), ("QN", view))
     watch(checker, [(0, VoteCast(office, "vote", round_, 0, "node")) for office, round_ in votes])
-    assert (checker.tally.breach is not None) == is_wrong
+    assert (checker.tally.first_violation is not None) == is_wrong
 
 
 @pytest.mark.parametrize(
@@ -87,9 +87,9 @@ def test_liars_alone_take_no_honest_office_into_a_later_view_of_hotstuff(view, i
     [("QN", "bad-certificate", True), ("QP", "bad-certificate", False), ("QN", "view-ahead", False)],
 )
 def test_only_a_liars_proof_may_be_refused(sender, reason, is_wrong):
-    checker = HonestProofsHold(frozenset({"QP"}))
+    checker = HonestProofsGuarantee(frozenset({"QP"}))
     watch(checker, [(0, Rejected("QM", sender, "ViewChange", reason))])
-    assert (checker.tally.breach is not None) == is_wrong
+    assert (checker.tally.first_violation is not None) == is_wrong
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ def test_only_a_liars_proof_may_be_refused(sender, reason, is_wrong):
     ],
 )
 def test_an_honest_office_may_pass_on_the_second_proposal_of_a_liar(accused, reasons, is_wrong):
-    checker = HonestProofsHold(frozenset({"QP"}))
+    checker = HonestProofsGuarantee(frozenset({"QP"}))
     refusals = [(0, Rejected("QM", "QN", "Proposal", reason)) for reason in reasons]
     watch(checker, [(0, Contradicted("QM", accused, "vote", 3, 0, "aa", "bb")), *refusals])
-    assert (checker.tally.breach is not None) == is_wrong
+    assert (checker.tally.first_violation is not None) == is_wrong

@@ -4,7 +4,7 @@ import pytest
 from made_events import tally_of
 
 from ipchain.checkers.consensus.tendermint_rules import TendermintRules
-from ipchain.checkers.consensus.voters import Voters
+from ipchain.checkers.consensus.voters import VoterHistory
 from ipchain.trace import DecisionEnacted, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")
@@ -16,7 +16,7 @@ def votes(phase, round_, choice, *offices, height=1):
 
 def judged(*histories, seats=None):
     events = [event for history in histories for event in history]
-    return tally_of(TendermintRules(seats or Voters(FOUR)), *events)
+    return tally_of(TendermintRules(seats or VoterHistory(FOUR)), *events)
 
 
 PROPOSED = votes("proposal", 0, "v", "AU")
@@ -56,27 +56,29 @@ CASES = {
 def test_a_vote_without_what_it_rests_on_is_seen_and_its_neighbour_passes(rule):
     before, near_miss, broken = CASES[rule]
 
-    assert judged(before, near_miss).breach is None
-    assert judged(before, broken).breach.evidence[-1][1] == broken[-1]
+    assert judged(before, near_miss).first_violation is None
+    assert judged(before, broken).first_violation.evidence[-1][1] == broken[-1]
 
 
 def test_the_next_height_begins_without_locks():
     assert (
-        judged(LOCKED, votes("proposal", 0, "w", "CN", height=2), votes("prevote", 0, "w", "AU", height=2)).breach
+        judged(
+            LOCKED, votes("proposal", 0, "w", "CN", height=2), votes("prevote", 0, "w", "AU", height=2)
+        ).first_violation
         is None
     )
 
 
 def test_what_counts_is_the_power_of_those_who_sit():
-    weighty = Voters(FOUR, None, {"AU": 4})
+    weighty = VoterHistory(FOUR, None, {"AU": 4})
     two = [*PROPOSED, *votes("prevote", 0, "v", "AU", "CN")]
-    assert judged(two, votes("precommit", 0, "v", "AU"), seats=weighty).breach is None
-    assert judged(two, votes("precommit", 0, "v", "AU")).breach is not None
+    assert judged(two, votes("precommit", 0, "v", "AU"), seats=weighty).first_violation is None
+    assert judged(two, votes("precommit", 0, "v", "AU")).first_violation is not None
 
     # The offices expelled two of four in block 1: from block 3 on the others are enough.
     expelled = [DecisionEnacted("AU", 2, one, "expel-office", one) for one in ("EM", "RU")]
     for height, enough in ((2, False), (3, True)):
-        seats = Voters(FOUR, lambda decided: decided + 2)
+        seats = VoterHistory(FOUR, lambda decided: decided + 2)
         said = [vote for phase in ("prevote", "precommit") for vote in votes(phase, 0, "v", "AU", "CN", height=height)]
         story = judged(expelled, votes("proposal", 0, "v", "AU", height=height), said, seats=seats)
-        assert (story.breach is None) == enough
+        assert (story.first_violation is None) == enough

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from ipchain.checkers import entry_copies
 from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.judge import show_events
-from ipchain.checkers.ledger.signatures import SignedByItsOffice
+from ipchain.checkers.ledger.signatures import EntrySignatureGuarantee
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
@@ -18,14 +18,14 @@ FILED = executed(filing(), AURORA)
 
 def verdicts(records, expectation=None):
     watching, reading = (
-        [GuaranteeChecker(one, expectation) for one in (OneOwner(), SignedByItsOffice(NOTARY))] for _ in range(2)
+        [GuaranteeChecker(one, expectation) for one in (OneOwner(), EntrySignatureGuarantee(NOTARY))] for _ in range(2)
     )
     records = sorted([*records, ended(600)], key=lambda record: record[0])
     for checker in watching:
         watch(checker, records)
     show_events(reading, records)
-    found = [checker.verdict(600 * SECOND) for checker in reading]
-    assert found == [checker.verdict(600 * SECOND) for checker in watching]
+    found = [checker.evaluate(600 * SECOND) for checker in reading]
+    assert found == [checker.evaluate(600 * SECOND) for checker in watching]
     return [(verdict.finding, verdict.checks) for verdict in found]
 
 

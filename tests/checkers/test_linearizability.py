@@ -11,7 +11,13 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.ledger.linearizability import InOrder, Operation, OutOfOrder, Undecided, linearize
+from ipchain.checkers.ledger.linearizability import (
+    Linearizable,
+    NotLinearizable,
+    Operation,
+    SearchLimitReached,
+    linearize,
+)
 from ipchain.random_streams import RandomStream
 
 LABELLED = Path(__file__).with_name("labelled_histories.txt")
@@ -49,28 +55,28 @@ def labelled():
 @pytest.mark.parametrize(("verdict", "text"), list(labelled()))
 def test_a_labelled_history_gets_its_verdict(verdict, text):
     found = linearize(parsed(text), step, "0")
-    assert type(found) is {"in order": InOrder, "out of order": OutOfOrder}[verdict]
+    assert type(found) is {"in order": Linearizable, "out of order": NotLinearizable}[verdict]
 
 
 def is_an_order(history, order):
     """Whether the operations can happen in this order, each between its question and its answer."""
     state = "0"
     for place in order:
-        state = step(state, history[place].did)
+        state = step(state, history[place].action)
         if state is None:
             return False
     latest = -1
     for place in order:
-        latest = max(latest, history[place].asked)
-        if history[place].answered is not None and history[place].answered < latest:
+        latest = max(latest, history[place].called_at_us)
+        if history[place].returned_at_us is not None and history[place].returned_at_us < latest:
             return False
     missing = set(range(len(history))) - set(order)
-    return all(history[place].answered is None for place in missing)
+    return all(history[place].returned_at_us is None for place in missing)
 
 
 def every_order(history):
-    unsure = [place for place, one in enumerate(history) if one.answered is None]
-    sure = [place for place, one in enumerate(history) if one.answered is not None]
+    unsure = [place for place, one in enumerate(history) if one.returned_at_us is None]
+    sure = [place for place, one in enumerate(history) if one.returned_at_us is not None]
     for chosen in range(1 << len(unsure)):
         happened = sure + [place for bit, place in enumerate(unsure) if chosen >> bit & 1]
         yield from permutations(happened)
@@ -89,7 +95,7 @@ def drawn_history(chance, size):
 
 def with_questions(history):
     """The same history, which says of every `r` that it changes nothing."""
-    return [replace(one, changes=one.did[0] != "r") for one in history]
+    return [replace(one, is_write=one.action[0] != "r") for one in history]
 
 
 @pytest.mark.slow
@@ -101,8 +107,8 @@ def test_the_search_agrees_with_trying_every_order():
         fits = any(is_an_order(history, order) for order in every_order(history))
         for asked in (history, with_questions(history)):
             found = linearize(asked, step, "0")
-            assert isinstance(found, InOrder) == fits, history
-            if isinstance(found, InOrder):
+            assert isinstance(found, Linearizable) == fits, history
+            if isinstance(found, Linearizable):
                 assert is_an_order(history, found.order), "what it calls an order is one"
         seen[fits] += 1
     assert min(seen.values()) > 300, "both verdicts are common among what was drawn"
@@ -132,23 +138,23 @@ def test_a_long_history_made_in_order_is_found_so_and_one_old_answer_spoils_it(s
     chance = RandomStream(seed, "long-histories")
     history = made_in_order(chance, 400)
     found = linearize(history, step, "0")
-    assert isinstance(found, InOrder)
+    assert isinstance(found, Linearizable)
     assert is_an_order(history, found.order)
 
-    writes = [one for one in history if one.did[0] == "w"]
+    writes = [one for one in history if one.action[0] == "w"]
     older = writes[len(writes) // 2]
-    newer = next(one for one in writes if one.asked > older.answered)
-    late = Operation(newer.answered + 1, newer.answered + 5, ("r", older.did[1]))
+    newer = next(one for one in writes if one.called_at_us > older.returned_at_us)
+    late = Operation(newer.returned_at_us + 1, newer.returned_at_us + 5, ("r", older.action[1]))
     spoilt = linearize([*history, late], step, "0")
-    assert isinstance(spoilt, OutOfOrder)
-    assert len(spoilt.placed) > 100, "it says how far an order reached"
+    assert isinstance(spoilt, NotLinearizable)
+    assert len(spoilt.longest_prefix) > 100, "it says how far an order reached"
 
 
 def test_a_search_that_may_not_remember_enough_decides_nothing():
     overlapping = [Operation(0, 100, ("w", str(number))) for number in range(12)]
     impossible = [*overlapping, Operation(0, 100, ("r", "never"))]
-    assert linearize(impossible, step, "0", most_states=500) == Undecided(500)
-    assert isinstance(linearize(impossible[:7] + impossible[-1:], step, "0"), OutOfOrder)
+    assert linearize(impossible, step, "0", most_states=500) == SearchLimitReached(500)
+    assert isinstance(linearize(impossible[:7] + impossible[-1:], step, "0"), NotLinearizable)
 
 
 def test_questions_that_overlap_one_another_cost_the_search_nothing():
@@ -156,10 +162,10 @@ def test_questions_that_overlap_one_another_cost_the_search_nothing():
     writes = [Operation(0, 100, ("w", str(number))) for number in range(4)]
     questions = [Operation(0, 100, ("r", str(number % 4))) for number in range(30)]
     impossible = with_questions([*writes, *questions, Operation(0, 100, ("r", "never"))])
-    assert isinstance(linearize(impossible, step, "0", most_states=2_500), OutOfOrder)
-    assert isinstance(linearize(impossible[:-1], step, "0", most_states=50), InOrder)
+    assert isinstance(linearize(impossible, step, "0", most_states=2_500), NotLinearizable)
+    assert isinstance(linearize(impossible[:-1], step, "0", most_states=50), Linearizable)
 
 
 def test_nothing_asked_is_in_order():
-    assert linearize([], step, "0") == InOrder(())
-    assert linearize([Operation(0, None, ("r", "9"))], step, "0") == InOrder(())
+    assert linearize([], step, "0") == Linearizable(())
+    assert linearize([Operation(0, None, ("r", "9"))], step, "0") == Linearizable(())

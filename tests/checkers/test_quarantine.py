@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.checkers.faults_strike import FaultsStrike
-from ipchain.checkers.ledger.ledgers import NothingLost
+from ipchain.checkers.faults_strike import FaultImpactGuarantee
+from ipchain.checkers.ledger.ledgers import DurabilityGuarantee
 from ipchain.trace import BlockCommitted, FaultBegan, FaultHit, OfficeStarted, OfficeStopped, StoreOpened
 
 
@@ -30,39 +30,39 @@ HAD_THREE = [block("AU", height) for height in (1, 2, 3)]
     ids=["silent", "said so", "cut off too much", "repaired", "not all repaired"],
 )
 def test_what_an_office_may_come_back_with(events, is_broken):
-    judge = NothingLost()
+    judge = DurabilityGuarantee()
     for now, event in enumerate([*HAD_THREE, *events]):
         judge.observe(now, event)
 
-    assert (judge.tally.breach is not None) is is_broken
+    assert (judge.tally.first_violation is not None) is is_broken
 
 
 @pytest.mark.parametrize(("times", "says"), [((1, 3), ""), ((1, 0), "two hit nothing")])
 def test_a_fault_that_hit_nothing_is_named(times, says):
-    judge = FaultsStrike()
+    judge = FaultImpactGuarantee()
     judge.observe(0, FaultBegan("named", "crash", ("AU",)))
     for name, count in zip(("one", "two"), times, strict=True):
         judge.observe(0, FaultHit(name, count))
     judge.close(1)
 
-    assert judge.tally.missed.startswith(says) if says else not judge.tally.missed
-    assert judge.tally.breach is None
+    assert judge.tally.coverage_gap.startswith(says) if says else not judge.tally.coverage_gap
+    assert judge.tally.first_violation is None
 
 
 def test_a_fault_for_a_minority_that_is_nobody_hit_nothing():
-    judge = FaultsStrike()
+    judge = FaultImpactGuarantee()
     judge.observe(0, FaultBegan("few", "crash", ()))
     judge.close(1)
 
-    assert judge.tally.missed.startswith("few hit nothing")
+    assert judge.tally.coverage_gap.startswith("few hit nothing")
 
 
 @pytest.mark.parametrize(("comes_back", "says"), [(True, ""), (False, "noise hit nothing")])
 def test_messages_to_an_office_that_is_down_all_the_time_are_no_hit(comes_back, says):
-    judge = FaultsStrike()
+    judge = FaultImpactGuarantee()
     for event in (OfficeStopped("AU", 0), FaultBegan("noise", "garble", ("AU",)), *[start(3)] * comes_back):
         judge.observe(0, event)
     judge.observe(0, FaultHit("noise", 45))
     judge.close(1)
 
-    assert judge.tally.missed.startswith(says) if says else not judge.tally.missed
+    assert judge.tally.coverage_gap.startswith(says) if says else not judge.tally.coverage_gap

@@ -57,7 +57,7 @@ def test_an_act_that_it_does_not_know_makes_the_run_not_tested(monkeypatch, by):
     said = verdicts["register-rules"].observed
 
     assert (result.finding, verdicts["register-rules"].finding) == (Finding.NOT_TESTED, Finding.NOT_TESTED)
-    assert (said.facts["right"], said.facts["why"].key) == ("nova", "left.unknown-act")
+    assert (said.arguments["right"], said.arguments["why"].key) == ("nova", "left.unknown-act")
     assert "nova" in said.text(parse_language("zh")) != said
     assert played(steps, "{id: dates, always: due-dates}")[1]["dates"].observed == said
 
@@ -84,7 +84,7 @@ def test_the_refusal_of_a_court_s_order_is_judged(monkeypatch, verb, years):
 
 
 def test_a_refusal_that_it_cannot_judge_makes_the_guarantee_not_tested(monkeypatch):
-    monkeypatch.setattr(RecordBook, "state_on", lambda *_: None)
+    monkeypatch.setattr(RecordBook, "infer_state", lambda *_: None)
 
     assert ordered("unfreeze", 1).finding is Finding.NOT_TESTED
 
@@ -95,7 +95,7 @@ def test_a_stated_limit_makes_the_guarantee_not_tested_and_lets_the_run_hold():
     verdict = next(one for one in result.verdicts if one.id == "register-rules")
 
     assert (result.finding, verdict.finding) == (Finding.HOLDS, Finding.NOT_TESTED)
-    assert verdict.observed.facts["what"].facts["why"].key == "left.link"
+    assert verdict.observed.arguments["what"].arguments["why"].key == "left.link"
 
 
 def test_a_right_that_was_split_off_keeps_its_periods(monkeypatch):

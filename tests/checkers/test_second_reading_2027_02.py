@@ -66,7 +66,8 @@ PLANTED = {
         filed("DE", "patent"), "jump: 15 months", filed("GB", "patent", "n", CLAIM), act("restore", "GB", right="n"),
     ),
     "lapse from the last day": (
-        lambda patch: patch.setattr(Right, "ended_on", lambda _, part: part.stays[-1].since), "the last day",
+        lambda patch: patch.setattr(Right, "find_end_date", lambda _, part: part.status_history[-1].since),
+        "the last day",
         filed("GB", "patent", more="fees: played"), act("grant", "GB"), "jump: 6 years",
     ),
     "published at once": (
@@ -92,7 +93,8 @@ PLANTED = {
         f"{{received_on: 2026-01-14, {act('surrender', 'GB')}}}",
     ),
     "today's term for an old design": (
-        lambda patch: patch.setattr(KindLaw, "for_right", lambda law, *_: law), "the last day", filed("US", "design"),
+        lambda patch: patch.setattr(KindLaw, "apply_transitional_law", lambda law, *_: law), "the last day",
+        filed("US", "design"),
     ),
 }  # fmt: skip
 

@@ -79,7 +79,9 @@ def test_advice_on_the_broker_and_its_certificates(operator, monkeypatch):
     operator.follows(operator.follows(up, "network status"), "network renew")
     assert "warning" not in operator.follows(up, "network status")
 
-    certificates.Authority(operator.cwd / FOLDER / "authority").revoke("EM")  # a revocation that was interrupted
+    certificates.CertificateAuthority(operator.cwd / FOLDER / "authority").revoke(
+        "EM"
+    )  # a revocation that was interrupted
     operator.follows(operator.types("network", "renew", *THERE, code=4), "network revoke")
     operator.follows(RENEWAL_ADVICE, "network renew", NETWORK=FOLDER)
 

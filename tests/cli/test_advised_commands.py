@@ -74,7 +74,7 @@ def commands():
                 add((*words, name), app[name])
 
     for verb in VERBS:
-        module, _, name = verb.function.partition(":")
+        module, _, name = verb.import_path.partition(":")
         target = getattr(import_module(module), name)
         add((verb.name,), target if isinstance(target, App) else App(default_command=target))
     return found

@@ -155,7 +155,7 @@ def test_the_code_in_an_archive_runs_only_when_it_is_allowed(tmp_path):
 @pytest.mark.slow
 def test_damage_and_size_are_named(home, tmp_path, monkeypatch):
     assert "not the file that was archived" in run_changed(home, tmp_path, {"README.md": b""}, resealed=False).err
-    monkeypatch.setattr("ipchain.report.archive.reading.MOST_BYTES", 1000)
+    monkeypatch.setattr("ipchain.report.archive.reading.MAX_ARCHIVE_BYTES", 1000)
     assert "--allow-large" in run_changed(home, tmp_path, {}).err
     assert run_changed(home, tmp_path, {}, "--allow-large", "--dry-run").code == 0
     whole = (home / "story-9.ipchain.zip").read_bytes()

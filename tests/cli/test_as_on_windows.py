@@ -11,7 +11,7 @@ import pytest
 from ipchain.experiment import processes
 from ipchain.experiment.comparisons import workers
 from ipchain.report.certificate_files import write_certificates
-from ipchain.report.folder import point_latest, resolve_latest
+from ipchain.report.folder import resolve_latest, update_latest_link
 
 
 @pytest.mark.parametrize("links_stay_allowed", [True, False])
@@ -27,7 +27,7 @@ def test_latest_follows_although_no_link_can_be_renamed_over(tmp_path, monkeypat
     monkeypatch.setattr(Path, "replace", replace)
     for name in ("first", "second", "third"):
         (tmp_path / name).mkdir()
-        point_latest(tmp_path, name)
+        update_latest_link(tmp_path, name)
         assert Path(resolve_latest(str(tmp_path / "latest"))).resolve().name == name
         if not links_stay_allowed:
             monkeypatch.setattr(Path, "symlink_to", refuse)
@@ -55,8 +55,8 @@ steps:
 def test_workers_are_as_many_as_asked_for_up_to_the_handles_that_can_be_waited_for(monkeypatch):
     monkeypatch.setattr(workers, "os", SimpleNamespace(name="nt", cpu_count=lambda: 128))
     monkeypatch.setattr(processes, "sys", SimpleNamespace(platform="win32"))
-    asked = (workers.WorkerPool(jobs).processes for jobs in (4, None))
-    assert [processes.Processes(abs, count).most for count in asked] == [4, 61]
+    asked = (workers.WorkerPool(jobs).process_count for jobs in (4, None))
+    assert [processes.ProcessPool(abs, count).max_workers for count in asked] == [4, 61]
 
 
 @pytest.mark.slow

@@ -100,7 +100,7 @@ def test_bridged_brokers_find_each_other_with_renewed_certificates(network, tmp_
     require("mosquitto")
     up(network, "--region", "AU", "--program", "mosquitto", CERTIFICATE_LIFETIME=timedelta(minutes=-1))
     assert network("renew").code == 0
-    far = read_state(tmp_path / "network").broker_of("AU")
+    far = read_state(tmp_path / "network").get_office_broker_address("AU")
     with (
         ProbeConnection(far.host, far.port, Credentials(tmp_path / EM.replace("EM", "AU"))) as au,
         ProbeConnection(far.host, port_of(tmp_path), Credentials(tmp_path / EM)) as em,
@@ -160,7 +160,7 @@ def test_an_authority_that_would_undo_the_network_changes_nothing(network, tmp_p
         shutil.copytree(authority, kept)
         assert network("revoke", "EM").code == 0
     else:
-        certificates.Authority.make(kept, "small")
+        certificates.CertificateAuthority.create(kept, "small")
     shutil.rmtree(authority)
     kept.rename(authority)
     before = {path: path.read_bytes() for path in tmp_path.rglob("*.pem")}
@@ -182,7 +182,7 @@ def test_a_revocation_under_an_authority_that_is_not_valid_yet_asks_for_a_renewa
 
 def test_an_interrupted_revocation_is_not_undone_by_a_renewal(network, tmp_path):
     up(network, *NO_START)
-    certificates.Authority(tmp_path / "network/authority").revoke("EM")
+    certificates.CertificateAuthority(tmp_path / "network/authority").revoke("EM")
 
     assert "is revoked" in " ".join(network("renew").err.split())
     assert [network(*command).code for command in (["revoke", "EM"], ["renew"])] == [0, 0]

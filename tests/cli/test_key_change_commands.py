@@ -9,7 +9,7 @@ from commands import HEALTHY, ipchain
 from printed_advice import advised
 
 from ipchain.errors import InvariantViolation
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys import (
@@ -74,25 +74,27 @@ def hand(cwd, office="EM"):
 def test_a_key_is_replaced_when_the_consortium_file_has_the_new_one(network, role, purpose):
     old = hand(network)
     assert node(network, "rotate", "EM", role).code == 0
-    assert hand(network).public_key(KeyRole(role)) == old.public_key(KeyRole(role)), "until then the old one is used"
+    assert hand(network).get_public_key(KeyRole(role)) == old.get_public_key(KeyRole(role)), (
+        "until then the old one is used"
+    )
 
     assert renew(network, f"EM-{role}-change.yaml").code == 0
     new = hand(network)
     consortium = read_consortium(network / "consortium.yaml")
     signed = {one: one.sign(purpose, b"said") for one in (old, new)}
-    now, then = consortium.verifier(), consortium.history.verifier_at(100)
+    now, then = consortium.build_verifier(), consortium.key_history.verifier_at(100)
 
     assert [now.verify("EM", purpose, b"said", signed[one]) for one in (old, new)] == [False, True]
     assert [then.verify("EM", purpose, b"said", signed[one]) for one in (old, new)] == [True, False]
     assert not (network / "EM" / "keys" / f"{role}.next.json").exists()
-    assert hand(network).public_key(KeyRole(role)) == new.public_key(KeyRole(role)), "and at every later start"
+    assert hand(network).get_public_key(KeyRole(role)) == new.get_public_key(KeyRole(role)), "and at every later start"
 
 
 def test_both_epochs_are_known_on_the_wire(network):
     old = hand(network).sign("frame", b"said")
     node(network, "rotate", "EM", "consensus")
     renew(network, "EM-consensus-change.yaml")
-    wire = read_consortium(network / "consortium.yaml").wire()
+    wire = read_consortium(network / "consortium.yaml").build_wire_consortium()
 
     assert wire.epoch == 2
     assert [wire.epochs[epoch].verifier.verify("EM", "frame", b"said", old) for epoch in (1, 2)] == [True, False]
@@ -102,16 +104,16 @@ def test_both_epochs_are_known_on_the_wire(network):
 def test_a_store_stays_with_its_office_when_the_old_key_agreed_and_only_then(network):
     """An office that lost a key may have lost votes too, so it needs a new store."""
     path = network / "consortium.yaml"
-    first = read_consortium(path).store_key("EM")
+    first = read_consortium(path).find_store_key("EM")
     node(network, "rotate", "EM", "consensus")
     renew(network, "EM-consensus-change.yaml", 100)
-    assert read_consortium(path).store_key("EM") == first
+    assert read_consortium(path).find_store_key("EM") == first
     hand(network)
 
     node(network, "rotate", "EM", "consensus", "--recovery", "safe/EM", "--force")
     renew(network, "EM-consensus-change.yaml", 200)
     again = read_consortium(path)
-    assert again.store_key("EM") == again.key_of("EM", KeyRole.CONSENSUS) != first
+    assert again.find_store_key("EM") == again.get_public_key("EM", KeyRole.CONSENSUS) != first
 
 
 @pytest.mark.slow
@@ -213,7 +215,7 @@ def test_a_stolen_key_is_revoked_and_its_office_does_not_start_with_it(network):
     shown = ipchain("consortium", "show", "consortium.yaml", cwd=network).out
     assert "event key of EM: none after block 100; its entries after block 90 can be contested" in shown
     consortium = read_consortium(network / "consortium.yaml")
-    assert [consortium.history.is_contestable_at("EM", height) for height in (90, 91, 101)] == [False, True, False]
+    assert [consortium.key_history.is_contestable_at("EM", height) for height in (90, 91, 101)] == [False, True, False]
     assert hand(network, "AU").office == "AU"
 
 
@@ -278,7 +280,7 @@ def test_a_name_is_resolved_to_the_keys_of_a_height(network):
         said = ipchain("consortium", "resolve", "consortium.yaml", "did:ipchain:pacific:EM", *words, cwd=network)
         return json.loads(said.out)["didDocument"]["verificationMethod"][1]["publicKeyJwk"]["x"]
 
-    new = urlsafe_b64encode(consortium.key_of("EM", KeyRole.EVENT)).decode().rstrip("=")
+    new = urlsafe_b64encode(consortium.get_public_key("EM", KeyRole.EVENT)).decode().rstrip("=")
     assert event_key() == event_key("--height", 101) == new
     assert event_key("--height", 100) != new
     for stranger in ("did:ipchain:pacific:JP", "did:ipchain:atlantic:EM", "did:web:example.org"):
@@ -327,7 +329,7 @@ def test_an_office_agrees_with_the_key_that_counts_by_now(network):
         create_event_key(folder, "pacific", "AU", secret),
     )
     change = RotateKey("AU", KeyRole.EVENT, derive_public_key(old), derive_public_key(new))
-    signed = SignedChange(change, *(sign_key_change(change, "pacific", "AU", key) for key in (old, new)))
+    signed = SignedKeyChange(change, *(sign_key_change(change, "pacific", "AU", key) for key in (old, new)))
     (network / "AU.yaml").write_text(format_change_file("pacific", signed), encoding="utf-8")
     assert renew(network, "AU.yaml").code == 0
 
@@ -366,7 +368,7 @@ def terminal(monkeypatch):
     def ask(**_):
         return Secret((typed.pop(0) if typed else SECRET).encode())
 
-    monkeypatch.setattr("ipchain.node.keys.passphrase.from_terminal", ask)
+    monkeypatch.setattr("ipchain.node.keys.passphrase.prompt_for_passphrase", ask)
     return typed
 
 
@@ -404,4 +406,4 @@ def test_the_advice_on_two_passphrases_and_on_a_revocation_works_as_printed(netw
     for office in ("AU", "RU"):
         follow(network, said, "node agree", OFFICE=office, ITS_KEYS=f"{office}/keys", CONSORTIUM="consortium.yaml")
     follow(network, said, "consortium renew", CONSORTIUM="consortium.yaml", BLOCK=5)
-    assert read_consortium(network / "consortium.yaml").key_of("EM", KeyRole.EVENT) is None
+    assert read_consortium(network / "consortium.yaml").get_public_key("EM", KeyRole.EVENT) is None

@@ -19,7 +19,7 @@ def fate_of(*events):
     outcome.reference = MINE
     for event in events:
         outcome(Happened(1, pack_event(event)))
-    return outcome.ended.is_set(), outcome.height, outcome.reason
+    return outcome.finished_event.is_set(), outcome.height, outcome.refusal_reason
 
 
 CHANGED = KeyChanged("AU", 7, "EM", "event", "0b", "0c", revoked=False)

@@ -23,7 +23,7 @@ from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.keys import build_consortium, make_keys, write_consortium
 from ipchain.node.keys.key_file import MIN_COST
 from ipchain.node.local_network.state import BROKER, read_state
-from ipchain.node.storage.quarantine_marks import DATABASE
+from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.scenario.loader import load
 
 CALLS = count()
@@ -45,7 +45,7 @@ def broker_of(cwd):
 
 def lets_in(cwd, credentials, office="EM"):
     state = read_state(cwd / "network")
-    place = state.broker_of(office)
+    place = state.get_office_broker_address(office)
     try:
         probe(place.host, place.port, state.network, office, Credentials(credentials))
     except ConnectFailed as error:
@@ -242,11 +242,11 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
     monkeypatch.setattr("ipchain.node.local_network.offices._wait_until_all_connected", no_waiting)
     monkeypatch.setattr("ipchain.node.local_network.offices.process.start", one_that_ended)
     assert ipchain("network", "up", "small.ipchain.yaml", "--no-start", "--port", "8883", cwd=cwd).code == 0
-    monkeypatch.setattr("ipchain.cli.network.bring_up", lambda _folder, state: state)
+    monkeypatch.setattr("ipchain.cli.network.start_brokers", lambda _folder, state: state)
     monkeypatch.setattr("ipchain.cli.network.measure_round_trip_us", lambda *_: 1)
     assert ipchain("network", "up", "--offices", cwd=cwd).code == 0
     store = cwd / "network/offices/RU/data"
-    assert (store / DATABASE).exists()
+    assert (store / DATABASE_FILE).exists()
     shutil.rmtree(store)
     (cwd / "network/network.json").unlink()
 
@@ -273,7 +273,7 @@ def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd, broker,
     stolen = shutil.copytree(home / "credentials", cwd / "stolen")
     words = (
         "node", "EM", "--consortium", cwd / "network/consortium.yaml", "--folder", home, "--credentials", stolen,
-        "--broker", str(read_state(cwd / "network").broker_of("EM")), "--test-keys", "--new",
+        "--broker", str(read_state(cwd / "network").get_office_broker_address("EM")), "--test-keys", "--new",
     )  # fmt: skip
     with (
         (cwd / "EM.log").open("wb") as log,
@@ -368,7 +368,7 @@ def test_offices_of_two_regions_hear_one_another_and_survive_the_loss_of_a_broke
 
 
 def line(cwd, office):
-    place = read_state(cwd / "network").broker_of(office)
+    place = read_state(cwd / "network").get_office_broker_address(office)
     opened = ProbeConnection(place.host, place.port, Credentials(cwd / "network/offices" / office / "credentials"))
     opened.subscribe("small/from/+/all")
     opened.subscribe(f"small/to/{office}/+")

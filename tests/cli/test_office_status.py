@@ -50,7 +50,7 @@ def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch
         patch.setattr("ipchain.node.broker.certificates.CERTIFICATE_LIFETIME", timedelta(days=30))
         assert ipchain("network", "up", "small.ipchain.yaml", "--program", program, cwd=tmp_path).code == 0
     shutil.copytree(tmp_path / "network/offices/EM", tmp_path / "elsewhere")
-    broker = read_state(tmp_path / "network").broker_of("EM")
+    broker = read_state(tmp_path / "network").get_office_broker_address("EM")
     arguments = f"node EM --consortium network/consortium.yaml --broker {broker} --folder {folder} --test-keys --new"
     command = [sys.executable, "-c", CONFINED_OFFICE, *arguments.split()]
     with subprocess.Popen(command, cwd=tmp_path, stderr=subprocess.PIPE, text=True) as office:

@@ -9,10 +9,10 @@ from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import invariant
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.office.state import State
+from ipchain.office.state import ReplicatedState
 from ipchain.scenario.loader import load
 from ipchain.search.fuzz.campaign import play
-from ipchain.search.shrinking.search import Search, TimeIsOver
+from ipchain.search.shrinking.search import ShrinkSearch, TimeBudgetExhausted
 from ipchain.search.shrinking.shrink import shrink
 
 
@@ -113,14 +113,14 @@ def test_the_result_is_never_longer_than_the_original_wherever_the_time_runs_out
     original.write_text(text.replace("60 / min", "6 / min"), encoding="utf-8")  # a tenth of the work
 
     def story(search):
-        search._load_as_steps()
+        search._try_load_as_steps()
         assert len(search.file["steps"]) > 50
-        raise TimeIsOver
+        raise TimeBudgetExhausted
 
-    monkeypatch.setattr(Search, "_story", story)
+    monkeypatch.setattr(ShrinkSearch, "_remove_events_and_participants", story)
     small = shrink(load(original), where=WorkerPool(1))
-    assert len(small.text(small.name).encode()) <= original.stat().st_size
-    assert small.after.steps == 0
+    assert len(small.format_file(small.name).encode()) <= original.stat().st_size
+    assert small.shrunk_size.steps == 0
 
 
 @pytest.mark.slow
@@ -135,7 +135,7 @@ def test_the_observation_is_that_of_the_small_file(monkeypatch, capsys, tmp_path
 
 @pytest.mark.slow
 def test_a_failed_assertion_is_shrunk_like_any_failure(monkeypatch, capsys, tmp_path):
-    monkeypatch.setattr(State, "apply", lambda *_, **__: invariant(False, "planted"))
+    monkeypatch.setattr(ReplicatedState, "apply", lambda *_, **__: invariant(False, "planted"))
     (tmp_path / "ado.ipchain.yaml").write_text(STORY, encoding="utf-8")
     assert main(["shrink", "ado", "--jobs", "1", "--json"]) == 0
     said = json.loads(capsys.readouterr().out)

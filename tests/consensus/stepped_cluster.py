@@ -70,7 +70,7 @@ class Cluster:
             offices = tuple(OfficeId(f"A{chr(65 + number)}") for number in range(offices))
         self.offices = offices
         self.notary = notary or IdealSignatures(NETWORK)
-        self.signers = {office: self.notary.signer(office) for office in self.offices}
+        self.signers = {office: self.notary.create_signer(office) for office in self.offices}
         self.verifier = self.notary
         self.roster = Roster(Membership(tuple(Member(office) for office in self.offices)))
         self.make_core = make_core
@@ -111,7 +111,7 @@ class Cluster:
         """Create the empty mempool of a starting office."""
         place.pending = Mempool(place.office, self.verifier)
         for batch, _ in place.ledger.decisions:
-            place.pending.settle(batch)
+            place.pending.remove_committed(batch)
 
     def crash(self, office: str) -> None:
         """Drop the volatile state."""
@@ -189,7 +189,7 @@ class Cluster:
             invariant(effect.height == place.ledger.height + 1, "table.in-order", height=effect.height)
             place.ledger.decisions.append((effect.batch, effect.proof))
             place.done.update(entry.digest for entry in effect.batch.entries)
-            place.pending.settle(effect.batch)
+            place.pending.remove_committed(effect.batch)
         elif kind is CancelTimer:
             place.timers.pop(effect.timer, None)
 

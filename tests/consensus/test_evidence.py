@@ -7,10 +7,10 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.evidence import Evidence, asked, proven
 from ipchain.consensus.pbft.statements import COMMIT, PREPARE, PURPOSE, checkpoint_statement, vote_statement
 from ipchain.encoding import encode
-from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignatures, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignatures, derive_simulated_seed
 
 NOTARY = IdealSignatures("evidence")
-QX, QM = NOTARY.signer("QX"), NOTARY.signer("QM")
+QX, QM = NOTARY.create_signer("QX"), NOTARY.create_signer("QM")
 ONE, OTHER = b"1" * 32, b"2" * 32
 
 
@@ -61,7 +61,7 @@ def test_no_office_can_be_accused_with_the_hand_of_another():
 
 def test_evidence_stands_alone_with_real_keys():
     """The keys of the offices are all that is needed, and no run."""
-    hand = Ed25519Signer("QX", "somewhere", simulated_seed(1, "QX"))
+    hand = Ed25519Signer("QX", "somewhere", derive_simulated_seed(1, "QX"))
     said = vote_statement(PREPARE, 3, 7, ONE), vote_statement(PREPARE, 3, 7, OTHER)
     whole = evidence(*said, hand=hand)
     assert proven(whole, Ed25519Verifier("somewhere", {"QX": hand.public_key})) is not None

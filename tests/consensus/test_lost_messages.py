@@ -9,7 +9,7 @@ from timed_cluster import TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.random_streams import RandomStream
-from ipchain.search.fuzz.tuning import count_tolerated_outages, draw_pace, draw_protocol_settings
+from ipchain.search.fuzz.tuning import count_tolerated_outages, draw_protocol_settings, draw_timing
 
 SEEDS = range(120)
 TIMEOUTS = 60
@@ -45,7 +45,7 @@ class LossyLinks:
 
 def is_decided_by_those_who_are_left(model, seed):
     dice = RandomStream(seed, f"lost words:{model}")
-    quick = draw_pace(dice)
+    quick = draw_timing(dice)
     tuned = draw_protocol_settings(model, quick, dice)
     size = dice.choose((4, 4, 5, 7) if MODELS[model].smallest >= 4 else (3, 3, 5))
     until_us = dice.between(10, 60) * quick.timeout_us

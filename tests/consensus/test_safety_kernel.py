@@ -32,7 +32,7 @@ def promise_of(record):
 
 
 def kernel(*records, first_term=0):
-    made = SafetyKernel(IdealSignatures("test").signer(ME), "pbft", first_term, promise_of)
+    made = SafetyKernel(IdealSignatures("test").create_signer(ME), "pbft", first_term, promise_of)
     for record in records:
         made.replay(record)
     return made

@@ -26,7 +26,7 @@ from ipchain.consensus.core import (
     SetTimer,
     with_fast_path,
 )
-from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Roster
 from ipchain.ledger.block import Batch
 from ipchain.names import Height, OfficeId
@@ -109,9 +109,9 @@ class TimedCluster(Cluster):
         self.fate = fate or (lambda *_: (delay_us,))
         self.joins = joins or named_members
         if real_keys:
-            self.signers = {one: Ed25519Signer(one, NETWORK, simulated_seed(seed, one)) for one in self.offices}
+            self.signers = {one: Ed25519Signer(one, NETWORK, derive_simulated_seed(seed, one)) for one in self.offices}
             self.verifier = Ed25519Verifier(NETWORK, {one: hand.public_key for one, hand in self.signers.items()})
-        self.membership = self.roster.newest.seating(self.offices[:members])
+        self.membership = self.roster.newest.with_members(self.offices[:members])
         self.seatings = {}
         self.receivers = {}
         self.lives = Counter()
@@ -260,7 +260,7 @@ class TimedCluster(Cluster):
     def _follow(self, office, height, batch) -> bool:
         """True when other members agree on later blocks because of this one."""
         members = self.joins(height, batch)
-        if members is None or not self.seatings[office].follow(height, tuple(members)):
+        if members is None or not self.seatings[office].record_membership(height, tuple(members)):
             return False
         if self.safety:
             self.safety.seated(height, self.seatings[office].roster)

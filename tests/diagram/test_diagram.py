@@ -203,7 +203,7 @@ def test_a_forged_justification_names_those_who_never_signed(tmp_path):
 
     assert forged
     assert all(row.text.en.startswith("QP NewBlock") and "seals=[" in row.text.en for row in forged)
-    assert diagram_sentence("conflict-after", kind="NewBlock", sender="QP").stored() in [
+    assert diagram_sentence("conflict-after", kind="NewBlock", sender="QP").localize() in [
         row.remarks[0] for row in diagram.rows if row.tone == "violation"
     ]
 
@@ -226,7 +226,7 @@ def test_a_plugin_may_count_from_0_and_its_text_stays_text(tmp_path):
 
 def test_a_run_that_does_not_repeat_gets_no_rows(tmp_path):
     diagram = explain_violation(run(with_code(tmp_path, OWN.replace("MODEL", "Moody"))))
-    assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-differs").stored(),))
+    assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-differs").localize(),))
 
 
 def test_an_error_in_a_protocol_shows_the_message_that_raised_it(tmp_path):
@@ -272,12 +272,14 @@ def test_a_split_by_a_refounding_is_not_blamed_on_messages():
 
 def test_a_live_run_says_why_it_has_no_diagram():
     diagram = explain_violation(played(CUT_OFF.replace("MODEL", "raft"), transport="memory", speed="max"))
-    assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-live").stored(),))
+    assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-live").localize(),))
 
 
 def test_the_second_play_stops_with_the_budget(monkeypatch, split):
     monkeypatch.setattr(explaining, "_LEAST_US", 0)
-    assert explain_violation(replace(split, left_us=0)).notes == (diagram_sentence("why-budget").stored(),)
+    assert explain_violation(replace(split, remaining_budget_us=0)).notes == (
+        diagram_sentence("why-budget").localize(),
+    )
 
 
 def test_a_long_run_keeps_only_what_came_last(monkeypatch, split):
@@ -286,7 +288,7 @@ def test_a_long_run_keeps_only_what_came_last(monkeypatch, split):
     short = explain_violation(split, "one-register")
 
     assert texts(short, "lie") == texts(whole, "lie")
-    assert diagram_sentence("long-run").stored() in short.notes
+    assert diagram_sentence("long-run").localize() in short.notes
 
 
 def test_a_long_standstill_still_knows_its_height(monkeypatch):
@@ -320,7 +322,7 @@ def test_of_several_ledgers_the_one_that_split_has_the_diagram(tmp_path):
     assert texts(diagram, "lie")
     pages = [(folder / place / "report.html").read_text() for place in (".", "ledgers/east", "ledgers/west")]
     assert ['id="diagram"' in page for page in pages] == [True, True, False]
-    assert ipchain.explain(result.parts["east"]).notes == (diagram_sentence("why-part").stored(),)
+    assert ipchain.explain(result.parts["east"]).notes == (diagram_sentence("why-part").localize(),)
 
 
 @pytest.mark.slow
@@ -356,7 +358,8 @@ def test_fields_are_short_and_never_make_different_values_equal():
     write = MessageFormatter({"QM", "QN"})
 
     assert (
-        write.message(Proof(1, tuple(votes))) == "Proof round=1 votes=[QM QN: digest=0000; QN: round=0 digest=0000/2]"
+        write.format_message(Proof(1, tuple(votes)))
+        == "Proof round=1 votes=[QM QN: digest=0000; QN: round=0 digest=0000/2]"
     )
-    assert write.message(votes[0], sender="QM") == "Vote round=1 digest=0000"
-    assert write.message(votes[0], sender="QN") == "Vote round=1 digest=0000 signer=QM"
+    assert write.format_message(votes[0], sender="QM") == "Vote round=1 digest=0000"
+    assert write.format_message(votes[0], sender="QN") == "Vote round=1 digest=0000 signer=QM"

@@ -154,7 +154,9 @@ def test_a_smaller_scenario_that_breaks_another_rule_is_not_the_same_failure(ski
     assert "tendermint.round-needs-a-reason" in first.observed
     assert first.check == other.check
     for one in (first, other):
-        goal = ShrinkGoal(one.check, one.kind, to_scenario_text(small), "ideal", is_fair=True, is_timed=False)
+        goal = ShrinkGoal(
+            one.check, one.kind, to_scenario_text(small), "ideal", is_within_fault_bound=True, has_deadline=False
+        )
         assert bool(reproduce_failure(goal, TWO_LIARS)) == (one is other)
 
 

@@ -290,7 +290,7 @@ def split(story, seat, links):
 
 
 def outcome(facts, step):
-    result = facts.results[step]
+    result = facts.step_results[step]
     return (not result.by_office and result.reason) or result.outcome or "undecided"
 
 
@@ -303,7 +303,7 @@ def twin(story, steps, got, seat, legitimate):
         if came_of_it == "title-elsewhere" and verb in {"assign", "move", "decide"} and ledger != title[right]:
             legitimate[LEGITIMATE["title"]] += 1
         elif verb == "recognise":
-            if got.outcome(act["entry_of"]) == "final":
+            if got.get_step_outcome(act["entry_of"]) == "final":
                 yield name, "license", story[int(name[1:])][1]
         elif verb == "move":
             title[right] = seat[act["to_office"]] if came_of_it == "final" else title[right]
@@ -319,11 +319,11 @@ def move_on_one_ledger(got, name, act, origin):
     office, right = act["to_office"], act["right"]
     if outcome(got, name) in {"no-part-here", "unknown-right"}:
         return
-    taken = next((one for one in got.journeys if one.step == name and one.taken_at), None)
+    taken = next((one for one in got.packet_journeys if one.step_id == name and one.received_at), None)
     had_part = any(
-        one.after.part(office, one.day)
-        for one in got.law.changes[right]
-        if taken and got.entries[one.entry.entry][0] < taken.taken_at
+        one.after.find_part(office, one.day)
+        for one in got.legal_state.changes[right]
+        if taken and got.entries[one.entry.entry][0] < taken.received_at
     )
     if taken and not had_part and taken.reason != "frozen":
         yield f"{name}-part", "extend", {"right": right, "at_office": origin, "to": [office]}
@@ -345,26 +345,26 @@ def first_difference(steps, got, wanted, legitimate):
 def registers(facts):
     """What each office's own copy shows of its register at the end, divisions included."""
     shown = {}
-    for part in facts.parts.values() or (facts,):
-        for _, one in part.events(LifeShown):
+    for part in facts.ledgers.values() or (facts,):
+        for _, one in part.list_events(LifeShown):
             shown["states", one.right, one.office] = one.stays
-        for _, one in part.events(DepositShown):
+        for _, one in part.list_events(DepositShown):
             shown["deposit", one.act, one.office] = one
-        for _, one in part.events(ContentsTried):
+        for _, one in part.list_events(ContentsTried):
             if one.came_of_it == "read":
                 shown["contents", one.act, one.office] = "held"
-        for _, one in part.events(DutyShown):
+        for _, one in part.list_events(DutyShown):
             shown["duty", one.right, one.office, one.duty, one.reference] = one
-        for _, one in part.events(RegisterShown):
+        for _, one in part.list_events(RegisterShown):
             if one.office in dict(one.statuses):
                 shown["owners and licensees", one.right, one.office] = sorted(one.owners), sorted(one.licensees)
-        for _, one in part.events(ItemsShown):
+        for _, one in part.list_events(ItemsShown):
             for field in ("classes", "owners_in_law", "challenges", "interests", "uses", "rival_deals"):
                 if rows := [row for row in getattr(one, field) if row[0] == one.office]:
                     shown[field, one.right, one.office] = rows
-    for name, right in facts.law.rights.items():
-        for part in right.parts_on(facts.day) if "/" in name else ():
-            shown["division", name, part.office] = part.stays, right.scope, right.title.owners()
+    for name, right in facts.legal_state.rights.items():
+        for part in right.list_parts_on(facts.end_date) if "/" in name else ():
+            shown["division", name, part.office] = part.status_history, right.nice_classes, right.title.list_owners()
     return shown
 
 
@@ -373,7 +373,7 @@ def broken(facts):
     found = [
         f"broken: {one.id}: {one.observed}" for one in facts.result.verdicts if one.finding is Finding.DOES_NOT_HOLD
     ]
-    return found if facts.law.is_known else [*found, "unread: the replay judged an entry otherwise"]
+    return found if facts.legal_state.is_known else [*found, "unread: the replay judged an entry otherwise"]
 
 
 def played_apart(seed, pause_s):
@@ -406,7 +406,7 @@ def with_pauses(seed, seen=None):
     seen.update({f"entered: {entry.verb}" for _, entry in got.entries.values() if entry.outcome != "refused"})
     if found := first_difference(steps, got, wanted, seen):
         return [f"step: {found[0]} is {outcome(got, found[0])}, not {found[1]}"]
-    faults = [*broken(got), *broken(wanted), *(f"crossed: {one}" for one in got.crossed.values())]
+    faults = [*broken(got), *broken(wanted), *(f"crossed: {one}" for one in got.crossed_steps.values())]
     for name, verb, _ in steps:
         if name in wanted.steps and verb != "move" and outcome(got, name) == outcome(wanted, name):
             several, one = (str(describe_step(facts, facts.steps[name])[0]) for facts in (got, wanted))
@@ -421,31 +421,33 @@ def without_pauses(seed, seen=None):
     seen = Counter() if seen is None else seen
     story, steps, seat, got = played_apart(seed, 0)
     faults, copies = broken(got), {}
-    for _, one in got.events(RecordShown):
+    for _, one in got.list_events(RecordShown):
         if copies.setdefault(one.right, one.rows) != one.rows:
             faults.append(f"copies: {one.ledger} has {set(one.rows) ^ set(copies[one.right])} of {one.right}")
-    seen["with a crossed entry"] += bool(got.crossed)
+    seen["with a crossed entry"] += bool(got.crossed_steps)
     left_out, on_one = set(), list(twin(story, steps, got, seat, seen))
     while True:
         for name in royalties_of(left_out, on_one):
             left_out.add(name)
-            faults += [] if got.outcome(name) == "refused" else [f"royalty: {name} is paid without its licence"]
+            faults += (
+                [] if got.get_step_outcome(name) == "refused" else [f"royalty: {name} is paid without its licence"]
+            )
         wanted = play(story, [step for step in on_one if step[0].removesuffix("-part") not in left_out], 1, seed)
         name, due = first_difference(steps, got, wanted, Counter()) or (None, None)
-        reported = next((one for one in got.crossed.values() if one.reference not in left_out), None)
+        reported = next((one for one in got.crossed_steps.values() if one.reference not in left_out), None)
         if name is None and reported is None:
             return faults
-        told = reported and (reported.on_one_ledger.reason or reported.on_one_ledger.word)
-        if reported and reported.on_one_ledger.owners:
+        told = reported and (reported.reference_outcome.reason or reported.reference_outcome.status)
+        if reported and reported.reference_outcome.owners:
             # Both entered a sale, and only one split a part off. What follows may differ for that.
-            is_true = wanted.requests[reported.reference].entry.owners == reported.on_one_ledger.owners
-            is_first = name is None or got.results[name].decided_us > reported.at
+            is_true = wanted.requests[reported.reference].entry.owners == reported.reference_outcome.owners
+            is_first = name is None or got.step_results[name].decided_us > reported.at
             return faults if is_true and is_first else [*faults, f"crossed: {name} differs; reported {reported}"]
         if reported and reported.reference != name and is_another_refusal(got, reported):
             left_out.add(reported.reference)
         elif reported is None or reported.reference != name or not is_told_alike(got.steps[name].verb, told, due):
             return [*faults, f"crossed: {name} is {name and outcome(got, name)}, not {due}; reported {reported}"]
-        elif got.outcome(name) != "refused":
+        elif got.get_step_outcome(name) != "refused":
             return faults
         else:
             left_out.add(name)
@@ -459,7 +461,7 @@ def royalties_of(left_out, steps):
 
 def is_another_refusal(got, reported):
     """The twin of a move says only whether it passes."""
-    return got.steps[reported.reference].verb == "move" and reported.outcome.word == reported.on_one_ledger.word
+    return got.steps[reported.reference].verb == "move" and reported.outcome.status == reported.reference_outcome.status
 
 
 def is_told_alike(verb, told, due):

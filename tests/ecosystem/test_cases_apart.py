@@ -55,7 +55,7 @@ def test_a_case_ends_as_on_one_ledger(name):
 
     assert broken(apart) == []
     if name in NEVER_SENT:
-        assert next(iter(apart.crossed.values())).outcome.reason == "priority-unknown"
+        assert next(iter(apart.crossed_steps.values())).outcome.reason == "priority-unknown"
     else:
         assert [outcome(apart, step) for step in one.steps] == [outcome(one, step) for step in one.steps]
-        assert (registers(apart), apart.crossed) == (registers(one), {})
+        assert (registers(apart), apart.crossed_steps) == (registers(one), {})

@@ -9,7 +9,7 @@ from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
 from ipchain.interop.publishing import Publisher
 from ipchain.office import disclosure
-from ipchain.rights.deposits import Deposits
+from ipchain.rights.deposits import DepositStore
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
 from ipchain.trace import ContentsTried, ItemsCopied, StepDecided
@@ -92,7 +92,7 @@ def test_the_run_has_its_pages_and_its_stored_scenario_gives_the_same_trace(tmp_
     text = text_of([step for step, _ in STEPS[:5]], ROW, {"stamp": []})
     (tmp_path / "story.ipchain.yaml").write_text(text)
 
-    assert main(["run", str(tmp_path / "story.ipchain.yaml"), "--runs", str(tmp_path / "runs")]) == Exit.HELD
+    assert main(["run", str(tmp_path / "story.ipchain.yaml"), "--runs", str(tmp_path / "runs")]) == Exit.SUCCESS
     assert (
         played(select_source_to_store(parse(text, "story")[0]).decode()).trace.digest() == played(text).trace.digest()
     )
@@ -141,7 +141,7 @@ def test_a_step_that_no_link_can_carry_is_an_error_with_place_and_remedy(step, c
 
 
 def test_a_reader_on_another_ledger_that_ignores_an_erasure_is_found(monkeypatch):
-    monkeypatch.setattr(Deposits, "take_due", lambda *_: ())
+    monkeypatch.setattr(DepositStore, "take_due_deletions", lambda *_: ())
     result = played(text_of([STAMP, f"at: 10 s, {ERASED}"], ROW))
 
     assert list(broken(result.parts["east"])) == ["register-rules"]
@@ -157,7 +157,9 @@ def test_an_office_on_another_ledger_that_keeps_what_it_was_only_shown_is_found(
 
 
 def test_an_erasure_that_is_not_published_is_found(monkeypatch):
-    lacking = Publisher.lacking
-    monkeypatch.setattr(Publisher, "lacking", lambda *asked: [one for one in lacking(*asked) if one.version == 1])
+    lacking = Publisher.list_missing_items
+    monkeypatch.setattr(
+        Publisher, "list_missing_items", lambda *asked: [one for one in lacking(*asked) if one.version == 1]
+    )
 
     assert "same-record" in broken(played(text_of([STAMP, f"at: 10 s, {ERASED}"], ROW)))

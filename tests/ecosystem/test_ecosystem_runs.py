@@ -12,7 +12,7 @@ from ipchain.ecosystem.simulated import SimulatedEcosystem
 from ipchain.errors import UsageError
 from ipchain.experiment.runner import run
 from ipchain.identity.purposes import KeyRole
-from ipchain.metrics.packets import Journeys, list_directions
+from ipchain.metrics.packets import PacketJourneys, list_directions
 from ipchain.names import SECOND
 from ipchain.scenario.loader import parse
 from ipchain.scenario.parts import split_by_ledger
@@ -207,15 +207,15 @@ def test_after_a_change_of_members_the_new_ones_sign():
 def test_the_measures_of_each_direction():
     result = played(steps(FILED, EXTENDED, LICENSED, "{freeze: {right: mark, at_office: JP}}", SHOWN))
     figures = {one.name: one for one in result.measurements}
-    there, back = list_directions(result.scenario, Journeys(result.trace.compact))
+    there, back = list_directions(result.scenario, PacketJourneys(result.trace.compact))
     times = [one.settled_at - one.sent_at for one in there.journeys]
 
     assert (figures["recognised"].value, figures["legal_gap"].value) == (Fraction(1, 2), 1)
     assert figures["recognised"].detail == {"west to east": Fraction(1, 2)}
-    assert [(one.reached, one.passed) for one in there.layers] == [(2, 2), (2, 2), (2, 2), (2, 1)]
-    assert sum(there.mean_parts_us) == figures["crossing_time"].stats["mean"] == Fraction(sum(times), 2)
-    assert all(part > 0 for part in there.mean_parts_us)
-    assert (back.journeys, back.mean_parts_us) == ((), ())
+    assert [(one.reached, one.passed) for one in there.layer_counts] == [(2, 2), (2, 2), (2, 2), (2, 1)]
+    assert sum(there.mean_stage_durations_us) == figures["crossing_time"].stats["mean"] == Fraction(sum(times), 2)
+    assert all(part > 0 for part in there.mean_stage_durations_us)
+    assert (back.journeys, back.mean_stage_durations_us) == ((), ())
 
 
 @pytest.mark.slow
@@ -237,7 +237,7 @@ def test_so_many_silent_offices_stop_the_link_as_the_measure_of_trust_says(piece
             played(*pieces, steps(FILED, EXTENDED.replace("JP", "SG")), crash, "duration: 20 s")
         )
 
-    assert (there.fewest_to_lie, there.fewest_to_stop) == (to_lie, to_stop)
+    assert (there.min_offices_to_forge, there.min_offices_to_halt) == (to_lie, to_stop)
     assert crosses(("JP", "KR")[: to_stop - 1])
     assert not crosses(("JP", "KR")[:to_stop])
 

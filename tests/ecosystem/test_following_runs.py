@@ -9,7 +9,7 @@ from ipchain.answers.following import describe_followed_decision, describe_regis
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.metrics.identities import Identities, count_linkage_pairs
+from ipchain.metrics.identities import IdentityMetrics, count_linkage_pairs
 from ipchain.report.registry_summary import measure_fits, measure_registry
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -112,8 +112,8 @@ def test_the_shipped_decisions_are_refused_then_followed_and_the_matrix_says_so(
     assert (expel.at_start.share, expel.at_end.share) == (Fraction(18, 21), 1)
     assert (cells["expel-office", "south"].test, cells["expel-office", "south"].at_end.members) == (None, 3)
     told = describe_followed_decision(RunFacts(result), result.scenario.steps[2])
-    assert "4 of 7" in told.first
-    assert "81 %" in told.more
+    assert "4 of 7" in told.main_clause
+    assert "81 %" in told.extra_clause
 
 
 def test_a_followed_suspension_holds_on_the_other_ledger_and_the_fit_is_judged():
@@ -201,10 +201,10 @@ def test_no_limit_holds_on_a_revocation_that_has_not_arrived():
         "  - {id: second, limit: {metric: revocation_time, below: 5 s}}",
     )
     findings = [verdict(result, name).finding for name in ("minute", "revoked-everywhere", "second")]
-    (revocation,) = Identities(result.scenario, result.trace.compact).revocations.values()
+    (revocation,) = IdentityMetrics(result.scenario, result.trace.compact).revocations.values()
     assert findings == [Finding.NOT_TESTED, Finding.NOT_TESTED, Finding.DOES_NOT_HOLD]
-    assert "east" in revocation.counts_on
-    assert '"east"' in describe_registry(RunFacts(result)).first
+    assert "east" in revocation.accepting_ledgers
+    assert '"east"' in describe_registry(RunFacts(result)).main_clause
 
 
 def test_precision_and_recall_count_pairs():

@@ -12,7 +12,7 @@ from wording import with_grounds, wording
 
 import ipchain
 from ipchain.errors import UsageError
-from ipchain.report.charts.lanes import Captions, estimate_text_width, lay_out_lanes
+from ipchain.report.charts.lanes import LaneCaptions, estimate_text_width, lay_out_lanes
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.rights.shared_record import SharedRecord
 from ipchain.sentences.reasons import REGISTER_REASONS
@@ -88,7 +88,7 @@ def test_the_answer_says_why_a_licence_did_not_count(pieces, said):
 
 
 def test_a_broken_guarantee_between_the_ledgers_comes_before_the_answer(monkeypatch):
-    monkeypatch.setattr(SharedRecord, "keeps", lambda *_: True)
+    monkeypatch.setattr(SharedRecord, "may_write", lambda *_: True)
     sale = "{assign: {right: mark, at_office: JP, from: ann, to: ben}}"
     result = ipchain.run(scenario_of(ASKED, steps(FILED, EXTENDED, LICENSED, SHOWN, sale)))
 
@@ -120,7 +120,9 @@ def test_the_authors_text_stays_text_in_the_picture():
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_picture_has_an_arrow_for_each_packet_and_no_words_overlap(two_registers, language):
     data = collect_ledgers_data(two_registers._facts, two_registers._summary, language)
-    drawing = lay_out_lanes(data, Captions(lambda text: text.in_language(language), "answer", "Faults", str, ", ".join))
+    drawing = lay_out_lanes(
+        data, LaneCaptions(lambda text: text.in_language(language), "answer", "Faults", str, ", ".join)
+    )
     boxes = [
         (left, left + width, label.y + 15 * row, line)
         for label in drawing.labels

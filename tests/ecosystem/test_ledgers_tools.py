@@ -154,7 +154,7 @@ def test_shrinking_keeps_only_the_ledgers_and_links_that_the_failure_needs():
     small = shrink(scenario, where=WorkerPool(1))
     again, _ = parse(small.body, "small")
 
-    assert (small.check, small.after.steps, small.after.faults) == ("one-title", 2, 1)
+    assert (small.check, small.shrunk_size.steps, small.shrunk_size.faults) == ("one-title", 2, 1)
     assert ([one.name for one in again.ledgers], len(again.links)) == (["west", "east"], 1)
     assert broken(run(again))["one-title"] == "one-title.lock"
 

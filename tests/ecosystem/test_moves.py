@@ -11,7 +11,7 @@ import ipchain
 from ipchain.answers.compose import build_answer
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.packets import Journeys
+from ipchain.metrics.packets import PacketJourneys
 from ipchain.names import SECOND
 from ipchain.report.data.title_places import list_title_locations
 from ipchain.report.summary import TERRITORIAL_NOTE
@@ -275,7 +275,7 @@ def test_heartbeats_keep_an_idle_link_awake():
     moved = MOVED.replace("id: out", "id: out, at: 70 s")
     result = played("duration: 80 s", link(more=", heard_within: 25 s"), steps(FILED, moved))
 
-    assert (result.ok, keepers(result), len(list(Journeys(result.trace.compact)))) == (True, ["east"], 1)
+    assert (result.ok, keepers(result), len(list(PacketJourneys(result.trace.compact)))) == (True, ["east"], 1)
 
 
 def test_a_ledger_that_never_returns_keeps_the_title_on_its_way():

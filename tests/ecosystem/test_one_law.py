@@ -150,11 +150,11 @@ class TestSharingLess:
         ended = "{id: end, surrender: {right: mark, at_office: JP}}"
         licensed = "{id: licence, at: 30 s, license: {right: mark, at_office: EM, from: ann, to: ben, territory: [JP]}}"
         result = played("links: [{between: [west, east], shares: []}]", steps(FILED, EXTENDED, ended, licensed))
-        (crossed,) = RunFacts(result).crossed.values()
+        (crossed,) = RunFacts(result).crossed_steps.values()
 
         assert result.ok
-        assert (crossed.reference, crossed.news, crossed.arrived_at) == ("licence", "end", None)
-        assert (crossed.outcome.word, crossed.on_one_ledger.reason) == ("final", "territory-outside-right")
+        assert (crossed.reference, crossed.update_reference, crossed.arrived_at) == ("licence", "end", None)
+        assert (crossed.outcome.status, crossed.reference_outcome.reason) == ("final", "territory-outside-right")
 
     @pytest.mark.slow
     def test_the_shipped_question_has_its_answer(self):
@@ -222,9 +222,11 @@ class TestSameRecord:
         return {one.id: str(one.observed) for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
 
     def test_a_title_that_is_not_published_is_found(self, monkeypatch):
-        lacking = Publisher.lacking
+        lacking = Publisher.list_missing_items
         monkeypatch.setattr(
-            Publisher, "lacking", lambda *how: [one for one in lacking(*how) if one.sort != "title" or one.version == 1]
+            Publisher,
+            "list_missing_items",
+            lambda *how: [one for one in lacking(*how) if one.item_type != "title" or one.version == 1],
         )
 
         assert "different titles of mark" in self.broken()["same-record"]
@@ -244,7 +246,7 @@ class TestSameRecord:
         assert self.broken("faults: [{after: extend, for: 35 s, relay: {link: bridge, what: silent}}]") == {}
 
         monkeypatch.setattr(
-            "ipchain.interop.inbox.Inbox.is_early", lambda _, item: getattr(item, "kind", "") == "items"
+            "ipchain.interop.inbox.Inbox.is_out_of_order", lambda _, item: getattr(item, "kind", "") == "items"
         )
         assert "same-record" in self.broken("duration: 100 s")
 
@@ -275,6 +277,6 @@ class TestDrawnStories:
 
     @pytest.mark.slow
     def test_the_comparison_finds_a_crossed_entry_that_is_not_reported(self, monkeypatch):
-        monkeypatch.setattr("ipchain.metrics.crossed.NewsWindow._cause", lambda *_: None)
+        monkeypatch.setattr("ipchain.metrics.crossed.PropagationEffects._cause", lambda *_: None)
 
         assert any(same_law.without_pauses(seed) for seed in range(1, 25))

@@ -11,11 +11,11 @@ from ipchain.experiment.calibration import LatencyPair, compare_ledgers, measure
 from ipchain.experiment.runner import run
 from ipchain.experiment.transports import build_worlds
 from ipchain.node import measured_costs as costs
-from ipchain.node.measured_costs import Costs
+from ipchain.node.measured_costs import MeasuredCosts
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver.topology import build_topology
 
-FREE = Costs(
+FREE = MeasuredCosts(
     sign_ns=0, verify_ns=0, hash_ns=0, encode_ns=0, seal_ns=0, open_ns=0, sync_ns=2_000_000, hop_ns=0, broker=""
 )
 
@@ -26,7 +26,7 @@ def healthy():
 
 
 def delays(scenario):
-    return {(link.sender, link.receiver): link.base_us for link in build_topology(scenario).links()}
+    return {(link.sender, link.receiver): link.base_us for link in build_topology(scenario).build_all_links()}
 
 
 @pytest.mark.slow
@@ -53,12 +53,14 @@ def test_a_live_run_does_not_wait_for_a_cost_that_it_pays(healthy):
 @pytest.mark.slow
 def test_both_ways_ask_the_same_requests_and_a_wrong_cost_is_seen_to_be_off(healthy, monkeypatch):
     (right,) = compare_ledgers(healthy, FREE, "memory", "max")
-    monkeypatch.setattr(Costs, "handling_us", lambda *_: 300_000)  # planted: a cost that the live run does not have
+    monkeypatch.setattr(
+        MeasuredCosts, "compute_handling_us", lambda *_: 300_000
+    )  # planted: a cost that the live run does not have
     (wrong,) = compare_ledgers(healthy, FREE, "memory", "max")
 
     assert right.samples[0] == right.samples[1] > 0
     assert [pair.stat for pair in right.pairs] == ["median", "p90", "p95", "max"]
-    assert wrong.pairs[0].is_near is False
+    assert wrong.pairs[0].is_within_tolerance is False
 
 
 @pytest.mark.slow
@@ -67,7 +69,7 @@ def test_both_ways_ask_the_same_requests_and_a_wrong_cost_is_seen_to_be_off(heal
     [("median", 1_100, True), ("median", 1_101, False), ("median", 899, False), ("p95", 1_200, True), ("max", 9, None)],
 )
 def test_how_far_off_is_too_far_depends_on_the_statistic(stat, simulated_us, near):
-    assert LatencyPair(stat, simulated_us, 1_000).is_near is near
+    assert LatencyPair(stat, simulated_us, 1_000).is_within_tolerance is near
 
 
 @pytest.mark.slow
@@ -100,7 +102,7 @@ def test_calibrate_measures_a_real_disk_and_a_real_broker(monkeypatch, tmp_path,
     assert told["open_ns"] > told["encode_ns"]
     assert list(tmp_path.iterdir()) == [tmp_path / "here.yaml"]
     (tmp_path / "a.yaml").write_text("ipchain: 1\ntitle: A\noffices: 4\ncosts: {file: here.yaml}\n")
-    assert load(tmp_path / "a.yaml").costs.general == Costs(**told, broker="").prices
+    assert load(tmp_path / "a.yaml").costs.general == MeasuredCosts(**told, broker="").prices
 
 
 @pytest.mark.slow
@@ -111,4 +113,4 @@ def test_a_disk_that_is_no_folder_is_explained(capsys, tmp_path):
 
 @pytest.mark.slow
 def test_shares_are_exact():
-    assert LatencyPair("median", 110, 100).off == Fraction(1, 10)
+    assert LatencyPair("median", 110, 100).relative_error == Fraction(1, 10)

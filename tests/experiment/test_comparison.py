@@ -9,7 +9,7 @@ from ipchain.errors import ComputerError, InvariantViolation, UsageError
 from ipchain.experiment.comparisons import comparison as at_work
 from ipchain.experiment.comparisons.comparison import compare, rebuild_comparison
 from ipchain.experiment.comparisons.comparison_run import run_task
-from ipchain.experiment.comparisons.estimates import Bootstrap, estimate_metrics, list_metric_names
+from ipchain.experiment.comparisons.estimates import BootstrapSettings, estimate_metrics, list_metric_names
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, run_tasks
 from ipchain.experiment.processes import BugInWorker
@@ -21,7 +21,7 @@ ONE = WorkerPool(jobs=1)
 
 def same(one, other):
     """True when two comparisons showed the same, however they were made."""
-    return replace(one, made=0, damaged=()) == replace(other, made=0, damaged=())
+    return replace(one, new_run_count=0, damaged_records=()) == replace(other, new_run_count=0, damaged_records=())
 
 
 @pytest.fixture(scope="module")
@@ -36,14 +36,14 @@ def whole():
 def test_every_cell_is_played_with_every_seed(whole):
     assert list(whole.cells) == ["raft+near", "raft+far", "pbft+near", "pbft+far"]
     assert [(one.cell, one.seed) for one in whole.runs] == [(cell, seed) for cell in whole.cells for seed in (1, 2, 3)]
-    assert (whole.made, whole.left_over, whole.ended, whole.baseline) == (12, 0, "completed", "raft+near")
+    assert (whole.new_run_count, whole.left_over, whole.ended, whole.baseline) == (12, 0, "completed", "raft+near")
     assert len({one.trace_sha256 for one in whole.runs}) == 12
 
 
 def test_a_run_of_a_comparison_is_the_run_of_its_cell(whole):
     cell = load_all_cells(small())[3]
     alone = run(cell, seed=2)
-    inside = whole.runs_of("pbft+far")[1]
+    inside = whole.list_runs("pbft+far")[1]
     assert inside.trace_sha256 == alone.digest
     assert [found.word for found in inside.findings] == [
         verdict.finding.name.lower().replace("_", "-") for verdict in alone.verdicts
@@ -74,8 +74,8 @@ def test_expectations_are_judged_where_they_apply(whole):
     found = {check.id: check for check in whole.checks}
     assert [part.cell for part in found["cheap"].cells] == ["raft+near", "raft+far"]
     assert [part.cell for part in found["quick"].cells] == ["raft+near", "pbft+near"]
-    assert (found["check-2"].word, found["check-2"].needed) == ("does-not-hold", False)
-    assert found["one-ledger"].word == "holds"
+    assert (found["check-2"].verdict, found["check-2"].is_required) == ("does-not-hold", False)
+    assert found["one-ledger"].verdict == "holds"
     assert [check.id for check in whole.checks][:4] == ["one-ledger", "check-2", "cheap", "quick"]
     assert "same-ledger" not in found, "judged once, under the writer's name"
 
@@ -107,7 +107,7 @@ def test_cells_and_seeds_can_be_chosen(whole):
     choices = [cell.cell for cell in load_all_cells(small())][2:]
     found = compare(small(), cells=choices, seeds=[3, 1], where=ONE)
     assert (list(found.cells), found.seeds, found.baseline) == (["pbft+near", "pbft+far"], (3, 1), "pbft+near")
-    assert found.runs[0] == whole.runs_of("pbft+near")[2]
+    assert found.runs[0] == whole.list_runs("pbft+near")[2]
 
 
 @pytest.mark.slow
@@ -140,9 +140,9 @@ def test_over_two_processes_it_is_the_same(whole):
 @pytest.mark.slow
 def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
     cache = tmp_path / "runs.jsonl"
-    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1, 2]).made == 8
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1, 2]).new_run_count == 8
     found = compare(small(), where=ONE, cache=RunCache(cache))
-    assert found.made == 4
+    assert found.new_run_count == 4
     assert same(found, whole)
     monkeypatch.setattr("ipchain.experiment.comparisons.workers.run_task", lambda _task: 1 / 0)
     assert same(compare(small(), where=ONE, cache=RunCache(cache)), whole)
@@ -152,12 +152,12 @@ def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
 def test_another_scenario_or_program_takes_nothing_from_the_cache(tmp_path, monkeypatch):
     cache = tmp_path / "runs.jsonl"
     compare(small(), where=ONE, cache=RunCache(cache), seeds=[1])
-    assert compare(small(TEXT + "# a remark\n"), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
-    assert compare(small(overrides=("duration=31 s",)), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
-    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], signatures="ed25519").made == 4
+    assert compare(small(TEXT + "# a remark\n"), where=ONE, cache=RunCache(cache), seeds=[1]).new_run_count == 4
+    assert compare(small(overrides=("duration=31 s",)), where=ONE, cache=RunCache(cache), seeds=[1]).new_run_count == 4
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], signatures="ed25519").new_run_count == 4
     for module in ("comparison", "comparison_run"):
         monkeypatch.setattr(f"ipchain.experiment.{module}.code_sha256", lambda: "0" * 64)
-    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1]).made == 4
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1]).new_run_count == 4
 
 
 @pytest.mark.slow
@@ -171,7 +171,7 @@ def test_interrupted_and_gone_on_with_it_is_the_same(tmp_path, whole):
     assert (stopped.ended, len(stopped.runs), stopped.left_over) == ("interrupted", 5, 7)
     assert stopped.verdict == "not-tested"
     rest = compare(small(), where=ONE, cache=RunCache(cache))
-    assert rest.made == 7
+    assert rest.new_run_count == 7
     assert same(rest, whole)
 
 
@@ -183,8 +183,8 @@ def test_a_damaged_record_is_reported_and_its_run_played_again(tmp_path, whole):
     lines[4] = lines[4].replace(b'"holds"', b'"not-tested"', 1)
     path.write_bytes(b"".join(lines))
     found = compare(small(), where=ONE, cache=RunCache(path))
-    assert [one.place for one in found.damaged] == [f"{path}:5"]
-    assert found.made == 1
+    assert [one.place for one in found.damaged_records] == [f"{path}:5"]
+    assert found.new_run_count == 1
     assert same(found, whole)
 
 
@@ -195,7 +195,7 @@ def test_seeds_come_first_so_that_whatever_stops_it_the_cells_have_nearly_the_sa
             raise KeyboardInterrupt
 
     stopped = compare(small(), where=ONE, progress=interrupt)
-    assert [len(stopped.runs_of(cell)) for cell in stopped.cells] == [2, 2, 1, 1]
+    assert [len(stopped.list_runs(cell)) for cell in stopped.cells] == [2, 2, 1, 1]
 
 
 def test_when_the_time_is_over_nothing_begins_and_the_rest_is_not_tested():
@@ -215,7 +215,7 @@ def test_a_run_that_left_another_trace_than_before_is_a_bug(tmp_path, monkeypatc
     """A planted fault: the second time, one run answers with another digest."""
     cache = tmp_path / "runs.jsonl"
     compare(small(), where=ONE, cache=RunCache(cache), seeds=[1])
-    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], fresh=True).made == 4
+    assert compare(small(), where=ONE, cache=RunCache(cache), seeds=[1], fresh=True).new_run_count == 4
 
     def planted(tasks, _where, _gate):
         for task in tasks:
@@ -273,8 +273,8 @@ def test_a_worker_with_another_program_or_other_data_refuses(monkeypatch):
     (task, *_) = tasks_of(monkeypatch, seeds=[1])
     assert run_task(task).seed == 1
     for wrong, said in (
-        (replace(task, program="0" * 64), "another version of ipchain"),
-        (replace(task, data="0" * 64), "another version of data of offices"),
+        (replace(task, code_digest="0" * 64), "another version of ipchain"),
+        (replace(task, scenario_digest="0" * 64), "another version of data of offices"),
     ):
         with pytest.raises(ComputerError, match=said):
             list(run_tasks([wrong], ONE, StartGate()))
@@ -312,21 +312,23 @@ def test_kept_runs_are_judged_again_without_playing(whole):
 
 
 def test_differences_are_taken_seed_by_seed_and_adjusted_together(whole):
-    runs = {name: whole.runs_of(name) for name in whole.cells}
-    figures = whole.comparing.figures
-    found = estimate_metrics(runs, figures, "raft+near", Bootstrap(1, resamples=200))
+    runs = {name: whole.list_runs(name) for name in whole.cells}
+    figures = whole.plan.figures
+    found = estimate_metrics(runs, figures, "raft+near", BootstrapSettings(1, resamples=200))
     assert len(found.by_cell) == 12
     assert len(found.differences) == 9
     messages = figures[1]
-    one = next(one for one in found.differences if (one.figure, one.cell) == (messages, "pbft+near"))
+    one = next(one for one in found.differences if (one.metric, one.cell) == (messages, "pbft+near"))
     of = {cell: {run.seed: run.figure(messages.name) for run in runs[cell]} for cell in runs}
     assert one.paired.pairs.differences == tuple(of["pbft+near"][seed] - of["raft+near"][seed] for seed in (1, 2, 3))
     assert all(one.adjusted_p >= one.paired.test.p for one in found.differences)
 
 
 def test_an_interval_does_not_depend_on_what_else_is_asked_for(whole):
-    runs = {name: whole.runs_of(name) for name in whole.cells}
-    figures = whole.comparing.figures
-    every = estimate_metrics(runs, figures, "raft+near", Bootstrap(1, resamples=200))
-    alone = estimate_metrics({"pbft+far": runs["pbft+far"]}, figures[1:2], "pbft+far", Bootstrap(1, resamples=200))
+    runs = {name: whole.list_runs(name) for name in whole.cells}
+    figures = whole.plan.figures
+    every = estimate_metrics(runs, figures, "raft+near", BootstrapSettings(1, resamples=200))
+    alone = estimate_metrics(
+        {"pbft+far": runs["pbft+far"]}, figures[1:2], "pbft+far", BootstrapSettings(1, resamples=200)
+    )
     assert alone.by_cell[0] in every.by_cell

@@ -35,8 +35,8 @@ def test_on_two_workers_of_a_cluster_the_rows_are_the_same(cluster):
     here = compare(asking, where=WorkerPool(jobs=1), reader=build_short_reply)
     there = compare(asking, where=WorkerPool(scheduler=cluster), reader=build_short_reply)
     assert all(run.replies for run in there.runs)
-    assert there.made == 12
-    assert replace(there, made=0) == replace(here, made=0)
+    assert there.new_run_count == 12
+    assert replace(there, new_run_count=0) == replace(here, new_run_count=0)
 
 
 @pytest.mark.slow

@@ -59,7 +59,7 @@ def check(told, asked=ALL_RUNS, cells=("a",), **more):
     ],
 )
 def test_what_must_hold_in_every_run(told, word):
-    assert check(told).word == word
+    assert check(told).verdict == word
 
 
 @pytest.mark.parametrize(
@@ -79,40 +79,40 @@ def test_what_must_hold_in_every_run(told, word):
     ],
 )  # fmt: skip
 def test_what_must_hold_in_so_many_runs(told, asked, word):
-    assert check(told, asked).word == word
+    assert check(told, asked).verdict == word
 
 
 def test_so_many_runs_are_counted_over_all_cells_together():
     """Raft must fail in at least one of its 60 runs, in any cell."""
     found = check(("---", "+--"), Runs(1), ("a", "b"))
-    assert (found.word, [part.word for part in found.cells]) == ("holds", ["holds", "holds"])
-    assert [len(part.held) for part in found.cells] == [0, 1]
+    assert (found.verdict, [part.verdict for part in found.cells]) == ("holds", ["holds", "holds"])
+    assert [len(part.passed_seeds) for part in found.cells] == [0, 1]
 
 
 def test_every_run_is_asked_cell_by_cell():
     found = check(("+++", "+-+"), cells=("a", "b"))
-    assert (found.word, [part.word for part in found.cells]) == ("does-not-hold", ["holds", "does-not-hold"])
-    part = found.cell("b")
-    assert (part.held, part.broke, part.tested) == ((1, 3), (2,), 3)
+    assert (found.verdict, [part.verdict for part in found.cells]) == ("does-not-hold", ["holds", "does-not-hold"])
+    part = found.find_cell_result("b")
+    assert (part.passed_seeds, part.failed_seeds, part.tested_count) == ((1, 3), (2,), 3)
     assert part.example == (2, finding("it", "does-not-hold"))
-    assert found.cell("c") is None
+    assert found.find_cell_result("c") is None
 
 
 def guarantee(told, signs):
     made = runs("a", told, signs)
-    return tally_checks({"a": [Asked("it", needed=True)]}, range(1, len(told) + 1), made)
+    return tally_checks({"a": [Asked("it", is_required=True)]}, range(1, len(told) + 1), made)
 
 
 def test_a_guarantee_that_found_nothing_to_check_is_not_held_against_a_run():
     checks = guarantee("+++", "?+?")
     found = checks[1]
-    assert (found.id, found.built_in, found.word) == ("guarantee", True, "holds")
-    assert found.cell("a").idle == (1, 3)
+    assert (found.id, found.built_in, found.verdict) == ("guarantee", True, "holds")
+    assert found.find_cell_result("a").idle_seeds == (1, 3)
 
 
 def test_a_guarantee_that_was_idle_everywhere_is_not_tested_and_decides_nothing():
     checks = guarantee("+++", "???")
-    assert (checks[1].word, checks[1].cell("a").is_idle) == ("not-tested", True)
+    assert (checks[1].verdict, checks[1].find_cell_result("a").is_idle) == ("not-tested", True)
     assert judge_cell(checks, "a") == "holds"
 
 
@@ -127,9 +127,9 @@ def test_a_guarantee_decides_only_where_it_is_promised():
         structs.replace(run, findings=(*run.findings, finding("ledger", word, built_in=True, severity=severity)))
         for run, word, severity in ((weak, "does-not-hold", "should"), (strong, "holds", "must"))
     )
-    asked = {"a": [Asked("it", needed=True)], "b": [Asked("it", needed=True)]}
+    asked = {"a": [Asked("it", is_required=True)], "b": [Asked("it", is_required=True)]}
     checks = tally_checks(asked, [1], [weak, strong])
-    told = [(one.id, one.needed, one.word, [part.cell for part in one.cells]) for one in checks[1:]]
+    told = [(one.id, one.is_required, one.verdict, [part.cell for part in one.cells]) for one in checks[1:]]
     assert told == [("ledger", True, "holds", ["b"]), ("ledger", False, "does-not-hold", ["a"])]
     assert [judge_cell(checks, cell) for cell in "ab"] == ["holds", "holds"]
     assert judge_run(weak, asked["a"]) == "holds"
@@ -140,8 +140,8 @@ def test_a_guarantee_decides_only_where_it_is_promised():
 
 
 def test_a_wish_decides_nothing():
-    (found,) = tally_checks({"a": [Asked("it", needed=False)]}, [1, 2], runs("a", "+-"))
-    assert found.word == "does-not-hold"
+    (found,) = tally_checks({"a": [Asked("it", is_required=False)]}, [1, 2], runs("a", "+-"))
+    assert found.verdict == "does-not-hold"
     assert judge_cell([found], "a") == "not-tested"
 
 
@@ -154,10 +154,10 @@ def test_a_cell_without_checks_has_nothing_to_judge():
 @pytest.mark.parametrize(
     ("sign", "asked", "word"),
     [
-        ("+", Asked("it", needed=True), "holds"),
-        ("-", Asked("it", needed=True), "does-not-hold"),
-        ("-", Asked("it", needed=False), "not-tested"),
-        ("-", Asked("it", needed=True, runs=Runs(1)), "not-tested"),
+        ("+", Asked("it", is_required=True), "holds"),
+        ("-", Asked("it", is_required=True), "does-not-hold"),
+        ("-", Asked("it", is_required=False), "not-tested"),
+        ("-", Asked("it", is_required=True, required_runs=Runs(1)), "not-tested"),
     ],
 )
 def test_a_single_run_is_judged_by_what_every_run_must_show(sign, asked, word):
@@ -167,5 +167,8 @@ def test_a_single_run_is_judged_by_what_every_run_must_show(sign, asked, word):
 
 def test_checks_stand_in_the_stated_order():
     made = [*runs("a", "+"), *runs("b", "+")]
-    cells = {"a": [Asked("it", needed=True)], "b": [Asked("first", needed=True), Asked("it", needed=True)]}
+    cells = {
+        "a": [Asked("it", is_required=True)],
+        "b": [Asked("first", is_required=True), Asked("it", is_required=True)],
+    }
     assert [one.id for one in tally_checks(cells, [1], made, ["first", "it"])] == ["first", "it"]

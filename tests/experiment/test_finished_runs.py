@@ -44,7 +44,7 @@ def test_a_line_gives_back_the_very_run():
     assert line.count(b"\n") == 1
     assert decode_cache_line(line, "here") == ("k", run())
     assert run().figure("throughput.mean") == Fraction(617, 300)
-    assert (run().figure("office_lag.max"), run().finding("other")) == (None, None)
+    assert (run().figure("office_lag.max"), run().find_check_result("other")) == (None, None)
 
 
 def test_every_single_changed_byte_is_detected():
@@ -99,7 +99,7 @@ def test_runs_are_there_again_when_the_cache_is_opened_again(tmp_path):
     for seed in (1, 2, 3):
         cache.put(f"k{seed}", run(seed))
     again = RunCache(path)
-    assert (len(again), again.damaged) == (3, ())
+    assert (len(again), again.damaged_records) == (3, ())
     assert (again.get("k2"), again.get("k9")) == (run(2), None)
 
 
@@ -120,11 +120,11 @@ def test_a_line_cut_short_loses_its_run_and_no_other(tmp_path, cut):
     path.write_bytes(path.read_bytes()[:-cut])
     whole = cut == 1
     cache = RunCache(path)
-    assert [str(one).startswith(f"{path}:2: ") for one in cache.damaged] == ([] if whole else [True])
+    assert [str(one).startswith(f"{path}:2: ") for one in cache.damaged_records] == ([] if whole else [True])
     assert (len(cache), cache.get("k1")) == (2 if whole else 1, run(1))
     cache.put("k3", run(3))
     again = RunCache(path)
-    assert (again.get("k1"), again.get("k3"), again.damaged) == (run(1), run(3), ())
+    assert (again.get("k1"), again.get("k3"), again.damaged_records) == (run(1), run(3), ())
 
 
 def test_damage_is_reported_once_and_gone_the_next_time(tmp_path):
@@ -132,8 +132,8 @@ def test_damage_is_reported_once_and_gone_the_next_time(tmp_path):
     RunCache(path).put("k1", run(1))
     path.write_bytes(b"{}\n\xff\xfe\n" + path.read_bytes() + b"[1,\n")
     first = RunCache(path)
-    assert [one.place for one in first.damaged] == [f"{path}:1", f"{path}:2", f"{path}:4"]
-    assert (len(first), RunCache(path).damaged, RunCache(path).get("k1")) == (1, (), run(1))
+    assert [one.place for one in first.damaged_records] == [f"{path}:1", f"{path}:2", f"{path}:4"]
+    assert (len(first), RunCache(path).damaged_records, RunCache(path).get("k1")) == (1, (), run(1))
 
 
 def test_a_cache_that_cannot_be_written_is_an_error(tmp_path):

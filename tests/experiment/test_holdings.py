@@ -83,7 +83,7 @@ def test_steps_deal_with_existing_rights_under_every_model(model, written):
     result = run(written(f"consensus: {model}\nholdings: {{GB: marks.csv}}\n{body}"))
     assert (failing(result), result.finding) == ([], Finding.HOLDS)
     records = result.trace.compact
-    assert find_licence_conflicts(records).noticed == (("rival", "101-2/licence-1"),)
+    assert find_licence_conflicts(records).detected_conflicts == (("rival", "101-2/licence-1"),)
     assert [(one.later, one.earlier) for one in find_coexisting_marks(result.scenario, records)] == [("new", "102")]
 
 

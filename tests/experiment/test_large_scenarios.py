@@ -5,7 +5,7 @@ import pytest
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.messages import gather_messages
-from ipchain.scenario.files import LARGE, list_shipped_scenarios
+from ipchain.scenario.files import LARGE_GROUP_PREFIX, list_shipped_scenarios
 from ipchain.scenario.loader import load
 
 SIX = ("china", "united-states", "japan", "korea", "europe", "germany")
@@ -22,14 +22,16 @@ SHORTENED: dict[str, tuple[str, ...]] = {
 
 
 def test_every_large_scenario_has_a_shortened_copy():
-    assert {name for name, _ in list_shipped_scenarios(with_large=True) if name.startswith(LARGE)} == set(SHORTENED)
+    assert {name for name, _ in list_shipped_scenarios(with_large=True) if name.startswith(LARGE_GROUP_PREFIX)} == set(
+        SHORTENED
+    )
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", SHORTENED)
 def test_a_shortened_copy_holds(name):
     result = run(load(name, overrides=SHORTENED[name], allow_large=True))
-    assert (result.complete, result.ok) == (True, True)
+    assert (result.is_complete, result.ok) == (True, True)
 
 
 @pytest.mark.slow

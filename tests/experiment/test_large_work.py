@@ -15,14 +15,14 @@ from ipchain.report.data.interop import MAX_TABLE_OFFICES, build_interop_data
 from ipchain.report.data.run import collect_run_data
 from ipchain.rights import growing_lists, register, right
 from ipchain.rights.cached_execution import SharedActs
-from ipchain.rights.growing_lists import GrowingLists
+from ipchain.rights.growing_lists import ListEncodingCache
 from ipchain.rights.register import Registers
 from ipchain.scenario.checking.estimate import estimate_run_cost, estimate_work
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import load, parse
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import EntryExecuted
-from ipchain.trace.meter import Meter
+from ipchain.trace.meter import ByteMeter
 
 THREE = "offices: [EM, JP, US]\nduration: 20 s\n"
 MIXED = (
@@ -89,7 +89,7 @@ def test_the_figures_are_those_of_a_second_execution(name):
     result = run(parsed(renewals)[0] if name == "renewals" else load(name))
     given = result.scenario, result.trace.compact
     again = Interoperability(*given)
-    assert result.on_record
+    assert result.record_counts
     assert again.claims
     assert replayed_measures(result.interoperability) == replayed_measures(again)
 
@@ -128,12 +128,12 @@ def test_no_entry_is_left_out_if_one_was_refused_for_the_number_of_another():
 @pytest.mark.slow
 def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
     result = run(parsed("offices: 24\nduration: 8 s\nload: [{register: {kind: trade-mark}, rate: 1 / s}]")[0])
-    found = Interoperability(result.scenario, result.trace.compact, result.on_record)
+    found = Interoperability(result.scenario, result.trace.compact, result.record_counts)
     page = build_interop_data(found, load_standards())
     assert len(page.pairs) == MAX_TABLE_OFFICES * (MAX_TABLE_OFFICES - 1) == len(page.routes) < len(found.losses)
     trips = found.losses.values()
-    assert page.round_trip == (sum(one.equal for one in trips), sum(one.fields for one in trips))
-    assert changed(page, other_routes=None).round_trip < page.round_trip
+    assert page.round_trip_counts == (sum(one.equal_count for one in trips), sum(one.field_count for one in trips))
+    assert changed(page, other_routes=None).round_trip_counts < page.round_trip_counts
 
 
 @pytest.mark.slow
@@ -146,13 +146,13 @@ def test_offices_that_agree_share_the_work_on_records_refusals_and_dealings(monk
     is_own = [type(one) is SubmissionRecord for host in world.hosts.values() for one in host.records]
     assert len(encoded) < is_own.count(True) + is_own.count(False) / 3
     assert len(sorted_acts) == 1
-    first, *others = (office._remarks for office in world.copies().values())
+    first, *others = (office._unusual_results for office in world.get_ledger_copies().values())
     assert first
     assert all(other[height] is remarks for other in others for height, remarks in first.items())
-    meter, whole = Meter(), [(0, scenario.duration_us + 1)]
+    meter, whole = ByteMeter(), [(0, scenario.duration_us + 1)]
     for code, host in world.hosts.items():
         footprint.measure_store_growth(meter, code, host.records, scenario.duration_us)
-        assert world.trace.stored.inside(code, whole) == meter.inside(code, whole)
+        assert world.trace.stored.sum_bytes(code, whole) == meter.sum_bytes(code, whole)
 
 
 def test_an_office_sees_only_its_own_of_the_shared_dealings():
@@ -176,6 +176,6 @@ def test_a_licence_is_encoded_a_few_times_and_the_trace_is_that_of_encoding_all(
 
 @pytest.mark.parametrize("count", [0, 15, 16, 17, 65_535, 65_536])
 def test_a_list_keeps_its_bytes_when_it_grows_changes_or_shrinks(count):
-    lists, items = GrowingLists(), tuple(range(count))
+    lists, items = ListEncodingCache(), tuple(range(count))
     for now in (items, (*items, "new"), ("changed", *items), items):
-        assert hashlib.sha256(encode(lists.plain("key", now))).digest() == hashlib.sha256(encode(now)).digest()
+        assert hashlib.sha256(encode(lists.to_encodable("key", now))).digest() == hashlib.sha256(encode(now)).digest()

@@ -34,7 +34,7 @@ def test_a_live_comparison_finds_what_a_simulated_one_finds(cells, cache):
         words = {one.id: one.word for one in here.findings}
         assert all(words[one.id] in {one.word, "not-tested"} for one in there.findings)
         assert words["one-ledger"] == "holds"
-    assert played(cells, cache).made == 0, "what is over is not played again"
+    assert played(cells, cache).new_run_count == 0, "what is over is not played again"
 
 
 @pytest.mark.slow

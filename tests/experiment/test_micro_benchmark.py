@@ -10,6 +10,6 @@ def test_it_fails_if_a_proposal_travels_without_its_request(monkeypatch):
     monkeypatch.setattr(
         processor, "size_bytes", lambda one: 100 if type(one).__name__ == "PrePrepare" else size_bytes(one)
     )
-    rows = {row.what: row.finding for row in micro_benchmark.rerun("quick")}
+    rows = {row.label: row.finding for row in micro_benchmark.rerun("quick")}
     assert rows["0/4, PBFT"] is Finding.HOLDS
     assert rows["4/0, PBFT"] is rows["cost of 4 kB, request over reply"] is Finding.DOES_NOT_HOLD

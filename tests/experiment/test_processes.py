@@ -12,7 +12,7 @@ import pytest
 
 from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.errors import ComputerError
-from ipchain.experiment.processes import BugInWorker, Processes, can_fork, check_interrupt
+from ipchain.experiment.processes import BugInWorker, ProcessPool, can_fork, check_interrupt
 
 on_linux = pytest.mark.skipif(sys.platform != "linux", reason="only Linux forks")
 
@@ -54,11 +54,11 @@ def act(folder, word):
 @pytest.mark.slow
 @pytest.mark.usefixtures("_either_way")
 def test_results_keep_their_order_and_the_end_stops_running_work_and_takes_no_more(tmp_path):
-    with Processes(partial(act, tmp_path), 2) as workers:
+    with ProcessPool(partial(act, tmp_path), 2) as workers:
         assert list(workers.map(["wait", "a", "b", "begin"])) == ["wait", "a", "b", "begin"]
         pids = set(workers.map(["pid", "pid"]))
         items = iter(["pause", "a", "b"])
-        assert next(workers.unordered(items)) == (1, "a")
+        assert next(workers.map_unordered(items)) == (1, "a")
     assert (next(items), len(pids)) == ("b", 2)
     for pid in pids:
         with pytest.raises(ProcessLookupError):
@@ -69,14 +69,14 @@ def test_results_keep_their_order_and_the_end_stops_running_work_and_takes_no_mo
 @pytest.mark.usefixtures("_either_way")
 def test_a_worker_leaves_interruption_to_its_parent_and_its_bugs_and_death_are_reported(tmp_path):
     def result(word):
-        workers.start(0, word)
-        return workers.take()[1]
+        workers.submit(0, word)
+        return workers.take_result()[1]
 
-    with treat_termination_as_interrupt(), Processes(partial(act, tmp_path), 1) as workers:
+    with treat_termination_as_interrupt(), ProcessPool(partial(act, tmp_path), 1) as workers:
         assert result("signals") == [signal.SIG_IGN, signal.SIG_DFL, set()]
-        workers.start(7, "loop")
+        workers.submit(7, "loop")
         workers.interrupt()
-        assert workers.take() == (7, "interrupted")
+        assert workers.take_result() == (7, "interrupted")
         with pytest.raises(BugInWorker, match=r"(?s)Traceback.*ZeroDivisionError"):
             result("bug")
         with pytest.raises(ComputerError, match="ended from outside"):

@@ -55,13 +55,13 @@ def test_a_request_that_was_signed_again_has_the_outcome_of_its_last_entry():
     facts = RunFacts(with_events(liars(), refused_first))
 
     (row,) = [row for row in rows(build_requests_table(facts)) if row["request"] == "sale"]
-    assert (row["outcome"], row["reason"]) == (facts.outcome("sale"), "") == ("final", "")
+    assert (row["outcome"], row["reason"]) == (facts.get_step_outcome("sale"), "") == ("final", "")
 
 
 def test_an_office_that_executes_its_ledger_again_has_decided_each_request_once():
     facts = RunFacts(liars())
     again = Trace()
-    again.compact += [*facts.trace.compact, *((facts.end_us, event) for _, event in facts.events(EntryExecuted))]
+    again.compact += [*facts.trace.compact, *((facts.end_us, event) for _, event in facts.list_events(EntryExecuted))]
 
     assert RunFacts(replace(liars(), trace=again)).requests == facts.requests
 
@@ -70,7 +70,7 @@ def test_an_office_that_executes_its_ledger_again_has_decided_each_request_once(
 def test_with_several_ledgers_each_office_speaks_from_its_own():
     facts = RunFacts(run("two-registers", measured=False))
 
-    said = {step: [(row.office, row.has_effect) for row in rows] for step, rows in facts.effects.items()}
+    said = {step: [(row.office, row.has_effect) for row in rows] for step, rows in facts.legal_effects.items()}
     assert (said["licence-in-russia"], said["second-in-russia"]) == ([("RU", "yes")], [("RU", "no")])
     # Russia's ledger also knows the dealings of the other, and says that they have no effect without its entry.
     assert {step: said[step] for step in said if "russia" not in step} == {

@@ -7,7 +7,7 @@ from types import FunctionType, ModuleType, SimpleNamespace
 
 import pytest
 
-from ipchain.checkers.guarantee_catalogue import GUARANTEES, NotJudged
+from ipchain.checkers.guarantee_catalogue import GUARANTEES, UncheckedProtocolRules
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.errors import InvariantViolation
@@ -62,8 +62,8 @@ def test_a_run_has_verdicts_a_finding_and_the_digest_of_its_trace():
     assert result.ok
     assert result.verdicts[0].id == "one-owner"
     assert result.verdicts[0].line == 10
-    assert result.complete
-    assert not result.interrupted
+    assert result.is_complete
+    assert not result.is_interrupted
     assert result.digest == result.trace.digest()
     assert result.ended_at_us == 12 * SECOND
     assert sorted(result.ledgers) == sorted(generate_office_codes(3))
@@ -78,7 +78,7 @@ def test_equal_seeds_give_equal_digests_and_other_seeds_others():
 
 def test_an_interrupted_run_keeps_its_trace_and_its_undecided_checks_are_not_tested():
     result = run(scenario(expect=[always()]), progress=halfway)
-    assert result.interrupted
+    assert result.is_interrupted
     assert 6 * SECOND <= result.ended_at_us < 7 * SECOND
     assert result.trace.records[-1][1] == RunEnded("interrupted")
     assert result.verdicts[0].finding is Finding.NOT_TESTED
@@ -106,7 +106,7 @@ def test_the_wall_time_covers_the_checkers(slow, monkeypatch):
     def take_an_hour(*_):
         clock.ns, clock.calls = clock.ns + 3600 * 10**9, clock.calls + 1
 
-    class Slow(NotJudged):
+    class Slow(UncheckedProtocolRules):
         watches = (OfficeStarted, BlockCommitted)
 
     monkeypatch.setattr(Slow, slow, take_an_hour)
@@ -220,7 +220,7 @@ def test_a_run_works_while_an_event_loop_runs():
     async def notebook():
         return run(scenario())
 
-    assert asyncio.run(notebook()).complete
+    assert asyncio.run(notebook()).is_complete
 
 
 def test_a_result_keeps_neither_the_offices_nor_the_checkers_of_its_run():

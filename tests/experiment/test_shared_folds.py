@@ -6,15 +6,15 @@ from random import Random
 
 import pytest
 
-from ipchain.experiment.comparisons.comparison_run import Task, summarize_run
+from ipchain.experiment.comparisons.comparison_run import RunTask, summarize_run
 from ipchain.experiment.runner import run
-from ipchain.metrics.entries import PAYLOADS, Entries, Traffic
+from ipchain.metrics.entries import PAYLOADS, FinalEntries, Traffic
 from ipchain.metrics.metric import Folds
 from ipchain.metrics.table import measure_run
 from ipchain.metrics.usage import attach_meters
 from ipchain.scenario.loader import load, to_scenario_text
 from ipchain.trace import EntryExecuted, Lost, Sent, Trace
-from ipchain.trace.packed_messages import pack, store_in_memory
+from ipchain.trace.packed_messages import pack_messages, store_in_memory
 
 STORY = """
 ipchain: 1
@@ -43,19 +43,19 @@ def played(tmp_path):
 
 
 def record_of(result):
-    return summarize_run(result, Task(to_scenario_text(result.scenario), (), 1, "ideal", (), True, "", ""))
+    return summarize_run(result, RunTask(to_scenario_text(result.scenario), (), 1, "ideal", (), True, "", ""))
 
 
 @pytest.mark.parametrize("measured", [True, False, "later"])
 def test_each_entry_is_folded_once_for_limits_and_figures(played, monkeypatch, measured):
-    seen, read = [], Entries.read
-    monkeypatch.setattr(Entries, "read", lambda fold, records: (seen.extend(records), read(fold, records)))
+    seen, read = [], FinalEntries.read
+    monkeypatch.setattr(FinalEntries, "read", lambda fold, records: (seen.extend(records), read(fold, records)))
 
     result = played(measured=measured)
     measurements = result.measurements or measure_run(result.scenario, result.trace.compact, result.folds)
 
     assert result.ok
-    assert seen == result.trace.only(*Entries.watches)
+    assert seen == result.trace.only(*FinalEntries.watches)
     assert measurements == measure_run(result.scenario, result.trace.compact, attach_meters(Folds(), result.trace))
 
 
@@ -85,10 +85,10 @@ def test_the_traffic_of_a_window_does_not_depend_on_the_parts_that_were_read(see
     records = [(now, chance.choice([*messages, lost])) for now in sorted(chance.choices(range(20), k=60))]
     for start in range(0, 60, 10):
         part = records[start : start + 10]
-        traffic.read(chance.choice([pack(part, store_in_memory), [one for one in part if one[1] is not lost]]))
+        traffic.read(chance.choice([pack_messages(part, store_in_memory), [one for one in part if one[1] is not lost]]))
     first, last = sorted(chance.sample(range(21), 2))
     sent = Counter(event.kind for now, event in records if first <= now < last and event is not lost)
 
-    found = traffic.sent_by_kind([(first, last)], PAYLOADS)
+    found = traffic.sum_by_kind([(first, last)], PAYLOADS)
 
     assert found == Counter(Vote=14 * sent["Vote"], Ping=3 * sent["Ping"])

@@ -19,8 +19,8 @@ def test_every_cell_holds_and_every_expectation_is_put_to_the_test(slice_of_it):
     assert list(slice_of_it.cells) == ["raft+equal", "raft+weighted", "pbft+equal", "pbft+weighted"]
     for check in slice_of_it.checks:
         if not check.built_in:
-            assert check.word == "holds", check.id
-            assert all(part.tested == 2 for part in check.cells), check.id
+            assert check.verdict == "holds", check.id
+            assert all(part.tested_count == 2 for part in check.cells), check.id
 
 
 @pytest.mark.slow
@@ -48,4 +48,4 @@ def test_two_stories_end_as_theory_says():
     told = compare(load("two-stories"), seeds=[1], where=WorkerPool(jobs=1))
     assert told.verdict == "holds"
     assert len(told.cells) == 6
-    assert {check.word for check in told.checks if not check.built_in} == {"holds"}
+    assert {check.verdict for check in told.checks if not check.built_in} == {"holds"}

@@ -8,7 +8,7 @@ from msgspec.structs import replace as changed
 
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
-from ipchain.metrics.deals import Deals
+from ipchain.metrics.deals import DealTracker
 from ipchain.metrics.legal_effect import collect_legal_effects
 from ipchain.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.rights import legal_effect as effect_rules
@@ -62,10 +62,10 @@ def test_real_offices_behave_lawfully_and_parties_are_invented(name):
 class TestTheLicenceMatrix:
     @pytest.mark.slow
     def test_every_one_of_the_eleven_gives_a_reason_and_a_source(self):
-        rows = collect_legal_effects(played("licence-record-matrix").trace.records).of("record-licence")
+        rows = collect_legal_effects(played("licence-record-matrix").trace.records).list_reports("record-licence")
         assert len(rows) == 11
-        assert all(row.shown.reason and row.shown.grounds[0][2] for row in rows)
-        reasons = {row.shown.office: row.shown.reason for row in rows}
+        assert all(row.report.reason and row.report.grounds[0][2] for row in rows)
+        reasons = {row.report.office: row.report.reason for row in rows}
         assert reasons["AU"] == "international-entry-ignored-by-law"
         declared = {code for code, why in reasons.items() if why.endswith("by-declaration")}
         assert declared == {"CN", "JP", "RU", "BR", "CA", "IN", "KR"}
@@ -84,18 +84,20 @@ class TestTheLicenceMatrix:
 
     @pytest.mark.slow
     def test_the_coverage_is_three_of_eleven_with_nothing_unknown(self):
-        coverage = collect_legal_effects(played("licence-record-matrix").trace.records).coverage("record-licence")
-        assert (coverage.unknown, str(coverage.share)) == ((), "3/11")
+        coverage = collect_legal_effects(played("licence-record-matrix").trace.records).compute_coverage(
+            "record-licence"
+        )
+        assert (coverage.unknown_offices, str(coverage.share)) == ((), "3/11")
 
 
 class TestTheTransfer:
     @pytest.mark.slow
     def test_one_of_three_deals_is_half_done(self):
-        deals = Deals()
+        deals = DealTracker()
         for now, event in played("cross-office-transfer").trace.records:
-            if type(event) in Deals.watches:
+            if type(event) in DealTracker.watches:
                 deals.observe(now, event)
-        assert {deal.deal: deal.ending for deal in deals.all()} == {
+        assert {deal.deal: deal.ending for deal in deals.list_statuses()} == {
             "portfolio": "half-done",
             "small-sale": "completed",
             "second-sale": "failed",
@@ -112,11 +114,11 @@ class TestTheTransfer:
 
     def test_the_gap_is_measured_in_days_of_the_calendar_and_in_time_of_the_run(self):
         effects = collect_legal_effects(played("cross-office-transfer").trace.records)
-        (japan,) = effects.of("sale-at-jp")
+        (japan,) = effects.list_reports("sale-at-jp")
         assert japan.gap_days == 98
-        assert 0 < japan.held_after_us < 5_000_000
-        (russia,) = effects.of("sale-at-ru")
-        assert (russia.gap_days, russia.shown.facts) == (None, ())
+        assert 0 < japan.executed_after_us < 5_000_000
+        (russia,) = effects.list_reports("sale-at-ru")
+        assert (russia.gap_days, russia.report.facts) == (None, ())
 
 
 class TestTheOppositions:
@@ -140,15 +142,15 @@ class TestTheConflicts:
     @pytest.mark.slow
     def test_every_true_conflict_is_noticed_and_nothing_is_refused_wrongly(self):
         found = find_licence_conflicts(played("licence-conflict").trace.records)
-        assert set(found.true) == {
+        assert set(found.true_conflicts) == {
             ("second-in-switzerland", "first-in-switzerland"),
             ("simple-in-switzerland", "first-in-switzerland"),
             ("second-in-the-union", "first-in-the-union"),
             ("both-through-the-union", "first-in-switzerland"),
             ("both-through-the-union", "first-in-the-union"),
         }
-        assert set(found.noticed) == set(found.true)
-        assert found.refused == ("second-in-switzerland", "simple-in-switzerland")
+        assert set(found.detected_conflicts) == set(found.true_conflicts)
+        assert found.refused_requests == ("second-in-switzerland", "simple-in-switzerland")
         assert found.false_rejections == ()
 
     @pytest.mark.slow
@@ -167,5 +169,5 @@ class TestTheConflicts:
         result = run(scenario("licence-conflict"))
         assert "switzerland-stops-the-second" in failed(result)
         found = find_licence_conflicts(result.trace.records)
-        assert found.true
-        assert not found.noticed
+        assert found.true_conflicts
+        assert not found.detected_conflicts

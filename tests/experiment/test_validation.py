@@ -32,7 +32,7 @@ from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
 from ipchain.experiment.validation.failing_leader import weigh_messages_until_decision
 from ipchain.experiment.validation.rows import (
     Progress,
-    Rerun,
+    ValidationResult,
     compare_between,
     compare_equal,
     compare_near,
@@ -77,9 +77,9 @@ def test_a_row_holds_up_to_its_bound_and_not_beyond():
 def test_a_measurement_holds_when_it_has_rows_and_none_breaks():
     one, held, broken = MEASUREMENTS["V1"], compare_equal("", 1, 1), compare_equal("", 1, 2)
 
-    assert Rerun(one, (held, held)).finding is Finding.HOLDS
-    assert Rerun(one, (held, broken)).finding is Finding.DOES_NOT_HOLD
-    assert Rerun(one, ()).finding is Finding.NOT_TESTED
+    assert ValidationResult(one, (held, held)).finding is Finding.HOLDS
+    assert ValidationResult(one, (held, broken)).finding is Finding.DOES_NOT_HOLD
+    assert ValidationResult(one, ()).finding is Finding.NOT_TESTED
 
 
 @pytest.mark.parametrize("extent", ["quick", "whole"])
@@ -129,7 +129,7 @@ def test_the_catalogue_promises_the_published_number_of_messages(model):
 @pytest.mark.parametrize("case", [("N(250, 50)", 4, 1), ("5 + Exp(45)", 7, 0)])
 def test_order_statistics_give_the_published_times_to_a_decision(case):
     name, members, down = case
-    line = random_lines.LINES[name]
+    line = random_lines.LINKS[name]
     shape = (line.shape, line.mean_us / 1000, line.spread_us / 1000)
 
     for (model, who), published in zip(random_lines.COLUMNS, random_lines.PUBLISHED[case], strict=True):
@@ -171,9 +171,9 @@ def test_questions_of_everybody_to_everybody_make_a_failing_hotstuff_leader_too_
 @pytest.mark.slow
 def test_offices_that_vote_for_shorter_logs_elect_too_quickly_to_pass(monkeypatch):
     monkeypatch.setattr(rules, "log_is_current", lambda *_: True)
-    found = Rerun(MEASUREMENTS["V2"], tuple(raft_wan.rerun("quick")))
+    found = ValidationResult(MEASUREMENTS["V2"], tuple(raft_wan.rerun("quick")))
 
-    assert {row.what for row in found.rows if row.finding is Finding.DOES_NOT_HOLD} == {
+    assert {row.label for row in found.rows if row.finding is Finding.DOES_NOT_HOLD} == {
         "0 of 5 down, different logs: median",
         "0 of 5 down, different logs: mean",
     }
@@ -184,14 +184,14 @@ def test_a_majority_one_too_small_splits_too_few_votes_to_pass(monkeypatch):
     """One vote less is enough: two leaders in a term, and hardly a split vote."""
     monkeypatch.setattr(rules, "is_quorum", lambda seats, voters: seats.bit_count() >= voters.simple_quorum - 1)
 
-    assert Rerun(MEASUREMENTS["V3"], tuple(split_votes.rerun("quick"))).finding is Finding.DOES_NOT_HOLD
+    assert ValidationResult(MEASUREMENTS["V3"], tuple(split_votes.rerun("quick"))).finding is Finding.DOES_NOT_HOLD
 
 
 @pytest.mark.slow
 def test_a_quorum_of_two_thirds_rounded_down_gives_decisions_too_early_to_pass(monkeypatch):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * members // 3)
 
-    broken = [row.what for row in random_lines.rerun("quick") if row.finding is Finding.DOES_NOT_HOLD]
+    broken = [row.label for row in random_lines.rerun("quick") if row.finding is Finding.DOES_NOT_HOLD]
     assert [what.partition(": ")[2] for what in broken] == ["pbft, first", "pbft, quorum", "pbft, client"]
 
 

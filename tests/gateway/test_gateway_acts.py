@@ -104,4 +104,4 @@ def test_a_body_that_windows_saved_is_read(encoding):
 def test_what_is_no_act_is_refused(raw):
     with pytest.raises(Refusal) as refused:
         parse_act("renew", raw, OFFICES)
-    assert refused.value.response().status_code == 400
+    assert refused.value.build_response().status_code == 400

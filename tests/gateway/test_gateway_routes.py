@@ -14,7 +14,7 @@ import pytest
 from gateway_harness import API, BEARER, TOKEN, Answer, blocks_in, gateway_of, mark_named
 from node_network import mark, open_network
 
-from ipchain.gateway.link import OfficeLink
+from ipchain.gateway.link import OfficeConnection
 from ipchain.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway
 from ipchain.office.confidential_request import confidential_request, deposit_request
 
@@ -103,7 +103,7 @@ def test_no_write_passes_without_the_token(gateway):
 
 def test_beyond_loopback_reads_need_the_token_and_the_rate_is_kept_apart(gateway):
     async def statuses(*shown):
-        link, sent = OfficeLink("US", gateway.network.data("US")), []
+        link, sent = OfficeConnection("US", gateway.network.data("US")), []
         application = Gateway(link, TOKEN, 2, reads_need_token=True)
 
         async def send(message):
@@ -160,12 +160,12 @@ def test_address_and_headers_have_a_limit(gateway):
 
 
 def test_a_fault_of_the_gateway_has_the_usual_form_and_is_raised_for_the_log(tmp_path, monkeypatch):
-    sent, link = [], OfficeLink("US", tmp_path)
+    sent, link = [], OfficeConnection("US", tmp_path)
 
     async def send(message):
         sent.append(message)
 
-    monkeypatch.setattr(link, "client", lambda: 1 / 0)
+    monkeypatch.setattr(link, "get_client", lambda: 1 / 0)
     scope = {"type": "http", "method": "GET", "path": "/", "query_string": b"", "headers": [(b"host", b"localhost")]}
     with pytest.raises(ZeroDivisionError):
         asyncio.run(Gateway(link, TOKEN, 2, reads_need_token=False)(scope, None, send))

@@ -8,7 +8,7 @@ from itertools import combinations, permutations
 
 from hypothesis import strategies as st
 
-from ipchain.governance.game import Game, Threshold
+from ipchain.governance.game import Threshold, VotingGame
 from ipchain.names import OfficeId
 
 
@@ -18,7 +18,7 @@ def offices(count):
 
 def weighted(*weights, needed):
     players = offices(len(weights))
-    return Game(players, (Threshold(tuple(zip(players, weights, strict=True)), needed),))
+    return VotingGame(players, (Threshold(tuple(zip(players, weights, strict=True)), needed),))
 
 
 def coalitions(players):
@@ -31,7 +31,7 @@ def meets(game, inside):
         for office, weight in threshold.weights:
             if office in inside:
                 held += weight
-        if held < threshold.needed:
+        if held < threshold.required_votes:
             return False
     return True
 
@@ -90,4 +90,4 @@ def games(draw, most_players=7, heaviest=9):
     """One to three thresholds, over the same, some or other players, some with equal votes."""
     players = offices(draw(st.integers(1, most_players)))
     made = draw(st.lists(thresholds(players, heaviest) | thresholds(players, 1), min_size=1, max_size=3))
-    return Game(players, tuple(made))
+    return VotingGame(players, tuple(made))

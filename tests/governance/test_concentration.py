@@ -97,7 +97,7 @@ def test_nothing_to_share_and_less_than_nothing_are_refused(measure):
     for nothing in ([], [0, 0]):
         with pytest.raises(NoPositiveWeight) as told:
             measure(nothing)
-        assert told.value.holders == len(nothing)
+        assert told.value.holder_count == len(nothing)
     with pytest.raises(NegativeWeight, match="holder 2 has -1"):
         measure([2, -1])
 

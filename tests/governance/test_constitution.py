@@ -17,16 +17,16 @@ from ipchain.governance.constitution import (
 )
 from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import (
+    DuplicateName,
     GovernanceError,
-    NamedTwice,
     NegativeWeight,
     NoMembers,
     NoPositiveWeight,
-    NoSuchKind,
-    NoTime,
     NotMembers,
+    PeriodTooShort,
     QuotaOutOfRange,
     QuotaUnreachable,
+    UnknownKeyword,
 )
 from ipchain.names import SECOND, OfficeId
 
@@ -41,7 +41,7 @@ def chamber(*weights, quota=None):
 
 def needed(constitution, kind="upgrade"):
     electorate = build_electorate(constitution, kind)
-    return [electorate.needed(chamber, chamber.total) for chamber in electorate.chambers]
+    return [electorate.count_needed_votes(chamber, chamber.total) for chamber in electorate.chambers]
 
 
 # ---- what the words mean ------------------------------------------------------------------------
@@ -92,16 +92,19 @@ def test_a_chamber_can_have_its_own_quota():
 def test_who_has_no_votes_is_not_entitled_unless_by_veto():
     weights = votes({A: 2, B: 0})
 
-    assert build_electorate(Constitution(THREE, Weighted(weights)), "upgrade").entitled == (A,)
-    assert build_electorate(Constitution(THREE, Weighted(weights), Rule(veto=(C,))), "upgrade").entitled == (A, C)
+    assert build_electorate(Constitution(THREE, Weighted(weights)), "upgrade").eligible_voters == (A,)
+    assert build_electorate(Constitution(THREE, Weighted(weights), Rule(veto=(C,))), "upgrade").eligible_voters == (
+        A,
+        C,
+    )
 
 
 def test_a_lead_decides_alone_or_together_with_all_others():
     alone = build_electorate(Constitution(THREE, LeadOffice(B)), "upgrade")
     together = build_electorate(Constitution(THREE, LeadOffice(B, alone=False)), "upgrade")
 
-    assert alone.entitled == (B,)
-    assert together.entitled == THREE
+    assert alone.eligible_voters == (B,)
+    assert together.eligible_voters == THREE
     assert [chamber.name for chamber in together.chambers] == ["offices", "lead"]
 
 
@@ -114,11 +117,16 @@ def test_more_than_a_share_never_asks_more_of_a_lead_or_a_chair_than_its_one_vot
 
 def test_the_chair_changes_by_time_and_comes_round_again():
     constitution = Constitution(THREE, RotatingChair((C, A), 10 * SECOND))
-    chairs = [build_electorate(constitution, "upgrade", moment * SECOND).entitled for moment in (0, 9, 10, 19, 20)]
+    chairs = [
+        build_electorate(constitution, "upgrade", moment * SECOND).eligible_voters for moment in (0, 9, 10, 19, 20)
+    ]
 
     assert chairs == [(C,), (C,), (A,), (A,), (C,)]
-    assert build_electorate(constitution, "upgrade", 10 * SECOND - 1).entitled == (C,)
-    assert [electorate.entitled for electorate in list_electorates_by_turn(constitution, "upgrade")] == [(C,), (A,)]
+    assert build_electorate(constitution, "upgrade", 10 * SECOND - 1).eligible_voters == (C,)
+    assert [electorate.eligible_voters for electorate in list_electorates_by_turn(constitution, "upgrade")] == [
+        (C,),
+        (A,),
+    ]
 
 
 def test_other_models_have_one_electorate_at_all_times():
@@ -129,13 +137,13 @@ def test_every_model_has_the_name_that_scenario_files_use():
     from ipchain.scenario.sections.top_level import GOVERNANCE_MODELS
 
     # A scenario names a plugin by its file.
-    assert set(MODEL_NAMES.values()) == {*GOVERNANCE_MODELS.words, "plugin"}
+    assert set(MODEL_NAMES.values()) == {*GOVERNANCE_MODELS.keywords, "plugin"}
 
 
 def test_every_kind_of_decision_of_scenario_files_is_known():
     from ipchain.scenario.sections.top_level import GOVERNANCE
 
-    words = GOVERNANCE.field("decisions").shape.key.words
+    words = GOVERNANCE.find_key("decisions").shape.key.keywords
     assert set(words) <= set(KINDS)
 
 
@@ -156,7 +164,7 @@ IMPOSSIBLE = [
     ),
     ("a quota of nothing", lambda: Rule(quota=F(0)), QuotaOutOfRange),
     ("a quota below nothing", lambda: chamber(1, quota=F(-1, 2)), QuotaOutOfRange),
-    ("an unknown base", lambda: Rule(quota_of="present"), NoSuchKind),
+    ("an unknown base", lambda: Rule(quota_of="present"), UnknownKeyword),
     ("weights for strangers", lambda: Constitution(THREE, Weighted(votes({A: 1, STRANGER: 5}))), NotMembers),
     ("a veto for strangers", lambda: Constitution(THREE, default=Rule(veto=(STRANGER,))), NotMembers),
     ("a strange lead", lambda: Constitution(THREE, LeadOffice(STRANGER)), NotMembers),
@@ -168,15 +176,15 @@ IMPOSSIBLE = [
     ("nobody in the consortium", lambda: Constitution(()), NoMembers),
     ("no chambers", lambda: Electorate(THREE, (), Rule()), NoMembers),
     ("no turns", lambda: RotatingChair((), 5), NoMembers),
-    ("an office twice", lambda: Constitution((A, B, A)), NamedTwice),
-    ("weights twice", lambda: Chamber("twice", ((A, 1), (A, 2))), NamedTwice),
-    ("a turn twice", lambda: RotatingChair((A, B, A), 5), NamedTwice),
-    ("a veto twice", lambda: Rule(veto=(A, A)), NamedTwice),
-    ("a rule twice", lambda: Constitution(THREE, rules=(("upgrade", Rule()), ("upgrade", Rule()))), NamedTwice),
-    ("a chamber twice", lambda: Constitution(THREE, TwoChamber(chamber(1), chamber(2))), NamedTwice),
-    ("an unknown kind", lambda: Constitution(THREE, rules=(("declare-war", Rule()),)), NoSuchKind),
-    ("no time to vote", lambda: Rule(period_us=0), NoTime),
-    ("no time in the chair", lambda: RotatingChair(THREE, 0), NoTime),
+    ("an office twice", lambda: Constitution((A, B, A)), DuplicateName),
+    ("weights twice", lambda: Chamber("twice", ((A, 1), (A, 2))), DuplicateName),
+    ("a turn twice", lambda: RotatingChair((A, B, A), 5), DuplicateName),
+    ("a veto twice", lambda: Rule(veto=(A, A)), DuplicateName),
+    ("a rule twice", lambda: Constitution(THREE, rules=(("upgrade", Rule()), ("upgrade", Rule()))), DuplicateName),
+    ("a chamber twice", lambda: Constitution(THREE, TwoChamber(chamber(1), chamber(2))), DuplicateName),
+    ("an unknown kind", lambda: Constitution(THREE, rules=(("declare-war", Rule()),)), UnknownKeyword),
+    ("no time to vote", lambda: Rule(period_us=0), PeriodTooShort),
+    ("no time in the chair", lambda: RotatingChair(THREE, 0), PeriodTooShort),
 ]
 
 
@@ -194,7 +202,7 @@ def test_the_refusals_carry_both_values():
         Constitution(THREE, Weighted(votes({A: 1, STRANGER: 5})))
 
     assert (quota.value.needed, quota.value.available) == (4, 3)
-    assert (stranger.value.strangers, stranger.value.members) == ((STRANGER,), THREE)
+    assert (stranger.value.non_members, stranger.value.members) == ((STRANGER,), THREE)
 
 
 def test_equal_constitutions_are_equal_values():

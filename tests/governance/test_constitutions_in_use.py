@@ -19,9 +19,9 @@ from ipchain.governance.constitution import Constitution, TwoChamber, build_elec
 from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each
 from ipchain.governance.fit import count_offices_needed
 from ipchain.governance.game import build_blocking_game, build_voting_game, find_disjoint_winning_coalitions
-from ipchain.governance.motions import ChangeRules, Motion, decode_act, encode_act
-from ipchain.governance.power import compute_power, fewest_to_decide
-from ipchain.scenario.describing.vote_forecast import compute_power_facts, forecast_votes
+from ipchain.governance.motions import ChangeRules, Motion, decode_governance_act, encode_governance_act
+from ipchain.governance.power import compute_power, count_fewest_to_decide
+from ipchain.scenario.describing.vote_forecast import forecast_votes, summarise_voting_power
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import MotionDecided
@@ -54,7 +54,7 @@ def all_ballots(offices):
 @pytest.mark.parametrize("seed", range(40))
 def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     electorate = drawn(seed)
-    offices, game = electorate.entitled, build_voting_game(electorate)
+    offices, game = electorate.eligible_voters, build_voting_game(electorate)
     ends = [(cast, tally.decide_outcome(electorate, cast)) for cast in all_ballots(offices)]
     for cast, outcome in ends:
         assert ballot_recount.count_result(electorate, cast) == outcome
@@ -62,20 +62,20 @@ def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     for cast, outcome in ends[:: 1 + len(ends) // 30]:
         later = {end for more, end in ends if cast.items() <= more.items()}
         assert tally.find_certain_outcome(electorate, cast) == (outcome if len(later) == 1 else None)
-    assert fewest_to_decide(electorate) == min(len(cast) for cast, outcome in ends if outcome == "adopted")
+    assert count_fewest_to_decide(electorate) == min(len(cast) for cast, outcome in ends if outcome == "adopted")
     failed = (cast for cast, outcome in ends if outcome != "adopted")
-    assert build_blocking_game(electorate).fewest_to_block == min(
+    assert build_blocking_game(electorate).smallest_blocking_size == min(
         len(offices) - Counter(cast.values())["yes"] for cast in failed
     )
     power = compute_power(game)
-    assert (game.veto_players, game.fewest_to_block) == (power.veto_players, power.fewest_to_block)
+    assert (game.veto_players, game.smallest_blocking_size) == (power.veto_players, power.smallest_blocking_size)
     for cast, outcome in ends:
         if len(cast) == len(offices) and "abstain" not in cast.values():
-            assert game.wins(office for office in cast if cast[office] == "yes") == (outcome == "adopted")
+            assert game.is_winning(office for office in cast if cast[office] == "yes") == (outcome == "adopted")
     groups = (set(group) for size in range(len(offices)) for group in combinations(offices, size))
     found = find_disjoint_winning_coalitions(game)
-    assert bool(found) == any(game.wins(group) and game.wins(set(offices) - group) for group in groups)
-    assert not found or (all(map(game.wins, found)) and not set(found[0]) & set(found[1]))
+    assert bool(found) == any(game.is_winning(group) and game.is_winning(set(offices) - group) for group in groups)
+    assert not found or (all(map(game.is_winning, found)) and not set(found[0]) & set(found[1]))
 
 
 @pytest.mark.slow
@@ -126,7 +126,7 @@ def test_an_amendment_keeps_the_quorum_unless_it_names_another(tmp_path, becomes
     assert load(again).governance == load(path).governance
     assert [step.act for step in load(again).steps] == [step.act for step in load(path).steps]
     motion = Motion("change", load(path).steps[0].act.content)
-    assert decode_act(*encode_act(motion)) == motion
+    assert decode_governance_act(*encode_governance_act(motion)) == motion
 
 
 def test_a_change_without_a_quorum_has_its_released_bytes():
@@ -174,9 +174,9 @@ def test_a_follower_that_misses_its_quorum_says_so(tmp_path):
 
 def test_a_quorum_lets_an_office_block_by_absence_and_changes_no_share_of_power(tmp_path):
     text = "offices: [EM, IT, PL]\ngovernance: {model: weighted, weights: {EM: 7, IT: 1, PL: 1}, present: 100 %}\n"
-    facts = compute_power_facts(load(written(tmp_path, f"duration: 5 s\n{text}")).governance.constitution, "upgrade")
-    assert (facts.veto_players, facts.fewest_to_decide) == (("EM", "IT", "PL"), 3)
-    assert (facts.largest_share, facts.fewest_if_all_vote) == (1, 1)
+    facts = summarise_voting_power(load(written(tmp_path, f"duration: 5 s\n{text}")).governance.constitution, "upgrade")
+    assert (facts.veto_players, facts.min_to_decide) == (("EM", "IT", "PL"), 3)
+    assert (facts.largest_share, facts.min_to_decide_if_all_vote) == (1, 1)
 
 
 @pytest.mark.parametrize(
@@ -222,7 +222,7 @@ steps:
   - {at: 8 s, vote: {proposal: n, ballots: {LT: yes, PL: yes}}}
 """
     forecast = forecast_votes(load(written(tmp_path, text)))
-    assert (forecast.undetermined, forecast.refusals) == (("m", "n"), ())
+    assert (forecast.order_dependent_motions, forecast.refusals) == (("m", "n"), ())
     assert [(poll.motion.name, poll.status) for poll in forecast.polls] == [("o", "lapsed")]
 
 
@@ -250,8 +250,8 @@ def test_the_indices_of_the_nice_council():
     power = compute_power(build_voting_game(build_electorate(Constitution(states, model), "upgrade")))
     for place, (member, weight) in enumerate(zip(power.members, NICE, strict=True)):
         others = NICE[:place] + NICE[place + 1 :]
-        assert member.swings == winning_among(others, 255 - weight, 13) - winning_among(others, 255, 14)
-    shares = (power.members[0].banzhaf, power.members[4].banzhaf, power.members[-1].banzhaf, power.act)
+        assert member.swing_count == winning_among(others, 255 - weight, 13) - winning_among(others, 255, 14)
+    shares = (power.members[0].banzhaf, power.members[4].banzhaf, power.members[-1].banzhaf, power.power_to_act)
     assert [round(100 * float(share), 2) for share in shares] == [7.78, 7.42, 0.94, 2.03]
 
 

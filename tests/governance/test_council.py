@@ -16,7 +16,7 @@ from ipchain.governance.motions import (
     Ballot,
     ChangeRules,
     ChangeWeight,
-    Close,
+    CloseVote,
     Motion,
     ReadmitOffice,
     SuspendOffice,
@@ -44,7 +44,7 @@ class Ledger:
         told = []
         for index, (office, act) in enumerate(acts):
             entry = digest_of((self.height, index, office, repr(act)))
-            ruling, happened = self.council.enter(self.height, index, self.at, entry, office, act)
+            ruling, happened = self.council.execute_entry(self.height, index, self.at, entry, office, act)
             told += [ruling.reason] if ruling.reason else happened
         return [*told, *self.council.end_block(self.height, self.at)]
 
@@ -66,9 +66,9 @@ def test_an_adopted_motion_is_in_force_from_the_next_block_on():
 
     assert isinstance(opened, Opened)
     assert [type(one) for one in taken] == [Taken] * 3
-    assert (decided.poll.status, decided.ended, decided.in_force_from) == ("adopted", "ballots", 1 + ENACT_AFTER)
+    assert (decided.poll.status, decided.closed_by, decided.in_force_from) == ("adopted", "ballots", 1 + ENACT_AFTER)
     assert enacted == Enacted("out", SuspendOffice(D), 1 + ENACT_AFTER)
-    assert ledger.council.suspended == (D,)
+    assert ledger.council.suspended_offices == (D,)
 
 
 def test_it_is_not_in_force_for_the_rest_of_its_own_block():
@@ -81,7 +81,7 @@ def test_it_is_not_in_force_for_the_rest_of_its_own_block():
     (next_block, *_) = ledger.block((A, Motion("next-block", Upgrade("3"))))
 
     assert kinds(told)[-2:] == ["Opened", "Enacted"]
-    assert ledger.council.poll("same-block").electorate.rule == EQUAL.default
+    assert ledger.council.get_poll("same-block").electorate.rule == EQUAL.default
     assert next_block.poll.electorate.rule.quota == 1
 
 
@@ -91,7 +91,7 @@ def test_suspending_and_readmitting_twice_changes_nothing_more():
     for number, content in enumerate([SuspendOffice(D), SuspendOffice(D), SuspendOffice(B), ReadmitOffice(D),
                                       ReadmitOffice(D), ReadmitOffice(B)]):  # fmt: skip
         ledger.adopt(Motion(f"m{number}", content))
-        seen.append(ledger.council.suspended)
+        seen.append(ledger.council.suspended_offices)
 
     assert seen == [(D,), (D,), (B, D), (B,), (B,), ()]
 
@@ -135,7 +135,7 @@ def test_a_decision_on_record_only_changes_neither_law_nor_writing():
 
     assert enacted.obstacle == ""
     assert ledger.council.constitution == EQUAL
-    assert ledger.council.suspended == ()
+    assert ledger.council.suspended_offices == ()
 
 
 def test_what_is_rejected_or_lapses_is_not_enacted():
@@ -158,7 +158,7 @@ def test_any_later_block_ends_a_vote_whose_time_is_over():
 
     assert ledger.block(after=9) == []
     (decided,) = ledger.block()
-    assert (decided.poll.status, decided.ended, decided.poll.decided_at) == ("lapsed", "time", 11 * SECOND)
+    assert (decided.poll.status, decided.closed_by, decided.poll.decided_at) == ("lapsed", "time", 11 * SECOND)
     assert decided.poll.closed
 
 
@@ -166,8 +166,11 @@ def test_a_closing_comes_before_the_end_of_its_block_and_is_taken():
     ledger = Ledger()
     ledger.block((A, OUT))
 
-    assert kinds(ledger.block((A, Close("out")), after=5)) == ["still-open"]
-    assert kinds(ledger.block((A, Close("out")), (B, Close("out")), after=5)) == ["MotionClosed", "closed-before"]
+    assert kinds(ledger.block((A, CloseVote("out")), after=5)) == ["still-open"]
+    assert kinds(ledger.block((A, CloseVote("out")), (B, CloseVote("out")), after=5)) == [
+        "MotionClosed",
+        "closed-before",
+    ]
 
 
 def test_a_ballot_in_the_block_that_ends_the_vote_is_late():
@@ -181,8 +184,8 @@ def test_a_closing_after_an_early_decision_decides_nothing_again():
     ledger = Ledger()
     ledger.adopt(OUT)
 
-    assert kinds(ledger.block((A, Close("out")), after=10)) == []
-    assert kinds(ledger.block((A, Close("out")))) == ["closed-before"]
+    assert kinds(ledger.block((A, CloseVote("out")), after=10)) == []
+    assert kinds(ledger.block((A, CloseVote("out")))) == ["closed-before"]
 
 
 def test_the_council_rests_while_no_vote_is_open_and_nothing_waits():
@@ -220,7 +223,7 @@ ballots = st.lists(
         st.one_of(
             st.builds(Motion, st.sampled_from("ab"), st.sampled_from([SuspendOffice(D), ReadmitOffice(D)])),
             st.builds(Ballot, st.sampled_from("ab"), st.sampled_from(["yes", "no", "abstain", "perhaps"])),
-            st.builds(Close, st.sampled_from("ab")),
+            st.builds(CloseVote, st.sampled_from("ab")),
         ),
     ),
     max_size=4,
@@ -244,7 +247,7 @@ def test_who_looks_up_what_another_worked_out_comes_to_the_same(history):
     second, told_second = played(history, memory)
 
     assert told == told_first == told_second
-    assert alone.council._now == first.council._now == second.council._now
+    assert alone.council._state == first.council._state == second.council._state
 
 
 @pytest.mark.slow
@@ -278,7 +281,7 @@ def test_the_root_covers_place_time_and_content(change):
     for one in (where, {**where, **change}):
         council = Council(EQUAL)
         entry = digest_of((one["office"], repr(one["act"])))
-        council.enter(one["height"], one["index"], one["at"], entry, one["office"], one["act"])
+        council.execute_entry(one["height"], one["index"], one["at"], entry, one["office"], one["act"])
         roots.append(council.root)
 
     assert roots[0] != roots[1]

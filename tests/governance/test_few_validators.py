@@ -15,8 +15,8 @@ from ipchain.experiment.runner import run
 from ipchain.experiment.runner import run as run_scenario
 from ipchain.experiment.transports import check_can_run_live
 from ipchain.governance.constitution import Constitution
-from ipchain.identity.keys import Ed25519Signer, simulated_seed
-from ipchain.interop.certificate import ISSUER_UNKNOWN, NOT_PROVEN, VOUCHER_WRONG, vouch
+from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
+from ipchain.interop.certificate import ISSUER_UNKNOWN, NOT_PROVEN, VOUCHER_WRONG, sign_voucher
 from ipchain.interop.certificate_file import read_certificate
 from ipchain.interop.consortium_keys import SIGNER_CHANGED, check_certificate_file, format_keys_file
 from ipchain.node.keys import build_consortium
@@ -233,8 +233,8 @@ def test_only_validators_vouch(model):
     ((_, _, file, keys),) = export_certificates(scenario)
     shown = file.certificate
     alone = replace(file, certificate=replace(shown, vouchers=()))
-    own = vouch(
-        shown.header.digest, shown.index, Ed25519Signer("DE", file.network, simulated_seed(scenario.seed, "DE"))
+    own = sign_voucher(
+        shown.header.digest, shown.index, Ed25519Signer("DE", file.network, derive_simulated_seed(scenario.seed, "DE"))
     )
 
     assert (shown.issuer, check_certificate_file(file, keys)) == ("DE", "")

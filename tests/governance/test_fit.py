@@ -7,7 +7,7 @@ import pytest
 from ipchain.governance.constitution import Constitution, LeadOffice, Weighted
 from ipchain.governance.electorate import Rule, votes
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.fit import Fit, Remedies, compute_fit, find_remedies
+from ipchain.governance.fit import ConstitutionFit, QuotaRemedies, compute_fit, find_remedies
 
 WEIGHTS = votes({"QM": 30, "QN": 15, "QP": 15, "QR": 20, "QS": 5, "QT": 10, "QX": 5})
 MEMBERS = tuple(office for office, _ in WEIGHTS)
@@ -16,8 +16,10 @@ SOUTH = Constitution(("QU", "QV", "QW", "QX"))
 
 
 def test_three_of_the_north_s_coalitions_are_too_small_and_either_side_can_mend_it():
-    assert compute_fit(NORTH, SOUTH, "expel-office") == Fit(members=7, needed=5, fewest=4, winning=21, followed=18)
-    assert find_remedies(NORTH, SOUTH, "expel-office") == Remedies(Fraction(81, 100), Fraction(4, 7))
+    assert compute_fit(NORTH, SOUTH, "expel-office") == ConstitutionFit(
+        member_count=7, required_yes_count=5, smallest_winning_size=4, winning_count=21, followed_count=18
+    )
+    assert find_remedies(NORTH, SOUTH, "expel-office") == QuotaRemedies(Fraction(81, 100), Fraction(4, 7))
 
 
 def test_each_kind_of_decision_has_its_own_fit():
@@ -29,8 +31,8 @@ def test_each_kind_of_decision_has_its_own_fit():
 def test_offices_without_a_vote_never_say_yes_so_no_quota_of_a_lead_helps():
     led = Constitution(MEMBERS, LeadOffice("QM"))
     assert compute_fit(led, SOUTH, "upgrade").share == 0
-    assert find_remedies(led, SOUTH, "upgrade") == Remedies(None, Fraction(1, 7))
-    assert find_remedies(led, SOUTH, "upgrade", "unanimous") == Remedies(None, None)
+    assert find_remedies(led, SOUTH, "upgrade") == QuotaRemedies(None, Fraction(1, 7))
+    assert find_remedies(led, SOUTH, "upgrade", "unanimous") == QuotaRemedies(None, None)
 
 
 def test_the_smallest_change_is_named_also_where_the_coalitions_are_too_many_to_count():
@@ -39,4 +41,4 @@ def test_the_smallest_change_is_named_also_where_the_coalitions_are_too_many_to_
     with pytest.raises(GameTooLarge):
         compute_fit(heavy, SOUTH, "upgrade")
     held = sorted(dict(weights).values())
-    assert find_remedies(heavy, SOUTH, "upgrade").raised == Fraction(sum(held[-19:]) + 1, sum(held))
+    assert find_remedies(heavy, SOUTH, "upgrade").raised_sender_quota == Fraction(sum(held[-19:]) + 1, sum(held))

@@ -10,14 +10,14 @@ from ipchain.governance.motions import (
     Ballot,
     ChangeRules,
     ChangeWeight,
-    Close,
+    CloseVote,
     Motion,
     ReadmitOffice,
     RevokeEntry,
     SuspendOffice,
     Upgrade,
-    decode_act,
-    encode_act,
+    decode_governance_act,
+    encode_governance_act,
     get_motion_name,
 )
 from ipchain.rights.actions import VERBS as RIGHTS_VERBS
@@ -31,14 +31,14 @@ CONTENTS = [
     Upgrade("2"),
     RevokeEntry("ab" * 32),
 ]
-ACTS = [*(Motion("m", content, 5) for content in CONTENTS), Ballot("m", "yes"), Close("m")]
+ACTS = [*(Motion("m", content, 5) for content in CONTENTS), Ballot("m", "yes"), CloseVote("m")]
 
 
 @pytest.mark.parametrize("act", ACTS)
 def test_every_act_has_one_verb_and_comes_back_from_its_bytes(act):
-    verb, payload = encode_act(act)
+    verb, payload = encode_governance_act(act)
 
-    assert decode_act(verb, payload) == act
+    assert decode_governance_act(verb, payload) == act
     assert get_motion_name(act) == "m"
 
 
@@ -51,7 +51,7 @@ def test_no_verb_of_governance_is_one_of_rights():
     ("verb", "payload"),
     [
         ("assign", encode(Ballot("m", "yes"))),
-        ("vote", encode(Close("m"))),
+        ("vote", encode(CloseVote("m"))),
         ("vote", b""),
         ("vote", encode(Ballot("m", "yes"))[:-1]),
         ("propose", encode((107, "m", (106, "x"), 1.5))),
@@ -60,7 +60,7 @@ def test_no_verb_of_governance_is_one_of_rights():
 )
 def test_other_bytes_are_no_act(verb, payload):
     with pytest.raises(EncodingError):
-        decode_act(verb, payload)
+        decode_governance_act(verb, payload)
 
 
 def test_two_kinds_of_motion_with_equal_fields_have_unequal_bytes():

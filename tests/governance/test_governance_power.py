@@ -34,13 +34,13 @@ from ipchain.governance.constitution import (
 )
 from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import GameTooLarge, GovernanceError
-from ipchain.governance.game import Game, Threshold, build_voting_game
+from ipchain.governance.game import Threshold, VotingGame, build_voting_game
 from ipchain.governance.power import (
+    compute_mean_shapley_shubik,
     compute_power,
     compute_power_over_turns,
     compute_vote_power_gap,
     count_coalitions,
-    mean_shapley_shubik,
 )
 from ipchain.names import OfficeId
 
@@ -73,7 +73,7 @@ VECTORS = [
 def test_the_five_games_worked_out_by_hand(weights, needed, swing, bz, ss):
     power = compute_power(weighted(*weights, needed=needed))
 
-    assert [member.swings for member in power.members] == swing
+    assert [member.swing_count for member in power.members] == swing
     assert banzhaf(power) == bz
     assert shapley(power) == ss
 
@@ -102,10 +102,10 @@ def test_the_security_council_has_the_published_indices():
     assert permanent.shapley_shubik == F(421, 2145)
     assert elected.shapley_shubik == F(4, 2145)
     assert [round(float(x), 4) for x in (permanent.banzhaf, elected.banzhaf)] == [0.1669, 0.0165]
-    assert power.winning == sum(comb(10, others) for others in range(4, 11))
-    assert permanent.prevent == 1
+    assert power.winning_count == sum(comb(10, others) for others in range(4, 11))
+    assert permanent.power_to_prevent == 1
     assert power.veto_players == offices(15)[:5]
-    assert (power.fewest_to_decide, power.fewest_to_block) == (9, 1)
+    assert (power.smallest_winning_size, power.smallest_blocking_size) == (9, 1)
 
 
 def test_the_security_council_is_the_weighted_game_7_to_1_with_39():
@@ -120,7 +120,7 @@ def test_the_security_council_is_the_weighted_game_7_to_1_with_39():
     ("players", "needed", "act"), [(6, 4, F(22, 64)), (6, 6, F(1, 64)), (6, 1, F(63, 64)), (7, 5, F(29, 128))]
 )
 def test_the_power_to_act_of_equal_members(players, needed, act):
-    assert compute_power(weighted(*[1] * players, needed=needed)).act == act
+    assert compute_power(weighted(*[1] * players, needed=needed)).power_to_act == act
 
 
 # ---- seven offices, equal and weighted ----------------------------------------------------------
@@ -133,7 +133,7 @@ def test_among_seven_equal_offices_nobody_blocks_alone():
     power = compute_power(build_voting_game(build_electorate(Constitution(SEVEN), "suspend-office")))
 
     assert power.veto_players == ()
-    assert (power.fewest_to_block, power.fewest_to_decide) == (3, 5)
+    assert (power.smallest_blocking_size, power.smallest_winning_size) == (3, 5)
     assert set(shapley(power)) == {F(1, 7)}
 
 
@@ -142,8 +142,8 @@ def test_an_office_with_30_percent_of_the_votes_can_block_alone_and_has_41_perce
     power = compute_power(build_voting_game(build_electorate(constitution, "suspend-office")))
 
     assert power.veto_players == ("QM",)
-    assert (power.fewest_to_block, power.fewest_to_decide) == (1, 4)
-    assert round(float(power.of(OfficeId("QM")).shapley_shubik), 2) == 0.41
+    assert (power.smallest_blocking_size, power.smallest_winning_size) == (1, 4)
+    assert round(float(power.get_member(OfficeId("QM")).shapley_shubik), 2) == 0.41
     assert compute_vote_power_gap(power, WEIGHTS) == max(
         abs(member.banzhaf - F(dict(WEIGHTS)[member.office], 100)) for member in power.members
     )
@@ -161,14 +161,14 @@ def test_every_coalition_counted_by_hand_gives_the_same(game):
     counts = count_coalitions(game)
     n = len(game.players)
 
-    assert counts.wins == by_size(winning, n)
-    assert [member.swings for member in power.members] == swings(game)
-    assert power.winning == len(winning)
-    assert power.losing == 2**n - len(winning)
+    assert counts.winning_by_size == by_size(winning, n)
+    assert [member.swing_count for member in power.members] == swings(game)
+    assert power.winning_count == len(winning)
+    assert power.losing_count == 2**n - len(winning)
     assert power.veto_players == tuple(p for p in game.players if all(p in inside for inside in winning))
-    assert power.fewest_to_decide == min(map(len, winning))
-    assert power.fewest_to_block == min(map(len, blocking_sets(game)))
-    for player, table in counts.swings.items():
+    assert power.smallest_winning_size == min(map(len, winning))
+    assert power.smallest_blocking_size == min(map(len, blocking_sets(game)))
+    for player, table in counts.swings_by_size.items():
         critical = {s - {player} for s in winning if player in s and s - {player} not in winning}
         assert table == by_size(critical, n - 1)
 
@@ -208,14 +208,14 @@ def test_shares_of_power_make_a_whole_and_absolutes_follow_from_swings(game):
 
     assert sum(banzhaf(power)) == sum(shapley(power)) == 1
     for member in power.members:
-        assert member.banzhaf_absolute == F(member.swings, 2 ** (len(game.players) - 1))
-        assert member.prevent == F(member.swings, power.winning)
-        assert member.initiate == F(member.swings, power.losing)
-        assert (member.prevent == 1) == (member.office in power.veto_players)
+        assert member.banzhaf_absolute == F(member.swing_count, 2 ** (len(game.players) - 1))
+        assert member.power_to_prevent == F(member.swing_count, power.winning_count)
+        assert member.power_to_initiate == F(member.swing_count, power.losing_count)
+        assert (member.power_to_prevent == 1) == (member.office in power.veto_players)
         assert member.is_dummy == (member.office in power.dummies)
         # Dubey and Shapley 1979: the absolute index is the harmonic mean of Coleman's two.
-        if member.swings:
-            assert 2 / member.banzhaf_absolute == 1 / member.prevent + 1 / member.initiate
+        if member.swing_count:
+            assert 2 / member.banzhaf_absolute == 1 / member.power_to_prevent + 1 / member.power_to_initiate
 
 
 # ---- constitutions ------------------------------------------------------------------------------
@@ -248,7 +248,7 @@ def test_each_model_gives_the_game_its_words_say(name):
     game = build_voting_game(build_electorate(constitution, "upgrade"))
     power = compute_power(game)
 
-    assert [member.swings for member in power.members] == swings(game)
+    assert [member.swing_count for member in power.members] == swings(game)
     assert shapley(power) == shapley_shubik(game)
 
 
@@ -270,7 +270,7 @@ def test_a_chair_has_all_the_power_at_its_turn_and_everybody_the_same_over_all_t
     powers = compute_power_over_turns(constitutions()["chair"], "upgrade")
 
     assert [power.dictator for power in powers] == list(offices(6))
-    assert mean_shapley_shubik(powers) == tuple((office, F(1, 6)) for office in offices(6))
+    assert compute_mean_shapley_shubik(powers) == tuple((office, F(1, 6)) for office in offices(6))
 
 
 def test_two_chambers_of_a_hundred_members_each_are_two_games_multiplied():
@@ -286,10 +286,10 @@ def test_two_chambers_of_a_hundred_members_each_are_two_games_multiplied():
     )
     wins = sum(comb(100, size) for size in range(51, 101))
 
-    assert power.winning == wins**2
-    assert power.members[0].swings == comb(99, 50) * wins
+    assert power.winning_count == wins**2
+    assert power.members[0].swing_count == comb(99, 50) * wins
     assert set(shapley(power)) == {F(1, 200)}
-    assert (power.fewest_to_decide, power.fewest_to_block) == (102, 50)
+    assert (power.smallest_winning_size, power.smallest_blocking_size) == (102, 50)
 
 
 # ---- size ---------------------------------------------------------------------------------------
@@ -321,14 +321,14 @@ def test_two_hundred_offices_under_a_double_majority_are_counted_exactly():
     power = compute_power(build_voting_game(build_electorate(Constitution(members, model), "upgrade")))
 
     assert sum(shapley(power)) == 1
-    assert power.fewest_to_decide == 110
+    assert power.smallest_winning_size == 110
 
 
 def test_weights_too_fine_for_sums_are_enumerated_up_to_twenty_members():
     fine = [10**9 + 7**place for place in range(12)]
     game = weighted(*fine, needed=sum(fine) // 2)
 
-    assert [member.swings for member in compute_power(game).members] == swings(game)
+    assert [member.swing_count for member in compute_power(game).members] == swings(game)
 
 
 def test_beyond_twenty_members_such_weights_are_refused_with_both_limits():
@@ -336,15 +336,15 @@ def test_beyond_twenty_members_such_weights_are_refused_with_both_limits():
     with pytest.raises(GameTooLarge, match=r"21 members .* ends at 238095 cells, .* at 20 members") as told:
         compute_power(weighted(*fine, needed=sum(fine) // 2 + 1))
 
-    assert (told.value.members, told.value.most_members) == (21, enumeration.MAX_ENUMERATED_PLAYERS)
-    assert told.value.cells > told.value.most_cells
+    assert (told.value.member_count, told.value.max_members) == (21, enumeration.MAX_ENUMERATED_PLAYERS)
+    assert told.value.cell_count > told.value.max_cells
 
 
 def test_members_everybody_needs_do_not_count_towards_that_limit():
     fine = [10**9 + 7**place for place in range(12)]
     members = offices(30)
     chamber = Threshold(tuple(zip(members[:12], fine, strict=True)), sum(fine) // 2)
-    power = compute_power(Game(members, (chamber, Threshold(assign_one_vote_each(members[12:24]), 12))))
+    power = compute_power(VotingGame(members, (chamber, Threshold(assign_one_vote_each(members[12:24]), 12))))
 
     assert power.veto_players == members[12:24]
     assert power.dummies == members[24:]
@@ -361,9 +361,9 @@ def test_minimal_coalitions_of_two_hundred_equal_members_are_those_of_the_quota(
 def test_minimal_coalitions_over_two_chambers_of_many_members_are_refused():
     members = offices(21)
     people = Threshold(tuple((office, 1 + place) for place, office in enumerate(members)), 150)
-    game = Game(members, (Threshold(assign_one_vote_each(members), 11), people))
+    game = VotingGame(members, (Threshold(assign_one_vote_each(members), 11), people))
 
-    assert compute_power(game).winning > 0
+    assert compute_power(game).winning_count > 0
     with pytest.raises(GameTooLarge):
         count_minimal_winning(game)
 
@@ -400,7 +400,7 @@ A, B = offices(2)
 )
 def test_a_game_that_cannot_be_is_refused(players, thresholds):
     with pytest.raises(GovernanceError):
-        Game(players, thresholds)
+        VotingGame(players, thresholds)
 
 
 # ---- planted faults -----------------------------------------------------------------------------
@@ -408,7 +408,7 @@ def test_a_game_that_cannot_be_is_refused(players, thresholds):
 
 def told_by_vectors():
     found = [compute_power(weighted(*weights, needed=needed)) for weights, needed, *_ in VECTORS]
-    return [([member.swings for member in power.members], power.winning) for power in found]
+    return [([member.swing_count for member in power.members], power.winning_count) for power in found]
 
 
 def test_a_quota_one_vote_too_low_is_seen_by_every_vector():
@@ -416,7 +416,7 @@ def test_a_quota_one_vote_too_low_is_seen_by_every_vector():
     lower = [compute_power(weighted(*weights, needed=needed - 1)) for weights, needed, *_ in VECTORS]
 
     for (swing, winning), power in zip(right, lower, strict=True):
-        assert (swing, winning) != ([member.swings for member in power.members], power.winning)
+        assert (swing, winning) != ([member.swing_count for member in power.members], power.winning_count)
 
 
 @pytest.mark.parametrize(
@@ -439,7 +439,9 @@ def test_a_planted_fault_in_counting_is_seen(monkeypatch, right, wrong):
         except OverflowError:  # more coalitions than there are
             return True
         n = len(game.players)
-        return counts.wins != by_size(winning_sets(game), n) or [sum(t) for t in counts.swings.values()] != swings(game)
+        return counts.winning_by_size != by_size(winning_sets(game), n) or [
+            sum(t) for t in counts.swings_by_size.values()
+        ] != swings(game)
 
     members = offices(6)
     both = TwoChamber(
@@ -459,4 +461,4 @@ def test_a_game_says_itself_who_wins(data):
     game = data.draw(games(most_players=5))
     inside = data.draw(st.sets(st.sampled_from(game.players)))
 
-    assert game.wins(inside) == meets(game, inside)
+    assert game.is_winning(inside) == meets(game, inside)

@@ -16,7 +16,7 @@ from ipchain.governance.constitution import (
     Weighted,
 )
 from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, votes
-from ipchain.governance.errors import GovernanceError, NamedTwice
+from ipchain.governance.errors import DuplicateName, GovernanceError
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion, ReadmitOffice, SuspendOffice
 from ipchain.names import SECOND, OfficeId
 
@@ -99,7 +99,7 @@ def test_who_takes_no_part_is_admitted_and_expelled_on_record_only():
 
 @pytest.mark.parametrize("observers", [(A,), (D, D)])
 def test_an_office_is_either_a_member_or_an_observer(observers):
-    with pytest.raises(NamedTwice):
+    with pytest.raises(DuplicateName):
         Constitution(THREE, observers=observers)
 
 
@@ -114,11 +114,11 @@ def ledger():
 
 def test_an_observer_may_not_write_until_it_is_admitted():
     book = ledger()
-    assert book.council.suspended == (D,)
+    assert book.council.suspended_offices == (D,)
 
     book.adopt(Motion("in", AdmitOffice(D)))
 
-    assert book.council.suspended == ()
+    assert book.council.suspended_offices == ()
     assert book.council.constitution.members == (*THREE, D)
 
 
@@ -127,11 +127,11 @@ def test_who_is_expelled_may_neither_write_nor_vote_nor_be_readmitted_as_if_it_w
     book.block((A, Motion("open", SuspendOffice(B))), (A, Motion("back", ReadmitOffice(C))))
     book.adopt(Motion("out", ExpelOffice(C)), A, B)
 
-    assert book.council.suspended == (C, D)
+    assert book.council.suspended_offices == (C, D)
     assert book.block((C, Ballot("open", "yes")), (C, Motion("mine", SuspendOffice(A)))) == ["not-a-member"] * 2
     book.block((A, Ballot("back", "yes")), (B, Ballot("back", "yes")))
-    assert book.council.poll("back").status == "adopted"
-    assert book.council.suspended == (C, D)
+    assert book.council.get_poll("back").status == "adopted"
+    assert book.council.suspended_offices == (C, D)
 
 
 def test_an_expelled_office_comes_back_by_being_admitted():
@@ -139,7 +139,7 @@ def test_an_expelled_office_comes_back_by_being_admitted():
     book.adopt(Motion("out", ExpelOffice(C)), A, B)
     book.adopt(Motion("in-again", AdmitOffice(C)), A, B)
 
-    assert book.council.suspended == (D,)
+    assert book.council.suspended_offices == (D,)
     assert book.council.constitution.members == THREE
 
 

@@ -18,9 +18,16 @@ from ipchain.governance.constitution import (
     build_electorate,
 )
 from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each, votes
-from ipchain.governance.errors import BallotsOfOthers, NoSuchKind
+from ipchain.governance.errors import IneligibleVoters, UnknownKeyword
 from ipchain.governance.game import build_voting_game
-from ipchain.governance.tally import CHOICES, OtherBallot, decide_outcome, find_certain_outcome, tally, tally_ballots
+from ipchain.governance.tally import (
+    CHOICES,
+    CounterfactualBallot,
+    decide_outcome,
+    find_certain_outcome,
+    tally,
+    tally_ballots,
+)
 from ipchain.names import OfficeId
 
 F = Fraction
@@ -37,39 +44,41 @@ WEIGHTED = Constitution(
 
 def test_four_of_seven_are_not_two_thirds():
     result = tally(EQUAL, "suspend-office", BALLOTS)
-    (count,) = result.counts
+    (count,) = result.chamber_counts
 
     assert result.outcome == "rejected"
-    assert (count.yes, count.no, count.abstain, count.absent, count.needed) == (4, 2, 1, 0, 5)
+    assert (count.yes, count.no, count.abstain, count.absent, count.required_yes) == (4, 2, 1, 0, 5)
 
 
 def test_the_same_ballots_are_exactly_two_thirds_of_the_votes_cast():
     result = tally(OF_CAST, "suspend-office", BALLOTS)
 
     assert result.outcome == "adopted"
-    assert (result.counts[0].yes, result.counts[0].needed) == (4, 4)
+    assert (result.chamber_counts[0].yes, result.chamber_counts[0].required_yes) == (4, 4)
 
 
 def test_eighty_of_a_hundred_votes_are_enough_when_75_are_needed():
     result = tally(WEIGHTED, "suspend-office", BALLOTS)
-    (count,) = result.counts
+    (count,) = result.chamber_counts
 
     assert result.outcome == "adopted"
-    assert (count.yes, count.no, count.abstain, count.needed) == (80, 15, 5, 75)
+    assert (count.yes, count.no, count.abstain, count.required_yes) == (80, 15, 5, 75)
 
 
 def test_what_would_have_changed_the_outcome_is_named_ballot_by_ballot():
     """Equal votes: any one of the three who did not say yes. Weighted: any one of the four who did."""
-    equal = tally(EQUAL, "suspend-office", BALLOTS).decisive
-    weighted = tally(WEIGHTED, "suspend-office", BALLOTS).decisive
+    equal = tally(EQUAL, "suspend-office", BALLOTS).decisive_ballots
+    weighted = tally(WEIGHTED, "suspend-office", BALLOTS).decisive_ballots
 
     assert equal == (
-        OtherBallot(SEVEN[4], "abstain", "yes", "adopted"),
-        OtherBallot(SEVEN[5], "no", "yes", "adopted"),
-        OtherBallot(SEVEN[6], "no", "yes", "adopted"),
+        CounterfactualBallot(SEVEN[4], "abstain", "yes", "adopted"),
+        CounterfactualBallot(SEVEN[5], "no", "yes", "adopted"),
+        CounterfactualBallot(SEVEN[6], "no", "yes", "adopted"),
     )
     assert weighted == tuple(
-        OtherBallot(office, "yes", instead, "rejected") for office in SEVEN[:4] for instead in ("no", "abstain")
+        CounterfactualBallot(office, "yes", instead, "rejected")
+        for office in SEVEN[:4]
+        for instead in ("no", "abstain")
     )
 
 
@@ -118,7 +127,7 @@ def test_a_veto_is_a_no_and_nothing_less():
     assert tally(council, "upgrade", {**ballots, SEVEN[6]: "abstain"}).outcome == "adopted"
     vetoed = tally(council, "upgrade", {**ballots, SEVEN[6]: "no"})
     assert (vetoed.outcome, vetoed.vetoed_by) == ("rejected", (SEVEN[6],))
-    assert [change.office for change in vetoed.decisive] == [SEVEN[6]] * 2
+    assert [change.office for change in vetoed.decisive_ballots] == [SEVEN[6]] * 2
 
 
 def test_both_chambers_must_agree():
@@ -130,7 +139,7 @@ def test_both_chambers_must_agree():
     assert tally(both, "upgrade", {**small, SEVEN[0]: "no"}).outcome == "rejected"
     assert tally(both, "upgrade", {SEVEN[0]: "yes", **dict.fromkeys(SEVEN[1:], "no")}).outcome == "rejected"
     assert tally(both, "upgrade", {**small, SEVEN[0]: "yes"}).outcome == "adopted"
-    assert [count.result for count in tally(both, "upgrade", small).counts] == ["met", "undecided"]
+    assert [count.result for count in tally(both, "upgrade", small).chamber_counts] == ["met", "undecided"]
 
 
 def test_only_the_lead_or_the_chair_of_the_moment_counts():
@@ -140,15 +149,15 @@ def test_only_the_lead_or_the_chair_of_the_moment_counts():
     assert tally(lead, "upgrade", {SEVEN[2]: "yes"}).outcome == "adopted"
     assert tally(lead, "upgrade", {SEVEN[2]: "abstain"}).outcome == "rejected"
     assert tally(chair, "upgrade", {SEVEN[1]: "yes"}, proposed_at=10).outcome == "adopted"
-    with pytest.raises(BallotsOfOthers, match="QN voted; entitled are QM"):
+    with pytest.raises(IneligibleVoters, match="QN voted; entitled are QM"):
         tally(chair, "upgrade", {SEVEN[1]: "yes"}, proposed_at=9)
 
 
 def test_ballots_of_others_and_other_choices_are_refused():
-    with pytest.raises(BallotsOfOthers) as told:
+    with pytest.raises(IneligibleVoters) as told:
         tally(EQUAL, "upgrade", {OfficeId("ZZ"): "yes"})
-    assert (told.value.others, told.value.entitled) == (("ZZ",), SEVEN)
-    with pytest.raises(NoSuchKind):
+    assert (told.value.ineligible_voters, told.value.eligible_voters) == (("ZZ",), SEVEN)
+    with pytest.raises(UnknownKeyword):
         tally(EQUAL, "upgrade", {SEVEN[0]: "maybe"})
 
 
@@ -160,7 +169,7 @@ def test_an_outcome_is_certain_from_the_ballot_on_that_settles_it():
     certain = []
     for office, choice in BALLOTS.items():
         sofar[office] = choice
-        certain.append(tally(WEIGHTED, "upgrade", sofar).certain)
+        certain.append(tally(WEIGHTED, "upgrade", sofar).is_certain)
 
     assert certain == [False, False, False, True, True, True, True]
 
@@ -189,7 +198,7 @@ def electorates(draw, most=4):
 
 def ways_on(electorate, ballots):
     """Every way the ballots still to come can fall, staying away included."""
-    absent = [office for office in electorate.entitled if office not in ballots]
+    absent = [office for office in electorate.eligible_voters if office not in ballots]
     for choices in product((*CHOICES, None), repeat=len(absent)):
         yield {**ballots, **{o: c for o, c in zip(absent, choices, strict=True) if c is not None}}
 
@@ -199,7 +208,7 @@ def ways_on(electorate, ballots):
 @given(st.data())
 def test_an_outcome_is_certain_exactly_when_no_way_on_changes_it(data):
     electorate = data.draw(electorates())
-    ballots = data.draw(st.dictionaries(st.sampled_from(electorate.entitled), st.sampled_from(CHOICES)))
+    ballots = data.draw(st.dictionaries(st.sampled_from(electorate.eligible_voters), st.sampled_from(CHOICES)))
     ends = {decide_outcome(electorate, way) for way in ways_on(electorate, ballots)}
 
     assert find_certain_outcome(electorate, ballots) == (ends.pop() if len(ends) == 1 else None)
@@ -210,10 +219,12 @@ def test_an_outcome_is_certain_exactly_when_no_way_on_changes_it(data):
 @given(st.data())
 def test_yes_and_no_alone_decide_as_the_game_says(data):
     electorate = data.draw(electorates())
-    yes = data.draw(st.sets(st.sampled_from(electorate.entitled)))
-    ballots = {office: "yes" if office in yes else "no" for office in electorate.entitled}
+    yes = data.draw(st.sets(st.sampled_from(electorate.eligible_voters)))
+    ballots = {office: "yes" if office in yes else "no" for office in electorate.eligible_voters}
 
-    assert decide_outcome(electorate, ballots) == ("adopted" if build_voting_game(electorate).wins(yes) else "rejected")
+    assert decide_outcome(electorate, ballots) == (
+        "adopted" if build_voting_game(electorate).is_winning(yes) else "rejected"
+    )
 
 
 @pytest.mark.slow
@@ -221,12 +232,12 @@ def test_yes_and_no_alone_decide_as_the_game_says(data):
 @given(st.data())
 def test_a_yes_instead_of_anything_else_never_hurts(data):
     electorate = data.draw(electorates())
-    ballots = data.draw(st.dictionaries(st.sampled_from(electorate.entitled), st.sampled_from(CHOICES)))
+    ballots = data.draw(st.dictionaries(st.sampled_from(electorate.eligible_voters), st.sampled_from(CHOICES)))
     better = ["rejected", "lapsed", "adopted"]
 
-    for change in tally_ballots(electorate, ballots).decisive:
-        assert decide_outcome(electorate, {**ballots, change.office: change.instead}) == change.outcome
-        if change.instead == "yes":
+    for change in tally_ballots(electorate, ballots).decisive_ballots:
+        assert decide_outcome(electorate, {**ballots, change.office: change.alternative_choice}) == change.outcome
+        if change.alternative_choice == "yes":
             assert better.index(change.outcome) > better.index(decide_outcome(electorate, ballots))
 
 
@@ -235,10 +246,10 @@ def test_a_yes_instead_of_anything_else_never_hurts(data):
 @given(st.data())
 def test_all_votes_are_accounted_for(data):
     electorate = data.draw(electorates())
-    ballots = data.draw(st.dictionaries(st.sampled_from(electorate.entitled), st.sampled_from(CHOICES)))
-    for count, chamber in zip(tally_ballots(electorate, ballots).counts, electorate.chambers, strict=True):
+    ballots = data.draw(st.dictionaries(st.sampled_from(electorate.eligible_voters), st.sampled_from(CHOICES)))
+    for count, chamber in zip(tally_ballots(electorate, ballots).chamber_counts, electorate.chambers, strict=True):
         assert count.yes + count.no + count.abstain + count.absent == chamber.total
-        assert count.result != "met" or count.yes >= count.needed
+        assert count.result != "met" or count.yes >= count.required_yes
 
 
 # ---- planted faults -----------------------------------------------------------------------------
@@ -269,5 +280,7 @@ def test_a_quota_rounded_down_is_seen():
     wrong = planted(electorate_module, "else ceil(quota * base)", "else floor(quota * base)")
     chamber = wrong.Chamber("offices", assign_one_vote_each(SEVEN))
 
-    assert wrong.Electorate(SEVEN, (chamber,), wrong.Rule()).needed(chamber, 7) == 4
-    assert build_electorate(EQUAL, "upgrade").needed(Chamber("offices", assign_one_vote_each(SEVEN)), 7) == 5
+    assert wrong.Electorate(SEVEN, (chamber,), wrong.Rule()).count_needed_votes(chamber, 7) == 4
+    assert (
+        build_electorate(EQUAL, "upgrade").count_needed_votes(Chamber("offices", assign_one_vote_each(SEVEN)), 7) == 5
+    )

@@ -16,11 +16,11 @@ from ipchain.governance.electorate import Chamber, Rule, assign_one_vote_each, v
 from ipchain.governance.errors import (
     NegativeWeight,
     NoPositiveWeight,
-    NoSuchKind,
     NotAmendable,
     NotMembers,
     QuotaOutOfRange,
     QuotaUnreachable,
+    UnknownKeyword,
 )
 from ipchain.governance.motions import (
     KIND_OF,
@@ -40,7 +40,7 @@ from ipchain.governance.reasons import REASONS
 from ipchain.governance.voting_record import (
     MAX_VOTING_PERIOD_US,
     MAX_VOTING_WEIGHT,
-    Ruling,
+    GovernanceRuling,
     VotingRecord,
     cast,
     close,
@@ -62,14 +62,14 @@ MOTION = Motion("suspend-qx", SuspendOffice(QX), 2 * MINUTE)
 
 def opened(constitution=WEIGHTED, motion=MOTION, at=3 * MINUTE):
     record, ruling = propose(VotingRecord(constitution), QM, motion, at)
-    assert ruling.taken, ruling.reason
+    assert ruling.is_accepted, ruling.reason
     return record
 
 
 def voted(record, ballots, at=3 * MINUTE + SECOND, name=MOTION.name):
     for office, choice in ballots.items():
         record, ruling = cast(record, office, Ballot(name, choice), at)
-        assert ruling.taken, ruling.reason
+        assert ruling.is_accepted, ruling.reason
         at += SECOND
     return record
 
@@ -84,12 +84,12 @@ def test_a_motion_is_open_for_as_long_as_it_says_else_as_the_rule_says():
 
 
 def test_the_weighted_vote_is_decided_early_by_the_fourth_yes_and_still_takes_every_ballot():
-    poll = voted(opened(), BALLOTS).poll(MOTION.name)
+    poll = voted(opened(), BALLOTS).get_poll(MOTION.name)
 
-    assert (poll.status, poll.decided_at, poll.decided_early) == ("adopted", 3 * MINUTE + 4 * SECOND, True)
+    assert (poll.status, poll.decided_at, poll.was_decided_early) == ("adopted", 3 * MINUTE + 4 * SECOND, True)
     assert poll.choices == BALLOTS
     assert poll.participation == 1
-    assert poll.tally().counts[0].yes == 80
+    assert poll.tally().chamber_counts[0].yes == 80
 
 
 def test_the_equal_vote_stays_open_until_it_cannot_be_won_any_more():
@@ -122,7 +122,7 @@ def test_a_vote_that_ends_undecided_lapses_at_the_end_of_its_time():
     (poll,) = record.polls
 
     assert ended == (poll,)
-    assert (poll.status, poll.decided_at, poll.decided_early, poll.closed) == ("lapsed", 5 * MINUTE, False, True)
+    assert (poll.status, poll.decided_at, poll.was_decided_early, poll.closed) == ("lapsed", 5 * MINUTE, False, True)
     assert close_due(record, 10 * MINUTE)[1] == ()
 
 
@@ -137,7 +137,7 @@ def test_a_vote_can_be_closed_before_its_time_once_everybody_has_voted():
     record = voted(opened(), BALLOTS)
 
     assert close(voted(opened(), {QM: "yes"}), MOTION.name, 4 * MINUTE)[1].reason == "still-open"
-    assert close(record, MOTION.name, 4 * MINUTE)[1].taken
+    assert close(record, MOTION.name, 4 * MINUTE)[1].is_accepted
 
 
 def test_the_rule_of_the_proposal_governs_the_vote_to_its_end():
@@ -151,7 +151,7 @@ def test_the_rule_of_the_proposal_governs_the_vote_to_its_end():
 def test_a_motion_is_put_to_the_chair_of_the_moment_it_is_proposed():
     record = opened(Constitution(SEVEN, RotatingChair(SEVEN, MINUTE)))
 
-    assert record.polls[0].electorate.entitled == (QR,)
+    assert record.polls[0].electorate.eligible_voters == (QR,)
     assert cast(record, QM, Ballot(MOTION.name, "yes"), 3 * MINUTE + 1)[1].reason == "no-vote"
     # The turn has passed to QS meanwhile, and the motion stays with QR.
     assert voted(record, {QR: "yes"}, 4 * MINUTE + 1).polls[0].status == "adopted"
@@ -161,7 +161,7 @@ def test_two_motions_do_not_mix():
     record, ruling = propose(opened(), QN, Motion("other", SuspendOffice(QT)), 3 * MINUTE)
     record = voted(record, {QM: "no"}, name="other")
 
-    assert ruling.taken
+    assert ruling.is_accepted
     assert [len(poll.ballots) for poll in record.polls] == [0, 1]
     assert record.polls[1].status == "rejected"
 
@@ -171,7 +171,7 @@ def test_two_motions_do_not_mix():
 
 def refused_to_propose(office=QM, motion=MOTION, record=None):
     before = VotingRecord(WEIGHTED) if record is None else record
-    after, ruling = propose(before, office, motion, before.at)
+    after, ruling = propose(before, office, motion, before.last_act_at)
     assert after == before
     return ruling.reason
 
@@ -244,14 +244,14 @@ def test_a_second_ballot_is_refused_whatever_it_says():
 
 def test_a_ballot_at_the_end_is_late_and_just_before_it_is_not():
     assert reason_of(opened(), QM, at=5 * MINUTE) == "too-late"
-    assert cast(opened(), QM, Ballot(MOTION.name, "yes"), 5 * MINUTE - 1)[1].taken
+    assert cast(opened(), QM, Ballot(MOTION.name, "yes"), 5 * MINUTE - 1)[1].is_accepted
 
 
 def test_a_ballot_after_closing_is_late_although_its_time_would_not_be_over():
     lead = Constitution(SEVEN, LeadOffice(QM), Rule(veto=(QN,)))
     record, ruling = close(voted(opened(lead), {QM: "yes", QN: "yes"}), MOTION.name, 4 * MINUTE)
 
-    assert ruling.taken
+    assert ruling.is_accepted
     assert reason_of(record, QN) == "too-late"
 
 
@@ -284,7 +284,7 @@ def test_every_reason_is_given_by_some_test_here_and_has_a_sentence():
 
 def test_a_reason_outside_the_table_is_our_own_bug():
     with pytest.raises(InvariantViolation, match="reason-known"):
-        Ruling("bad-mood")
+        GovernanceRuling("bad-mood")
 
 
 def test_ledger_time_never_runs_backwards():
@@ -358,7 +358,7 @@ def replace_decision(rules, decision):
         (WEIGHTED, ChangeRules("", 5, 4, "all", more_than=False, veto=(), period_us=1), QuotaUnreachable),
         (WEIGHTED, ChangeRules("", 0, 4, "all", more_than=False, veto=(), period_us=1), QuotaOutOfRange),
         (WEIGHTED, ChangeRules("", 1, -4, "all", more_than=False, veto=(), period_us=1), QuotaOutOfRange),
-        (WEIGHTED, ChangeRules("x", 1, 4, "all", more_than=False, veto=(), period_us=1), NoSuchKind),
+        (WEIGHTED, ChangeRules("x", 1, 4, "all", more_than=False, veto=(), period_us=1), UnknownKeyword),
     ],
 )
 def test_an_amendment_that_cannot_be_is_a_typed_error(constitution, content, error):
@@ -400,7 +400,7 @@ def play(module, constitution, script):
             record, _ = module.close_due(record, at)
         for poll in record.polls:
             assert len(poll.choices) == len(poll.ballots)
-            assert all(poll.opened_at <= ballot.at < poll.closes_at for ballot in poll.ballots)
+            assert all(poll.opened_at <= ballot.cast_at < poll.closes_at for ballot in poll.ballots)
             if poll.motion.name in decided:
                 assert (poll.status, poll.decided_at) == decided[poll.motion.name]
             if poll.status != "open":

@@ -154,7 +154,9 @@ def fault_of(command):
     if words[1] not in {verb.name for verb in VERBS}:
         return f"no verb {words[1]}"
     # A verb that has verbs of its own says its flags there.
-    has_verbs = any(verb.name == words[1] and not verb.exits for verb in VERBS) and not words[2].startswith("-")
+    has_verbs = any(verb.name == words[1] and not verb.exit_codes_help for verb in VERBS) and not words[2].startswith(
+        "-"
+    )
     page = help_of(*words[1 : 3 if has_verbs else 2])
     known = set(re.findall(r"--[a-z][a-z-]*|(?<=\s)-[a-z]\b", page)) | {"--help"}
     wrong = [word.split("=")[0] for word in words[2:] if word.startswith("-") and word.split("=")[0] not in known]

@@ -4,18 +4,18 @@ import pytest
 
 from ipchain.identity import holders
 from ipchain.identity.holder_names import Spelling, transliterate
-from ipchain.identity.holders import MAX_CANDIDATES_PER_KEY, Enrol, Holders, Merge, Split
+from ipchain.identity.holders import MAX_CANDIDATES_PER_KEY, EnrolHolder, HolderRegistry, MergeHolders, SplitHolder
 
 HOME, AWAY = "Hafenweg 12, 20457 Hamburg", "Markt 3, 28195 Bremen"
 
 
 def enrolled(*spellings):
     """Each is a name at HOME, or a name, an address and perhaps a country."""
-    registry = Holders()
+    registry = HolderRegistry()
     for number, one in enumerate(spellings):
         name, address, country, *_ = (one, HOME, "DE") if isinstance(one, str) else (*one, "DE")
-        registry.enter(
-            "QM", Enrol(str(number), "party", Spelling(transliterate(name), country, transliterate(address)))
+        registry.execute(
+            "QM", EnrolHolder(str(number), "party", Spelling(transliterate(name), country, transliterate(address)))
         )
     return registry
 
@@ -70,9 +70,9 @@ def test_a_name_without_an_address_joins_neither_of_two_namesakes_nor_bridges_th
 
 def test_a_request_lapses_when_its_records_change_and_a_new_split_gets_a_new_identifier():
     registry = enrolled("Aurora", "Aurora", "Borealis")
-    assert registry.enter("QM", Merge("1", "2")) == ()
-    assert [len(registry.enter(office, Split(("1",)))) for office in ("QM", "QN")] == [0, 1]
-    assert registry.enter("QN", Merge("1", "2")) == ()
+    assert registry.execute("QM", MergeHolders("1", "2")) == ()
+    assert [len(registry.execute(office, SplitHolder(("1",)))) for office in ("QM", "QN")] == [0, 1]
+    assert registry.execute("QN", MergeHolders("1", "2")) == ()
     assert identifiers(registry) == [1, 3, 2]
 
 
@@ -81,5 +81,5 @@ def test_the_work_of_an_enrolment_does_not_grow_with_the_holders_at_one_address(
     registry, compared = enrolled(*(f"Company {number} AG" for number in range(3 * MAX_CANDIDATES_PER_KEY))), []
     likeness = holders.compare_spellings
     monkeypatch.setattr(holders, "compare_spellings", lambda *pair: compared.append(pair) or likeness(*pair))
-    (record,) = registry.enter("QN", Enrol("again", "party", Spelling("COMPANY 0 AG", "DE", HOME)))
+    (record,) = registry.execute("QN", EnrolHolder("again", "party", Spelling("COMPANY 0 AG", "DE", HOME)))
     assert (record.holder, len(compared)) == (1, MAX_CANDIDATES_PER_KEY + 1)

@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.errors import InvariantViolation
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.key_history import apply_key_change, build_initial_key_history
 from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.office_signer import PublicKeys
@@ -43,14 +43,14 @@ def rotation(old=0, new=1, role=EVENT, by=("old", "new")):
         "new": ("by_new", said(change, role=role, number=new)),
         "recovery": ("by_recovery", said(change, role=RECOVERY)),
     }
-    return SignedChange(change, **dict(ways[one] for one in by))
+    return SignedKeyChange(change, **dict(ways[one] for one in by))
 
 
 def revocation(old=0, role=EVENT, contested_after=None, others=()):
     change = RevokeKey("EM", role, public("EM", role, old), contested_after)
     if others:
-        return SignedChange(change, by_others={office: said(change, office) for office in others})
-    return SignedChange(change, by_recovery=said(change, role=RECOVERY))
+        return SignedKeyChange(change, by_others={office: said(change, office) for office in others})
+    return SignedKeyChange(change, by_recovery=said(change, role=RECOVERY))
 
 
 def after(*changes, history=FIRST, next_epoch=20):
@@ -125,7 +125,7 @@ def test_a_rotation_played_again_brings_no_old_key_back():
 
 def test_a_key_of_another_office_or_role_is_not_taken_as_a_new_one():
     change = RotateKey("EM", EVENT, public("EM", EVENT), public("EM", CONSENSUS))
-    signed = SignedChange(change, by_old=said(change), by_new=said(change, role=CONSENSUS))
+    signed = SignedKeyChange(change, by_old=said(change), by_new=said(change, role=CONSENSUS))
 
     assert reason(signed) == "key-known-before"
 
@@ -144,7 +144,7 @@ def test_a_rotation_of_another_network_does_not_count():
         "by_new": said(change, number=1, network="atlantic"),
     }
 
-    assert reason(SignedChange(change, **signatures)) == "new-key-did-not-sign"
+    assert reason(SignedKeyChange(change, **signatures)) == "new-key-did-not-sign"
 
 
 def test_a_thief_who_rotates_is_rotated_away_by_the_recovery_key():
@@ -183,7 +183,7 @@ def test_the_office_itself_is_none_of_the_others():
 
 def test_an_office_whose_own_key_is_revoked_does_not_count_among_the_others():
     change = RevokeKey("AU", EVENT, public("AU", EVENT))
-    history = after(SignedChange(change, by_recovery=said(change, "AU", RECOVERY)))
+    history = after(SignedKeyChange(change, by_recovery=said(change, "AU", RECOVERY)))
 
     assert reason(revocation(others=("AU", "RU")), history, 11) == "not-authorised"
 
@@ -191,9 +191,9 @@ def test_an_office_whose_own_key_is_revoked_does_not_count_among_the_others():
 def test_neither_the_stolen_key_nor_the_other_one_revokes():
     change = revocation().change
 
-    assert reason(SignedChange(change, by_old=said(change))) == "not-authorised"
-    assert reason(SignedChange(change, by_recovery=said(change))) == "not-authorised"
-    assert reason(SignedChange(change, by_recovery=said(change, role=CONSENSUS))) == "not-authorised"
+    assert reason(SignedKeyChange(change, by_old=said(change))) == "not-authorised"
+    assert reason(SignedKeyChange(change, by_recovery=said(change))) == "not-authorised"
+    assert reason(SignedKeyChange(change, by_recovery=said(change, role=CONSENSUS))) == "not-authorised"
 
 
 def test_a_revocation_played_again_changes_nothing():
@@ -227,8 +227,8 @@ def test_a_key_that_was_replaced_can_still_be_revoked_for_what_it_signed():
 def test_a_change_of_a_stranger_or_an_unknown_key_is_refused():
     change = revocation().change
 
-    assert reason(SignedChange(replace(change, office="JP"))) == "no-such-key"
-    assert reason(SignedChange(replace(change, old=bytes(32)))) == "no-such-key"
+    assert reason(SignedKeyChange(replace(change, office="JP"))) == "no-such-key"
+    assert reason(SignedKeyChange(replace(change, old=bytes(32)))) == "no-such-key"
 
 
 def test_an_epoch_that_has_begun_is_our_own_bug():
@@ -249,4 +249,4 @@ def test_at_every_height_an_office_has_at_most_one_key_of_each_role(drawn):
         history, _ = apply_key_change(history, change, height, height + 5)
         assert [history.key_at("EM", EVENT, one) for one in range(height + 1)] == before
         for one in range(height + 3):
-            assert sum(tenure.holds_at(one) for tenure in history.tenures["EM", EVENT]) <= 1
+            assert sum(tenure.is_valid_at(one) for tenure in history.tenures["EM", EVENT]) <= 1

@@ -14,12 +14,12 @@ from ipchain.identity.keys import (
     Ed25519Signer,
     Ed25519Verifier,
     IdealSignatures,
-    domain,
-    simulated_seed,
+    build_signing_domain,
+    derive_simulated_seed,
 )
 
 NETWORK = "test-network"
-SEEDS = {office: simulated_seed(1, office) for office in ("EM", "RU")}
+SEEDS = {office: derive_simulated_seed(1, office) for office in ("EM", "RU")}
 
 # RFC 8032, section 7.1, tests 1 to 3 and SHA(abc): secret key, public key, message, signature.
 RFC_8032 = [
@@ -74,7 +74,7 @@ def real(network=NETWORK):
 
 def ideal(network=NETWORK):
     signatures_of_run = IdealSignatures(network)
-    return {office: signatures_of_run.signer(office) for office in SEEDS}, signatures_of_run
+    return {office: signatures_of_run.create_signer(office) for office in SEEDS}, signatures_of_run
 
 
 BOTH = pytest.mark.parametrize("kind", [real, ideal])
@@ -181,8 +181,8 @@ def test_the_second_form_of_a_real_signature_is_refused():
 
 
 def test_purpose_and_network_cannot_run_together():
-    assert domain("c", "ab") != domain("bc", "a")
-    assert domain("", "abc") != domain("abc", "")
+    assert build_signing_domain("c", "ab") != build_signing_domain("bc", "a")
+    assert build_signing_domain("", "abc") != build_signing_domain("abc", "")
 
 
 def test_two_purposes_with_the_same_beginning_have_different_ideal_signatures():
@@ -229,7 +229,7 @@ def test_a_public_key_is_32_bytes_and_not_the_seed():
 
 
 def test_simulated_keys_differ_by_seed_and_office_and_carry_their_own_prefix():
-    seeds = {simulated_seed(seed, office) for seed in (1, 2, 11) for office in ("EM", "RU", "1/EM")}
+    seeds = {derive_simulated_seed(seed, office) for seed in (1, 2, 11) for office in ("EM", "RU", "1/EM")}
 
     assert len(seeds) == 9
     assert all(len(seed) == 32 for seed in seeds)

@@ -20,8 +20,8 @@ SEEDS = {"EM": (b"c" * 32, b"e" * 32), "AU": (b"C" * 32, b"E" * 32)}
 HANDS = {office: OfficeSigner(office, NETWORK, Secret(seeds[0]), Secret(seeds[1])) for office, seeds in SEEDS.items()}
 VERIFIER = MembersVerifier(
     NETWORK,
-    consensus={office: signer.public_key(KeyRole.CONSENSUS) for office, signer in HANDS.items()},
-    event={office: signer.public_key(KeyRole.EVENT) for office, signer in HANDS.items()},
+    consensus={office: signer.get_public_key(KeyRole.CONSENSUS) for office, signer in HANDS.items()},
+    event={office: signer.get_public_key(KeyRole.EVENT) for office, signer in HANDS.items()},
 )
 
 
@@ -80,7 +80,7 @@ def test_one_key_never_has_two_roles():
 
 def test_a_signer_signs_like_the_single_key_behind_it():
     signer = HANDS["EM"]
-    single = Ed25519Verifier(NETWORK, {"EM": signer.public_key(KeyRole.CONSENSUS)})
+    single = Ed25519Verifier(NETWORK, {"EM": signer.get_public_key(KeyRole.CONSENSUS)})
 
     assert single.verify("EM", "frame", b"said", signer.sign("frame", b"said"))
 

@@ -121,7 +121,7 @@ def file(made, name, *offices):
     if name not in made.entries_filed:
         number = len(made.entries_filed) + 1
         content = Transaction(made.offices[0], number, 1, name, "note", b"")
-        made.entries_filed[name] = sign(content, made.notary.signer(made.offices[0]))
+        made.entries_filed[name] = sign(content, made.notary.create_signer(made.offices[0]))
     made.file(*places(made, offices), entry=made.entries_filed[name])
 
 
@@ -221,7 +221,7 @@ def wait(made, span):
 def members(made, *offices):
     """Make these the members after the longest ledger."""
     height = max(1, *(place.ledger.height for place in made.places.values()))
-    made.roster.change(height, made.roster.newest.seating(places(made, offices)))
+    made.roster.change_membership(height, made.roster.newest.with_members(places(made, offices)))
     for office, place in made.places.items():
         if place.core is not None and place.ledger.height >= height:
             made.carry_out(office, place.core.request(made.now))

@@ -3,8 +3,8 @@
 from datetime import date
 from itertools import count
 
-from ipchain.checkers.ledger.signatures import SignedByItsOffice
-from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
+from ipchain.checkers.ledger.signatures import EntrySignatureGuarantee
+from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Observe, Persist
 from ipchain.consensus.quorum import byzantine_quorum
@@ -14,10 +14,10 @@ from ipchain.experiment.generated_scenarios import build_uniform_network, genera
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, Motion
-from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignatures, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, IdealSignatures, derive_simulated_seed
 from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.interop.link import Link
-from ipchain.interop.packets import Send
+from ipchain.interop.packets import SendPacket
 from ipchain.interop.proofs import PURPOSE, Proof, SignatureCollector, build_submission
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import Transaction, sign
@@ -69,11 +69,13 @@ class Ledger:
         self.courts, self.config = courts or {}, config
         self.profiles = {code: PROFILES[code] for code in self.codes} | (profiles or {})
         if real:
-            self.signers = {code: Ed25519Signer(code, self.network, simulated_seed(1, code)) for code in self.codes}
+            self.signers = {
+                code: Ed25519Signer(code, self.network, derive_simulated_seed(1, code)) for code in self.codes
+            }
             self.verifier = Ed25519Verifier(self.network, {code: one.public_key for code, one in self.signers.items()})
         else:
             self.verifier = IdealSignatures(self.network)
-            self.signers = {code: self.verifier.signer(code) for code in self.codes}
+            self.signers = {code: self.verifier.create_signer(code) for code in self.codes}
         self.links, self.offices, self._cores, self.rings = {}, {}, {}, {}
         self.disks = {code: [] for code in self.codes}
         self.events = []
@@ -86,7 +88,7 @@ class Ledger:
             core = self._cores[code] = _Core()
             config = OfficeConfig(
                 me=code,
-                roster=Roster(Membership(tuple(map(Member, self.codes))).seating(self.members)),
+                roster=Roster(Membership(tuple(map(Member, self.codes))).with_members(self.members)),
                 make_core=lambda _, core=core: core,
                 signer=self.signers[code],
                 verifier=self.verifier,
@@ -134,7 +136,7 @@ class Ledger:
         name, members = f"motion/{self.now}", self.first.state.council.constitution.members
         ballots = (self.signed(office, Ballot(name, "yes")) for office in members)
         self.block(self.signed(members[0], Motion(name, content, 10 * SECOND)), *ballots)
-        assert self.first.state.council.poll(name).status == "adopted"
+        assert self.first.state.council.get_poll(name).status == "adopted"
 
     def ask(self, office, question):
         return answer(self.offices[office], None, question)
@@ -186,7 +188,7 @@ def proof_of(sender, receiver, number=None, link="bridge", epoch=None):
     believed = receiver.view(link).believed
     number = sender.view(link).size - 1 if number is None else number
     if epoch is not None:
-        believed = sender.first.state.border.end(link).outbox._epochs[epoch][1]
+        believed = sender.first.state.border.get_link_end(link).outbox._epochs[epoch][1]
     collector = SignatureCollector(receiver.links[link], believed)
     for office in believed.offices:
         signed = sender.ask(office, ProofQuery(link, number, believed.epoch)).proof
@@ -214,14 +216,14 @@ def broken(ledger, events=None, courts=None):
     """The guarantees of one ledger that its entries break."""
     checkers = (
         OneOwner(),
-        LifeCycleRespected(ledger.profiles),
-        SignedByItsOffice(ledger.verifier, ledger.courts if courts is None else courts),
+        LifeCycleGuarantee(ledger.profiles),
+        EntrySignatureGuarantee(ledger.verifier, ledger.courts if courts is None else courts),
     )
     for event in events or ledger.events:
         if type(event) is EntryExecuted:
             for checker in checkers:
                 checker.observe(0, event)
-    return [checker.name for checker in checkers if checker.tally.breach]
+    return [checker.name for checker in checkers if checker.tally.first_violation]
 
 
 def filing(right="mark", owner="anna", words="AURORA", kind="trade-mark"):
@@ -237,14 +239,14 @@ def licence(licensor="anna", licensee="lena", territory=(E1,), exclusive=False, 
 
 
 def extension(to=E1, link="bridge", right="mark"):
-    return Send(link, "extension", right, to)
+    return SendPacket(link, "extension", right, to)
 
 
 def move(to=E1, link="bridge", right="mark"):
-    return Send(link, "title", right, to)
+    return SendPacket(link, "title", right, to)
 
 
 def recognition(ledger, office=W1, to=E1, link="bridge", **terms):
     """Enter a licence, and return the request that sends it."""
     assert ledger.do(office, licence(**terms)) == "final"
-    return Send(link, "licence", "mark", to, ledger.last(EntryExecuted).entry)
+    return SendPacket(link, "licence", "mark", to, ledger.last(EntryExecuted).entry)

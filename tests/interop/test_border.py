@@ -27,15 +27,15 @@ from msgspec.structs import replace
 
 from ipchain.encoding import encode
 from ipchain.governance.motions import AdmitOffice, ExpelOffice, SuspendOffice, Upgrade
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change, to_key_act
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import build_initial_key_history
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Ed25519Signer, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.interop.link import format_signers_version, parse_signers_version
-from ipchain.interop.packets import Reply, Send, Settle, Signers, Take
+from ipchain.interop.packets import Reply, SendPacket, SettlePacket, Signers, TakePacket
 from ipchain.interop.proofs import SignatureCollector, build_submission
 from ipchain.ledger import merkle
 from ipchain.names import SECOND
@@ -43,7 +43,7 @@ from ipchain.office.queries import LinkQuery, ProofQuery
 from ipchain.office.state import decode_request, encode_request
 from ipchain.trace import MembersBelieved, MembersListed, PacketSent, PacketSettled, PacketTaken, ProofRefused
 
-HEARTBEAT = Send("bridge", "heartbeat")
+HEARTBEAT = SendPacket("bridge", "heartbeat")
 NEWCOMER = CODES[8]
 
 
@@ -107,9 +107,9 @@ def test_a_record_that_would_not_fit_an_entry_is_not_sent():
 
 
 FORGERIES = {
-    "proof-unreadable": lambda _, proof: Take("bridge", encode(proof)[:-1]),
-    "unknown-link": lambda _, proof: Take("ferry", encode(proof)),
-    "other-link": lambda west, proof: Take("bridge", encode(west.vouch(with_head(proof, link="ferry"), WEST))),
+    "proof-unreadable": lambda _, proof: TakePacket("bridge", encode(proof)[:-1]),
+    "unknown-link": lambda _, proof: TakePacket("ferry", encode(proof)),
+    "other-link": lambda west, proof: TakePacket("bridge", encode(west.vouch(with_head(proof, link="ferry"), WEST))),
     "members-unknown": lambda west, proof: build_submission(west.vouch(with_head(proof, epoch=1), WEST)),
     "too-few-signatures": lambda _, proof: build_submission(replace(proof, signatures=proof.signatures[:1] * 3)),
     "signature-wrong": lambda _, proof: build_submission(with_head(proof, time=0)),
@@ -142,7 +142,7 @@ def test_one_signature_too_few_is_refused_and_so_is_an_observer_in_its_place():
 def test_a_packet_is_no_answer():
     _, east, proof = sent()
 
-    assert east.do(E1, Settle("bridge", encode(proof))) == "proof-unreadable"
+    assert east.do(E1, SettlePacket("bridge", encode(proof))) == "proof-unreadable"
 
 
 def test_a_proof_of_a_second_link_between_the_same_ledgers_is_refused():
@@ -150,7 +150,7 @@ def test_a_proof_of_a_second_link_between_the_same_ledgers_is_refused():
     join(west, east, "ferry")
     _, _, proof = sent(west=west, east=east)
 
-    assert east.do(E1, Take("ferry", encode(proof))) == "other-link"
+    assert east.do(E1, TakePacket("ferry", encode(proof))) == "other-link"
 
 
 def test_offices_on_two_ledgers_have_one_key_and_their_word_for_one_does_not_count_for_the_other():
@@ -258,7 +258,7 @@ def test_a_collector_leaves_out_what_a_dishonest_member_says():
 
 
 def test_requests_of_the_border_cross_a_control_socket():
-    for request in (extension(), Take("bridge", b"x"), Settle("bridge", b"y")):
+    for request in (extension(), TakePacket("bridge", b"x"), SettlePacket("bridge", b"y")):
         assert decode_request(*encode_request(request)) == request
 
 
@@ -268,8 +268,11 @@ def test_a_growing_list_has_the_roots_and_paths_of_the_whole_one():
         log.append(leaf)
 
     for size in range(1, 36):
-        assert log.root(size) == merkle.compute_merkle_root(leaves[:size])
-        assert all(log.path(index, size) == merkle.compute_audit_path(leaves[:size], index) for index in range(size))
+        assert log.compute_root(size) == merkle.compute_merkle_root(leaves[:size])
+        assert all(
+            log.compute_audit_path(index, size) == merkle.compute_audit_path(leaves[:size], index)
+            for index in range(size)
+        )
 
 
 class TestMembersChange:
@@ -290,21 +293,21 @@ class TestMembersChange:
 
     def test_a_replaced_event_key_is_believed_no_longer(self):
         def secret(office, role):
-            return Secret(simulated_seed(1, office if role is KeyRole.EVENT else f"{office}/{role.value}"))
+            return Secret(derive_simulated_seed(1, office if role is KeyRole.EVENT else f"{office}/{role.value}"))
 
         def signer(seed):
             return Ed25519Signer(W2, "simulated/west", seed.expose())
 
         keys = {code: PublicKeys(*(signer(secret(code, role)).public_key for role in KeyRole)) for code in WEST}
         west = Ledger("west", WEST, real=True, keys=build_initial_key_history("simulated/west", keys))
-        new = Secret(simulated_seed(2, W2))
+        new = Secret(derive_simulated_seed(2, W2))
         west.rings[W2] = KeyRing(west.signers[W2])
-        west.rings[W2].put(signer(new).public_key, signer(new))
+        west.rings[W2].add_key(signer(new).public_key, signer(new))
         _, east, _ = sent(west=west)
         change = RotateKey(W2, KeyRole.EVENT, keys[W2].event, signer(new).public_key)
         signatures = (sign_key_change(change, west.network, W2, one) for one in (secret(W2, KeyRole.EVENT), new))
 
-        assert west.do(W2, to_key_act(SignedChange(change, *signatures))) == "final"
+        assert west.do(W2, to_key_act(SignedKeyChange(change, *signatures))) == "final"
         assert carry(west, east) == "final"
         proof = proof_of(west, east, 0)
         assert W2 in proof.signers
@@ -322,7 +325,7 @@ class TestMembersChange:
 
 class TestSleeping:
     def test_a_link_that_heard_nothing_sleeps_until_a_motion_names_the_members(self):
-        west, east, old = sent(heard_within_us=30 * SECOND)
+        west, east, old = sent(max_proof_age_us=30 * SECOND)
         west.decide(ExpelOffice(W4))
         east.now = 30 * SECOND
 
@@ -335,13 +338,13 @@ class TestSleeping:
         assert (east.view().believed.epoch, east.view().missing) == (1, 2)
 
     def test_heartbeats_keep_both_ends_awake(self):
-        west, east = pair(heard_within_us=30 * SECOND)
+        west, east = pair(max_proof_age_us=30 * SECOND)
         for seconds in (20, 40, 60):
             west.now = east.now = seconds * SECOND
             assert cross(west, east, W1, HEARTBEAT) == "final"
 
     def test_old_proofs_do_not_keep_a_link_awake(self):
-        west, east, _ = sent(heard_within_us=30 * SECOND)
+        west, east, _ = sent(max_proof_age_us=30 * SECOND)
         west.do(W1, HEARTBEAT)
         east.now = 25 * SECOND
         assert carry(west, east, 0) == "final"
@@ -350,7 +353,7 @@ class TestSleeping:
         assert carry(west, east, 1) == "link-asleep"
 
     def test_a_time_in_the_future_does_not_either(self):
-        west, east, proof = sent(heard_within_us=30 * SECOND)
+        west, east, proof = sent(max_proof_age_us=30 * SECOND)
         assert east.do(E1, build_submission(west.vouch(with_head(proof, time=10**15), WEST))) == "final"
         east.now = 31 * SECOND
 

@@ -20,8 +20,8 @@ from ipchain.consensus.hub.seals import statement
 from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.experiment.certificates import export_certificates
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
-from ipchain.identity.keys import Ed25519Signer, simulated_seed
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
+from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.interop.certificate import issue_certificate
@@ -78,7 +78,7 @@ def checked(file, keys):
 
 def signer(file, office):
     """What anybody can do who knows the seed."""
-    return Ed25519Signer(office, file.network, simulated_seed(scenario_of("raft").seed, office))
+    return Ed25519Signer(office, file.network, derive_simulated_seed(scenario_of("raft").seed, office))
 
 
 def signed_again(file, **changes):
@@ -198,8 +198,8 @@ def test_the_keys_come_from_the_verifier_and_never_from_the_certificate():
 def test_simulated_signatures_never_pass():
     world = SimulatedWorld(scenario_of("pbft"))
     world.run()
-    office = world.copies()["EM"]
-    file = office.extract("simulated/sold", world.driver.certificates["proof"], "mark", date(2026, 3, 2))
+    office = world.get_ledger_copies()["EM"]
+    file = office.attach_extract("simulated/sold", world.driver.certificates["proof"], "mark", date(2026, 3, 2))
     assert checked(file, export_known_keys(office, world.scenario)).verdict == "not-genuine"
 
 
@@ -384,7 +384,7 @@ def test_a_consortium_file_knows_the_keys_that_were_renewed_in_it(tmp_path):
     change = RotateKey("EM", KeyRole.EVENT, cards["EM"].event, new.public_key)
     recovery = open_key(tmp_path / "EM", "pacific", "EM", KeyRole.RECOVERY, None, test_keys=True)
     by_new, by_recovery = (sign_key_change(change, "pacific", "EM", one) for one in (secret, recovery))
-    after = format_consortium(renew_consortium(before, [SignedChange(change, b"", by_new, by_recovery)], 5)).encode()
+    after = format_consortium(renew_consortium(before, [SignedKeyChange(change, b"", by_new, by_recovery)], 5)).encode()
 
     def reason(height, enters, issues):
         batch = Batch("EM", 0, (sign(entry, enters),))

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.interop.status import IPAS, Basis, StatusWord, build_status_codes, find_label_conflicts
+from ipchain.interop.status import IPAS, CommonStatus, MappingBasis, build_status_codes, find_label_conflicts
 from ipchain.rights.law import LIFE_CYCLE_TABLES
 from ipchain.rights.legal_profile import Confidence, Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
@@ -31,7 +31,7 @@ ROWS = [(label, word, office) for (label, word), offices in READ.items() for off
 
 
 def shown(found):
-    return {(row.label, row.word.value.value, row.where) for conflict in found for row in conflict.rows}
+    return {(row.label, row.common_status.value.value, row.used_by) for conflict in found for row in conflict.rows}
 
 
 @pytest.mark.parametrize(("label", "word", "office"), ROWS)
@@ -47,12 +47,14 @@ def test_no_other_row_is_shown_but_those_of_the_software():
 def test_every_row_says_where_it_was_read():
     for conflict in find_label_conflicts(TABLE):
         for row in conflict.rows:
-            assert row.word.source == "Global Brand Database code"
-            assert row.word.confidence is Confidence.VERIFIED
+            assert row.common_status.source == "Global Brand Database code"
+            assert row.common_status.confidence is Confidence.VERIFIED
 
 
 def test_what_contradicts_what():
-    words = {conflict.meaning: [word.value for word in conflict.words] for conflict in find_label_conflicts(TABLE)}
+    words = {
+        conflict.meaning: [word.value for word in conflict.common_statuses] for conflict in find_label_conflicts(TABLE)
+    }
     assert words == {
         "cancelled": ["Expired", "Ended", "Delete"],
         "surrendered": ["Expired", "Ended"],
@@ -64,15 +66,15 @@ def test_what_contradicts_what():
 def test_one_office_contradicts_itself():
     """UKIPO: a registration that is cancelled is Expired, a mark that is cancelled is Ended."""
     (cancelled,) = [conflict for conflict in find_label_conflicts(TABLE, {"GB"}) if conflict.meaning == "cancelled"]
-    assert {row.label: row.word.value for row in cancelled.rows if row.where == "GB"} == {
-        "Registration cancelled": StatusWord.EXPIRED,
-        "Cancelled": StatusWord.ENDED,
+    assert {row.label: row.common_status.value for row in cancelled.rows if row.used_by == "GB"} == {
+        "Registration cancelled": CommonStatus.EXPIRED,
+        "Cancelled": CommonStatus.ENDED,
     }
 
 
 def test_an_opposed_mark_is_pending_ended_or_registered():
     (opposed,) = [conflict for conflict in find_label_conflicts(TABLE) if conflict.meaning == "opposed"]
-    by_office = {row.where: row.word.value.value for row in opposed.rows}
+    by_office = {row.used_by: row.common_status.value.value for row in opposed.rows}
     assert (by_office["EM"], by_office["CH"]) == ("Pending", "Pending")
     assert (by_office["GB"], by_office["IN"]) == ("Ended", "Ended")
     assert by_office["DE"] == "Registered"
@@ -99,18 +101,21 @@ def test_a_row_that_is_changed_shows():
 def test_the_offices_own_row_goes_before_the_rule_of_the_model():
     def word(office, code, basis):
         mode = load_profile(office).legal.opposition[MARK].mode.value
-        return build_status_codes(TABLE, office, MARK, LIFE_CYCLE_TABLES[MARK][mode], basis).word(code)
+        return build_status_codes(TABLE, office, MARK, LIFE_CYCLE_TABLES[MARK][mode], basis).get_common_status(code)
 
-    assert word("GB", "opposed", Basis.MODEL) is StatusWord.ENDED
-    assert word("EM", "opposed", Basis.MODEL) is StatusWord.PENDING
-    assert word("AU", "opposed", Basis.MODEL) is StatusWord.PENDING
-    assert word("AU", "opposed", Basis.SOURCES) is None
-    assert word("DE", "challenged", Basis.SOURCES) is StatusWord.REGISTERED
-    assert word("BR", "sobrestado", Basis.SOURCES) is StatusWord.PENDING
+    assert word("GB", "opposed", MappingBasis.MODEL) is CommonStatus.ENDED
+    assert word("EM", "opposed", MappingBasis.MODEL) is CommonStatus.PENDING
+    assert word("AU", "opposed", MappingBasis.MODEL) is CommonStatus.PENDING
+    assert word("AU", "opposed", MappingBasis.SOURCES) is None
+    assert word("DE", "challenged", MappingBasis.SOURCES) is CommonStatus.REGISTERED
+    assert word("BR", "sobrestado", MappingBasis.SOURCES) is CommonStatus.PENDING
 
 
 def test_labels_of_marks_say_nothing_about_patents():
     cycle = LIFE_CYCLE_TABLES[Kind.PATENT][load_profile("DE").legal.opposition[Kind.PATENT].mode.value]
-    assert not build_status_codes(TABLE, "DE", Kind.PATENT, cycle, Basis.SOURCES).words
-    assert build_status_codes(TABLE, "DE", Kind.PATENT, cycle, Basis.MODEL).word("in-force") is StatusWord.REGISTERED
-    assert build_status_codes(TABLE, "DE", Kind.PATENT, cycle, Basis.MODEL).word("ceased") is None
+    assert not build_status_codes(TABLE, "DE", Kind.PATENT, cycle, MappingBasis.SOURCES).common_statuses
+    assert (
+        build_status_codes(TABLE, "DE", Kind.PATENT, cycle, MappingBasis.MODEL).get_common_status("in-force")
+        is CommonStatus.REGISTERED
+    )
+    assert build_status_codes(TABLE, "DE", Kind.PATENT, cycle, MappingBasis.MODEL).get_common_status("ceased") is None

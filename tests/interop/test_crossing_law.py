@@ -36,7 +36,7 @@ from msgspec.structs import replace
 from ipchain.encoding import encode
 from ipchain.governance.motions import Upgrade
 from ipchain.interop.link import format_release_version
-from ipchain.interop.packets import Release, Send
+from ipchain.interop.packets import ReleasePacket, SendPacket
 from ipchain.interop.proofs import build_submission
 from ipchain.ledger import merkle
 from ipchain.rights import packed_store
@@ -127,7 +127,9 @@ class TestRecognition:
         assert cross(west, east, W1, send) == "final"
         (there,), (here,) = west.right().licences, east.right().licences
         assert (here.office, here.territory, here.licensee, here.until) == (E1, (E1,), "lena", there.until)
-        assert [(one.verb, one.recorded_at) for one in east.first.registers.effects(E1, east.day)] == [("license", E1)]
+        assert [(one.verb, one.recorded_at) for one in east.first.registers.list_effects(E1, east.day)] == [
+            ("license", E1)
+        ]
         assert cross(west, east, W1, send) == "already-recognised"
         assert broken(west) == broken(east) == []
 
@@ -135,7 +137,9 @@ class TestRecognition:
         west, _ = extended()
         assert west.do(W1, licence(licensor="thief")) == "not-owner"
 
-        assert west.do(W1, Send("bridge", "licence", "mark", E1, west.last(EntryExecuted).entry)) == "entry-unknown"
+        assert (
+            west.do(W1, SendPacket("bridge", "licence", "mark", E1, west.last(EntryExecuted).entry)) == "entry-unknown"
+        )
         assert west.do(W1, recognition(west, territory=(W1,))) == "outside-territory"
 
     def test_the_receivers_law_decides(self):
@@ -239,9 +243,9 @@ class TestMove:
         carry(west, east)
         west.decide(Upgrade(format_release_version("bridge", 1)))
 
-        assert [west.do(W2, Release("bridge", number)) for number in (0, 1)] == ["not-released", "unknown-packet"]
+        assert [west.do(W2, ReleasePacket("bridge", number)) for number in (0, 1)] == ["not-released", "unknown-packet"]
         west.decide(Upgrade(format_release_version("bridge", 0)))
-        assert west.start().do(W2, Release("bridge", 0)) == "final"
+        assert west.start().do(W2, ReleasePacket("bridge", 0)) == "final"
         assert (west.last(PacketSettled).reason, west.right().title, east.right().title) == ("released", "here", "here")
         assert carry(east, west) == "unknown-packet"
         assert broken(west) == []

@@ -96,9 +96,9 @@ def _home_anyway(*arguments, taken, settle=crossing.settle):
 
 
 def _judged_twice(monkeypatch):
-    monkeypatch.setattr(Inbox, "was_entered", lambda *_: False)
-    monkeypatch.setattr(Inbox, "contradicts", lambda *_: False)
-    monkeypatch.setattr(border, "is_late", lambda *_: False)
+    monkeypatch.setattr(Inbox, "was_received", lambda *_: False)
+    monkeypatch.setattr(Inbox, "detect_equivocation", lambda *_: False)
+    monkeypatch.setattr(border, "is_packet_expired", lambda *_: False)
 
 
 MISTAKES = {

@@ -19,7 +19,7 @@ from ipchain.governance.motions import (
     Upgrade,
 )
 from ipchain.interop.link import format_signers_version
-from ipchain.interop.packets import Send
+from ipchain.interop.packets import SendPacket
 from ipchain.names import SECOND
 
 SHARED = W4
@@ -30,18 +30,18 @@ def linked(test="own-quota", kinds=tuple(KINDS), **constitution):
     west, east = Ledger("west", WEST), Ledger("east", (*EAST[:3], SHARED))
     west.constitution = replace(west.constitution, model=Weighted(((W1, 9), (W2, 1), (W3, 1), (W4, 1))))
     east.constitution = replace(east.constitution, **constitution)
-    join(west, east, follows=tuple((kind, test) for kind in kinds))
+    join(west, east, following_tests=tuple((kind, test) for kind in kinds))
     return west.start(), east.start()
 
 
 def adopt(ledger, name, content, yes=WEST[:3], no=()):
     ballots = [ledger.signed(one, Ballot(name, "yes" if one in yes else "no")) for one in (*yes, *no)]
     ledger.block(ledger.signed(yes[0], Motion(name, content, 10 * SECOND)), *ballots)
-    return Send("bridge", "decision", to_office=E1, entry=name)
+    return SendPacket("bridge", "decision", to_office=E1, entry=name)
 
 
 def suspended(ledger):
-    return ledger.first.state.council.suspended
+    return ledger.first.state.council.suspended_offices
 
 
 def test_a_followed_suspension_stops_the_office_from_writing_also_after_a_restart():
@@ -85,7 +85,7 @@ def test_only_what_took_effect_is_sent():
     west, _ = linked()
     assert west.do(W1, adopt(west, "open", Upgrade("2"), (W2,))) == "not-adopted"
     assert west.do(W1, adopt(west, "rejected", Upgrade("2"), (W2,), no=(W1,))) == "not-adopted"
-    assert west.do(W1, Send("bridge", "decision", entry="unknown")) == "not-adopted"
+    assert west.do(W1, SendPacket("bridge", "decision", entry="unknown")) == "not-adopted"
 
 
 def test_a_followed_decision_is_not_passed_on_as_one_s_own():

@@ -5,7 +5,7 @@ from linked_ledgers import E1, E2, EXPIRES_US, W1, W2, broken, carry, cross, ext
 from msgspec.structs import replace
 
 from ipchain.encoding import digest
-from ipchain.interop.packets import Lock, Open
+from ipchain.interop.packets import LockTitle, OpenLock
 from ipchain.rights.actions import Freeze
 from ipchain.trace import PacketSettled, PacketTaken
 
@@ -17,7 +17,7 @@ def locked():
     west, east = pair(hash_lock=True)
     assert west.do(W1, LOCKED_MOVE) == "final"
     packet = west.view().items[0]
-    assert east.do(E1, Lock("bridge", packet)) == "final"
+    assert east.do(E1, LockTitle("bridge", packet)) == "final"
     return west, east, packet
 
 
@@ -29,10 +29,10 @@ def test_lock_and_open_on_both_ledgers_move_the_title():
     west, east, packet = locked()
     assert titles(west, east) == ("moving", None)
 
-    assert east.do(E2, Open("bridge", packet, SECRET)) == west.do(W2, Open("bridge", packet, SECRET)) == "final"
+    assert east.do(E2, OpenLock("bridge", packet, SECRET)) == west.do(W2, OpenLock("bridge", packet, SECRET)) == "final"
     assert titles(west, east) == ("elsewhere", "here")
     assert east.last(PacketTaken).packet == west.last(PacketSettled).packet
-    assert east.do(E1, Open("bridge", packet, SECRET)) == east.do(E1, Lock("bridge", packet)) == "taken-before"
+    assert east.do(E1, OpenLock("bridge", packet, SECRET)) == east.do(E1, LockTitle("bridge", packet)) == "taken-before"
     assert broken(west) == broken(east) == []
 
 
@@ -40,31 +40,34 @@ def test_only_the_secret_opens_a_lock_in_time():
     west, east, packet = locked()
 
     for ledger, office in ((west, W1), (east, E1)):
-        assert ledger.do(office, Open("bridge", packet, b"guess")) == "lock-holds"
-        assert ledger.do(office, Open("bridge", packet)) == "lock-holds"
-        assert ledger.do(office, Open("bridge", replace(packet, expires_at=0))) == "unknown-packet"
+        assert ledger.do(office, OpenLock("bridge", packet, b"guess")) == "lock-holds"
+        assert ledger.do(office, OpenLock("bridge", packet)) == "lock-holds"
+        assert ledger.do(office, OpenLock("bridge", replace(packet, expires_at=0))) == "unknown-packet"
 
 
 def test_when_the_receiver_stands_still_the_title_goes_back_by_the_clock():
     west, east, packet = locked()
     west.now = east.now = packet.expires_at
 
-    assert (east.do(E1, Open("bridge", packet, SECRET)), east.do(E1, Open("bridge", packet))) == (
+    assert (east.do(E1, OpenLock("bridge", packet, SECRET)), east.do(E1, OpenLock("bridge", packet))) == (
         "too-late",
         "lock-holds",
     )
-    assert west.do(W1, Open("bridge", packet)) == "lock-holds"
+    assert west.do(W1, OpenLock("bridge", packet)) == "lock-holds"
     west.now += EXPIRES_US
-    assert west.start().do(W1, Open("bridge", packet)) == "final"
+    assert west.start().do(W1, OpenLock("bridge", packet)) == "final"
     assert titles(west, east) == ("here", None)
 
 
 def test_when_the_sender_stands_still_past_its_lock_there_are_two_titles():
     west, east, packet = locked()
-    east.do(E1, Open("bridge", packet, SECRET))
+    east.do(E1, OpenLock("bridge", packet, SECRET))
     west.now = packet.expires_at + EXPIRES_US
 
-    assert (west.do(W1, Open("bridge", packet, SECRET)), west.do(W1, Open("bridge", packet))) == ("too-late", "final")
+    assert (west.do(W1, OpenLock("bridge", packet, SECRET)), west.do(W1, OpenLock("bridge", packet))) == (
+        "too-late",
+        "final",
+    )
     assert west.do(W1, sale(assignee="bert")) == east.do(E1, sale(assignee="carl")) == "final"
 
 
@@ -73,10 +76,10 @@ def test_an_order_between_lock_and_open_leaves_no_title_at_all():
     cross(west, east, W1, extension())
     west.do(W1, LOCKED_MOVE)
     packet = west.view().items[-1]
-    east.do(E1, Lock("bridge", packet))
+    east.do(E1, LockTitle("bridge", packet))
     east.do(E1, Freeze("mark", "", "disputed"))
 
-    assert [one.do(one.codes[0], Open("bridge", packet, SECRET)) for one in (east, west)] == ["frozen", "final"]
+    assert [one.do(one.codes[0], OpenLock("bridge", packet, SECRET)) for one in (east, west)] == ["frozen", "final"]
     assert titles(west, east) == ("elsewhere", "elsewhere")
 
 
@@ -86,9 +89,9 @@ def test_only_the_addressed_office_locks_and_only_what_its_law_would_take():
     packet = west.view().items[0]
     east.do(E2, filing(owner="olga"))
 
-    assert east.do(E2, Lock("bridge", packet)) == "not-designated"
-    assert east.do(E1, Lock("bridge", packet)) == "right-exists"
-    assert west.do(W1, Lock("bridge", packet)) == "other-link"
+    assert east.do(E2, LockTitle("bridge", packet)) == "not-designated"
+    assert east.do(E1, LockTitle("bridge", packet)) == "right-exists"
+    assert west.do(W1, LockTitle("bridge", packet)) == "other-link"
 
 
 @pytest.mark.parametrize("hash_lock", [False, True])
@@ -100,5 +103,5 @@ def test_a_link_moves_titles_in_one_way_only(hash_lock):
     if hash_lock:
         assert (carry(west, east), carry(east, west)) == ("other-mechanism", "unknown-packet")
     else:
-        assert east.do(E1, Lock("bridge", replace(west.view().items[0], hashlock=b"x"))) == "other-mechanism"
+        assert east.do(E1, LockTitle("bridge", replace(west.view().items[0], hashlock=b"x"))) == "other-mechanism"
     assert titles(west, east) == ("moving", None)

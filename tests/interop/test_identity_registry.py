@@ -8,15 +8,15 @@ from linked_ledgers import E1, EAST, W1, W2, W3, W4, WEST, Ledger, carry, filing
 
 from ipchain.encoding import size_bytes
 from ipchain.identity.holder_names import Spelling
-from ipchain.identity.holders import MAX_CHARACTERS, Enrol, Merge, Split
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change, to_key_act
+from ipchain.identity.holders import MAX_CHARACTERS, EnrolHolder, MergeHolders, SplitHolder
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.key_history import build_initial_key_history
-from ipchain.identity.keys import Ed25519Signer, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.interop.border import MAX_PACKET_BYTES
-from ipchain.interop.packets import Handover, Packet, Send
+from ipchain.interop.packets import Handover, Packet, SendPacket
 from ipchain.names import MINUTE
 from ipchain.trace import KeyChanged
 
@@ -24,7 +24,7 @@ SHARED = W4
 
 
 def secret(name):
-    return Secret(simulated_seed(1, name))
+    return Secret(derive_simulated_seed(1, name))
 
 
 def public(name):
@@ -37,7 +37,7 @@ def linked(registry="west"):
     for one in ledgers:
         keys = {code: PublicKeys(*(public(f"{code}/{role.value}") for role in KeyRole)) for code in one.codes}
         one.config["keys"] = build_initial_key_history(one.network, keys)
-    join(*ledgers, registry=registry, registered=(SHARED,))
+    join(*ledgers, registry=registry, common_members=(SHARED,))
     return tuple(one.start() for one in ledgers)
 
 
@@ -53,7 +53,7 @@ def change(ledger, old, new=""):
     )
     by_new = sign_key_change(what, ledger.network, SHARED, secret(new)) if new else b""
     by_recovery = sign_key_change(what, ledger.network, SHARED, secret(f"{SHARED}/recovery"))
-    return to_key_act(SignedChange(what, by_new=by_new, by_recovery=by_recovery))
+    return to_key_act(SignedKeyChange(what, by_new=by_new, by_recovery=by_recovery))
 
 
 def test_a_revoked_key_ends_on_the_other_ledger_however_late_the_packet_is():
@@ -76,7 +76,7 @@ def test_notices_in_any_order_end_alike_and_never_bring_a_key_back(order):
     valid = (b"", public(KEYS[1]), b"", public(KEYS[2]))
     for count, number in enumerate(order, 1):
         assert carry(west, east, number) == "final"
-        assert east.first.state.keys.rotated_event_key(SHARED) == valid[max(order[:count])]
+        assert east.first.state.keys.get_rotated_event_key(SHARED) == valid[max(order[:count])]
     revoked = {event.old for event in east.events if type(event) is KeyChanged and event.revoked}
     assert revoked == {public(name).hex() for name in KEYS[:2]}
 
@@ -87,13 +87,13 @@ def test_a_key_that_the_registry_keeps_changes_nowhere_else():
 
 
 def enrol(record, name="Aurora Foods"):
-    return Enrol(record, "anna", Spelling(name, "DE"))
+    return EnrolHolder(record, "anna", Spelling(name, "DE"))
 
 
 def test_only_the_registry_is_believed_and_nobody_sends_its_packets_by_hand():
     west, east = linked()
     assert east.do(E1, enrol("a")) == "not-the-registry"
-    assert west.do(W1, Send("bridge", "key")) == "unreadable"
+    assert west.do(W1, SendPacket("bridge", "key")) == "unreadable"
     assert west.do(W1, enrol("a")) == "final"
     east.links["bridge"] = replace(east.links["bridge"], registry="")
     assert carry(west, east.start()) == "not-the-registry"
@@ -103,10 +103,10 @@ def test_only_the_registry_is_believed_and_nobody_sends_its_packets_by_hand():
 def test_a_holder_merged_and_split_again_has_the_registry_s_identifier_in_any_order(order):
     west, east = linked()
     assert [west.do(W1, enrol("a")), west.do(W2, enrol("b", "Borealis"))] == ["final"] * 2
-    for act in (Merge("a", "b"), Split(("b",))):
+    for act in (MergeHolders("a", "b"), SplitHolder(("b",))):
         assert [west.do(one, act) for one in (W1, W1, W3)] == ["pending", "second-office-needed", "final"]
     assert {carry(west, east, number) for number in (0, *order)} == {"final"}
-    copied = east.first.state.border.identities.copied
+    copied = east.first.state.border.identities.copied_records
     assert copied == west.first.state.border.identities.holders.records
     assert (copied["a"].holder, copied["b"].holder) == (1, 2)
 
@@ -118,10 +118,10 @@ def test_a_holder_merged_and_split_again_has_the_registry_s_identifier_in_any_or
         (enrol("c", "Аврора"), "spelling-impossible"),
         (enrol("c", "x" * (MAX_CHARACTERS + 1)), "spelling-impossible"),
         (enrol("a"), "record-exists"),
-        (Merge("a", "c"), "record-unknown"),
-        (Split(()), "record-unknown"),
-        (Merge("a", "b"), "one-holder-already"),
-        (Split(("a", "b")), "nothing-to-split"),
+        (MergeHolders("a", "c"), "record-unknown"),
+        (SplitHolder(()), "record-unknown"),
+        (MergeHolders("a", "b"), "one-holder-already"),
+        (SplitHolder(("a", "b")), "nothing-to-split"),
     ],
 )
 def test_a_wrong_act_is_refused_and_tells_nobody(act, reason):
@@ -135,9 +135,9 @@ def test_a_merge_of_many_long_records_leaves_in_packets_that_fit():
     long = "\U0001f600" * (MAX_CHARACTERS - 2)
     west.block(
         west.signed(W1, enrol("a", "Borealis")),
-        *(west.signed(W1, Enrol(f"{long}{n}", long, Spelling("A", "DE"))) for n in range(20)),
+        *(west.signed(W1, EnrolHolder(f"{long}{n}", long, Spelling("A", "DE"))) for n in range(20)),
     )
-    assert [west.do(one, Merge("a", f"{long}0")) for one in (W1, W2)] == ["pending", "final"]
+    assert [west.do(one, MergeHolders("a", f"{long}0")) for one in (W1, W2)] == ["pending", "final"]
     packets = [item for item in west.view(start=21).items if isinstance(item, Packet)]
     assert [len(one.notice.records) for one in packets] == [8, 8, 4]
     assert max(map(size_bytes, packets)) <= MAX_PACKET_BYTES

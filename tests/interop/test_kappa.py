@@ -10,12 +10,12 @@ from hypothesis import strategies as st
 from ipchain.interop.office_pairs import measure_all_pairs
 from ipchain.interop.status import (
     NO_COMMON_CODE,
-    ONE_WORD_ONLY,
-    Basis,
+    ONE_STATUS_ONLY,
+    CommonStatus,
+    MappingBasis,
     StatusCodes,
-    StatusWord,
     build_status_codes,
-    cohens_kappa,
+    compute_cohens_kappa,
     compute_mapping_coverage,
     compute_status_kappa,
 )
@@ -25,7 +25,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.data.standards import load_standards
 
-P, R, X, E = StatusWord.PENDING, StatusWord.REGISTERED, StatusWord.EXPIRED, StatusWord.ENDED
+P, R, X, E = CommonStatus.PENDING, CommonStatus.REGISTERED, CommonStatus.EXPIRED, CommonStatus.ENDED
 STANDARDS = load_standards()
 COMPLETE = STANDARDS.table.complete.value
 MARK = Kind.TRADE_MARK
@@ -50,23 +50,37 @@ def codes(office, basis):
 
 class TestByHand:
     def test_full_agreement_on_two_words_is_one(self):
-        assert cohens_kappa([(P, P), (R, R)]).value == 1
+        assert compute_cohens_kappa([(P, P), (R, R)]).value == 1
 
     def test_the_textbook_table_of_fifty_items(self):
         """20 both yes, 5 and 10 mixed, 15 both no: o = 0.7, e = 0.5, kappa = 0.4."""
-        found = cohens_kappa([(P, P)] * 20 + [(P, R)] * 5 + [(R, P)] * 10 + [(R, R)] * 15)
-        assert (found.agreed, found.expected, found.value) == (Fraction(7, 10), Fraction(1, 2), Fraction(2, 5))
+        found = compute_cohens_kappa([(P, P)] * 20 + [(P, R)] * 5 + [(R, P)] * 10 + [(R, R)] * 15)
+        assert (found.observed_agreement, found.chance_agreement, found.value) == (
+            Fraction(7, 10),
+            Fraction(1, 2),
+            Fraction(2, 5),
+        )
 
     def test_total_disagreement_on_two_words_is_minus_one(self):
-        assert cohens_kappa([(P, R), (R, P)]).value == -1
+        assert compute_cohens_kappa([(P, R), (R, P)]).value == -1
 
     def test_no_item_gives_no_value_and_says_why(self):
-        found = cohens_kappa([])
-        assert (found.value, found.why, found.items, found.agreed) == (None, NO_COMMON_CODE, 0, None)
+        found = compute_cohens_kappa([])
+        assert (found.value, found.undefined_reason, found.item_count, found.observed_agreement) == (
+            None,
+            NO_COMMON_CODE,
+            0,
+            None,
+        )
 
     def test_one_word_for_everything_gives_no_value_although_all_agree(self):
-        found = cohens_kappa([(E, E), (E, E), (E, E)])
-        assert (found.value, found.why, found.items, found.agreed) == (None, ONE_WORD_ONLY, 3, 1)
+        found = compute_cohens_kappa([(E, E), (E, E), (E, E)])
+        assert (found.value, found.undefined_reason, found.item_count, found.observed_agreement) == (
+            None,
+            ONE_STATUS_ONLY,
+            3,
+            1,
+        )
 
     @pytest.mark.parametrize(
         ("one", "other", "value", "items"),
@@ -81,25 +95,29 @@ class TestByHand:
     )
     def test_the_pairs_for_which_rows_were_read(self, one, other, value, items):
         for a, b in permutations((one, other)):
-            found = compute_status_kappa(codes(a, Basis.SOURCES), codes(b, Basis.SOURCES))
-            assert (found.value, found.items) == (value, items)
+            found = compute_status_kappa(codes(a, MappingBasis.SOURCES), codes(b, MappingBasis.SOURCES))
+            assert (found.value, found.item_count) == (value, items)
 
     def test_em_and_gb_in_the_model(self):
         """Nine states. Equal: published Pending, registered and in-grace Registered, refused and withdrawn Ended,
         expired Expired; apart on opposed, surrendered and cancelled: o = 6/9. EM has Pending 2, Registered 2, Ended 4,
         Expired 1; GB 1, 2, 3, 3: e = (2 + 4 + 12 + 3) / 81 = 7/27. kappa = (18 - 7) / (27 - 7)."""
-        found = compute_status_kappa(codes("EM", Basis.MODEL), codes("GB", Basis.MODEL))
-        assert (found.items, found.agreed, found.expected) == (9, Fraction(2, 3), Fraction(7, 27))
+        found = compute_status_kappa(codes("EM", MappingBasis.MODEL), codes("GB", MappingBasis.MODEL))
+        assert (found.item_count, found.observed_agreement, found.chance_agreement) == (
+            9,
+            Fraction(2, 3),
+            Fraction(7, 27),
+        )
         assert found.value == Fraction(11, 20)
 
 
 class TestAgainstTheSecondComputation:
     @pytest.mark.slow
-    @given(st.lists(st.tuples(st.sampled_from(StatusWord), st.sampled_from(StatusWord)), max_size=12))
+    @given(st.lists(st.tuples(st.sampled_from(CommonStatus), st.sampled_from(CommonStatus)), max_size=12))
     def test_any_ratings(self, ratings):
-        found = cohens_kappa(ratings)
+        found = compute_cohens_kappa(ratings)
         assert found.value == brute_kappa(ratings)
-        assert (found.value is None) == bool(found.why)
+        assert (found.value is None) == bool(found.undefined_reason)
         assert found.value is None or -1 <= found.value <= 1
 
     @pytest.mark.slow
@@ -107,11 +125,16 @@ class TestAgainstTheSecondComputation:
         pairs = measure_all_pairs([load_profile(code).legal for code in COMPLETE], STANDARDS.model, STANDARDS.table)
         assert len(pairs) == 14 * 13
         for pair in pairs:
-            for basis, agreed in ((Basis.SOURCES, pair.sources), (Basis.MODEL, pair.model)):
+            for basis, agreed in (
+                (MappingBasis.SOURCES, pair.sourced_agreement),
+                (MappingBasis.MODEL, pair.model_agreement),
+            ):
                 one, other = codes(pair.sender, basis), codes(pair.receiver, basis)
-                shared = [code for code in one.codes if one.word(code) and other.word(code)]
-                assert agreed.kappa.value == brute_kappa([(one.word(code), other.word(code)) for code in shared])
-                assert agreed.coverage.mapped == len(shared) == agreed.kappa.items
+                shared = [code for code in one.codes if one.get_common_status(code) and other.get_common_status(code)]
+                assert agreed.kappa.value == brute_kappa(
+                    [(one.get_common_status(code), other.get_common_status(code)) for code in shared]
+                )
+                assert agreed.coverage.mapped_count == len(shared) == agreed.kappa.item_count
 
 
 class TestCoverage:
@@ -123,18 +146,27 @@ class TestCoverage:
         assert compute_mapping_coverage(other, one).share == Fraction(1, 4)
 
     def test_an_office_without_codes_has_none(self):
-        assert compute_mapping_coverage(StatusCodes(OfficeId("AA"), (), {}, 0), codes("EM", Basis.MODEL)).share is None
+        assert (
+            compute_mapping_coverage(StatusCodes(OfficeId("AA"), (), {}, 0), codes("EM", MappingBasis.MODEL)).share
+            is None
+        )
 
     def test_unknown_labels_lower_it(self):
         """The EUIPO's register knows nine codes; a row was read for three of them, and for the same three at UKIPO."""
-        assert compute_mapping_coverage(codes("EM", Basis.SOURCES), codes("GB", Basis.SOURCES)).share == Fraction(3, 9)
-        assert compute_mapping_coverage(codes("CN", Basis.SOURCES), codes("GB", Basis.SOURCES)).share == 0
+        assert compute_mapping_coverage(
+            codes("EM", MappingBasis.SOURCES), codes("GB", MappingBasis.SOURCES)
+        ).share == Fraction(3, 9)
+        assert compute_mapping_coverage(codes("CN", MappingBasis.SOURCES), codes("GB", MappingBasis.SOURCES)).share == 0
 
     def test_an_office_that_publishes_six_states_uses_six_codes(self):
-        assert codes("JP", Basis.SOURCES).used == 6
+        assert codes("JP", MappingBasis.SOURCES).used_count == 6
 
     def test_a_mark_opposed_after_registration_has_no_code_where_opposition_comes_before(self):
-        to_em = compute_mapping_coverage(codes("DE", Basis.MODEL), codes("EM", Basis.MODEL))
-        missing = [code for code in codes("DE", Basis.MODEL).codes if code not in codes("EM", Basis.MODEL).words]
+        to_em = compute_mapping_coverage(codes("DE", MappingBasis.MODEL), codes("EM", MappingBasis.MODEL))
+        missing = [
+            code
+            for code in codes("DE", MappingBasis.MODEL).codes
+            if code not in codes("EM", MappingBasis.MODEL).common_statuses
+        ]
         assert missing == ["challenged"]
         assert to_em.share == Fraction(6, 7)

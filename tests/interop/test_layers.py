@@ -16,7 +16,7 @@ from ipchain.governance.reasons import REASONS as GOVERNANCE
 from ipchain.interop import certificate as proof
 from ipchain.interop import layers
 from ipchain.interop.layers import (
-    HARMLESS,
+    HARMLESS_REASONS,
     LAYER_OF,
     ExchangeOutcome,
     Layer,
@@ -48,7 +48,8 @@ CLOSED = {
     ),
     ReasonFamily.NETWORK: {"lost", "partition", "stopped"},
     ReasonFamily.MEASURED: {
-        layers.NOT_DELIVERED, layers.NO_PLACE, layers.NO_CODE, layers.READ_OTHERWISE, layers.ANSWERED_LATE,
+        layers.NOT_DELIVERED, layers.NO_FIELD_IN_FORM, layers.NO_STATUS_CODE, layers.STATUS_MISREAD,
+        layers.ANSWERED_LATE,
         layers.DELIVERED_LATE, layers.NOT_ANSWERED,
     },
 }  # fmt: skip
@@ -94,10 +95,10 @@ def test_where_some_codes_belong(code, layer):
 
 
 def test_refusals_in_the_ordinary_course_are_harmless_and_the_others_are_not():
-    assert HARMLESS >= reasons.ORDINARY
-    assert not HARMLESS & reasons.SUSPICIOUS
-    assert refusals.BAD_SIGNATURE not in HARMLESS
-    assert mempool.KNOWN in HARMLESS
+    assert HARMLESS_REASONS >= reasons.ORDINARY
+    assert not HARMLESS_REASONS & reasons.SUSPICIOUS
+    assert refusals.BAD_SIGNATURE not in HARMLESS_REASONS
+    assert mempool.KNOWN in HARMLESS_REASONS
 
 
 class TestRates:
@@ -115,7 +116,10 @@ class TestRates:
         assert compute_interoperability_score(rates).strict == Fraction(2, 6), (
             "the product is the share that got through"
         )
-        assert (compute_interoperability_score(rates).weakest, compute_interoperability_score(rates).link) == (
+        assert (
+            compute_interoperability_score(rates).lowest_rate,
+            compute_interoperability_score(rates).weakest_layer,
+        ) == (
             Fraction(2, 3),
             LEGAL,
         )
@@ -131,14 +135,14 @@ class TestRates:
 
     def test_nothing_handed_over_gives_no_rate_and_no_score(self):
         rates = count_passes_by_layer([])
-        assert {one.rate for one in rates} == {None}
+        assert {one.pass_rate for one in rates} == {None}
         assert compute_interoperability_score(rates) == layers.InteroperabilityScore(None, None, None)
 
     def test_a_layer_that_saw_nothing_leaves_no_score(self):
         rates = count_passes_by_layer([ExchangeOutcome(TECHNICAL)])
-        assert rates[0].rate == 0
-        assert rates[1].rate is None
+        assert rates[0].pass_rate == 0
+        assert rates[1].pass_rate is None
         assert compute_interoperability_score(rates).strict is None
 
     def test_the_lowest_of_equally_weak_layers_is_named(self):
-        assert compute_interoperability_score([LayerCounts(layer, 2, 1) for layer in Layer]).link is TECHNICAL
+        assert compute_interoperability_score([LayerCounts(layer, 2, 1) for layer in Layer]).weakest_layer is TECHNICAL

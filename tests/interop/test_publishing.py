@@ -25,14 +25,14 @@ from msgspec.structs import replace
 from ipchain.encoding import encode
 from ipchain.governance.motions import Upgrade
 from ipchain.interop.link import format_signers_version
-from ipchain.interop.packets import Send
+from ipchain.interop.packets import SendPacket
 from ipchain.interop.proofs import build_submission
 from ipchain.ledger.merkle import MerkleLog
 from ipchain.random_streams import RandomStream
 from ipchain.rights import actions
 from ipchain.rights.law import build_office_laws
 from ipchain.rights.neighbours import SHAREABLE_GROUPS, Neighbours
-from ipchain.rights.record_items import LIST_TYPES, TITLE, Filing, decode_items, encode_items
+from ipchain.rights.record_items import LIST_TYPES, TITLE, FilingItem, decode_items, encode_items
 from ipchain.rights.right import Right
 
 SEATS = {"west": WEST, "east": EAST}
@@ -72,7 +72,7 @@ def extended():
 
 
 def record(ledger, name="mark"):
-    return ledger.first.registers.records[name].items
+    return ledger.first.registers.shared_records[name].items
 
 
 def lie(west, east, change):
@@ -80,10 +80,15 @@ def lie(west, east, change):
     proof = proof_of(west, east)
     news = replace(proof.item.news, items=change(proof.item.news.items))
     item, log = replace(proof.item, news=news), MerkleLog()
-    for one in (*west.first.state.border.end("bridge").outbox.items[: item.number], item):
+    for one in (*west.first.state.border.get_link_end("bridge").outbox.items[: item.number], item):
         log.append(encode(one))
     size = item.number + 1
-    false = replace(proof, head=replace(proof.head, root=log.root(size)), item=item, path=log.path(item.number, size))
+    false = replace(
+        proof,
+        head=replace(proof.head, root=log.compute_root(size)),
+        item=item,
+        path=log.compute_audit_path(item.number, size),
+    )
     return east.do(E2, build_submission(west.vouch(false, WEST)))
 
 
@@ -91,7 +96,10 @@ def changed(sort, **fields):
     def change(raw):
         items = decode_items(raw)
         return encode_items(
-            [replace(one, value=encode(replace(one.content, **fields))) if one.sort == sort else one for one in items]
+            [
+                replace(one, value=encode(replace(one.content, **fields))) if one.item_type == sort else one
+                for one in items
+            ]
         )
 
     return change
@@ -100,18 +108,18 @@ def changed(sort, **fields):
 def test_every_field_of_a_right_is_in_an_item_or_is_local():
     items = {
         "title",
-        "scope",
+        "nice_classes",
         "words",
         "parts",
         "unrecorded_at",
-        "awaiting",
+        "pending_designations",
         "tacit",
         "international",
         "items",
         *LIST_TYPES,
     }
 
-    assert set(Right.__struct_fields__) - items - set(Filing.__struct_fields__) == {"id", "history", "abroad"}
+    assert set(Right.__struct_fields__) - items - set(FilingItem.__struct_fields__) == {"id", "history", "cross_ledger"}
 
 
 def test_an_act_that_changes_an_item_of_another_ledger_is_refused():
@@ -120,7 +128,7 @@ def test_an_act_that_changes_an_item_of_another_ledger_is_refused():
     assert east.do(E1, sale()) == "title-elsewhere"
     assert east.do(E1, sale(goods=(9,))) in {"title-elsewhere", "partial-not-allowed"}
     assert east.do(E1, sale("bert", "anna")) == "not-owner"
-    assert west.do(W1, Send("bridge", "extension", "mark", E2)) == "other-mechanism"
+    assert west.do(W1, SendPacket("bridge", "extension", "mark", E2)) == "other-mechanism"
     assert west.do(W1, move()) == "final"
     assert (
         west.do(W1, actions.Correct("mark", west.right().history[0].entry.hex(), "words", "X", ""))
@@ -210,10 +218,10 @@ def test_a_restarted_ledger_has_the_same_record_and_list():
         changed("title", tokens=((1, 1, "anna", 1, 2),)),
         changed("title", scope=(46,)),
         changed("filing", origin="ZZ"),
-        changed("part", packed=b"\x90"),
+        changed("part", packed_part=b"\x90"),
         changed("dealing", action=actions.Record("other")),
         lambda raw: encode_items([replace(one, version=0) for one in decode_items(raw)]),
-        lambda raw: encode_items([replace(one, keeper="east") for one in decode_items(raw)]),
+        lambda raw: encode_items([replace(one, writing_ledger="east") for one in decode_items(raw)]),
     ],
 )
 def test_items_that_no_rule_could_have_written_are_refused_whole(change):
@@ -241,7 +249,7 @@ def test_no_changed_byte_of_signed_items_stops_a_ledger():
         east.disks = {code: [] for code in east.codes}
         outcomes.add(lie(west, east.start(), flipped))
         east.first.view("mark", date(2060, 1, 1))
-        east.first.registers.effects(E1, date(2060, 1, 1))
+        east.first.registers.list_effects(E1, date(2060, 1, 1))
         east.do(E1, licence())
 
     assert {"final", "unreadable"} <= outcomes

@@ -12,7 +12,7 @@ STATE = digest_of(("state",))
 
 def entry(number=1, office="EM", reference=None, payload=b"payload", kind="register", signer=None, ideal=IDEAL):
     content = Transaction(office, number, 739_617, reference or f"{office}-{number}", kind, payload)
-    return sign(content, signer or ideal.signer(office))
+    return sign(content, signer or ideal.create_signer(office))
 
 
 def batch(*numbers, proposer="EM", at=1_000):

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from sample_blocks import batch, chain_of, entry
 
 from ipchain.encoding import decode, encode
-from ipchain.ledger.block import GENESIS, Batch, Block, batch_digest
+from ipchain.ledger.block import GENESIS, Batch, Block, compute_batch_digest
 from ipchain.ledger.merkle import compute_merkle_root
 from ipchain.ledger.transaction import SignedTransaction
 
@@ -14,7 +14,7 @@ def test_a_batch_is_named_by_proposer_moment_and_the_root_of_its_entries():
     one = batch(1, 2, 3)
 
     assert one.entries_root == compute_merkle_root([entry(number).body for number in (1, 2, 3)])
-    assert one.digest == batch_digest("EM", 1_000, one.entries_root)
+    assert one.digest == compute_batch_digest("EM", 1_000, one.entries_root)
 
 
 @pytest.mark.parametrize(
@@ -34,7 +34,7 @@ def test_signatures_are_not_in_the_name_of_a_batch():
 
 
 def test_every_field_of_a_header_is_in_the_name_of_the_block():
-    header = chain_of(batch(1)).at(1).header
+    header = chain_of(batch(1)).get_block(1).header
     changes = {"height": 2, "entry_count": 9, "time": 5, "previous": bytes(32), "batch": bytes(32)}
     changes |= {"entries_root": bytes(32), "state_root": bytes(32)}
 
@@ -43,7 +43,7 @@ def test_every_field_of_a_header_is_in_the_name_of_the_block():
 
 
 def test_a_block_comes_back_from_its_bytes_with_the_same_names():
-    block = chain_of(batch(1, 2)).at(1)
+    block = chain_of(batch(1, 2)).get_block(1)
     read = decode(encode(block), Block)
 
     assert read == block
@@ -53,4 +53,4 @@ def test_a_block_comes_back_from_its_bytes_with_the_same_names():
 
 def test_the_ledger_begins_at_a_name_no_block_has():
     assert len(GENESIS) == 32
-    assert chain_of(batch()).at(1).header.previous == GENESIS
+    assert chain_of(batch()).get_block(1).header.previous == GENESIS

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pymerkle import InclusionProof, InmemoryTree, verify_inclusion
 
-from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, is_member
+from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, verify_audit_path
 
 # The leaves and the roots after each of them, as in the reference tests of Certificate Transparency (RFC 6962).
 KNOWN_LEAVES = [
@@ -55,7 +55,7 @@ def test_every_leaf_has_a_path_that_proves_it_here_and_in_an_independent_library
         tree.append_entry(leaf)
     theirs = tree.prove_inclusion(index + 1)
 
-    assert is_member(leaves[index], index, len(leaves), path, head)
+    assert verify_audit_path(leaves[index], index, len(leaves), path, head)
     assert isinstance(theirs, InclusionProof)
     verify_inclusion(tree.get_leaf(index + 1), head, theirs)
     assert [bytes(node) for node in theirs.path][1:] == list(path), "the library's path begins with the leaf itself"
@@ -71,7 +71,7 @@ def test_no_single_alteration_of_a_proof_passes(leaves, data):
         list(compute_audit_path(leaves, index)),
         compute_merkle_root(leaves),
     )
-    assert is_member(leaf, index, count, path, head)
+    assert verify_audit_path(leaf, index, count, path, head)
     what = data.draw(
         st.sampled_from(["leaf", "index", "path bit", "path shorter", "path longer", "path order", "head"])
     )
@@ -99,14 +99,16 @@ def test_no_single_alteration_of_a_proof_passes(leaves, data):
         0 <= index < count and leaves[index] == leaf and tuple(path) == compute_audit_path(leaves, index)
     )
 
-    assert is_member(leaf, index, count, path, head) == (not changed or (same_leaf_elsewhere and head == before[4]))
+    assert verify_audit_path(leaf, index, count, path, head) == (
+        not changed or (same_leaf_elsewhere and head == before[4])
+    )
 
 
 @pytest.mark.parametrize(("index", "count"), [(-1, 3), (3, 3), (0, 0), (0, -1)])
 def test_a_place_outside_the_list_proves_nothing(index, count):
     leaves = [b"a", b"b", b"c"]
 
-    assert not is_member(b"a", index, count, compute_audit_path(leaves, 0), compute_merkle_root(leaves))
+    assert not verify_audit_path(b"a", index, count, compute_audit_path(leaves, 0), compute_merkle_root(leaves))
 
 
 def test_a_node_does_not_pass_for_a_leaf():
@@ -114,7 +116,7 @@ def test_a_node_does_not_pass_for_a_leaf():
     leaves = [b"a", b"b", b"c", b"d"]
     inner = b"".join((compute_audit_path(leaves, 1)[0], compute_audit_path(leaves, 0)[0]))
 
-    assert not is_member(inner, 0, 2, (compute_audit_path(leaves, 0)[1],), compute_merkle_root(leaves))
+    assert not verify_audit_path(inner, 0, 2, (compute_audit_path(leaves, 0)[1],), compute_merkle_root(leaves))
 
 
 def test_doubling_the_last_leaf_gives_another_root():

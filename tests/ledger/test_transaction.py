@@ -21,7 +21,7 @@ def test_an_entry_gives_back_what_was_signed():
 
 
 def test_only_the_office_named_inside_can_have_signed():
-    forged = entry(1, office="EM", signer=IDEAL.signer("RU"))
+    forged = entry(1, office="EM", signer=IDEAL.create_signer("RU"))
 
     assert is_signed_by_its_office(entry(1), IDEAL)
     assert not is_signed_by_its_office(forged, IDEAL)
@@ -29,7 +29,7 @@ def test_only_the_office_named_inside_can_have_signed():
 
 def test_a_signature_for_another_purpose_network_or_body_does_not_count():
     body = entry(3).body
-    signer = IDEAL.signer("EM")
+    signer = IDEAL.create_signer("EM")
 
     assert not is_signed_by_its_office(SignedTransaction(body, signer.sign("pbft", body)), IDEAL)
     assert not is_signed_by_its_office(SignedTransaction(body, signer.sign(PURPOSE, entry(4).body)), IDEAL)

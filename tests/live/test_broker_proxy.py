@@ -12,7 +12,7 @@ from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 
 
 class Crossing:
@@ -21,10 +21,10 @@ class Crossing:
     def __init__(self):
         self.went = []
 
-    def published(self, *what):
+    def on_published(self, *what):
         self.went.append(("left", *what))
 
-    def forwarded(self, *what):
+    def on_forwarded(self, *what):
         self.went.append(("came", *what))
 
 
@@ -37,7 +37,7 @@ def broker(request, tmp_path_factory):
 
 def frame(to=None):
     wire = WireHarness("raft")
-    return Sealer(wire.consortium, wire.keys["AU"], INSTANCE).seal(PreVote(1, 0, 0), to)
+    return FrameSealer(wire.consortium, wire.keys["AU"], INSTANCE).seal(PreVote(1, 0, 0), to)
 
 
 def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_other_end(broker):

@@ -4,7 +4,7 @@ from functools import partial
 
 import pytest
 
-from ipchain.identity.confidential import Contents
+from ipchain.identity.confidential import SealedContents
 from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.in_process.world import InProcessWorld
 from ipchain.node.recording import SUFFIX
@@ -38,10 +38,10 @@ def test_only_the_named_offices_read_and_the_others_confirm(played):
 
 def test_the_ledger_has_a_sealed_key_for_each_reader(played):
     world, _ = played
-    entries = [entry for block in world.ledgers()["DE"] for entry in block.batch.entries]
+    entries = [entry for block in world.get_ledgers()["DE"] for entry in block.batch.entries]
     contents = [letter.contents for entry in entries if (letter := find_confidential_contents(entry))]
 
-    assert [type(one) for one in contents] == [Contents, Contents]
+    assert [type(one) for one in contents] == [SealedContents, SealedContents]
     assert [len(key) for one in contents for _, key in one.keys] == [80, 80, 80]
 
 

@@ -16,7 +16,7 @@ from ipchain.experiment.generated_scenarios import (
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.live.in_process.links import Links
+from ipchain.live.in_process.links import InProcessLinks
 from ipchain.live.in_process.world import InProcessWorld
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.node import host
@@ -92,8 +92,8 @@ def test_without_faults_it_sends_message_for_message_what_the_simulation_sends(s
     played = live(settings)
 
     assert played.trace.counts == simulated.trace.counts
-    assert [len(blocks) for blocks in played.ledgers().values()] == [
-        len(blocks) for blocks in simulated.ledgers().values()
+    assert [len(blocks) for blocks in played.get_ledgers().values()] == [
+        len(blocks) for blocks in simulated.get_ledgers().values()
     ]
     assert executed_at(played, X[0]) == executed_at(simulated, X[0]) == asked(played)
 
@@ -124,14 +124,14 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(settings, monkey
 
     def watch_port(carry):
         def watched(self, sender, *rest):
-            watch.leaves(sender, rest[-1], world.hosts[sender].writer.durable)
+            watch.leaves(sender, rest[-1], world.hosts[sender].writer.durable_records)
             return carry(self, sender, *rest)
 
         return watched
 
     monkeypatch.setattr(host, "deliver_input", watch_give(host.deliver_input))
-    monkeypatch.setattr(Links, "broadcast", watch_port(Links.broadcast))
-    monkeypatch.setattr(Links, "send", watch_port(Links.send))
+    monkeypatch.setattr(InProcessLinks, "broadcast", watch_port(InProcessLinks.broadcast))
+    monkeypatch.setattr(InProcessLinks, "send", watch_port(InProcessLinks.send))
     world.run()
 
     assert len(watch.seen) > 50, "the check must have had something to check"
@@ -139,7 +139,7 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(settings, monkey
 
 def test_the_check_above_sees_a_host_that_speaks_too_early(monkeypatch):
     """The planted fault: a host that does not wait for its disk."""
-    monkeypatch.setattr(AsyncOfficeHost, "_output", AsyncOfficeHost._emit)
+    monkeypatch.setattr(AsyncOfficeHost, "_emit_when_durable", AsyncOfficeHost._emit)
     with pytest.raises(AssertionError, match=r"AppendAccepted|AppendEntries|Relay"):
         test_nothing_leaves_before_the_records_above_it_are_durable(RaftSettings(), monkeypatch)
 
@@ -226,4 +226,4 @@ def test_a_bug_of_ours_ends_the_run_loudly(monkeypatch):
 def test_the_disk_holds_the_blocks_of_its_office():
     played = live()
     for office in played.hosts.values():
-        assert sum(isinstance(record, BlockRecord) for record in office.writer.durable) > 5
+        assert sum(isinstance(record, BlockRecord) for record in office.writer.durable_records) > 5

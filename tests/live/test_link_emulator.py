@@ -9,7 +9,7 @@ from wire_harness import INSTANCE, OFFICES, WireHarness
 from ipchain.consensus.raft.messages import PreVote
 from ipchain.live.processes.link_emulator import BROKER_TIMEOUT_US, LinkEmulator
 from ipchain.node.wire.kinds import list_message_kinds
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 from ipchain.random_streams import RandomStream
 from ipchain.scenario_driver.network import DirectedLink, Network, scale_probability
 from ipchain.trace import NEVER, Lost, Sent
@@ -50,12 +50,12 @@ class Fixture:
         self.receivers = {office: Endpoint(self) for office in OFFICES}
         self.emulator.receivers.update(self.receivers)
         wire = WireHarness("raft")
-        self.sealers = {office: Sealer(wire.consortium, wire.keys[office], INSTANCE) for office in OFFICES}
+        self.sealers = {office: FrameSealer(wire.consortium, wire.keys[office], INSTANCE) for office in OFFICES}
 
     def say(self, sender, to=None, broker=True):
         """An office says something; the broker passes it on at once, to all at the other end."""
         frame = self.sealers[sender].seal(PreVote(1, 0, 0), to)
-        self.emulator.published(sender, to, frame)
+        self.emulator.on_published(sender, to, frame)
         if broker:
             self.pass_on(sender, to, frame)
         return frame
@@ -63,7 +63,7 @@ class Fixture:
     def pass_on(self, sender, to, frame):
         for other in OFFICES if to is None else (to,):
             if other != sender:
-                self.emulator.forwarded(other, "topic", frame)
+                self.emulator.on_forwarded(other, "topic", frame)
 
     def until(self, moment):
         while self.planned and self.planned[0][0] <= moment:
@@ -146,10 +146,10 @@ def test_a_cut_takes_what_is_under_way():
     fixture = Fixture()
     fixture.say(EM)
     fixture.until(10 * MS)
-    links = [replace(fixture.emulator.network.link(one, two)) for one in OFFICES for two in OFFICES if one != two]
+    links = [replace(fixture.emulator.network.get_link(one, two)) for one in OFFICES for two in OFFICES if one != two]
     for link in links:
         link.is_open = US not in {link.sender, link.receiver}
-    fixture.emulator.network.replace(links)
+    fixture.emulator.network.replace_links(links)
     fixture.emulator.drop_on_closed_links(10 * MS)
     fixture.until(50 * MS)
     assert [len(endpoint.heard) for endpoint in fixture.receivers.values()] == [1, 0, 1, 0]
@@ -160,7 +160,7 @@ def test_a_cut_takes_what_is_under_way():
 def test_a_probe_of_the_broker_reaches_no_peer(to):
     fixture = Fixture()
     frame = fixture.sealers[EM].seal(PreVote(1, 0, 0), EM)
-    fixture.emulator.published(EM, to, frame)
+    fixture.emulator.on_published(EM, to, frame)
     fixture.pass_on(EM, to, frame)
     fixture.until(50 * MS)
     assert not fixture.events

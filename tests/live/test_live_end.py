@@ -12,7 +12,7 @@ from ipchain.live.schedule import schedule_end
 def test_a_run_goes_on_for_as_long_as_it_was_late_so_that_what_began_late_has_all_its_time(late_us):
     """A fault that ended 70 us late, a minute before the end, still leaves the offices a minute."""
     planned, ended = [], []
-    schedule = SimpleNamespace(put=lambda moment, action: planned.append((moment, action)))
+    schedule = SimpleNamespace(add=lambda moment, action: planned.append((moment, action)))
     lateness = LatenessMeter(allowed_us=100)
 
     schedule_end(SimpleNamespace(duration_us=1_000), schedule, lateness, ended.append)

@@ -184,7 +184,7 @@ def test_a_relayer_process_lies_with_a_key_that_an_office_process_got_before_its
 def test_the_fork_server_cleans_up_although_nobody_reads_its_reports(tmp_path):
     folder = tmp_path / "run"
     folder.mkdir()
-    orders = (RunLayout.of(load(STOLEN_KEYS), "run", folder), RelayerRequest("bridge", 1))
+    orders = (RunLayout.build(load(STOLEN_KEYS), "run", folder), RelayerRequest("bridge", 1))
     unread, output = os.pipe()
     os.close(unread)
 

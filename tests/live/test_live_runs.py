@@ -65,7 +65,7 @@ def test_a_run_that_was_too_late_leaves_untested_what_depends_on_time_and_judges
 @pytest.mark.slow
 def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):
     """The bound is a twenty-fifth of the real one, so that the test need not be busy for so long."""
-    monkeypatch.setattr(lateness, "BEYOND_REPAIR_US", lateness.BEYOND_REPAIR_US // 25)
+    monkeypatch.setattr(lateness, "ABORT_LATENESS_US", lateness.ABORT_LATENESS_US // 25)
     told = []
 
     def work_for_half_a_second(progress):
@@ -79,7 +79,7 @@ def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):
     assert live.ended == "late"
     assert live.ended_at_us < live.scenario.duration_us // 2
     assert live.finding is Finding.NOT_TESTED
-    assert told[-1] > lateness.BEYOND_REPAIR_US
+    assert told[-1] > lateness.ABORT_LATENESS_US
     assert b"could not keep up" in render_run_page(collect_run_data(live), "en")
 
 
@@ -108,7 +108,7 @@ def test_a_run_that_waits_for_its_time_finds_the_same_as_one_that_does_not():
     moments = [now for now, _ in waited.trace]
 
     assert moments == sorted(moments), "events of different offices stand in one order"
-    assert waited.complete
+    assert waited.is_complete
     assert waited.ended_at_us >= 25 * SECOND
     assert Finding.DOES_NOT_HOLD not in {one.finding for one in waited.verdicts}
-    assert waited.live.lateness.is_too_much or committed(waited.trace) == committed(run(scenario).trace)
+    assert waited.live.lateness.exceeds_allowance or committed(waited.trace) == committed(run(scenario).trace)

@@ -5,8 +5,8 @@ import pytest
 from ipchain.live.processes.mqtt_packets import (
     CONNECT,
     PUBLISH,
-    NoPacket,
-    Packet,
+    MalformedPacket,
+    MqttPacket,
     PacketReader,
     disable_keep_alive,
     encode_puback,
@@ -24,27 +24,27 @@ def test_a_stream_is_cut_into_its_packets_wherever_the_network_cut_it(length):
     for start in range(0, len(stream), step):
         pieces += packets.feed(stream[start : start + step])
     assert pieces == whole
-    assert b"".join(packet.head + packet.body for packet in pieces) == stream
+    assert b"".join(packet.header + packet.body for packet in pieces) == stream
     assert [packet.type for packet in whole] == [PUBLISH, 4, PUBLISH]
     assert parse_publish(whole[0]) == ("run/from/EM/all", bytes(length), 0)
 
 
 def test_a_numbered_publish_tells_its_number():
     # Quality 1, 17 bytes: topic `a/b`, number 258, payload.
-    packet = Packet(b"\x32\x11", b"\x00\x03a/b\x01\x02ten bytes.")
+    packet = MqttPacket(b"\x32\x11", b"\x00\x03a/b\x01\x02ten bytes.")
     assert parse_publish(packet) == ("a/b", b"ten bytes.", 258)
     assert encode_puback(258) == b"\x40\x02\x01\x02"
 
 
 def test_the_keep_alive_of_a_connect_is_turned_off():
     # MQTT, level 4, a clean session, 60 seconds, the name `EM`.
-    connect = Packet(b"\x10\x0e", b"\x00\x04MQTT\x04\x02\x00\x3c\x00\x02EM")
+    connect = MqttPacket(b"\x10\x0e", b"\x00\x04MQTT\x04\x02\x00\x3c\x00\x02EM")
     assert connect.type == CONNECT
     assert disable_keep_alive(connect) == b"\x10\x0e\x00\x04MQTT\x04\x02\x00\x00\x00\x02EM"
 
 
 def test_what_is_no_mqtt_is_refused():
-    with pytest.raises(NoPacket):
+    with pytest.raises(MalformedPacket):
         list(PacketReader().feed(b"G\xff\xff\xff\xff\xff"))
-    with pytest.raises(NoPacket):
-        parse_publish(Packet(b"\x30\x03", b"\x00\x09a"))
+    with pytest.raises(MalformedPacket):
+        parse_publish(MqttPacket(b"\x30\x03", b"\x00\x09a"))

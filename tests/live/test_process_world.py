@@ -109,7 +109,7 @@ def test_each_start_has_the_same_random_stream_as_in_a_simulation(played, record
 
 @pytest.mark.slow
 def test_every_office_has_the_same_blocks_on_its_disk(played):
-    ledgers = [[block.header.digest for block in blocks] for blocks in played.ledgers().values()]
+    ledgers = [[block.header.digest for block in blocks] for blocks in played.get_ledgers().values()]
     shortest = min(map(len, ledgers))
     assert shortest >= 2
     assert all(ledger[:shortest] == ledgers[0][:shortest] for ledger in ledgers)
@@ -154,9 +154,9 @@ def test_events_rebuilt_from_the_store_equal_the_reported_ones(scenario, played)
     signers, verifier = build_signers_and_verifier(scenario, "ed25519")
     desk = build_office_configs(scenario, signers, verifier, None)["AU"]
     told = [event for event in events(played, (BlockCommitted, EntryExecuted)) if event.office == "AU"]
-    assert list(replay_block_events(desk, played.ledgers()["AU"], 0)) == told
+    assert list(replay_block_events(desk, played.get_ledgers()["AU"], 0)) == told
     last = told[-1].height
-    assert list(replay_block_events(desk, played.ledgers()["AU"], last)) == [
+    assert list(replay_block_events(desk, played.get_ledgers()["AU"], last)) == [
         event for event in told if event.height == last
     ]
 

@@ -20,21 +20,21 @@ class SlowControl:
 
 def test_a_ping_is_pending_until_the_office_answers_or_is_paused():
     async def ask():
-        layout = SimpleNamespace(data_of=Path)
+        layout = SimpleNamespace(get_data_folder=Path)
         remote = RemoteOffice("EM", layout, None, None, now=None, record=None, failed=None)
         remote.status = CoreStatus("follower", 0, None, 0)
         control = SlowControl()
         remote._control.set_result(control)
         assert remote.unanswered_since is None
 
-        answer = asyncio.create_task(remote.answers(70))
+        answer = asyncio.create_task(remote.ping(70))
         await asyncio.sleep(0)
         assert remote.unanswered_since == 70
         remote.pause()
         assert remote.unanswered_since is None
         remote.resume()
 
-        second = asyncio.create_task(remote.answers(90))
+        second = asyncio.create_task(remote.ping(90))
         await asyncio.sleep(0)
         assert remote.unanswered_since == 90
         control.may_answer.set()

@@ -68,10 +68,10 @@ def test_the_measures_are_those_of_the_known_vectors():
 )
 def test_the_fewest_to_halt_and_to_rewrite_follow_from_the_quorum(model, members, halt, rewrite):
     found = compute_minimum_counts(model, (1,) * members)
-    assert (found.halt, found.rewrite) == (halt, rewrite)
+    assert (found.min_to_halt, found.min_to_fork) == (halt, rewrite)
 
 
 def test_where_votes_have_weight_a_heavy_office_is_worth_several():
     """Tendermint with 5 + 1 + 1 + 1 + 1: a quorum is 7 of 9."""
     found = compute_minimum_counts("tendermint", (1, 1, 5, 1, 1))
-    assert (found.quorum, found.halt, found.rewrite) == (3, 1, 1)
+    assert (found.quorum_size, found.min_to_halt, found.min_to_fork) == (3, 1, 1)

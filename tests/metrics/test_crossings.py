@@ -11,14 +11,14 @@ from ipchain.experiment.runner import run
 from ipchain.interop.layers import (
     ANSWERED_LATE,
     DELIVERED_LATE,
-    NO_CODE,
+    NO_STATUS_CODE,
     NOT_ANSWERED,
     NOT_DELIVERED,
-    READ_OTHERWISE,
+    STATUS_MISREAD,
     Layer,
 )
-from ipchain.metrics.crossings import count_deliveries, crossings
-from ipchain.metrics.deadlines import Claim, ClaimKind, count_survival
+from ipchain.metrics.crossings import count_deliveries, list_crossings
+from ipchain.metrics.deadlines import ClaimKind, DeadlineClaim, count_survival
 from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.legal_calendar import LegalCalendar, build_legal_calendar
 from ipchain.metrics.replayed_registers import prepare_replay
@@ -62,7 +62,7 @@ def measured(steps, **options):
 
 def stops(found):
     exchanges = found.find_crossings()
-    return {(one.sort, one.request if one.sort != "designation" else one.receiver): one.why for one in exchanges}
+    return {(one.kind, one.request if one.kind != "designation" else one.receiver): one.reason for one in exchanges}
 
 
 class TestWhatStopsRequests:
@@ -70,22 +70,22 @@ class TestWhatStopsRequests:
         found = measured(MARK)
         assert stops(found) == {("request", "file"): ""}
         assert [(one.reached, one.passed) for one in found.layers.rates] == [(1, 1)] * 4
-        assert found.layers.score.strict == found.layers.score.weakest == 1
+        assert found.layers.score.strict == found.layers.score.lowest_rate == 1
 
     def test_a_filing_that_the_register_does_not_keep_is_stopped_by_meaning(self):
         found = measured(MARK.replace("trade-mark", "patent").replace(", nice_classes: [9]", ""))
         assert stops(found) == {("request", "file"): "kind-not-kept"}
-        assert found.layers.stops == {(SEMANTIC, "kind-not-kept"): 1}
-        assert [one.rate for one in found.layers.rates] == [1, 0, None, None]
+        assert found.layers.stop_counts == {(SEMANTIC, "kind-not-kept"): 1}
+        assert [one.pass_rate for one in found.layers.rates] == [1, 0, None, None]
         assert found.layers.score.strict is None
 
     def test_an_act_at_an_office_that_has_no_part_is_stopped_by_organisation(self):
         found = measured(MARK + "  - {id: renew, renew: {right: mark, at_office: AU}}\n")
-        assert found.layers.stops == {(ORGANISATIONAL, "no-part-here"): 1}
+        assert found.layers.stop_counts == {(ORGANISATIONAL, "no-part-here"): 1}
 
     def test_an_act_that_the_law_does_not_allow_is_stopped_by_law(self):
         found = measured(MARK + "  - {id: own, oppose: {right: mark, at_office: EM, by: aurora}}\n")
-        assert found.layers.stops == {(LEGAL, "own-right"): 1}
+        assert found.layers.stop_counts == {(LEGAL, "own-right"): 1}
         assert [(one.reached, one.passed) for one in found.layers.rates] == [(2, 2), (2, 2), (2, 2), (2, 1)]
         assert found.layers.score.strict == Fraction(1, 2)
         assert found.layers.by_office["EM"] == found.layers.rates
@@ -94,7 +94,7 @@ class TestWhatStopsRequests:
     def test_a_request_at_an_office_that_is_cut_off_to_the_end_is_not_delivered(self):
         faults = "faults:\n  - {id: cut, at: 4 s, partition: [[EM, GB], [AU]]}\n"
         alone = MARK.replace("at_office: EM", "at_office: AU")
-        assert measured(alone, faults=faults).layers.stops == {(TECHNICAL, NOT_DELIVERED): 1}
+        assert measured(alone, faults=faults).layers.stop_counts == {(TECHNICAL, NOT_DELIVERED): 1}
 
     def test_a_request_that_is_still_open_soon_after_it_was_due_is_left_out(self):
         faults = "faults:\n  - {id: cut, at: 4 s, partition: [[EM, GB], [AU]]}\n"
@@ -159,7 +159,7 @@ class TestDesignations:
         ]
         found = Interoperability(result.scenario, slow)
         assert stops(found)["designation", "AU"] == NOT_ANSWERED
-        assert (ORGANISATIONAL, NOT_ANSWERED) in found.layers.stops
+        assert (ORGANISATIONAL, NOT_ANSWERED) in found.layers.stop_counts
 
     def test_shares_of_several_owners_are_unjudged(self):
         share = "  - {id: half, assign: {right: mark, at_office: EM, from: aurora, to: borealis, share: 1/2}}\n"
@@ -181,12 +181,12 @@ class TestCertificates:
 
     def test_an_opposed_mark_is_pending_at_one_office_and_ended_at_the_other(self):
         found = measured(MARK + self.OPPOSE + self.CERTIFY)
-        assert stops(found)["certificate", "check"] == READ_OTHERWISE
-        assert found.layers.stops == {(SEMANTIC, READ_OTHERWISE): 1}
+        assert stops(found)["certificate", "check"] == STATUS_MISREAD
+        assert found.layers.stop_counts == {(SEMANTIC, STATUS_MISREAD): 1}
 
     def test_an_office_whose_marks_are_opposed_after_registration_has_no_such_status(self):
         found = measured((MARK + self.OPPOSE + self.CERTIFY).replace("GB", "DE"), offices="EM, DE, AU")
-        assert stops(found)["certificate", "check"] == NO_CODE
+        assert stops(found)["certificate", "check"] == NO_STATUS_CODE
 
     @pytest.mark.slow
     def test_a_certificate_checked_where_it_was_issued_crosses_nothing(self):
@@ -199,8 +199,8 @@ class TestCertificates:
         standards = load_standards()
         row = standards.table.offices["EM"]["application-opposed"]
         table = replace(standards.table, offices={**standards.table.offices, "GB": {"application-opposed": row}})
-        found = crossings(result.scenario, result.trace.records, replace(standards, table=table))
-        assert {one.request: one.why for one in found}["check"] == ""
+        found = list_crossings(result.scenario, result.trace.records, replace(standards, table=table))
+        assert {one.request: one.reason for one in found}["check"] == ""
 
 
 class TestDeliveries:
@@ -227,11 +227,13 @@ class TestDeadlines:
     )
 
     def claims(self, steps, **options):
-        return [(one.sort, one.in_time_without_delay, one.in_time) for one in measured(steps, **options).claims]
+        return [(one.kind, one.is_in_time_without_delay, one.is_in_time) for one in measured(steps, **options).claims]
 
     def test_a_priority_claimed_on_the_last_day_is_in_time(self):
         (claim,) = measured(self.EARLIER + self.JUMP + self.CLAIM).claims
-        assert claim == Claim(ClaimKind.PRIORITY, "EM", "mark", date(2026, 7, 15), date(2026, 7, 15), date(2026, 7, 15))
+        assert claim == DeadlineClaim(
+            ClaimKind.PRIORITY, "EM", "mark", date(2026, 7, 15), date(2026, 7, 15), date(2026, 7, 15)
+        )
         assert count_survival([claim]).share == 1
 
     def test_a_priority_claimed_a_day_later_is_late_without_any_delay(self):
@@ -251,9 +253,9 @@ class TestDeadlines:
         faults = "faults:\n  - {id: cut, at: 20 s, for: 70 s, partition: [[GB, AU], [EM]]}\n"
         assert self.claims(steps, faults=faults, duration="3 min") == [(ClaimKind.PRIORITY, True, True)], "by receipt"
         found = measured(steps, faults=f"{faults}dated_by: order\n", duration="3 min")
-        assert [(one.in_time_without_delay, one.in_time) for one in found.claims] == [(True, False)]
+        assert [(one.is_in_time_without_delay, one.is_in_time) for one in found.claims] == [(True, False)]
         assert count_survival(found.claims).share == 0
-        assert measured(steps, duration="3 min").claims[0].in_time, "without the cut it is in time"
+        assert measured(steps, duration="3 min").claims[0].is_in_time, "without the cut it is in time"
 
     @pytest.mark.slow
     def test_one_that_never_reaches_the_ledger_is_lost_once_its_limit_is_over(self):
@@ -272,7 +274,7 @@ class TestDeadlines:
 
     def test_an_opposition_has_the_offices_window(self):
         (claim,) = measured(MARK + TestCertificates.OPPOSE).claims
-        assert (claim.sort, claim.last, claim.in_time) == (ClaimKind.OPPOSITION, date(2026, 4, 15), True)
+        assert (claim.kind, claim.last_day, claim.is_in_time) == (ClaimKind.OPPOSITION, date(2026, 4, 15), True)
 
     def test_an_opposition_after_the_window_is_a_claim_that_came_too_late(self):
         assert self.claims(MARK + self.JUMP + TestCertificates.OPPOSE) == [(ClaimKind.OPPOSITION, False, False)]
@@ -285,19 +287,19 @@ class TestDeadlines:
     def test_a_renewal_has_until_the_end_of_the_grace(self, years, in_time):
         steps = MARK + f"  - {{id: later, jump: {years}}}\n  - {{id: renew, renew: {{right: mark, at_office: EM}}}}\n"
         (claim,) = measured(steps).claims
-        assert (claim.sort, claim.last, claim.in_time) == (ClaimKind.RENEWAL, date(2036, 7, 15), in_time)
+        assert (claim.kind, claim.last_day, claim.is_in_time) == (ClaimKind.RENEWAL, date(2036, 7, 15), in_time)
 
     def test_a_refusal_has_the_madrid_months(self):
         patent = MARK.replace("trade-mark", "patent").replace(", nice_classes: [9]", "").replace("EM", "GB")
         extend = "  - {id: widen, extend: {right: mark, at_office: GB, to: [EM], route: direct}}\n"
         (claim,) = measured(patent + extend).claims
-        assert (claim.sort, claim.office, claim.last) == (ClaimKind.REFUSAL, "EM", date(2027, 7, 15))
+        assert (claim.kind, claim.office, claim.last_day) == (ClaimKind.REFUSAL, "EM", date(2027, 7, 15))
 
 
 class TestTheLegalCalendar:
     def test_a_day_of_the_run_is_a_day_of_the_calendar(self):
         calendar = LegalCalendar(((0, date(2026, 2, 28)),))
-        assert [calendar.on(day * DAY) for day in (0, 1, 2)] == [
+        assert [calendar.date_at(day * DAY) for day in (0, 1, 2)] == [
             date(2026, 2, 28),
             date(2026, 3, 1),
             date(2026, 3, 2),
@@ -305,12 +307,12 @@ class TestTheLegalCalendar:
 
     def test_a_jump_moves_it_from_its_moment_on(self):
         calendar = build_legal_calendar(date(2026, 1, 1), [(5 * SECOND, CalendarJumped("x", "2026-07-01"))])
-        assert calendar.on(5 * SECOND - 1) == date(2026, 1, 1)
-        assert calendar.on(5 * SECOND) == date(2026, 7, 1)
-        assert calendar.on(DAY) == date(2026, 7, 2)
+        assert calendar.date_at(5 * SECOND - 1) == date(2026, 1, 1)
+        assert calendar.date_at(5 * SECOND) == date(2026, 7, 1)
+        assert calendar.date_at(DAY) == date(2026, 7, 2)
 
     def test_it_ends_with_the_calendar(self):
-        assert LegalCalendar(((0, date(9999, 12, 31)),)).on(3 * DAY) == date.max
+        assert LegalCalendar(((0, date(9999, 12, 31)),)).date_at(3 * DAY) == date.max
 
 
 class TestReplayAndLosses:
@@ -329,7 +331,7 @@ class TestReplayAndLosses:
         shown = [event for _, event in result.trace.records if type(event) is RegisterShown]
         assert shown
         for event in shown:
-            view = again.registers.view(event.right, date(2026, 1, 15))
+            view = again.registers.build_view(event.right, date(2026, 1, 15))
             assert (view.owners, view.licensees, view.statuses) == (event.owners, event.licensees, event.statuses)
 
     def test_each_office_with_a_record_has_a_route_to_every_other(self):
@@ -337,9 +339,9 @@ class TestReplayAndLosses:
         assert found.record_count == 3
         assert len(found.losses) == 6
         trip = found.losses["EM", "AU"]
-        assert trip.fields == 9 + 7 - 1 + 1, "no words, number, shares or priority; a licence without an end"
-        assert trip.gone == ()
-        assert trip.unsaid == 3, "exclusivity is said of EM and not of AU, nor are territory and sub-licences"
+        assert trip.field_count == 9 + 7 - 1 + 1, "no words, number, shares or priority; a licence without an end"
+        assert trip.lost_fields == ()
+        assert trip.unknown_count == 3, "exclusivity is said of EM and not of AU, nor are territory and sub-licences"
 
     def test_an_office_without_a_record_has_none(self):
         assert {route[0] for route in measured(MARK).losses} == {"EM"}

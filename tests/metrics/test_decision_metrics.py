@@ -9,7 +9,7 @@ from ipchain.metrics.metric import Folds
 from ipchain.metrics.table import measure_run
 from ipchain.metrics.usage import attach_meters
 from ipchain.scenario.loader import parse
-from ipchain.trace.packed_messages import pack, store_in_memory
+from ipchain.trace.packed_messages import pack_messages, store_in_memory
 
 DELAY_US = 10_000
 TEXT = """\
@@ -51,7 +51,11 @@ def test_pbft_sends_the_messages_of_its_paper_for_each_decision():
 def test_packed_messages_give_the_same_figures():
     result, _ = played("raft")
     records = list(result.trace)
-    parts = [one for first in range(0, len(records), 50) for one in pack(records[first : first + 50], store_in_memory)]
+    parts = [
+        one
+        for first in range(0, len(records), 50)
+        for one in pack_messages(records[first : first + 50], store_in_memory)
+    ]
     assert measure_run(result.scenario, parts, attach_meters(Folds(), result.trace)) == result.measurements
 
 

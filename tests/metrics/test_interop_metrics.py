@@ -113,7 +113,7 @@ def values_on_page(text):
     """Each metric as a reader derives it from the sections on interoperability and governance."""
     page = collect_run_data(run_with_limits(text))
     interop = page.interop
-    equal, fields = interop.round_trip
+    equal, fields = interop.round_trip_counts
     labels = [label for label in interop.labels if label.here or label.where == "IPAS"]
     words = [{label.word for label in group} for _, group in groupby(labels, attrgetter("meaning"))]
     outcomes = [motion.outcome for motion in page.governance.motions]
@@ -125,7 +125,7 @@ def values_on_page(text):
         "weakest_link": interop.weakest.value,
         "divergence": Fraction(interop.diverged, interop.rights),
         "staleness": interop.stale_p95_us,
-        "deadlines_met": Fraction(*interop.deadline),
+        "deadlines_met": Fraction(*interop.deadline_counts),
         "mapping_coverage": min(Fraction(pair.model_mapped, pair.model_used) for pair in interop.pairs),
         "sourced_mapping_coverage": min(Fraction(pair.read_mapped, pair.read_used) for pair in interop.pairs),
         "status_agreement": min(pair.model_kappa.value.value for pair in interop.pairs),
@@ -150,7 +150,7 @@ def test_the_same_limit_holds_in_one_scenario_and_fails_in_another(name):
 @pytest.mark.parametrize("text", [SMOOTH, TROUBLED], ids=["smooth", "troubled"])
 def test_limits_metrics_and_page_have_the_same_values(text):
     result = run_with_limits(text)
-    observed = {name: verdict_on(result, name).observed.facts["value"].value for name in BOUNDS}
+    observed = {name: verdict_on(result, name).observed.arguments["value"].value for name in BOUNDS}
     assert observed == values_of(result) == values_on_page(text)
 
 
@@ -219,7 +219,14 @@ def count_calls(monkeypatch, *names):
     return calls
 
 
-COSTLY = ("measure_all_pairs", "crossings", "measure_divergence", "losses", "prepare_replay", "measure_staleness")
+COSTLY = (
+    "measure_all_pairs",
+    "list_crossings",
+    "measure_divergence",
+    "measure_losses",
+    "prepare_replay",
+    "measure_staleness",
+)
 
 
 @pytest.mark.slow
@@ -233,7 +240,7 @@ def test_a_run_without_metrics_computes_only_what_its_limit_names(monkeypatch):
     calls = count_calls(monkeypatch, *COSTLY)
     result = run(read(SMOOTH + "expect: [{limit: {metric: round_trip_loss, below: 3 %}}]"), measured=False)
     assert result.ok
-    assert calls == ["losses"]
+    assert calls == ["measure_losses"]
 
 
 @pytest.mark.slow
@@ -248,7 +255,7 @@ def test_a_short_trace_gives_the_same_values():
 def test_a_live_run_has_them_too():
     result = run(read(SMOOTH + LIMITS), transport="memory", speed=Fraction(4))
     values = values_of(result)
-    assert values["round_trip_loss"] == 1 - Fraction(*collect_run_data(result).interop.round_trip)
+    assert values["round_trip_loss"] == 1 - Fraction(*collect_run_data(result).interop.round_trip_counts)
     assert values["status_agreement"] == 1
 
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from ipchain.encoding import encode
 from ipchain.ledger.transaction import Transaction
-from ipchain.metrics.deals import Deals
+from ipchain.metrics.deals import DealTracker
 from ipchain.metrics.legal_effect import collect_legal_effects
 from ipchain.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.metrics.priority import count_surviving_claims, list_priority_claims
@@ -37,10 +37,14 @@ class TestCoverageAndGap:
         found = collect_legal_effects(
             [(9, effect("EM", "yes", since="2026-02-09")), (9, effect("MT", "unknown")), (9, effect("RU", "no"))]
         )
-        coverage = found.coverage("act")
-        assert (coverage.has, coverage.has_not, coverage.unknown) == (("EM",), ("RU",), ("MT",))
+        coverage = found.compute_coverage("act")
+        assert (coverage.effective_offices, coverage.ineffective_offices, coverage.unknown_offices) == (
+            ("EM",),
+            ("RU",),
+            ("MT",),
+        )
         assert coverage.share == Fraction(1, 3)
-        assert found.coverage("another") is None
+        assert found.compute_coverage("another") is None
 
     def test_the_gap_is_in_days_of_the_calendar_and_the_delay_in_time_of_the_run(self):
         executed = entry(
@@ -55,25 +59,27 @@ class TestCoverageAndGap:
             (8, executed),
             (9, effect("EM", "yes", since="2026-02-09")),
         ]
-        (one,) = collect_legal_effects(records).of("act")
-        assert (one.gap_days, one.held_after_us) == (30, 5)
+        (one,) = collect_legal_effects(records).list_reports("act")
+        assert (one.gap_days, one.executed_after_us) == (30, 5)
 
     @pytest.mark.slow
     @given(st.lists(st.sampled_from(["yes", "no", "unknown"]), min_size=1, max_size=20))
     def test_the_share_is_that_of_the_answers(self, answers):
         records = [(0, effect(f"Q{place}", answer, since="2026-02-09")) for place, answer in enumerate(answers)]
-        assert collect_legal_effects(records).coverage("act").share == Fraction(answers.count("yes"), len(answers))
+        assert collect_legal_effects(records).compute_coverage("act").share == Fraction(
+            answers.count("yes"), len(answers)
+        )
 
 
 class TestDeals:
     def seen(self, *outcomes):
-        fold = Deals()
+        fold = DealTracker()
         steps = tuple(str(number) for number in range(len(outcomes)))
         fold.observe(0, DealAnnounced("sale", steps))
         for name, outcome in zip(steps, outcomes, strict=True):
             if outcome:
                 fold.observe(7, StepDecided(name, outcome, ""))
-        return fold.seen("sale")
+        return fold.get_status("sale")
 
     @pytest.mark.parametrize(
         ("outcomes", "ending"),
@@ -107,11 +113,15 @@ def conflicts(*asked):
 class TestLicenceConflicts:
     def test_one_that_was_refused_for_it_is_noticed(self):
         found = conflicts(("a", licence("x"), ""), ("b", licence("y"), "exclusive-conflict"))
-        assert (found.true, found.noticed, found.false_rejections) == ((("b", "a"),), (("b", "a"),), ())
+        assert (found.true_conflicts, found.detected_conflicts, found.false_rejections) == (
+            (("b", "a"),),
+            (("b", "a"),),
+            (),
+        )
 
     def test_one_that_was_entered_without_a_word_is_not(self):
         found = conflicts(("a", licence("x"), ""), ("b", licence("y"), ""))
-        assert (found.true, found.noticed) == ((("b", "a"),), ())
+        assert (found.true_conflicts, found.detected_conflicts) == ((("b", "a"),), ())
 
     @pytest.mark.parametrize(
         "other",
@@ -123,16 +133,16 @@ class TestLicenceConflicts:
     )
     def test_other_territory_other_goods_or_the_same_parties_are_no_conflict_and_a_refusal_is_wrong(self, other):
         found = conflicts(("a", licence("x", goods=(9,)), ""), ("b", other, "exclusive-conflict"))
-        assert (found.true, found.false_rejections) == ((), ("b",))
+        assert (found.true_conflicts, found.false_rejections) == ((), ("b",))
 
     def test_two_simple_licences_never_conflict_a_simple_and_an_exclusive_one_do(self):
         simple = licence("x", exclusive=False)
-        assert conflicts(("a", simple, ""), ("b", licence("y", exclusive=False), "")).true == ()
-        assert conflicts(("a", simple, ""), ("b", licence("y"), "")).true == (("b", "a"),)
+        assert conflicts(("a", simple, ""), ("b", licence("y", exclusive=False), "")).true_conflicts == ()
+        assert conflicts(("a", simple, ""), ("b", licence("y"), "")).true_conflicts == (("b", "a"),)
 
     def test_a_request_refused_for_another_reason_is_left_out(self):
         found = conflicts(("a", licence("x"), "not-owner"), ("b", licence("y"), ""))
-        assert (found.true, found.refused) == ((), ())
+        assert (found.true_conflicts, found.refused_requests) == ((), ())
 
 
 def filing(right, earlier="", kind="trade-mark"):
@@ -163,7 +173,7 @@ class TestPriority:
     def test_six_months_for_marks_with_the_last_day(self):
         """Paris Convention Art. 4C(1)."""
         (claim,) = self.claims(date(2026, 7, 12), date(2026, 2, 1))
-        assert (claim.last_day, claim.margin_days, claim.taken) == (date(2026, 7, 12), 0, True)
+        assert (claim.last_day, claim.margin_days, claim.is_accepted) == (date(2026, 7, 12), 0, True)
 
     def test_twelve_months_for_patents(self):
         (claim,) = self.claims(date(2026, 7, 12), date(2026, 2, 1), kind="patent")
@@ -171,7 +181,7 @@ class TestPriority:
 
     def test_one_handed_in_in_time_and_ordered_too_late_was_lost_to_the_order(self):
         (claim,) = self.claims(date(2026, 7, 10), date(2026, 7, 14), outcome="refused")
-        assert (claim.was_in_time, claim.taken, claim.margin_days) == (True, False, -2)
+        assert (claim.was_in_time, claim.is_accepted, claim.margin_days) == (True, False, -2)
         assert count_surviving_claims([claim]) == (0, 1)
 
     def test_one_handed_in_too_late_is_none_that_could_survive(self):

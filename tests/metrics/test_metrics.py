@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import ipchain
-from ipchain.metrics.entries import Entries, find_longest_lag_us
+from ipchain.metrics.entries import FinalEntries, find_longest_lag_us
 from ipchain.metrics.metric import (
     Sample,
     SampleFilter,
@@ -52,7 +52,7 @@ def run(metric, *records):
 
 
 def value(gauge, stat, windows=WHOLE, **narrowed):
-    return gauge.figure(stat, windows, end=END, **narrowed)[0]
+    return gauge.compute_statistic(stat, windows, end=END, **narrowed)[0]
 
 
 def seconds(*spans):
@@ -148,7 +148,7 @@ class TestSamples:
 
     def test_a_sample_belongs_where_it_began_and_whole_ones_where_they_lie(self):
         assert select_sample_values(self.SAMPLES, SampleFilter([(0, 10)], 99)) == [3, 6]
-        assert select_sample_values(self.SAMPLES, SampleFilter([(0, 10)], 99, whole=True)) == [3]
+        assert select_sample_values(self.SAMPLES, SampleFilter([(0, 10)], 99, requires_containment=True)) == [3]
         assert select_sample_values(self.SAMPLES, SampleFilter([(0, 5)], 99)) == []
         assert select_sample_values(self.SAMPLES, SampleFilter([(5, 6)], 99)) == [3]
 
@@ -179,7 +179,7 @@ class TestRequests:
         gauge = run("time_to_final", *self.STORY)
         assert value(gauge, "min") == 2 * SECOND
         assert value(gauge, "max") == 16 * SECOND
-        assert gauge.figure("mean", WHOLE, end=END) == (9 * SECOND, 2)
+        assert gauge.compute_statistic("mean", WHOLE, end=END) == (9 * SECOND, 2)
         assert value(gauge, "mean", office="AU") == 16 * SECOND
         assert value(gauge, "mean", verb="assign") is None
 
@@ -199,9 +199,9 @@ class TestRequests:
 
     def test_an_open_request_counts_with_the_time_it_waited_from_ten_seconds_on(self):
         waited = run("time_to_final", asked(90, "x"))
-        assert waited.figure("max", WHOLE, end=END) == (10 * SECOND, 1)
+        assert waited.compute_statistic("max", WHOLE, end=END) == (10 * SECOND, 1)
         young = run("time_to_final", asked(90.5, "x"))
-        assert young.figure("max", WHOLE, end=END) == (None, 0)
+        assert young.compute_statistic("max", WHOLE, end=END) == (None, 0)
         assert value(run("availability", asked(80, "x")), "mean") == 0
         assert value(run("refused_share", asked(80, "x")), "mean") is None
 
@@ -212,15 +212,15 @@ class TestRequests:
     def test_load_counts_like_steps_and_repeats_do_not_count(self):
         load = (10, Requested("load/EM/1", False, "EM", "register", "r", 10 * SECOND))
         gauge = run("time_to_final", load, executed(11, "load/EM/1"), executed(30, "load/EM/1"))
-        assert gauge.figure("max", WHOLE, end=END) == (1 * SECOND, 1)
+        assert gauge.compute_statistic("max", WHOLE, end=END) == (1 * SECOND, 1)
         repeated = run("time_to_final", load, executed(80, "load/EM/1", outcome="repeated"))
         assert value(repeated, "max") == 90 * SECOND
 
     def test_a_request_held_up_by_a_fault_is_not_outside_it(self):
         gauge = run("time_to_final", *self.STORY)
         peace = seconds((0, 22), (30, 100))
-        assert gauge.figure("max", peace, end=END, whole=True) == (2 * SECOND, 1)
-        assert gauge.figure("max", peace, end=END) == (16 * SECOND, 2)
+        assert gauge.compute_statistic("max", peace, end=END, whole=True) == (2 * SECOND, 1)
+        assert gauge.compute_statistic("max", peace, end=END) == (16 * SECOND, 2)
 
     def test_a_figure_follows_what_is_seen_after_it_was_asked_for(self):
         gauge = run("time_to_final", asked(10, "a"))
@@ -238,7 +238,7 @@ class TestRequests:
 
 
 def longest(story, office):
-    entries = Entries()
+    entries = FinalEntries()
     for at, event in story:
         entries.observe(at * SECOND, event)
     return find_longest_lag_us(entries, office, END)
@@ -264,9 +264,9 @@ class TestEntries:
 
     def test_no_entry_at_a_running_office_is_zero_and_at_a_stopped_one_nothing(self):
         gauge = run("final_entries", *UP, (50, OfficeStopped("AU", 0)))
-        assert gauge.figure("total", seconds((10, 20)), end=END, office="AU") == (0, 1)
-        assert gauge.figure("total", seconds((60, 70)), end=END, office="AU") == (None, 0)
-        assert gauge.figure("total", seconds((40, 70)), end=END, office="AU") == (0, 1)
+        assert gauge.compute_statistic("total", seconds((10, 20)), end=END, office="AU") == (0, 1)
+        assert gauge.compute_statistic("total", seconds((60, 70)), end=END, office="AU") == (None, 0)
+        assert gauge.compute_statistic("total", seconds((40, 70)), end=END, office="AU") == (0, 1)
         assert value(run("final_entries"), "total") is None
 
     def test_throughput_is_entries_by_time(self):
@@ -348,7 +348,7 @@ class TestLeadership:
         assert value(gauge, "total") == (2 + 3 + 1 + 5) * SECOND
         assert value(gauge, "max") == 5 * SECOND
         assert value(gauge, "total", seconds((11, 20))) == 2 * SECOND
-        assert gauge.figure("total", seconds((14, 19)), end=END) == (0, 1)
+        assert gauge.compute_statistic("total", seconds((14, 19)), end=END) == (0, 1)
 
     def test_a_run_that_ends_without_a_leader_counts_to_its_end(self):
         assert value(run("time_without_leader", *self.STORY[:2]), "total") == 92 * SECOND
@@ -371,16 +371,16 @@ class TestRecovery:
 
     def test_it_lasts_until_the_last_office_has_what_was_final_when_the_fault_ended(self):
         gauge = run("recovery_time", *self.CUT, block(22, "EM", 2), block(25, "AU", 1))
-        assert gauge.figure("max", WHOLE, end=END) == (5 * SECOND, 1)
+        assert gauge.compute_statistic("max", WHOLE, end=END) == (5 * SECOND, 1)
 
     def test_recovery_time_is_zero_if_no_office_is_behind(self):
         gauge = run("recovery_time", *self.CUT[:3], (20, FaultEnded("cut")))
-        assert gauge.figure("max", WHOLE, end=END) == (0, 1)
+        assert gauge.compute_statistic("max", WHOLE, end=END) == (0, 1)
 
     def test_an_office_that_never_catches_up_counts_to_the_end_or_to_the_next_fault(self):
         assert value(run("recovery_time", *self.CUT), "max") == 80 * SECOND
         gauge = run("recovery_time", *self.CUT, (50, FaultBegan("nap", "pause", ("EM",))))
-        assert gauge.figure("max", WHOLE, end=END) == (30 * SECOND, 1)
+        assert gauge.compute_statistic("max", WHOLE, end=END) == (30 * SECOND, 1)
 
     def test_an_office_that_a_crash_gives_back_has_to_catch_up(self):
         """The fault's end stands before the start in the trace, at the same moment."""
@@ -416,11 +416,11 @@ class TestRecovery:
     def test_one_sample_for_each_fault_and_none_without(self):
         again = ((30, FaultBegan("nap", "pause", ("EM",))), (40, FaultEnded("nap")))
         gauge = run("recovery_time", *self.CUT, block(25, "AU", 1), *again)
-        assert gauge.figure("mean", WHOLE, end=END) == (Fraction(5 * SECOND, 2), 2)
-        assert gauge.figure("mean", seconds((0, 30)), end=END) == (5 * SECOND, 1)
-        assert run("recovery_time", *UP).figure("max", WHOLE, end=END) == (None, 0)
+        assert gauge.compute_statistic("mean", WHOLE, end=END) == (Fraction(5 * SECOND, 2), 2)
+        assert gauge.compute_statistic("mean", seconds((0, 30)), end=END) == (5 * SECOND, 1)
+        assert run("recovery_time", *UP).compute_statistic("max", WHOLE, end=END) == (None, 0)
 
 
 @pytest.mark.parametrize("name", ["decision_time", "participation", "deadlock_rate", "evidence_time"])
 def test_what_nothing_can_feed_yet_has_no_sample(name):
-    assert gauge_named(name).figure("mean", WHOLE, end=END) == (None, 0)
+    assert gauge_named(name).compute_statistic("mean", WHOLE, end=END) == (None, 0)

@@ -34,7 +34,7 @@ def figure(name, stat, *records, windows=WHOLE):
     for now, event in records:
         if type(event) in gauge.watches:
             gauge.observe(now, event)
-    return gauge.figure(stat, windows, end=END)
+    return gauge.compute_statistic(stat, windows, end=END)
 
 
 def test_a_decision_counts_from_due_until_its_proposer_knows_it():

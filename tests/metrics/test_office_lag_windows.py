@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from ipchain.metrics.entries import Entries, office_lag
+from ipchain.metrics.entries import FinalEntries, measure_office_lag
 from ipchain.metrics.metric import SampleFilter
 
 END = 60
@@ -14,16 +14,18 @@ END = 60
 @pytest.mark.parametrize("seed", range(50))
 def test_the_lag_inside_windows_is_that_of_their_moments(seed):
     chance = Random(seed)
-    entries = Entries()
-    entries.anywhere = sorted(chance.choices(range(END), k=8))
-    entries.at["EM"] = own = sorted(min(END, at + chance.randrange(20)) for at in entries.anywhere)
+    entries = FinalEntries()
+    entries.first_final_times = sorted(chance.choices(range(END), k=8))
+    entries.final_times_by_office["EM"] = own = sorted(
+        min(END, at + chance.randrange(20)) for at in entries.first_final_times
+    )
     edges = sorted(chance.sample(range(END + 2), 6))
     windows = list(zip(edges[::2], edges[1::2], strict=True))
     lags = [
-        sum(at <= now for at in entries.anywhere) - sum(at <= now for at in own)
+        sum(at <= now for at in entries.first_final_times) - sum(at <= now for at in own)
         for first, last in windows
         for now in range(first, last)
     ]
 
-    assert office_lag(entries, "mean", SampleFilter(windows, END))[0] == Fraction(sum(lags), len(lags))
-    assert office_lag(entries, "max", SampleFilter(windows, END))[0] == max(lags)
+    assert measure_office_lag(entries, "mean", SampleFilter(windows, END))[0] == Fraction(sum(lags), len(lags))
+    assert measure_office_lag(entries, "max", SampleFilter(windows, END))[0] == max(lags)

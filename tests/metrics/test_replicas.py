@@ -31,11 +31,11 @@ def wrote(at, office, height, after="registered", before="", signer="EM", right=
 class TestDivergence:
     def test_a_copy_that_is_behind_for_longer_than_the_bound_diverges(self):
         found = measure_divergence(run(wrote(10, "EM", 1), wrote(20.1, "AU", 1), ENDED), OFFICES)
-        assert (found.diverged, found.rights, found.share) == ({"mark": ("AU",)}, 1, 1)
+        assert (found.lagging_offices_by_right, found.right_count, found.share) == ({"mark": ("AU",)}, 1, 1)
 
     def test_one_that_is_behind_for_just_the_bound_does_not(self):
         found = measure_divergence(run(wrote(10, "EM", 1), wrote(20, "AU", 1), ENDED), OFFICES)
-        assert found.diverged == {}
+        assert found.lagging_offices_by_right == {}
         assert found.share == 0
 
     def test_the_bound_is_a_choice(self):
@@ -45,8 +45,8 @@ class TestDivergence:
         assert DIVERGENCE_BOUND_US == 10 * SECOND
 
     def test_a_copy_that_never_gets_there_is_behind_until_the_end(self):
-        assert measure_divergence(run(wrote(10, "EM", 1), ENDED), OFFICES).diverged == {"mark": ("AU",)}
-        assert measure_divergence(run(wrote(90, "EM", 1), ENDED), OFFICES).diverged == {}
+        assert measure_divergence(run(wrote(10, "EM", 1), ENDED), OFFICES).lagging_offices_by_right == {"mark": ("AU",)}
+        assert measure_divergence(run(wrote(90, "EM", 1), ENDED), OFFICES).lagging_offices_by_right == {}
 
     @pytest.mark.parametrize(
         ("gone", "back"),
@@ -57,16 +57,16 @@ class TestDivergence:
     )
     def test_an_office_that_shows_nothing_is_not_compared(self, gone, back):
         away = run(wrote(10, "EM", 1), (11, gone), (80, back), wrote(85, "AU", 1), ENDED)
-        assert measure_divergence(away, OFFICES).diverged == {}
+        assert measure_divergence(away, OFFICES).lagging_offices_by_right == {}
         late = run(wrote(10, "EM", 1), (11, gone), (80, back), wrote(91, "AU", 1), ENDED)
-        assert measure_divergence(late, OFFICES).diverged == {"mark": ("AU",)}
+        assert measure_divergence(late, OFFICES).lagging_offices_by_right == {"mark": ("AU",)}
 
     def test_what_was_written_before_a_crash_is_held_after_it(self):
         """Height 1 reached the disk of AU, which did not live to show it."""
         records = run(
             wrote(10, "EM", 1), (10.1, OfficeStopped("AU", 0)), (30, OfficeStarted("AU", 1, "b1", again=True)), ENDED
         )
-        assert measure_divergence(records, OFFICES).diverged == {}
+        assert measure_divergence(records, OFFICES).lagging_offices_by_right == {}
 
     def test_equal_words_are_equal_however_they_came_about(self):
         """AU misses a freeze in and out of grace: it shows the status that holds again."""
@@ -74,7 +74,7 @@ class TestDivergence:
             wrote(10, "EM", 1), wrote(10.1, "AU", 1),
             wrote(20, "EM", 2, "in-grace", "registered"), wrote(25, "EM", 3, "registered", "in-grace"), ENDED,
         )  # fmt: skip
-        assert measure_divergence(records, OFFICES).diverged == {}
+        assert measure_divergence(records, OFFICES).lagging_offices_by_right == {}
 
     def test_rights_without_a_status_are_none(self):
         assert measure_divergence(run(ENDED), OFFICES).share is None
@@ -82,7 +82,7 @@ class TestDivergence:
     def test_each_right_counts_once(self):
         records = run(wrote(1, "EM", 1, right="a"), wrote(1, "EM", 2, right="b"), wrote(1, "AU", 1, right="a"), ENDED)
         found = measure_divergence(records, OFFICES)
-        assert (found.share, tuple(found.diverged)) == (Fraction(1, 2), ("b",))
+        assert (found.share, tuple(found.lagging_offices_by_right)) == (Fraction(1, 2), ("b",))
 
 
 class TestStaleness:

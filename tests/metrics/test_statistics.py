@@ -93,7 +93,7 @@ def test_a_99th_percentile_needs_a_thousand_values_and_a_greatest_value_one():
 
 def test_without_values_there_is_nothing_to_say():
     assert (mean([]), median([]), standard_deviation([]), standard_deviation([3])) == (None, None, None, None)
-    assert summarise_runs([]).least is None
+    assert summarise_runs([]).minimum is None
 
 
 @pytest.mark.parametrize("value", [float("nan"), float("inf")])

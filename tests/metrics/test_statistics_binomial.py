@@ -8,7 +8,13 @@ from hypothesis import strategies as st
 from oracle_statistics import SCIPY
 
 from ipchain.errors import InvariantViolation
-from ipchain.metrics.binomial import Count, compute_bounds, compute_upper_tail, describe_bounds, format_share_as_percent
+from ipchain.metrics.binomial import (
+    BinomialCount,
+    compute_bounds,
+    compute_upper_tail,
+    describe_bounds,
+    format_share_as_percent,
+)
 
 ALTERNATIVES = {"less": "at most", "greater": "at least", "two-sided": "both"}
 STEP = Fraction(1, 2**32)
@@ -18,7 +24,7 @@ STEP = Fraction(1, 2**32)
 def test_bounds_are_scipys(call):
     happened, runs, alternative = eval(call.removeprefix("exact"))
     low, high = SCIPY[call]
-    found = compute_bounds(Count(happened, runs), ALTERNATIVES[alternative])
+    found = compute_bounds(BinomialCount(happened, runs), ALTERNATIVES[alternative])
 
     assert float(found.low) == pytest.approx(low, abs=1e-9)
     assert float(found.high) == pytest.approx(high, abs=1e-9)
@@ -36,16 +42,16 @@ def test_bounds_are_scipys(call):
     ],
 )
 def test_the_sentence_says_the_count_and_its_bound(happened, runs, sides, said):
-    assert describe_bounds(compute_bounds(Count(happened, runs), sides)) == said
+    assert describe_bounds(compute_bounds(BinomialCount(happened, runs), sides)) == said
 
 
 def test_a_one_sided_bound_taken_for_two_sided_would_be_seen():
     """A planted fault: the whole risk on each side. The sentence for 0 of 30 tells the two apart."""
-    one_sided, two_sided = compute_bounds(Count(0, 30)), compute_bounds(Count(0, 30), "both")
+    one_sided, two_sided = compute_bounds(BinomialCount(0, 30)), compute_bounds(BinomialCount(0, 30), "both")
 
     assert round(float(one_sided.high), 4) == 0.0950
     assert round(float(two_sided.high), 4) == 0.1157
-    planted = compute_bounds(Count(0, 30), "both", Fraction(90, 100))
+    planted = compute_bounds(BinomialCount(0, 30), "both", Fraction(90, 100))
     assert planted.high == one_sided.high != two_sided.high
 
 
@@ -56,7 +62,7 @@ def test_bounds_are_the_last_shares_that_the_count_does_not_refute(case):
     """The definition: just inside, a count so extreme has more than the risk; at the bound it has it at most."""
     happened, runs = case
     risk = Fraction(5, 200)
-    found = compute_bounds(Count(happened, runs), "both")
+    found = compute_bounds(BinomialCount(happened, runs), "both")
 
     if happened:
         assert (
@@ -81,7 +87,7 @@ def test_the_true_share_is_covered_at_least_as_often_as_promised(share, sides):
     covered = sum(
         chance
         for k, chance in enumerate(chances)
-        if (found := compute_bounds(Count(k, runs), sides)).low <= share <= found.high
+        if (found := compute_bounds(BinomialCount(k, runs), sides)).low <= share <= found.high
     )
 
     assert sum(chances) == 1
@@ -89,13 +95,13 @@ def test_the_true_share_is_covered_at_least_as_often_as_promised(share, sides):
 
 
 def test_without_runs_there_is_no_bound():
-    assert compute_bounds(Count(0, 0)) is None
+    assert compute_bounds(BinomialCount(0, 0)) is None
 
 
 @pytest.mark.parametrize(("happened", "runs"), [(-1, 3), (4, 3)])
 def test_a_count_that_cannot_be_is_refused(happened, runs):
     with pytest.raises(InvariantViolation, match="count-within-runs"):
-        Count(happened, runs)
+        BinomialCount(happened, runs)
 
 
 @pytest.mark.parametrize(

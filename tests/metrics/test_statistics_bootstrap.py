@@ -23,10 +23,10 @@ from ipchain.metrics.bootstrap import (
     compute_estimate,
     compute_percentile_levels,
     compute_precision,
+    compute_student_quantile,
     estimate_means,
     score_resamples,
     select_interval_scores,
-    student_quantile,
 )
 from ipchain.metrics.statistics import NoAnswer, Why, scale_to_integers
 from ipchain.random_streams import RandomStream
@@ -81,7 +81,7 @@ def test_a_percentile_interval_labelled_bca_would_be_seen():
 
 @pytest.mark.parametrize(("p", "freedom"), [(0.025, 9), (0.025, 29), (0.005, 29)])
 def test_students_t_is_scipys(p, freedom):
-    assert student_quantile(p, freedom) == pytest.approx(SCIPY[f"stats.t.ppf({p}, {freedom})"], rel=2e-5)
+    assert compute_student_quantile(p, freedom) == pytest.approx(SCIPY[f"stats.t.ppf({p}, {freedom})"], rel=2e-5)
 
 
 def test_widened_levels_are_those_of_students_t_and_the_lost_degree():

@@ -6,7 +6,7 @@ from itertools import product
 import pytest
 from oracle_statistics import SCIPY, calls, plain
 
-from ipchain.metrics.binomial import Count, compute_bounds
+from ipchain.metrics.binomial import BinomialCount, compute_bounds
 from ipchain.metrics.bootstrap import (
     CONFIDENCE,
     MEAN,
@@ -53,7 +53,7 @@ def test_estimates_are_numpys(number):
     found = summarise_runs(values)
 
     assert float(found.mean) == pytest.approx(np.mean(values), rel=1e-12)
-    assert found.deviation == pytest.approx(np.std(values, ddof=1), rel=1e-12)
+    assert found.standard_deviation == pytest.approx(np.std(values, ddof=1), rel=1e-12)
     for per_cent in (5, 25, 50, 90, 95):
         assert quantile(values, per_cent) == np.quantile(values, per_cent / 100, method="inverted_cdf")
 
@@ -75,7 +75,7 @@ def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats):
 def test_exact_bounds_are_scipys(runs, word, stats):
     ours = {"less": "at most", "greater": "at least", "two-sided": "both"}[word]
     for happened in (0, 1, runs // 3, runs - 1, runs):
-        found = compute_bounds(Count(happened, runs), ours)
+        found = compute_bounds(BinomialCount(happened, runs), ours)
         told = stats.binomtest(happened, runs, alternative=word).proportion_ci(0.95, method="exact")
 
         assert (float(found.low), float(found.high)) == pytest.approx((told.low, told.high), abs=1e-9)
@@ -93,5 +93,5 @@ def test_a_planted_fault_would_be_seen():
     """The deviation of n below instead of n - 1 is off by more than the tolerance, also for forty values."""
     values = drawn(3)
 
-    assert summarise_runs(values).deviation != pytest.approx(np.std(values), rel=1e-12)
-    assert compute_bounds(Count(0, 30)).high != Fraction(1, 10)
+    assert summarise_runs(values).standard_deviation != pytest.approx(np.std(values), rel=1e-12)
+    assert compute_bounds(BinomialCount(0, 30)).high != Fraction(1, 10)

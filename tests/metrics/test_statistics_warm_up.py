@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.metrics.warm_up import NotSettled, Settled, _find_best_cut, compute_standard_errors, find_warm_up
+from ipchain.metrics.warm_up import NoSteadyState, SteadyState, _find_best_cut, compute_standard_errors, find_warm_up
 from ipchain.random_streams import RandomStream
 
 
@@ -20,38 +20,38 @@ def test_a_start_that_differs_is_left_out_and_no_more():
     row = [one + other for one, other in zip(row, noise(400), strict=True)]
     found = find_warm_up(row)
 
-    assert isinstance(found, Settled)
-    assert 45 <= found.cut <= 60
+    assert isinstance(found, SteadyState)
+    assert 45 <= found.discarded_count <= 60
 
 
 def test_a_run_that_is_steady_from_the_start_loses_little():
     found = find_warm_up(noise(400))
 
-    assert isinstance(found, Settled)
-    assert found.cut <= 100
+    assert isinstance(found, SteadyState)
+    assert found.discarded_count <= 100
 
 
 def test_a_run_that_always_says_the_same_loses_nothing():
-    assert find_warm_up([7] * 60) == Settled(0, 60)
+    assert find_warm_up([7] * 60) == SteadyState(0, 60)
 
 
 def test_a_run_that_grows_all_the_time_has_not_settled():
-    assert find_warm_up(list(range(200))) == NotSettled(200, too_short=False)
+    assert find_warm_up(list(range(200))) == NoSteadyState(200, is_too_short=False)
 
 
 def test_a_run_that_jumps_after_its_middle_has_not_settled():
-    assert find_warm_up([0] * 150 + [100] * 50) == NotSettled(200, too_short=False)
+    assert find_warm_up([0] * 150 + [100] * 50) == NoSteadyState(200, is_too_short=False)
 
 
 def test_fewer_than_fifty_observations_are_too_few_to_tell():
-    assert find_warm_up([1] * 49) == NotSettled(49, too_short=True)
-    assert isinstance(find_warm_up([1] * 50), Settled)
+    assert find_warm_up([1] * 49) == NoSteadyState(49, is_too_short=True)
+    assert isinstance(find_warm_up([1] * 50), SteadyState)
 
 
 def test_what_does_not_fill_a_five_is_not_looked_at():
     row = noise(100)
 
-    assert find_warm_up([*row, 9999]).cut == find_warm_up(row).cut
+    assert find_warm_up([*row, 9999]).discarded_count == find_warm_up(row).discarded_count
 
 
 @pytest.mark.slow
@@ -76,7 +76,7 @@ def test_the_cut_is_the_smallest_of_all_standard_errors():
         middle = sum(fives[cut:]) / len(fives[cut:])
         by_hand.append(sum((five - middle) ** 2 for five in fives[cut:]) / len(fives[cut:]) ** 2)
 
-    assert find_warm_up(row).cut == 5 * by_hand.index(min(by_hand))
+    assert find_warm_up(row).discarded_count == 5 * by_hand.index(min(by_hand))
 
 
 @pytest.mark.slow

@@ -24,8 +24,8 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.trace import NEVER, EntryExecuted, OfficeStarted, OfficeStopped, Requested, Sent
-from ipchain.trace.meter import Meter
-from ipchain.trace.packed_messages import pack, store_in_memory
+from ipchain.trace.meter import ByteMeter
+from ipchain.trace.packed_messages import pack_messages, store_in_memory
 
 FOUR = """
 ipchain: 1
@@ -69,11 +69,11 @@ def test_a_message_costs_its_sender_once_and_each_running_office_that_it_reaches
         (4, Sent("QN", "Status", 3_000, ("QM", "QM", "QP"), [6, 7, 6])),
     ]
     traffic = build_metric("office_traffic")
-    for record in pack(records, store_in_memory) if is_packed else records:
+    for record in pack_messages(records, store_in_memory) if is_packed else records:
         traffic.observe(*record)
 
     def paid(office, stat="max", since=0):
-        return traffic.figure(stat, [(since, 11)], end=10, office=office)[0]
+        return traffic.compute_statistic(stat, [(since, 11)], end=10, office=office)[0]
 
     assert paid("QM") == paid(None) == 6_210 + 4 * PACKET_BYTES
     assert paid("QN") == 3_010 + 2 * PACKET_BYTES
@@ -174,7 +174,7 @@ def test_relayers_add_to_the_traffic_of_linked_ledgers():
             between_offices.observe(*record)
         end, figures = part.ended_at_us, measured(part)
         for office in part.ledgers:
-            alone, _ = between_offices.figure("max", [(0, end + 1)], end=end, office=office)
+            alone, _ = between_offices.compute_statistic("max", [(0, end + 1)], end=end, office=office)
             # Some relayer asks some office of the ledger every second.
             assert figures["office_traffic"].detail[office] - alone > end // SECOND * PACKET_BYTES / len(part.ledgers)
 
@@ -187,7 +187,7 @@ def test_an_office_on_two_ledgers_pays_for_both():
     assert max(seats.values()) > 1
     for part in parts:
         for office in part.ledgers:
-            stored = sum(one.trace.stored.inside(office, [(0, one.ended_at_us + 1)]) for one in parts)
+            stored = sum(one.trace.stored.sum_bytes(office, [(0, one.ended_at_us + 1)]) for one in parts)
             assert measured(part)["office_storage"].detail[office] == stored
 
 
@@ -250,9 +250,9 @@ def test_a_meter_that_was_interrupted_while_it_counted_can_be_read():
         def __radd__(self, _total):
             raise KeyboardInterrupt
 
-    meter = Meter()
+    meter = ByteMeter()
     meter.add(1, "EM", 100)
     with pytest.raises(KeyboardInterrupt):
         meter.add(2, "EM", Interrupting())
 
-    assert meter.inside("EM", [(0, 10)]) == 100
+    assert meter.sum_bytes("EM", [(0, 10)]) == 100

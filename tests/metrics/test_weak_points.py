@@ -48,11 +48,11 @@ def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(netw
     def lost_lines(lost):
         return not stands(offices, [line for line in lines if line not in lost], quorum)
 
-    assert len(found.offices) == fewest_by_trying(offices, lost_offices)
-    assert lost_offices(found.offices)
-    assert len(found.lines) == fewest_by_trying(lines, lost_lines)
-    assert lost_lines(found.lines)
-    assert found.alone == tuple(office for office in offices if lost_offices((office,)))
+    assert len(found.min_office_cut) == fewest_by_trying(offices, lost_offices)
+    assert lost_offices(found.min_office_cut)
+    assert len(found.min_link_cut) == fewest_by_trying(lines, lost_lines)
+    assert lost_lines(found.min_link_cut)
+    assert found.single_points_of_failure == tuple(office for office in offices if lost_offices((office,)))
 
 
 @pytest.mark.parametrize("members", range(2, 8))
@@ -61,37 +61,39 @@ def test_in_a_mesh_the_closed_form_agrees_with_the_search(members, rule):
     offices, quorum = NAMES[:members], rule(members)
     lines = list(combinations(offices, 2))
     found = find_weak_points(offices, lines, quorum)
-    assert len(found.offices) == members - quorum + 1
-    assert found.articulation == ()
+    assert len(found.min_office_cut) == members - quorum + 1
+    assert found.articulation_points == ()
     if members <= 5:
         cuts = fewest_by_trying(lines, lambda lost: not stands(offices, set(lines) - set(lost), quorum))
-        assert len(found.lines) == cuts
+        assert len(found.min_link_cut) == cuts
 
 
 def test_everything_passes_through_the_middle_of_a_star():
     lines = [("EM", other) for other in NAMES if other != "EM"]
     found = find_weak_points(NAMES, lines, majority(len(NAMES)))
-    assert found.articulation == ("EM",)
-    assert found.alone == ("EM",)
-    assert found.offices == ("EM",)
+    assert found.articulation_points == ("EM",)
+    assert found.single_points_of_failure == ("EM",)
+    assert found.min_office_cut == ("EM",)
     assert len(found.bridges) == 6
-    assert len(found.lines) == 4  # three leaves still with the middle are no majority of seven
+    assert len(found.min_link_cut) == 4  # three leaves still with the middle are no majority of seven
 
 
 def test_a_network_too_large_to_search_is_not_measured():
     offices = [OfficeId(f"{first}{second}") for first in "ABCDE" for second in "ABCDEFGH"]
     ring = [*pairwise(offices), (offices[0], offices[-1])]
     found = find_weak_points(offices, ring, majority(len(offices)))
-    assert found.lines is None
-    assert len(found.offices) == 2
-    left = [line for line in ring if not set(line) & set(found.offices)]
-    assert not stands([office for office in offices if office not in found.offices], left, majority(len(offices)))
+    assert found.min_link_cut is None
+    assert len(found.min_office_cut) == 2
+    left = [line for line in ring if not set(line) & set(found.min_office_cut)]
+    assert not stands(
+        [office for office in offices if office not in found.min_office_cut], left, majority(len(offices))
+    )
 
 
 def test_a_consortium_without_a_quorum_has_nothing_to_stop():
     found = find_weak_points(NAMES[:3], [("AU", "CN")], 3)
-    assert found.offices == ()
-    assert found.lines == ()
+    assert found.min_office_cut == ()
+    assert found.min_link_cut == ()
 
 
 def test_a_line_that_carries_one_way_only_is_no_line():
@@ -109,5 +111,5 @@ def test_the_hub_is_a_single_point_of_failure():
     """Any office would be a quorum, and yet the loss of the hub is enough."""
     members = ("AU", "EM", "KR", "RU")
     found = find_weak_points(members, combinations(members, 2), 1, "EM")
-    assert (found.alone, found.offices) == (("EM",), ("EM",))
-    assert find_weak_points(members, combinations(members, 2), 1).alone == ()
+    assert (found.single_points_of_failure, found.min_office_cut) == (("EM",), ("EM",))
+    assert find_weak_points(members, combinations(members, 2), 1).single_points_of_failure == ()

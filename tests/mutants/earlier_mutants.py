@@ -13,7 +13,7 @@ from ipchain.consensus.pbft import view_change
 from ipchain.consensus.raft import rules
 from ipchain.consensus.tendermint import certificates, recovery
 from ipchain.interop import proofs
-from ipchain.interop.following import Following
+from ipchain.interop.following import DecisionFollower
 from ipchain.interop.inbox import Inbox
 from ipchain.rights import dealing, interests, licences, maintenance, royalties, title
 
@@ -47,7 +47,7 @@ EARLIER = (
     own_edit("F13", "hub", "a co-owner's sale of more than its share is entered",
              title.transfer_share, "title.share_of(assignor) < share", "not title.share_of(assignor)"),
     own_edit("F14", "hub", "the seller of some goods keeps them too",
-             dealing._divide_right, "replace(right, scope=remaining_goods)", "right"),
+             dealing._divide_right, "replace(right, nice_classes=remaining_goods)", "right"),
     own_edit("F15", "hub", "a right that has reached its longest term is renewed",
              maintenance._renew_part, "part.expires_on >= part.ends_on", "part.expires_on > part.ends_on"),
     own_edit("F16", "hub", "an insolvent owner surrenders without the administrator",
@@ -55,9 +55,9 @@ EARLIER = (
     own_edit("F17", "hub", "an ended royalty counts until the first office's end, not the last one's",
              royalties.compute_royalty_balance, "max(filter(None, end_dates))", "min(filter(None, end_dates))"),
     own_edit("F18", "ledgers", "an item that came out of order can be entered again",
-             Inbox.was_entered, " or number in self.entered", ""),
+             Inbox.was_received, " or number in self.later_received_numbers", ""),
     own_edit("F19", "ledgers", "a signed head proves any item: the Merkle path is not checked",
-             proofs.find_proof_fault, "or fault_of_path(proof)", ""),
+             proofs.find_proof_fault, "or find_merkle_path_fault(proof)", ""),
     own_edit("F20", "ledgers", "an older decision that comes late replaces a newer one",
-             Following.refusal, "decision.place <= last", "decision.place == last"),
+             DecisionFollower.find_refusal, "decision.place <= last", "decision.place == last"),
 )  # fmt: skip

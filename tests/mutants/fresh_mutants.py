@@ -28,7 +28,7 @@ from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.consensus.tendermint.message_log import MessageLog
 from ipchain.errors import ComputerError
 from ipchain.interop import proofs
-from ipchain.interop.exchange import Exchange
+from ipchain.interop.exchange import RecordExchange
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.outbox import Outbox
 from ipchain.rights import dealing, deposits, duties, interests, royalties
@@ -59,12 +59,12 @@ MISTAKES = (
     own_edit("G10", "authority", "the shortcut to finality counts blocks, not different signers",
              made_final_by, "len(set(map(_signer, first)))", "len(first)"),
     own_edit("G11", "hub", "a fee paid to one office settles the instalment of that day at another",
-             duties.Schedule.list_unpaid, "payment.office == self.part.office and payment.duty == self.name",
+             duties.DutySchedule.list_unpaid, "payment.office == self.part.office and payment.duty == self.name",
              "payment.duty == self.name"),
     own_edit("G12", "hub", "a fee that rises with the years always costs its first amount",
-             duties.Schedule._compute_amounts, "index if len(amounts) > 1 else 0", "0"),
+             duties.DutySchedule._compute_amounts, "index if len(amounts) > 1 else 0", "0"),
     own_edit("G13", "hub", "a payment of one royalty counts for every royalty of the right in that register",
-             royalties.compute_royalty_balance, " and payment.of == duty.reference", ""),
+             royalties.compute_royalty_balance, " and payment.licence_reference == duty.reference", ""),
     own_edit("G14", "hub", "a deposit is published on its day although its right has ended",
              deposits.publish, "part is not None and not part.is_live", "False"),
     own_edit("G15", "hub", "ending a party's licences in one register ends those in all others",
@@ -73,10 +73,10 @@ MISTAKES = (
     own_edit("G16", "hub", "the buyer of a pledged right disposes of it without the pledgee",
              interests._list_consent_groups, " or not right.title.share_of(interest.debtor)", ""),
     own_edit("G17", "ledgers", "a valid signature counts although its office is not among the believed signers",
-             proofs.fault_of_signatures, "not set(signers) <= set(trusted.offices)", "False"),
+             proofs.find_signature_fault, "not set(signers) <= set(trusted.offices)", "False"),
     own_edit("G18", "ledgers", "the sender takes a refusal under the receiver's law for an acceptance",
-             Exchange.answered, "packet.to_office, case, taken=not reason",
-             'packet.to_office, case, taken=reason not in {*NOT_JUDGED, "released"}'),
+             RecordExchange.judge_reply, "packet.to_office, case, taken=not reason",
+             'packet.to_office, case, taken=reason not in {*FORMAL_REFUSALS, "released"}'),
     own_edit("G19", "ledgers", "the old signers do not sign the handover that ends their epoch",
              Outbox.prove, "number >= self._epochs[epoch + 1][0]", "number >= self._epochs[epoch + 1][0] - 1"),
     own_edit("G20", "ledgers", "an old proof keeps a link awake: its arrival counts, not its signed time",
@@ -94,8 +94,9 @@ HARMLESS = (
              deposits.hand_out, "dict.fromkeys((*stored.holders, *new_holders))",
              "sorted({*stored.holders, *new_holders})"),
     own_edit("G25", "ledgers", "the Merkle path of a proof is checked before its signatures",
-             proofs.find_proof_fault, "or fault_of_signatures(proof, link, trusted)\n        or fault_of_path(proof)",
-             "or fault_of_path(proof)\n        or fault_of_signatures(proof, link, trusted)"),
+             proofs.find_proof_fault,
+             "or find_signature_fault(proof, link, trusted)\n        or find_merkle_path_fault(proof)",
+             "or find_merkle_path_fault(proof)\n        or find_signature_fault(proof, link, trusted)"),
 )  # fmt: skip
 
 BY_ID = {one.id: one for one in (*MISTAKES, *HARMLESS, *EARLIER)}

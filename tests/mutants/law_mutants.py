@@ -78,13 +78,13 @@ MUTANTS = (
     _slip("W15", "it does not matter that the second buyer knew of the first", RULES,
           ranking._RankingLaw._decide, "later.knew_of == earlier.reference", "False"),
     _slip("W31", "a late fee needs no surcharge", RULES,
-          duties.Instalment.compute_price, "on <= self.plain_until", "on <= self.last_day"),
+          duties.Instalment.compute_price, "on <= self.surcharge_free_until", "on <= self.last_day"),
     _slip("W32", "a right lapses on the last day of its grace period", DATES,
           duties._find_lapse, "day_after(missed.last_day)", "missed.last_day"),
     _slip("W33", "a royalty goes on after the right wherever the licence says so", RULES,
-          royalties.record_royalty, " and applies_everywhere(AFTER_END)", ""),
+          royalties.record_royalty, " and applies_everywhere(ROYALTY_AFTER_END_FACT)", ""),
     _slip("W34", "a royalty stops when the register shows a lapse, and not when it counts", RULES,
-          right.Right.ended_on, "and part.has_lapsed", "and False"),
+          right.Right.find_end_date, "and part.has_lapsed", "and False"),
     _slip("W41", "only the depositing office deletes an erased text", RULES,
           disclosure.erase_due, "if key in cipher.vault", "if key in cipher.vault and key[0] == cipher.office", "hub"),
     _slip("W42", "an empty access code opens a deposit", RULES,
@@ -92,7 +92,7 @@ MUTANTS = (
     _slip("W43", "a deposit is released on the last day of its deferment", RULES,
           deposits.publish, "case.today < stored.release_on", "day_after(case.today) < stored.release_on"),
     _slip("W44", "the term of a work runs from the author's death, not from the end of that year", DATES,
-          law.KindLaw.term_over, '"year-end"', '"never"'),
+          law.KindLaw.compute_day_after_term, '"year-end"', '"never"'),
     _slip("W51", "the time to ask for restoration never expires", LAW,
           restoration._check_time_limit, "period.is_over(day)", "False"),
     _slip("W52", "a restored right never expires", LAW,
@@ -109,13 +109,13 @@ MUTANTS = (
     _slip("W57", "the time to oppose runs from the filing, although the office advertises it later", LAW,
           parts.apply_publication, "(law, today))", "(law, part.filed_on))"),
     _slip("W58", "an old right gets today's term", LAW,
-          law.KindLaw.for_right, "if older_terms else", "if False else"),
+          law.KindLaw.apply_transitional_law, "if older_terms else", "if False else"),
 )  # fmt: skip
 
 
 def first_seed(seeds, checks=None, target="law"):
     """The first seed with a legal story that breaks one of these checks, or any; and what it breaks."""
-    stories = (one for seed in seeds if CHALLENGES.is_in((one := schedule_of(target, seed)).law))
+    stories = (one for seed in seeds if CHALLENGES.is_in_version((one := schedule_of(target, seed)).law))
     results = ((one.seed, play_for(target, one).broken) for one in stories)
     return next(((seed, broken) for seed, broken in results if set(broken) & set(checks or broken)), None)
 

@@ -49,7 +49,7 @@ MUTANTS = (
     Mutant("m92", "shares are added up as floating-point numbers", "textbook", REGISTER,
            put(Title, "share_of", _share_in_floats), judge="entries"),
     Mutant("m93", "entries count under a key that was revoked", "textbook", ("keys-end-in-time",),
-           around(KeyRegistry, "fault", _ended_keys_count), ("raft", "pbft"), judge="thieves"),
+           around(KeyRegistry, "find_key_fault", _ended_keys_count), ("raft", "pbft"), judge="thieves"),
     Mutant("m95", "a right that has ended can still be sold", "textbook", REGISTER,
            around(RegisterPart, "allows", _lapsed_rights_are_sold), judge="entries"),
     Mutant("m96", "the hash of an entry is made like that of two others", "RFC 6962, section 2.1", PROOFS,
@@ -60,6 +60,7 @@ MUTANTS = (
     Mutant("m98", "a quorum's proof counts for any block", "BNB bridge", PROOFS,
            put(proof, "proves", lambda shown, *_: shown is not None), judge="forgeries"),
     Mutant("m100", "an entry can be handed in again once its number is old", "textbook", REGISTER,
-           together(put(DigestSet, "_is_packed", lambda *_: False), around(UsedNumbers, "use", _forgets_old_numbers)),
+           together(put(DigestSet, "_is_packed", lambda *_: False), around(UsedNumbers, "mark_used",
+           _forgets_old_numbers)),
            judge="entries"),
 )  # fmt: skip

@@ -26,7 +26,7 @@ MUTANTS = (
         "a motion is adopted with one vote less than it needs",
         "textbook",
         ("decisions-follow-from-ballots",),
-        around(Electorate, "needed", _one_short),
+        around(Electorate, "count_needed_votes", _one_short),
         ("raft", "pbft"),
     ),
     Mutant(

@@ -27,7 +27,7 @@ from ipchain.consensus.tendermint.message_log import MessageLog
 from ipchain.consensus.tendermint.messages import NIL
 from ipchain.consensus.tendermint.proposer_rotation import ProposerRotation
 from ipchain.office.mempool import Mempool
-from ipchain.office.relay import Reminders
+from ipchain.office.relay import Retransmitter
 
 
 def _keeps_matches(honest):
@@ -141,9 +141,9 @@ REPORTED_2 = tuple(_reported(number, *row) for number, row in enumerate((
     ("authority", "cardano-foundation/jormungandr/issues/1043", "the entries of an abandoned branch are lost",
      together(edited(Finalizer.follow, _TAKE_BACK, "pass"), edited(Finalizer.commit, _TAKE_BACK, "pass"))),
     ("raft", "tari-project/tari/issues/2065", "an entry that waits is relayed again only after a restart",
-     around(Reminders, "expired", lambda honest: lambda *about: honest(*about)[:0])),
+     around(Retransmitter, "end_period", lambda honest: lambda *about: honest(*about)[:0])),
     ("pbft", "hyperledger-archives/fabric/pull/639", "an entry that arrives after its block waits again",
-     edited(Mempool.admit, " or digest in self._settled", "")),
+     edited(Mempool.admit, " or digest in self._committed_digests", "")),
     ("hotstuff", "tari-project/tari-ootle/pull/1741", "a request for missed blocks never times out",
      put(CatchUpSession, "on_timer", does_nothing)),
 ), start=1))  # fmt: skip

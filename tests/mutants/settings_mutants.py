@@ -4,7 +4,7 @@ import pytest
 from mutant import Mutant, edited
 
 from ipchain.office.office import Office
-from ipchain.office.state import State
+from ipchain.office.state import ReplicatedState
 from ipchain.search.fuzz.campaign import play
 from ipchain.search.fuzz.settings import maybe_draw_settings_schedule
 from ipchain.simulation.refounding import Refoundings
@@ -20,11 +20,11 @@ MUTANTS = (
     _slip("G01", "an office reads one schema more than it knows", "schema-understood",
           Office.is_outdated.fget, "self._schema <", "self._schema + 1 <"),
     _slip("G02", "a setting applies at once, whatever block its motion names", "endorsed-as-required",
-          State._enact, "if decision.is_followed else change", "if change.endorse else change"),
+          ReplicatedState._enact, "if decision.is_followed else change", "if change.endorsement_policy else change"),
     _slip("G03", "the emergency clause does not wait for its time", "refounded-by-clause",
-          Refoundings._refusal_of_time, "now - since < after_us else", "now < since else"),
+          Refoundings._check_waiting_period, "now - since < after_us else", "now < since else"),
     _slip("G04", "an entry passes with one signature too few", "endorsed-as-required",
-          State._lacks_endorsements, "height) < needed", "height) < needed - 1"),
+          ReplicatedState._lacks_endorsements, "height) < needed", "height) < needed - 1"),
 )  # fmt: skip
 
 

@@ -4,7 +4,7 @@ from mutant import Mutant, Plant, put
 
 from ipchain.node.storage import database
 from ipchain.node.storage.store import Store
-from ipchain.node.storage.witness import SLOT_BYTES, SLOTS, Slot, Witness, encode_slot
+from ipchain.node.storage.witness import SLOT_BYTES, SLOTS, WitnessFile, WitnessSlot, encode_slot
 from ipchain.recovery import diagnosis as recovery
 from ipchain.recovery import record_chain as seals
 
@@ -14,7 +14,7 @@ DAMAGE = ("damage-is-noticed",)
 
 def _commits_are_not_synced(patches):
     """Set synchronous=NORMAL, and make the check of that setting expect it."""
-    normal = database.Setting("synchronous", "NORMAL", 1)
+    normal = database.PragmaSetting("synchronous", "NORMAL", 1)
     settings = tuple(normal if one.name == "synchronous" else one for one in database.SETTINGS)
     patches.setattr(database, "SETTINGS", settings)
 
@@ -24,7 +24,7 @@ def _witness_first(patches):
     honest = Store._commit_with_reserve
 
     def early(self, sealed):
-        self._parts.witness.write(Slot(sealed[-1][0].place, sealed[-1][0].chain))
+        self._components.witness.write(WitnessSlot(sealed[-1][0].position, sealed[-1][0].chain))
         honest(self, sealed)
 
     patches.setattr(Store, "_commit_with_reserve", early)
@@ -32,17 +32,17 @@ def _witness_first(patches):
 
 def _sync_again(self, slot):
     """A failed sync is tried once more. The second one finds nothing left to write, and succeeds."""
-    self._file.write_at(self._next * SLOT_BYTES, encode_slot(self._genesis, slot))
+    self._file.write_at(self._next_slot * SLOT_BYTES, encode_slot(self._genesis, slot))
     try:
         self._file.sync()
     except OSError:
         self._file.sync()
-    self._next = (self._next + 1) % SLOTS
+    self._next_slot = (self._next_slot + 1) % SLOTS
 
 
 def _row(case: recovery.StoreState, applies) -> Plant:
     """Another condition for this row of the table."""
-    rows = tuple(row._replace(applies=applies) if row.case is case else row for row in recovery.RECOVERY)
+    rows = tuple(row._replace(applies=applies) if row.state is case else row for row in recovery.RECOVERY)
     return put(recovery, "RECOVERY", rows)
 
 
@@ -68,7 +68,7 @@ MUTANTS = (
         "bad records at the end are taken for a torn write and cut off",
         "etcd 14098; tendermint",
         DAMAGE,
-        _row(recovery.StoreState.TORN_TAIL, lambda facts: facts.only_the_tail_is_bad),
+        _row(recovery.StoreState.TORN_TAIL, lambda facts: facts.is_only_tail_damaged),
         judge="damage",
     ),
     Mutant(
@@ -76,7 +76,7 @@ MUTANTS = (
         "a sync that failed is tried again and believed",
         "cockroach 37102; PostgreSQL",
         STORE,
-        put(Witness, "write", _sync_again),
+        put(WitnessFile, "write", _sync_again),
         judge="power cuts",
     ),
     # In the list the chain of hashes skips empty records, which this store never has.

@@ -27,5 +27,5 @@ MUTANTS = (
            put(checks, "CHECKS", tuple(_seat_alone if check is checks.topic_matches_sender else check
                                        for check in checks.CHECKS))),
     Mutant("m91", "a signature does not say for which network it was made", "textbook", FRAMES,
-           put(keys, "domain", lambda _network, purpose: encode(("ipchain", 1, purpose)))),
+           put(keys, "build_signing_domain", lambda _network, purpose: encode(("ipchain", 1, purpose)))),
 )  # fmt: skip

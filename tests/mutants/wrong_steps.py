@@ -6,14 +6,14 @@ from collections import defaultdict
 from msgspec import Struct, structs
 
 from ipchain.audit.auditor import Auditor
-from ipchain.audit.raft import Term
+from ipchain.audit.raft import TermState
 from ipchain.audit.tendermint import HeightMessages
 from ipchain.consensus.core import Broadcast, Commit, Persist, Send, SetTimer
 
 
 def copied(value):
     """A copy of the auditor's own containers; messages and the core's context are shared."""
-    if isinstance(value, Auditor | Term | HeightMessages):
+    if isinstance(value, Auditor | TermState | HeightMessages):
         other = copy.copy(value)
         slots = [name for kind in type(value).__mro__ for name in vars(kind).get("__slots__", ())]
         for name in (*slots, *getattr(value, "__dict__", ())):

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from ipchain.node.broker.address import AUTHORITY, Credentials
-from ipchain.node.broker.certificates import CERTIFICATE_LIFETIME, Authority
+from ipchain.node.broker.address import AUTHORITY_FILE, Credentials
+from ipchain.node.broker.certificates import CERTIFICATE_LIFETIME, CertificateAuthority
 
 
 @dataclass(frozen=True)
@@ -18,7 +18,7 @@ class NoCertificate:
 
     def context(self):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.load_verify_locations(self.folder / AUTHORITY)
+        context.load_verify_locations(self.folder / AUTHORITY_FILE)
         return context
 
 
@@ -28,19 +28,19 @@ def none(network, _folder):
 
 def self_signed(network, folder):
     """A self-signed certificate with the name EM."""
-    Authority.make(folder, "EM")
-    shutil.copy(folder / AUTHORITY, folder / "certificate.pem")
+    CertificateAuthority.create(folder, "EM")
+    shutil.copy(folder / AUTHORITY_FILE, folder / "certificate.pem")
     return _trusting(network, folder)
 
 
 def of_another_authority(network, folder):
     """Everything is right, the network's name included, but for who signed it."""
-    Authority.make(folder / "authority", "demo").for_office(folder / "EM", "EM")
+    CertificateAuthority.create(folder / "authority", "demo").issue_for_office(folder / "EM", "EM")
     return _trusting(network, folder / "EM")
 
 
 def expired(network, folder):
-    Authority(network / "authority").for_office(
+    CertificateAuthority(network / "authority").issue_for_office(
         folder, "EM", datetime.now(UTC) - CERTIFICATE_LIFETIME - timedelta(days=1)
     )
     return Credentials(folder)
@@ -52,7 +52,7 @@ def of_the_broker(network, _folder):
 
 
 def _trusting(network, folder):
-    shutil.copy(network / "authority" / AUTHORITY, folder / AUTHORITY)
+    shutil.copy(network / "authority" / AUTHORITY_FILE, folder / AUTHORITY_FILE)
     return Credentials(folder)
 
 

@@ -38,10 +38,10 @@ class Folder:
     def _key(self, name):
         return f"{self.path}/{name}"
 
-    def make(self):
+    def create_folder(self):
         self.disk.sync_names()
 
-    def exposure(self, names):
+    def describe_exposure(self, names):
         return None
 
     def lock(self):
@@ -52,7 +52,7 @@ class Folder:
     def unlock(self):
         self.disk.locks.discard(self.path)
 
-    def names(self):
+    def list_files(self):
         front = f"{self.path}/"
         return sorted(name.removeprefix(front) for name in self.disk.names if name.startswith(front))
 
@@ -60,7 +60,7 @@ class Folder:
         file = self.disk.open(self._key(name))
         return self.disk.read(name, file, 0, len(file.seen))
 
-    def head(self, name, size_bytes):
+    def read_prefix(self, name, size_bytes):
         return self.disk.read(name, self.disk.open(self._key(name)), 0, size_bytes)
 
     def create(self, name, content):
@@ -73,7 +73,7 @@ class Folder:
         self.disk.write(name, file, 0, self.disk.read(name, file, 0, len(file.seen)))
         self.disk.sync(name, file)
 
-    def lengthen(self, name, size_bytes):
+    def extend_file(self, name, size_bytes):
         file = self.disk.open(self._key(name))
         end = len(file.seen)
         if end < size_bytes:
@@ -95,7 +95,7 @@ class Folder:
     def sync(self):
         self.disk.sync_names()
 
-    def free_bytes(self):
+    def measure_free_bytes(self):
         return 1 << 40 if self.disk.room is None else self.disk.room
 
     def connect(self, name, *, read_only=False):

@@ -71,7 +71,7 @@ class HostHarness:
     def broadcast(self, message):
         self._left(self.clock.now(), message)
 
-    def next(self):
+    def take_message(self):
         return self.heard.pop(0) if self.heard else None
 
     def hear(self, *messages):

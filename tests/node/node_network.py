@@ -98,12 +98,13 @@ class NodeNetwork:
         """The office as a task of this process; the log as a list of lines."""
         hand = open_signer(self.folder / "keys" / office, self.consortium, office, None, test_keys=True)
         made = NodeConfig(
-            self.consortium.wire(), self.consortium.scenario, hand, self.consortium.verifier(), self.data(office),
+            self.consortium.build_wire_consortium(), self.consortium.scenario, hand, self.consortium.build_verifier(),
+            self.data(office),
             BrokerLogin(self.broker.address, self.broker.tls_for(office)),
             open_cipher(self.folder / "keys" / office, self.consortium, office, None, test_keys=True),
-            store_height=self.consortium.store_height(office), **config,
+            store_replaced_at_height=self.consortium.find_store_height(office), **config,
         )  # fmt: skip
-        identity = StoreIdentity(NETWORK, office, self.consortium.store_key(office))
+        identity = StoreIdentity(NETWORK, office, self.consortium.find_store_key(office))
         lines = self.lines.setdefault(office, [])
         ready = asyncio.get_running_loop().create_future()
 

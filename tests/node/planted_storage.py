@@ -8,7 +8,7 @@ from faulty_folder import Folder
 
 from ipchain.node.storage import database, opening
 from ipchain.node.storage.store import Store
-from ipchain.node.storage.witness import SLOT_BYTES, SLOTS, Slot, Witness, encode_slot
+from ipchain.node.storage.witness import SLOT_BYTES, SLOTS, WitnessFile, WitnessSlot, encode_slot
 from ipchain.recovery import record_chain as seals
 
 
@@ -17,7 +17,7 @@ def witness_before_commit():
     honest = Store._commit_with_reserve
 
     def early(self, sealed):
-        self._parts.witness.write(Slot(sealed[-1][0].place, sealed[-1][0].chain))
+        self._components.witness.write(WitnessSlot(sealed[-1][0].position, sealed[-1][0].chain))
         honest(self, sealed)
 
     with patch.object(Store, "_commit_with_reserve", early):
@@ -30,11 +30,11 @@ def acknowledged_before_the_commit():
     honest = Store._commit
 
     def later(self, sealed):
-        if self._parts.database.in_transaction:
-            self._parts.database.run("COMMIT")
-        honest_run = self._parts.database.run
+        if self._components.database.in_transaction:
+            self._components.database.run("COMMIT")
+        honest_run = self._components.database.run
         with patch.object(
-            self._parts.database, "run", lambda sql, *values: sql == "COMMIT" or honest_run(sql, *values)
+            self._components.database, "run", lambda sql, *values: sql == "COMMIT" or honest_run(sql, *values)
         ):
             honest(self, sealed)
 
@@ -45,7 +45,7 @@ def acknowledged_before_the_commit():
 @contextmanager
 def commit_without_sync():
     """synchronous=NORMAL: the log is not synced at a commit. The table expects it, so reading back sees nothing."""
-    normal = database.Setting("synchronous", "NORMAL", 1)
+    normal = database.PragmaSetting("synchronous", "NORMAL", 1)
     settings = tuple(normal if one.name == "synchronous" else one for one in database.SETTINGS)
     with patch.object(database, "SETTINGS", settings):
         yield
@@ -54,22 +54,22 @@ def commit_without_sync():
 @contextmanager
 def witness_without_sync():
     def write(self, slot):
-        self._file.write_at(self._next * SLOT_BYTES, encode_slot(self._genesis, slot))
-        self._next = (self._next + 1) % SLOTS
+        self._file.write_at(self._next_slot * SLOT_BYTES, encode_slot(self._genesis, slot))
+        self._next_slot = (self._next_slot + 1) % SLOTS
 
-    with patch.object(Witness, "write", write):
+    with patch.object(WitnessFile, "write", write):
         yield
 
 
 @contextmanager
 def one_slot_for_the_witness():
-    honest = Witness.write
+    honest = WitnessFile.write
 
     def write(self, slot):
-        self._next = 0
+        self._next_slot = 0
         honest(self, slot)
 
-    with patch.object(Witness, "write", write):
+    with patch.object(WitnessFile, "write", write):
         yield
 
 
@@ -105,7 +105,7 @@ def names_read_from_memory():
 
     def take(place, limits):
         honest(place, limits)
-        if "ledger.db" in place.names():
+        if "ledger.db" in place.list_files():
             place.sync = lambda: delattr(place, "sync")  # once: the next thing that `open_store` does
 
     with patch.object(opening.room, "ensure_reserve", take):
@@ -117,7 +117,7 @@ def nothing_witnessed_on_open():
     honest = opening._build_opened_store
 
     def quiet(*given):
-        with patch.object(Witness, "write", lambda *_given: None):
+        with patch.object(WitnessFile, "write", lambda *_given: None):
             return honest(*given)
 
     with patch.object(opening, "_build_opened_store", quiet):
@@ -142,7 +142,7 @@ def witness_not_compared():
 
     def examine(*given, **wanted):
         seen = honest(*given, **wanted)
-        return replace(seen, facts=replace(seen.facts, witnessed=0, witness_agrees=True))
+        return replace(seen, facts=replace(seen.facts, witness_position=0, witness_agrees=True))
 
     with patch.object(opening, "examine", examine):
         yield

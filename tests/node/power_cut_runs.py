@@ -30,7 +30,7 @@ from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.record_kinds import StoredRecord
 
 IDENTITY = StoreIdentity("test", "EM", b"k" * 32)
-LIMITS = ReserveLimits(reserve_bytes=4096, low_bytes=0, checkpoint_pages=24)
+LIMITS = ReserveLimits(reserve_bytes=4096, min_free_bytes=0, checkpoint_pages=24)
 PLACE = Path("node")
 WITNESS = "node/safety.w"
 
@@ -152,10 +152,10 @@ class _Lives:
     # ---- what must hold --------------------------------------------------------------------------
 
     def _check(self, opened):
-        self.tally.cases[opened.found.case] += 1
+        self.tally.cases[opened.diagnosis.state] += 1
         known = len(self.known)
-        if opened.found.case is not StoreState.NORMAL:
-            self._violated(f"found {opened.found}")
+        if opened.diagnosis.state is not StoreState.NORMAL:
+            self._violated(f"found {opened.diagnosis}")
         elif list(opened.records[:known]) != self.known:
             same = sum(1 for had, has in zip(self.known, opened.records, strict=False) if had == has)
             self._violated(f"{known} records were acknowledged, {len(opened.records)} are there, {same} are the same")
@@ -171,8 +171,8 @@ class _Lives:
 
     def _check_witness(self, store):
         said = parse_witness(IDENTITY.genesis, self.disk.durable(WITNESS))
-        if said.newest is None or said.newest.place != store.last:
-            self._violated(f"spoke of {store.last}, but the medium has {said.newest}")
+        if said.newest is None or said.newest.position != store.record_count:
+            self._violated(f"spoke of {store.record_count}, but the medium has {said.newest}")
 
     def _violated(self, words):
         self.tally.violations.append(f"seed {self.seed}, cut {self.tally.cuts}: {words}")
@@ -188,7 +188,7 @@ class _Lives:
         self.tally.hit[self.disk.log[-1][0]] += 1
         self.disk = self.disk.after_power_cut(self.rng)
         said = parse_witness(IDENTITY.genesis, self.disk.durable(WITNESS))
-        if self.known and (said.newest is None or said.newest.place < len(self.known)):
+        if self.known and (said.newest is None or said.newest.position < len(self.known)):
             self._violated(f"spoke of {len(self.known)}, but after the cut the medium has {said.newest}")
 
     def _killed(self):

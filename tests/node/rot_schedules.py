@@ -72,14 +72,16 @@ def _look(disk, records, seen, words):
     try:
         one = opened(disk)
     except StoreRefused as refusal:
-        seen.outcomes[refusal.found.case] += 1
+        seen.outcomes[refusal.diagnosis.state] += 1
         return
-    seen.outcomes[one.found.case] += 1
+    seen.outcomes[one.diagnosis.state] += 1
     had = bodies(records)
     if one.store.may_promise and one.records != had:
-        seen.violations.append(f"{words}: {one.found.case}, {len(one.records)} of {len(had)} records, nobody noticed")
+        seen.violations.append(
+            f"{words}: {one.diagnosis.state}, {len(one.records)} of {len(had)} records, nobody noticed"
+        )
     elif one.records != had[: len(one.records)]:
-        seen.violations.append(f"{words}: {one.found.case}, altered records were handed out")
+        seen.violations.append(f"{words}: {one.diagnosis.state}, altered records were handed out")
     elif one.store.may_promise:
         _goes_on(disk, one, had, seen, words)
 

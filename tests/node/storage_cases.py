@@ -24,7 +24,7 @@ from ipchain.recovery.record_kinds import StoredRecord, encode_for_store
 from ipchain.simulation.world import SimulatedWorld
 
 IDENTITY = StoreIdentity("test", "EM", b"k" * 32)
-LIMITS = ReserveLimits(reserve_bytes=4096, low_bytes=0, checkpoint_pages=100)
+LIMITS = ReserveLimits(reserve_bytes=4096, min_free_bytes=0, checkpoint_pages=100)
 PLACE = Path("node")
 DATABASE, LOG, WITNESS = "node/ledger.db", "node/ledger.db-wal", "node/safety.w"
 
@@ -41,7 +41,7 @@ def real_records(model):
     )
     world = SimulatedWorld(scenario)
     world.run()
-    return tuple(encode_for_store(record) for record in world.hosts[offices[1]].disk.durable)
+    return tuple(encode_for_store(record) for record in world.hosts[offices[1]].disk.durable_records)
 
 
 def made_records(count, seed=0, sizes=(20, 60, 300)):

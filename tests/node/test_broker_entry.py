@@ -8,7 +8,7 @@ from tools import require
 
 from ipchain.node.broker import process
 from ipchain.node.broker.address import Credentials
-from ipchain.node.broker.certificates import Authority
+from ipchain.node.broker.certificates import CertificateAuthority
 from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
 from ipchain.node.broker.probe import SLOW_US, probe
 from ipchain.node.broker.program import Make
@@ -49,7 +49,7 @@ def test_an_office_of_the_network_is_let_in(network):
 
 def test_an_office_does_not_talk_to_a_broker_of_another_network(network, tmp_path):
     _, broker = network
-    Authority.make(tmp_path / "authority", "demo").for_office(tmp_path / "EM", "EM")
+    CertificateAuthority.create(tmp_path / "authority", "demo").issue_for_office(tmp_path / "EM", "EM")
 
     with pytest.raises(ConnectFailed, match="it is another network's broker"):
         probe(broker.host, broker.port, "demo", "EM", Credentials(tmp_path / "EM"))
@@ -103,11 +103,11 @@ def test_a_broker_that_holds_small_packets_back_is_seen(tmp_path):
 @pytest.mark.parametrize("lost", ["key.pem", "authority.pem", "revoked.pem"])
 @pytest.mark.parametrize("harm", ["gone", "damaged"])
 def test_a_damaged_authority_says_what_to_do(lost, harm, tmp_path):
-    Authority.make(tmp_path, "demo")
+    CertificateAuthority.create(tmp_path, "demo")
     if harm == "gone":
         (tmp_path / lost).unlink()
     else:
         (tmp_path / lost).write_bytes(b"-----BEGIN NONSENSE-----\n")
 
     with pytest.raises(BrokerProblem, match="restore it from a backup"):
-        Authority(tmp_path)
+        CertificateAuthority(tmp_path)

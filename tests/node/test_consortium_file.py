@@ -70,7 +70,7 @@ def test_offices_are_furnished_from_the_file_alone(room):
     hands = {
         office: open_signer(folder / office, consortium, office, None, test_keys=True) for office in ("AU", "EM", "RU")
     }
-    made = build_office_configs(consortium.scenario, hands, consortium.verifier(), None)
+    made = build_office_configs(consortium.scenario, hands, consortium.build_verifier(), None)
 
     assert made["EM"].verifier.verify("AU", "transaction", b"said", made["AU"].signer.sign("transaction", b"said"))
 
@@ -78,11 +78,11 @@ def test_offices_are_furnished_from_the_file_alone(room):
 def test_the_wire_checks_with_the_keys_of_the_file(room):
     folder, consortium = room
     hand = open_signer(folder / "EM", consortium, "EM", None, test_keys=True)
-    wire = consortium.wire()
+    wire = consortium.build_wire_consortium()
 
     assert wire.offices == ("AU", "EM", "RU")
-    assert wire.current.verifier.verify("EM", "frame", b"said", hand.sign("frame", b"said"))
-    assert not wire.current.verifier.verify("AU", "frame", b"said", hand.sign("frame", b"said"))
+    assert wire.current_members.verifier.verify("EM", "frame", b"said", hand.sign("frame", b"said"))
+    assert not wire.current_members.verifier.verify("AU", "frame", b"said", hand.sign("frame", b"said"))
 
 
 def test_an_office_whose_keys_are_not_in_the_file_does_not_start(room, tmp_path):

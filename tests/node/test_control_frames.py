@@ -29,13 +29,13 @@ def test_words_come_whole_wherever_the_bytes_are_cut():
     data = framed(*bodies)
     for cut in range(len(data) + 1):
         incoming = FrameReader(100)
-        assert [*incoming.bodies(data[:cut]), *incoming.bodies(data[cut:])] == bodies
+        assert [*incoming.feed(data[:cut]), *incoming.feed(data[cut:])] == bodies
 
 
 def test_a_word_that_is_too_long_is_refused_before_it_is_there():
     incoming, heard = FrameReader(5), []
     with pytest.raises(TooLong, match="at most 5 bytes, this one 6"):
-        heard.extend(incoming.bodies(framed(b"12345") + b"\0\0\0\6"))
+        heard.extend(incoming.feed(framed(b"12345") + b"\0\0\0\6"))
 
 
 def test_what_is_said_in_one_turn_leaves_together():

@@ -16,17 +16,17 @@ from ipchain.node.control_client import OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import (
     LENGTH_BYTES,
     MAX_REQUEST_BYTES,
-    Answered,
-    EndShown,
-    HandIn,
+    EndStateReply,
+    GetEndState,
+    GetRight,
     Happened,
+    QueryReply,
     Refused,
     RequestAccepted,
     ServerMessage,
-    ShowEnd,
     Spoke,
     StatusQuery,
-    WantRight,
+    SubmitRequest,
     encode_frame,
     unpacked,
 )
@@ -66,7 +66,7 @@ def test_an_office_that_waits_begins_when_told_and_tells_everything_from_its_fir
     seen = []
 
     async def play():
-        async with alone.run_in_process("EM", waits=True), alone.client("EM", seen.append) as em:
+        async with alone.run_in_process("EM", waits_for_begin=True), alone.client("EM", seen.append) as em:
             await em.follow(messages=True)
             assert (await em.standing()).role == ""
             with pytest.raises(RequestRefused, match="waits to begin"):
@@ -125,8 +125,8 @@ def test_of_overlapping_requests_with_one_reference_only_the_entered_one_is_new(
 
 
 def test_the_work_for_overlapping_repeats_grows_with_their_number_only(alone, monkeypatch):
-    calls, refuses_work = [], Node.refuses_work
-    monkeypatch.setattr(Node, "refuses_work", lambda node: calls.append(1) or refuses_work(node))
+    calls, refuses_work = [], Node.find_refusal
+    monkeypatch.setattr(Node, "find_refusal", lambda node: calls.append(1) or refuses_work(node))
 
     async def play():
         async with alone.run_in_process("EM"), alone.client("EM") as em:
@@ -196,9 +196,9 @@ def test_who_cannot_be_understood_is_told_so_and_shown_out(alone):
 def test_what_is_no_request_is_refused_with_its_reason(alone):
     day = DAY.toordinal()
     mistakes = (
-        (HandIn(1, day, "a", "marry", b""), "no such verb"),
-        (HandIn(1, day, "a", "register", b"\xc1"), "no request"),
-        (HandIn(1, 0, "a", "register", encode_request(mark(1))[1]), "no request"),
+        (SubmitRequest(1, day, "a", "marry", b""), "no such verb"),
+        (SubmitRequest(1, day, "a", "register", b"\xc1"), "no request"),
+        (SubmitRequest(1, 0, "a", "register", encode_request(mark(1))[1]), "no request"),
     )
 
     async def play():
@@ -216,8 +216,8 @@ def test_what_is_no_request_is_refused_with_its_reason(alone):
 def test_a_day_that_no_calendar_has_ends_nobody(alone, day):
     async def play():
         async with alone.run_in_process("EM"), alone.client("EM") as em:
-            for ask in (ShowEnd, lambda call, day: WantRight(call, "mark", day)):
-                said = await em._ask(lambda call, ask=ask: ask(call, day), EndShown | Answered)
+            for ask in (GetEndState, lambda call, day: GetRight(call, "mark", day)):
+                said = await em._ask(lambda call, ask=ask: ask(call, day), EndStateReply | QueryReply)
                 assert said.call
             assert (await em.standing()).office == "EM"
 

@@ -60,7 +60,7 @@ class Desk:
         code = await asyncio.to_thread(main, list(map(str, words)))
         return code, "".join(self.capsys.readouterr())
 
-    async def at(self, office, words, code=Exit.HELD):
+    async def at(self, office, words, code=Exit.SUCCESS):
         found, said = await self.run(*shlex.split(words), "--data", self.network.data(office))
         assert found == code, said
         return said
@@ -114,19 +114,19 @@ async def test_every_damage_is_found_at_a_backup_and_each_advised_command_repair
         for name, damage in DAMAGE.items():
             for verb, source in (("verify", "ann.json"), ("restore", "good.db")):
                 damage(file)
-                assert "'recipe'" in await desk.at("EM", f"node backup EM {name}-{verb}.db", Exit.NOT_HELD)
+                assert "'recipe'" in await desk.at("EM", f"node backup EM {name}-{verb}.db", Exit.FAILURE)
                 advice = await desk.health("EM")
                 code, said = await desk.follow(advice, verb, source)
                 if verb == "verify" and name != "text":
-                    assert (code, "--code" in said, bool(await desk.health("EM"))) == (Exit.NOT_HELD, True, True)
+                    assert (code, "--code" in said, bool(await desk.health("EM"))) == (Exit.FAILURE, True, True)
                     code, said = await desk.follow(advice, verb, f"{source} --code {CODE}")
-                assert (code, await desk.health("EM"), file.read_bytes()) == (Exit.HELD, "", whole), (name, said)
+                assert (code, await desk.health("EM"), file.read_bytes()) == (Exit.SUCCESS, "", whole), (name, said)
 
         DAMAGE["text"](file)
-        assert "--keep" in await desk.at("EM", "contents read EM recipe", Exit.NOT_HELD)
-        await desk.at("EM", "contents restore EM text-verify.db", Exit.NOT_HELD)
+        assert "--keep" in await desk.at("EM", "contents read EM recipe", Exit.FAILURE)
+        await desk.at("EM", "contents restore EM text-verify.db", Exit.FAILURE)
         for no_backup in ("ann.json", "absent.db"):
-            await desk.at("EM", f"contents restore EM {no_backup}", Exit.USAGE)
+            await desk.at("EM", f"contents restore EM {no_backup}", Exit.USAGE_ERROR)
 
 
 @pytest.mark.slow
@@ -137,11 +137,11 @@ async def test_damage_to_a_stopped_office_is_found_at_its_backup_and_start_and_e
         await desk.deposit()
     await desk.at("EM", "node backup EM good.db")
     DAMAGE[damage](desk.file("EM"))
-    await desk.at("EM", "node backup EM bad.db", Exit.NOT_HELD)
+    await desk.at("EM", "node backup EM bad.db", Exit.FAILURE)
     for checksum in desk.network.data("EM").glob("checksum.*" if damage == "text" else "none"):
         checksum.unlink()  # as under an older release: only the fingerprint can tell
     async with desk.network.run_in_process("EM") as node:
-        assert ("missing" if damage == "gone" else "damaged") in node.standing(0).deposits
+        assert ("missing" if damage == "gone" else "damaged") in node.build_status(0).deposits
         await desk.health("EM")
         for _ in range(2):
             await desk.at("EM", "contents erase EM recipe")
@@ -167,8 +167,8 @@ async def test_a_reader_needs_no_copy_but_notices_by_itself_that_it_lost_one(des
         await desk.at("AU", "contents verify ann.json --office AU --keep")
         desk.file("AU").unlink()
         await until(lambda: desk.health("AU"))
-        assert "ipchain_deposits_whole 0" in au.figures()
-        assert (await desk.follow(await desk.health("AU"), "verify", "ann.json"))[0] == Exit.HELD
+        assert "ipchain_deposits_whole 0" in au.format_metrics()
+        assert (await desk.follow(await desk.health("AU"), "verify", "ann.json"))[0] == Exit.SUCCESS
         assert TEXT in await desk.at("AU", "contents read AU recipe --entered-by EM")
 
 
@@ -177,9 +177,9 @@ async def test_a_backup_does_not_pass_a_damaged_access_code_off_as_whole(desk):
     async with desk.network.run_in_process("EM"):
         await desk.deposit()
         DAMAGE["code"](desk.file("EM"))
-        await desk.at("EM", "node backup EM bad.db", Exit.NOT_HELD)
+        await desk.at("EM", "node backup EM bad.db", Exit.FAILURE)
         desk.file("EM").unlink()
-        assert "access code" in await desk.at("EM", "contents restore EM bad.db", Exit.NOT_HELD)
+        assert "access code" in await desk.at("EM", "contents restore EM bad.db", Exit.FAILURE)
         assert TEXT in await desk.at("EM", "contents read EM recipe")
 
 
@@ -194,8 +194,8 @@ async def test_an_office_that_catches_up_refuses_a_backup_and_then_checks_all_ne
         with monkeypatch.context() as patch:
             patch.setattr(Node, "is_catching_up", True)
             code, said = await desk.run("contents", "restore", "EM", "good.db", "--data", desk.network.data("EM"))
-            assert (code != Exit.HELD, "catching up" in said) == (True, True)
-            node.deposits._round.clear()  # as if the deposit had come with the fetched blocks
+            assert (code != Exit.SUCCESS, "catching up" in said) == (True, True)
+            node.deposit_checks._check_queue.clear()  # as if the deposit had come with the fetched blocks
         await until(lambda: desk.health("EM"))
         await desk.at("EM", "contents restore EM good.db")
 
@@ -242,7 +242,7 @@ def test_the_first_start_after_a_restore_leaves_texts_in_their_files_only_and_do
     texts = {name for name in having(again, b"canary") if not name.startswith("contents.")}
     opened.store.close()
 
-    assert (opened.found.case, texts, len(FolderVault(FolderOnDisk(again)))) == (StoreState.RESTORED, set(), 150)
+    assert (opened.diagnosis.state, texts, len(FolderVault(FolderOnDisk(again)))) == (StoreState.RESTORED, set(), 150)
     assert 0 < max(pages) < 150 * vault.UNPACKING_BYTES
 
 
@@ -260,6 +260,6 @@ def test_a_restore_holds_no_whole_ledger_in_memory(tmp_path):
 
 def test_without_room_for_the_deposits_the_start_says_how_much_they_need(tmp_path, monkeypatch):
     again = restored(tmp_path, 10)
-    monkeypatch.setattr(FolderOnDisk, "free_bytes", lambda _: 10 * vault.UNPACKING_BYTES - 1)
+    monkeypatch.setattr(FolderOnDisk, "measure_free_bytes", lambda _: 10 * vault.UNPACKING_BYTES - 1)
     with pytest.raises(StoreRefused, match="160 KiB"):
         open_store(again, IDENTITY, limits=LIMITS)

@@ -41,7 +41,7 @@ def made(tmp_path_factory):
     entry = sign(Transaction("EM", 1, DAY.toordinal(), "step", kind, payload), hand)
     reader = open_cipher(folder / "RU", consortium, "RU", None, test_keys=True)
     letter = find_confidential_contents(entry)
-    return consortium, Disclosure(entry, reader.open(letter.about, letter.contents))
+    return consortium, Disclosure(entry, reader.open(letter.binding, letter.contents))
 
 
 def test_a_text_proves_itself_by_the_file_and_the_public_keys_alone(made):

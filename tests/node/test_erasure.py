@@ -54,7 +54,7 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
 
         async def done(office, *words):
             code, said = await command(office, *words)
-            assert code == Exit.HELD, said
+            assert code == Exit.SUCCESS, said
             return said
 
         async def until_it_says(office, reason):
@@ -77,7 +77,7 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
         deposit = ("contents", "deposit", "EM", "recipe", desk / "recipe.txt", "--by", "ann", "--code", CODE)
         await done("EM", *deposit, "--out", desk / "ann.json")
         hand_out = ("contents", "hand-out", "EM", "recipe", "--to", "AU,RU", "--out", desk / "copy.json", "--code")
-        assert (await command("EM", *hand_out, "7A3E"))[0] == Exit.NOT_HELD
+        assert (await command("EM", *hand_out, "7A3E"))[0] == Exit.FAILURE
         assert not (desk / "copy.json").exists()
         await done("EM", *hand_out, CODE)
         for office in ("AU", "RU"):
@@ -108,9 +108,9 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
             ("AU", ("contents", "verify", desk / "old-copy.json", "--office", "AU", "--keep")),
         ):
             code, said = await command(office, *words)
-            assert (code, "erased" in said) == (Exit.NOT_HELD, True), said
+            assert (code, "erased" in said) == (Exit.FAILURE, True), said
         code, said = await command("EM", "contents", "erase", "EM", "nothing")
-        assert (code, "no deposit 'nothing'" in said) == (Exit.USAGE, True), said
+        assert (code, "no deposit 'nothing'" in said) == (Exit.USAGE_ERROR, True), said
 
         network.kill("AU")
         shutil.rmtree(network.data("AU"))
@@ -198,11 +198,11 @@ def test_a_restore_that_fails_leaves_no_text_behind(tmp_path):
 
 def test_a_full_disk_at_the_first_start_of_a_restored_store_leaves_no_text_as_evidence(tmp_path, monkeypatch):
     def without_room(database, prefix):
-        tables.put_facts(database, [(prefix, b"")])
+        tables.put_named_values(database, [(prefix, b"")])
         raise OSError(errno.ENOSPC, "No space left on device")
 
     restore_store(backed_up(tmp_path), tmp_path / "again", IDENTITY, limits=LIMITS)
-    monkeypatch.setattr(tables, "purge_facts", without_room)
+    monkeypatch.setattr(tables, "purge_named_values", without_room)
     with pytest.raises(StoreRefused):
         open_store(tmp_path / "again", IDENTITY, limits=LIMITS)
     monkeypatch.undo()

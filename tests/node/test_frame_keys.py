@@ -2,10 +2,10 @@
 
 import pytest
 
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.key_history import build_initial_key_history
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Ed25519Signer, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.identity.office_signer import MembersVerifier, OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
@@ -18,7 +18,7 @@ CONSENSUS, RECOVERY = KeyRole.CONSENSUS, KeyRole.RECOVERY
 
 
 def secret(role=CONSENSUS, number=0):
-    return Secret(simulated_seed(number, f"{EM}/{role.value}"))
+    return Secret(derive_simulated_seed(number, f"{EM}/{role.value}"))
 
 
 def key(role=CONSENSUS, number=0):
@@ -34,16 +34,18 @@ class Place:
         hand = OfficeSigner(EM, NETWORK, secret(), secret(KeyRole.EVENT))
         ring = KeyRing(hand)
         if holds_new:
-            ring.put(key(number=1), Ed25519Signer(EM, NETWORK, secret(number=1).expose()))
+            ring.add_key(key(number=1), Ed25519Signer(EM, NETWORK, secret(number=1).expose()))
         self.members = members = MembersVerifier(NETWORK, {EM: key()}, {EM: key(KeyRole.EVENT)})
         self.votes, self.counts = ConsensusSigner(EM, ring, self.book), ConsensusVerifier(members, self.book)
         self.speaks, self.believes = FrameSigner(hand, ring, self.book, entered), FrameVerifier(members, self.book)
 
     def enter(self, change, height, *by):
-        signed = SignedChange(change, **{f"by_{name}": sign_key_change(change, NETWORK, EM, one) for name, one in by})
-        history, reason = self.book.judge(signed, height)
+        signed = SignedKeyChange(
+            change, **{f"by_{name}": sign_key_change(change, NETWORK, EM, one) for name, one in by}
+        )
+        history, reason = self.book.judge_change(signed, height)
         assert not reason
-        self.book.take(history, signed, height)
+        self.book.apply_change(history, signed, height)
         self.book.height = height
 
     def rotate(self, height, by="old"):

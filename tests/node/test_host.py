@@ -31,7 +31,7 @@ def test_an_office_goes_on_while_its_disk_works_and_the_next_records_share_a_syn
         await wait_us(100)
         harness.hear("c")
         await wait_us(5000)
-        assert harness.writer.durable == ["record-a", "record-b", "record-c"]
+        assert harness.writer.durable_records == ["record-a", "record-b", "record-c"]
         return harness.office.took, harness.outside
 
     took, outside = played(scene)
@@ -135,7 +135,7 @@ def test_a_frozen_office_hears_and_says_nothing_and_goes_on_with_what_waited():
         harness.hear("b")
         await wait_us(5000)
         assert harness.outside == []
-        assert harness.writer.durable == [], "a crash now loses it, and nobody has heard of it"
+        assert harness.writer.durable_records == [], "a crash now loses it, and nobody has heard of it"
         harness.host.resume()
         harness.writer.resume()
         await wait_us(5000)
@@ -163,7 +163,7 @@ def test_a_failed_sync_silences_an_office_for_good():
     harness = played(scene)
     assert harness.outside == []
     assert [str(error) for error in harness.failures] == ["no"]
-    assert harness.host.is_over
+    assert harness.host.is_stopped
     assert harness.office.took == [(0, "start")]
 
 
@@ -187,12 +187,14 @@ def test_a_crash_at_any_moment_takes_no_word_back_and_leaves_no_durable_record_u
         for moment, message in ((100, "a"), (600, "c"), (1500, "d")):
             loop.call_later(moment / 1_000_000, harness.hear, message)
         await wait_us(at_us)
-        wanted = harness.host.unsynced
+        wanted = harness.host.unsynced_record_count
         harness.host.stop()
         harness.writer.crash()
-        durable, said = list(harness.writer.durable), list(harness.said)
+        durable, said = list(harness.writer.durable_records), list(harness.said)
         await wait_us(9000)
-        assert (harness.writer.durable, harness.said) == (durable, said), "a dead office neither writes nor speaks"
+        assert (harness.writer.durable_records, harness.said) == (durable, said), (
+            "a dead office neither writes nor speaks"
+        )
         return durable, said, wanted, len(harness.office.took)
 
     durable, said, unsynced, took = played(scene)

@@ -18,8 +18,8 @@ from ipchain.node.keys import KeyRefused, make_keys, read_card
 from ipchain.node.keys.key_file import (
     MIN_COST,
     MODERATE_COST,
-    Cost,
-    Label,
+    Argon2Cost,
+    KeyLabel,
     derive_public_key,
     encode_test_key,
     open_key_file,
@@ -28,7 +28,7 @@ from ipchain.node.keys.key_file import (
 from ipchain.node.keys.key_store import KEY_FILES, open_key
 
 SEED = Secret(b"canary-canary-canary-canary-1234")
-LABEL = Label(format_did(NETWORK, "EM"), KeyRole.EVENT)
+LABEL = KeyLabel(format_did(NETWORK, "EM"), KeyRole.EVENT)
 WHERE = Path("event.key.json")
 FILE = seal_key(SEED, LABEL, PASSPHRASE, MIN_COST)
 EVENT = KEY_FILES[KeyRole.EVENT]
@@ -120,8 +120,8 @@ def test_a_changed_field_is_noticed(fields, reason):
 @pytest.mark.parametrize(
     ("fields", "label"),
     [
-        ({"purpose": "consensus"}, Label(LABEL.did, KeyRole.CONSENSUS)),
-        ({"did": format_did(NETWORK, "AU")}, Label(format_did(NETWORK, "AU"), KeyRole.EVENT)),
+        ({"purpose": "consensus"}, KeyLabel(LABEL.did, KeyRole.CONSENSUS)),
+        ({"did": format_did(NETWORK, "AU")}, KeyLabel(format_did(NETWORK, "AU"), KeyRole.EVENT)),
     ],
     ids=["role", "owner"],
 )
@@ -143,7 +143,15 @@ def test_what_is_no_key_file_is_called_so(raw):
 
 
 @pytest.mark.parametrize(
-    "cost", [Cost(11, 8_192), Cost(0, 8_192), Cost(2**40, 8_192), Cost(3, 2**30 + 1), Cost(3, 2**62), Cost(-1, -1)]
+    "cost",
+    [
+        Argon2Cost(11, 8_192),
+        Argon2Cost(0, 8_192),
+        Argon2Cost(2**40, 8_192),
+        Argon2Cost(3, 2**30 + 1),
+        Argon2Cost(3, 2**62),
+        Argon2Cost(-1, -1),
+    ],
 )
 def test_a_file_cannot_ask_for_hours_or_for_all_memory(cost, monkeypatch):
     monkeypatch.setattr("ipchain.node.keys.key_file.argon2id.kdf", lambda *_: pytest.fail("it was tried"))
@@ -195,7 +203,7 @@ def test_made_keys_are_their_owners_alone_and_open(folder):
     )
     card = read_card(folder / "public-keys.yaml")
     for role in KeyRole:
-        assert derive_public_key(open_key(folder, NETWORK, "EM", role, PASSPHRASE)) == card.keys.of(role)
+        assert derive_public_key(open_key(folder, NETWORK, "EM", role, PASSPHRASE)) == card.keys.get_key(role)
 
 
 @pytest.mark.parametrize("mode", [0o644, 0o640, 0o604, 0o620, 0o602, 0o610])

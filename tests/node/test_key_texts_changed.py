@@ -3,7 +3,7 @@
 import pytest
 from key_fixtures import NETWORK
 
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys import make_keys, read_card
@@ -45,7 +45,7 @@ def texts(tmp_path_factory):
     make_keys(folder / "EM", NETWORK, "EM", None)
     old, new = Secret(b"o" * 32), Secret(b"n" * 32)
     change = RotateKey("EM", KeyRole.EVENT, derive_public_key(old), derive_public_key(new))
-    signed = SignedChange(change, *(sign_key_change(change, NETWORK, "EM", one) for one in (old, new)))
+    signed = SignedKeyChange(change, *(sign_key_change(change, NETWORK, "EM", one) for one in (old, new)))
     card = (folder / "EM" / "public-keys.yaml").read_text(encoding="utf-8")
     return {read_card: card, read_change: format_change_file(NETWORK, signed)}
 

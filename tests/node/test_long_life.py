@@ -21,9 +21,9 @@ from ipchain.names import SECOND
 from ipchain.node.clock import RunClock
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.record_writer import StoreWriter
-from ipchain.node.storage.ledger_reader import PAGE, StoredLedger, StoredRecords
+from ipchain.node.storage.ledger_reader import BLOCKS_PER_PAGE, StoredLedger, StoredRecords
 from ipchain.node.storage.opening import create_store, open_store
-from ipchain.office.history import HELD_ENTRIES
+from ipchain.office.history import MIN_ENTRIES_IN_MEMORY
 from ipchain.office.office import Office
 from ipchain.office.own_entries import OwnEntries
 from ipchain.recovery.record_chain import StoreIdentity
@@ -54,7 +54,7 @@ class Alone:
     def broadcast(self, _message):
         pass
 
-    def next(self):
+    def take_message(self):
         return None
 
 
@@ -72,7 +72,7 @@ class Life:
         signers, verifier = build_signers_and_verifier(SCENARIO, "ed25519")
         self.store = store
         self.ledger = StoredLedger(store, thread)
-        records = StoredRecords(store, thread, found.sound, self.ledger)
+        records = StoredRecords(store, thread, found.intact_count, self.ledger)
         desk = build_start_config(build_office_configs(SCENARIO, signers, verifier, None)[ME], 1, 1, ())
         self.office = Office(replace(desk, records=records, archive=self.ledger))
         self.failures = []
@@ -93,7 +93,7 @@ class Life:
             for number in range(start, end):
                 action = Register(f"mark/{number}", "trade-mark", "anna", "", (), (), "", (), "")
                 self.host.submit(Submitted(DAY.toordinal(), f"mark/{number}", action), lambda _at: None)
-            while self.office.height < end or not self.host.is_settled:
+            while self.office.height < end or not self.host.is_idle:
                 assert not self.failures, self.failures
                 await asyncio.sleep(0.001)
 
@@ -159,12 +159,12 @@ def test_what_left_memory_is_there_for_everybody_who_asks(tmp_path):
         async with life(tmp_path / "store", is_new=True) as one:
             await one.enter(1, 1000)
             office, decisions = one.office, one.office.decisions
-            assert len(decisions.chain._blocks) <= 2 * HELD_ENTRIES
+            assert len(decisions.chain._blocks) <= 2 * MIN_ENTRIES_IN_MEMORY
             height = office.height
             blocks = list(decisions.chain)
             certificate = office.certify("mark/3", DAY)
             assert office.verify(certificate) == ""
-            assert certificate.header == decisions.chain.at(4).header
+            assert certificate.header == decisions.chain.get_block(4).header
             looked_at = (1, 2, 500, 17, height)
             assert [decisions.decision(at)[0] for at in looked_at] == [blocks[at - 1].batch for at in looked_at]
         everything = Chain(blocks)
@@ -177,11 +177,11 @@ def test_what_left_memory_is_there_for_everybody_who_asks(tmp_path):
     async def again():
         async with life(tmp_path / "store") as one:
             assert (one.office.height, one.office.state_root) == (1001, root)
-            assert one.office.decisions.chain.at(7) == blocks[6]
+            assert one.office.decisions.chain.get_block(7) == blocks[6]
             await one.enter(1, 1000)  # once more: nothing happens
             assert one.office.state_root == root
             await one.enter(1001, 5)
-            assert len(one.office.registers.rights()) == 1005
+            assert len(one.office.registers.list_right_ids()) == 1005
 
     asyncio.run(again())
 
@@ -195,9 +195,9 @@ def test_colleagues_that_catch_up_side_by_side_make_the_office_read_each_page_on
     async def scene():
         async with life(tmp_path / "store", is_new=True) as one:
             await one.enter(1, 512)
-            for step in range(PAGE):
-                for start in (1, 6 * PAGE + 1, 3 * PAGE + 1):
-                    assert one.office.decisions.chain.at(start + step).header.height == start + step
+            for step in range(BLOCKS_PER_PAGE):
+                for start in (1, 6 * BLOCKS_PER_PAGE + 1, 3 * BLOCKS_PER_PAGE + 1):
+                    assert one.office.decisions.chain.get_block(start + step).header.height == start + step
 
     asyncio.run(scene())
     assert len(pages) == len(set(pages)) == 3

@@ -23,12 +23,12 @@ from ipchain.node.broker.server import running_broker
 from ipchain.node.mqtt import connection, echo
 from ipchain.node.mqtt import port as port_module
 from ipchain.node.mqtt.connection import MAX_OUTBOX_FRAMES, BrokerLogin, Outbox, build_topics, create_mqtt_client
-from ipchain.node.mqtt.echo import FAIL_AFTER_ECHOES, Echo, NotAuthorised
+from ipchain.node.mqtt.echo import FAIL_AFTER_ECHOES, EchoMonitor, NotAuthorised
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.task_group import cancel_and_wait
 from ipchain.node.wire.limits import MAX_FRAME_BYTES
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.messages import Relay
 
 NETWORK = "line"
@@ -51,22 +51,22 @@ class Notes:
     def wake(self):
         self.news.set()
 
-    def current_view(self):
+    def get_current_view(self):
         return 0
 
-    def records(self):
+    def get_encoded_record_count(self):
         return 1
 
-    def connected(self):
+    def on_connected(self):
         pass
 
-    def node_message(self, peer, message):
+    def handle_node_message(self, peer, message):
         self.notes["aside"] += 1
 
-    def spoke(self, kind, header, receivers):
+    def on_message_sent(self, kind, header, receivers):
         self.spoken.append((kind, header.instance, header.sequence, receivers))
 
-    def heard(self, envelope):
+    def on_message_received(self, envelope):
         self.heard_from.append((envelope.sender, envelope.instance, envelope.sequence))
 
     def note(self, reason, /, **facts):
@@ -100,7 +100,7 @@ async def connected(port):
 
 async def next_of(port):
     async with asyncio.timeout(PATIENCE_S):
-        while (heard := port.next()) is None:
+        while (heard := port.take_message()) is None:
             port.notes.news.clear()
             await port.notes.news.wait()
     return heard
@@ -114,7 +114,7 @@ def test_a_word_to_all_and_a_word_to_one_arrive_with_their_sender(broker):
             assert await next_of(em) == await next_of(ru) == ("AU", Heartbeat(1, 1, 0, 0))
             em.send("AU", HeartbeatReply(1, 1, 0, 0))
             assert await next_of(au) == ("EM", HeartbeatReply(1, 1, 0, 0))
-            assert ru.next() is None
+            assert ru.take_message() is None
             (kind, *known, receivers) = au.notes.spoken[0]
             assert (kind, receivers) == ("Heartbeat", ("EM", "RU"))
             assert em.notes.heard_from == [("AU", *known)]
@@ -150,12 +150,12 @@ def test_a_lost_broker_is_found_again_and_what_waited_is_said(broker):
             await asyncio.to_thread(broker.start)
             await until(lambda: connected(em))
             # A peer that subscribes late misses the message; protocols retransmit.
-            while em.next() is None:
+            while em.take_message() is None:
                 au.broadcast(Heartbeat(1, 8, 0, 0))
                 with suppress(TimeoutError):
                     async with asyncio.timeout(0.1):
                         await em.notes.news.wait()
-            assert au.connections >= 2
+            assert au.connection_count >= 2
             assert au.notes.notes["connection-lost"]
 
     async def apart(*ports):
@@ -213,9 +213,9 @@ def test_an_office_that_hears_its_own_words_late_is_not_taken_for_a_forbidden_on
                 asyncio.get_running_loop().call_soon(ear.matches, said[-2])
 
     topics = build_topics(NETWORK, "AU", OFFICES)
-    ear = Echo(topics, topics.to_one["AU"], Sealer(CONSORTIUM, SIGNERS["AU"], 1), Notes())
+    ear = EchoMonitor(topics, topics.direct_topics["AU"], FrameSealer(CONSORTIUM, SIGNERS["AU"], 1), Notes())
     with pytest.raises(MqttError, match="enough"):
-        asyncio.run(ear.listen(SlowClient()))
+        asyncio.run(ear.run(SlowClient()))
     assert said[-1] == "heard under the first topic"
 
 
@@ -249,7 +249,7 @@ def test_garbage_and_what_the_broker_kept_are_counted_and_change_nothing(broker)
             assert await next_of(au) == ("EM", Heartbeat(1, 1, 0, 0))
 
     async def has_counted(port):
-        return port.refused["length", "EM"] == 1 and port.odd["topic"] == 1
+        return port.rejected_frame_counts["length", "EM"] == 1 and port.ignored_publish_counts["topic"] == 1
 
     def shout(*said):
         with ProbeConnection(broker.host, broker.port, None) as outsider:
@@ -270,7 +270,7 @@ def test_a_relay_that_is_too_long_goes_in_parts(broker):
             while len(heard) < len(entries):
                 heard += (await next_of(em))[1].entries
             assert tuple(heard) == entries
-            assert not au.unsendable
+            assert not au.unsendable_counts
 
     asyncio.run(play())
 
@@ -310,7 +310,7 @@ def test_an_outbox_loses_its_oldest_and_keeps_each_publish_within_the_limit():
         outbox = Outbox()
         for number in range(MAX_OUTBOX_FRAMES + 5):
             outbox.put("a", b"%05d" % number)
-        assert outbox.lost == 5
+        assert outbox.dropped_count == 5
         assert (await outbox.take())[1].startswith(b"00005")
         for _ in range(3):
             outbox.put("long", bytes(MAX_FRAME_BYTES // 2))

@@ -9,7 +9,7 @@ from key_commands import rotate, typed
 from node_network import open_network
 
 import ipchain
-from ipchain.interop.consortium_keys import check_certificate_file, read_keys
+from ipchain.interop.consortium_keys import check_certificate_file, parse_keys_file
 from ipchain.node import certifying
 
 
@@ -68,7 +68,7 @@ def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_membe
 
     monkeypatch.setattr(certifying, "add_member_voucher", with_a_change)
     file, keys = asyncio.run(certifying.request_certificate(network.data("EM"), "mark-1"))
-    today = read_keys(keys_of(network, "EM").read_bytes())
+    today = parse_keys_file(keys_of(network, "EM").read_bytes())
 
     assert (changes, check_certificate_file(file, today), keys.keys) == ([0], "", today.keys)
 

@@ -59,7 +59,7 @@ def test_an_office_with_little_room_finishes_and_takes_in_nothing_new(tmp_path, 
     async def play(network):
         async with network.run_in_process("EM"), network.client("EM") as em:
             await em.hand_in(DAY, "before", mark(1))
-            monkeypatch.setattr(Store, "takes_work", property(lambda _: False))
+            monkeypatch.setattr(Store, "has_disk_space", property(lambda _: False))
             await until(lambda: noticed(network))
             with pytest.raises(RequestRefused, match="make room"):
                 await em.hand_in(DAY, "after", mark(2))

@@ -8,7 +8,7 @@ import pytest
 from key_commands import files, rotate, typed
 from node_network import NETWORK, PATIENCE_S, mark, open_network, until
 
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change, to_key_act
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change, to_key_act
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.control_client import connect
 from ipchain.node.keys.changes import format_change_file, read_change
@@ -76,7 +76,7 @@ def test_a_change_that_was_taken_in_survives_the_death_of_its_office(trio):
     old = open_key(folder, NETWORK, "EM", KeyRole.EVENT, None, test_keys=True)
     new = create_event_key(folder, NETWORK, "EM", None)
     change = RotateKey("EM", KeyRole.EVENT, derive_public_key(old), derive_public_key(new))
-    signed = SignedChange(change, *(sign_key_change(change, NETWORK, "EM", key) for key in (old, new)))
+    signed = SignedKeyChange(change, *(sign_key_change(change, NETWORK, "EM", key) for key in (old, new)))
 
     async def take_in():
         async with connect(trio.data("EM"), patience_s=PATIENCE_S) as office:
@@ -132,7 +132,7 @@ def test_two_thirds_of_the_others_end_a_key_whose_office_has_lost_everything(tri
         )
         for one in ("AU", "RU")
     }
-    path.write_text(format_change_file(network, SignedChange(signed.change, by_others=others)))
+    path.write_text(format_change_file(network, SignedKeyChange(signed.change, by_others=others)))
     said = typed(trio, "node", "enter", path, "--at-window", trio.data("RU"))
     assert "of EM counts" in said.stdout, said.stderr
 

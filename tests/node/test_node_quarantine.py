@@ -11,7 +11,7 @@ from node_network import mark, open_network, until
 from ipchain.node.clock import RunClock
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.control_messages import Spoke
-from ipchain.node.quarantine import HARMLESS
+from ipchain.node.quarantine import NON_BINDING_MESSAGES
 from ipchain.node.storage.witness import SLOT_BYTES, SLOTS
 
 pytestmark = pytest.mark.slow
@@ -33,7 +33,10 @@ def test_an_office_that_lost_its_witness_follows_the_others_and_never_votes(mode
                 await until(lambda: all_stand_alike(network, *network.offices))
             (network.data("RU") / "safety.w").unlink()
             await em.hand_in(DAY, "while it was away", mark(2))
-            async with network.run_in_process("RU", waits=True) as office, network.client("RU", said.append) as ru:
+            async with (
+                network.run_in_process("RU", waits_for_begin=True) as office,
+                network.client("RU", said.append) as ru,
+            ):
                 await ru.follow(messages=True)
                 assert office.begin(RunClock.since_1970())
                 assert not (await ru.standing()).may_vote
@@ -57,7 +60,7 @@ def test_an_office_that_lost_its_witness_follows_the_others_and_never_votes(mode
     assert any("quarantine" in line for line in network.lines["RU"])
     kinds = {word.kind for word in said if isinstance(word, Spoke)}
     assert kinds
-    assert kinds <= {kind.__name__ for kind in HARMLESS}
+    assert kinds <= {kind.__name__ for kind in NON_BINDING_MESSAGES}
 
 
 def test_an_office_with_a_damaged_witness_votes_again_when_all_others_remember_what_it_said(tmp_path):
@@ -74,7 +77,7 @@ def test_an_office_with_a_damaged_witness_votes_again_when_all_others_remember_w
                 await until(votes)
 
     async def votes():
-        standing = network.running["RU"].standing(0)
+        standing = network.running["RU"].build_status(0)
         return standing.may_vote and standing.height > 0
 
     with open_network(tmp_path, ("AU", "EM", "RU")) as network:
@@ -94,12 +97,12 @@ def test_an_office_with_a_damaged_witness_stays_out_where_a_colleague_has_forgot
                 for _ in range(2):
                     async with network.run_in_process("RU") as office:
                         await until(lambda: is_unconfirmed(network))
-                        assert office.refuses_work()[0] == "quarantine"
-                        assert "Offices that restarted meanwhile cannot" in office.refuses_work()[1]
+                        assert office.find_refusal()[0] == "quarantine"
+                        assert "Offices that restarted meanwhile cannot" in office.find_refusal()[1]
                     network.lines["RU"] = [line for line in network.lines["RU"] if "unconfirmed" not in line]
 
     async def knows_a_leader(office):
-        return network.running[office].standing(0).leader is not None
+        return network.running[office].build_status(0).leader is not None
 
     async def is_unconfirmed(network):
         said = [json.loads(line) for line in network.lines["RU"]]

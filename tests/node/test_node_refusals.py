@@ -10,8 +10,8 @@ from ipchain.cli.app import main
 from ipchain.cli.node_run import FAILPOINT_VARIABLE
 from ipchain.node.failpoints import FAILPOINT_NAMES, Failpoint
 from ipchain.node.first_store import create_first_store
-from ipchain.node.instances import Instances
-from ipchain.node.storage.quarantine_marks import DATABASE
+from ipchain.node.instances import InstanceNumbers
+from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.recovery.record_chain import StoreIdentity
 
 
@@ -89,7 +89,7 @@ def test_an_office_that_lost_its_store_is_given_no_second_one_until_it_has_anoth
     words = [*words_for(network_of(tmp_path, "first"), tmp_path / "data", broker="mqtts://127.0.0.1:8883"), "--new"]
     words += ["--credentials", str(tmp_path)]
     assert refusal(capfd, words)[0] == 4
-    assert (tmp_path / "data" / DATABASE).exists()
+    assert (tmp_path / "data" / DATABASE_FILE).exists()
     shutil.rmtree(tmp_path / "data")
 
     code, said = refusal(capfd, words)
@@ -101,7 +101,7 @@ def test_an_office_that_lost_its_store_is_given_no_second_one_until_it_has_anoth
     keys = renewed.folder / "keys/EM"
     for mark in (tmp_path / "first/keys/EM").glob("had-a-store.*"):
         shutil.copy(mark, keys)
-    create_first_store(keys, tmp_path / "data", StoreIdentity(NETWORK, "EM", renewed.consortium.store_key("EM")))
+    create_first_store(keys, tmp_path / "data", StoreIdentity(NETWORK, "EM", renewed.consortium.find_store_key("EM")))
 
 
 def test_test_keys_are_for_this_computer_alone(network, tmp_path, capfd):
@@ -137,13 +137,13 @@ def test_a_place_is_passed_as_often_as_told(monkeypatch):
 
 
 def test_every_life_has_a_higher_number_also_when_the_clock_was_set_back(tmp_path, monkeypatch):
-    first = Instances(tmp_path).current
+    first = InstanceNumbers(tmp_path).current
     monkeypatch.setattr("ipchain.node.instances.time.time_ns", lambda: 0)
-    second = Instances(tmp_path).current
+    second = InstanceNumbers(tmp_path).current
 
     assert second > first
     (tmp_path / "life").write_text("rubbish")
-    assert Instances(tmp_path).current > second
+    assert InstanceNumbers(tmp_path).current > second
     for name in ("life", "instances"):
         (tmp_path / name).write_text("rubbish")
-    assert 0 < Instances(tmp_path).current < first
+    assert 0 < InstanceNumbers(tmp_path).current < first

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 from node_network import NETWORK, mark, open_network, until
 
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys import renew_consortium
 from ipchain.node.keys.key_file import derive_public_key
@@ -51,7 +51,7 @@ def both_keys_replaced(network, office):
         old = open_key(folder, NETWORK, office, role, None, test_keys=True)
         new = create_next_key(folder, NETWORK, office, role, None)
         change = RotateKey(office, role, derive_public_key(old), derive_public_key(new))
-        changes.append(SignedChange(change, *(sign_key_change(change, NETWORK, office, key) for key in (old, new))))
+        changes.append(SignedKeyChange(change, *(sign_key_change(change, NETWORK, office, key) for key in (old, new))))
     return changes
 
 
@@ -72,7 +72,7 @@ def test_keys_change_between_two_lives_and_are_in_nothing_that_is_left(pair):
     seeds += [json.loads(path.read_bytes())["seed"] for path in pair.folder.glob("keys/*/*.next.json")]
     asyncio.run(one_start(pair, 2, 1))
 
-    assert pair.consortium.wire().epoch == 2
+    assert pair.consortium.build_wire_consortium().epoch == 2
     assert not list(pair.folder.glob("keys/*/*.next.json")), "the new keys are in their places"
     left = [path for path in pair.folder.rglob("*") if path.is_file() and "keys" not in path.parts]
     content = b"\0".join([path.read_bytes() for path in left] + [str(pair.lines).encode()])

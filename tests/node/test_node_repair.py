@@ -40,7 +40,7 @@ def test_a_damaged_block_comes_back_by_its_hash_and_the_office_votes_again(tmp_p
         return not (await client.ask(RightQuery(f"mark-{number}", DAY))).reason
 
     async def votes_again():
-        return network.running["RU"].standing(0).may_vote and network.running["RU"].host is not None
+        return network.running["RU"].build_status(0).may_vote and network.running["RU"].host is not None
 
     with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
@@ -54,8 +54,8 @@ def test_a_damaged_block_comes_back_by_its_hash_and_the_office_votes_again(tmp_p
 
 def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_back(tmp_path, monkeypatch):
     """The block is no longer in memory, so a request for it reads the disk."""
-    monkeypatch.setattr(catchup, "HELD_ENTRIES", 1)
-    monkeypatch.setattr(catchup, "HELD_BLOCKS", 1)
+    monkeypatch.setattr(catchup, "MIN_ENTRIES_IN_MEMORY", 1)
+    monkeypatch.setattr(catchup, "MIN_BLOCKS_IN_MEMORY", 1)
 
     async def play(network):
         async with AsyncExitStack() as tasks:
@@ -66,7 +66,7 @@ def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_b
                     await ru.hand_in(DAY, f"before-{number}", mark(number))
                     await until(lambda number=number: has_mark(ru, number))
                 first = network.running["RU"]
-                await asyncio.get_running_loop().run_in_executor(first._thread, rot, first._store._parts.database)
+                await asyncio.get_running_loop().run_in_executor(first._thread, rot, first._store._components.database)
                 with pytest.raises(OfficeGone):
                     await ru.ask(CertificateQuery("mark-1", DAY))
             await until(lambda: votes_again(first))
@@ -78,7 +78,7 @@ def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_b
 
     async def votes_again(first):
         running = network.running["RU"]
-        return running is not first and running.standing(0).may_vote and running.host is not None
+        return running is not first and running.build_status(0).may_vote and running.host is not None
 
     with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))

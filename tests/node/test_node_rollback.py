@@ -127,7 +127,7 @@ def test_a_clock_that_was_ahead_once_hides_no_folder_that_was_set_back(lost, res
 
     async def is_settled(network):
         said = await standing(network, "EM")
-        return said.role != restart.State.ASKING
+        return said.role != restart.RestartState.ASKING
 
     with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         assert asyncio.run(play(network)) is not is_found
@@ -154,7 +154,7 @@ def test_an_office_whose_number_is_too_low_begins_again_above_it(tmp_path, monke
 
     async def speaks(network):
         said = await standing(network, "EM")
-        return said.may_vote and said.role != restart.State.ASKING
+        return said.may_vote and said.role != restart.RestartState.ASKING
 
     with open_network(tmp_path, ("AU", "EM", "RU")) as network:
         asyncio.run(play(network))
@@ -197,10 +197,10 @@ def test_a_whole_network_starts_and_starts_again_and_everybody_votes(model, tmp_
                 await until(lambda number=number: has(network, number, *network.offices))
                 for office in network.offices:
                     assert (await standing(network, office)).may_vote
-                    assert (await standing(network, office)).role != restart.State.ASKING
+                    assert (await standing(network, office)).role != restart.RestartState.ASKING
 
     async def is_asking(network, office):
-        return (await standing(network, office)).role == restart.State.ASKING
+        return (await standing(network, office)).role == restart.RestartState.ASKING
 
     offices = ("AU", "EM", "JP", "RU") if model == "pbft" else ("AU", "EM", "RU")
     with open_network(tmp_path, offices, model) as network:

@@ -77,7 +77,7 @@ def test_a_full_queue_drops_the_newest_frames():
         line.put(LARGE[cut:])
     line.deliver()
 
-    assert (line.arrived, line.au.lost) == ([LARGE[cut:] for cut in range(4)], 2)
+    assert (line.arrived, line.au.dropped_count) == ([LARGE[cut:] for cut in range(4)], 2)
 
 
 def test_a_lost_piece_costs_the_queue_but_does_not_block_later_frames():
@@ -89,14 +89,14 @@ def test_a_lost_piece_costs_the_queue_but_does_not_block_later_frames():
     line.put(LARGE)
     line.deliver()
 
-    assert (line.arrived, line.au.lost) == ([LARGE], 1)
+    assert (line.arrived, line.au.dropped_count) == ([LARGE], 1)
 
 
 def test_only_peers_that_answered_lately_are_sent_pieces():
     line = Line()
-    assert (line.em.paces("AU"), line.em.paces("RU")) == (True, False)
+    assert (line.em.is_paced("AU"), line.em.is_paced("RU")) == (True, False)
     line.em.tick(line.now + pacing.AGREEMENT_LASTS_S + 1, is_slow=True)
-    assert not line.em.paces("AU")
+    assert not line.em.is_paced("AU")
 
 
 @pytest.mark.parametrize(
@@ -126,7 +126,7 @@ def test_only_frames_of_several_pieces_make_a_line_busy():
     line = Line()
     line.put(b"small")
     line.deliver()
-    assert max(line.au.busy_at, line.em.busy_at) < 0
+    assert max(line.au.last_transfer_at, line.em.last_transfer_at) < 0
     line.put(LARGE)
     line.deliver()
-    assert line.now - 1 < line.em.busy_at < line.au.busy_at == line.now
+    assert line.now - 1 < line.em.last_transfer_at < line.au.last_transfer_at == line.now

@@ -11,9 +11,9 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.broker.expiry import read_expiry
 from ipchain.node.keys import build_consortium, key_file, make_keys, read_consortium, write_consortium
-from ipchain.node.keys.cards import NAME, read_card
+from ipchain.node.keys.cards import CARD_FILE, read_card
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.keys.passphrase import from_file
+from ipchain.node.keys.passphrase import read_passphrase_file
 
 UNICODE = {
     "utf-8 with mark": lambda text: text.encode("utf-8-sig"),
@@ -40,22 +40,24 @@ def test_a_card_and_a_consortium_file_keep_their_fingerprints(tmp_path, how):
     card = make_keys(tmp_path / "keys", NETWORK, "EM", None)
     consortium = build_consortium(NETWORK, scenario_of(("EM",), more="description: Für Zürich\n"), {"EM": card.keys})
     write_consortium(tmp_path / "consortium.yaml", consortium)
-    for path in (tmp_path / "keys" / NAME, tmp_path / "consortium.yaml"):
+    for path in (tmp_path / "keys" / CARD_FILE, tmp_path / "consortium.yaml"):
         save_again(path, (SAVED | QUOTED)[how])
 
-    assert read_card(tmp_path / "keys" / NAME) == card
+    assert read_card(tmp_path / "keys" / CARD_FILE) == card
     assert read_consortium(tmp_path / "consortium.yaml").fingerprint == consortium.fingerprint
 
 
 @pytest.mark.parametrize("how", SAVED)
 def test_a_sealed_key_opens_after_it_and_its_passphrase_were_saved_again(tmp_path, how):
-    label, path = key_file.Label("did:ipchain:pacific:EM", KeyRole.EVENT), tmp_path / "passphrase"
+    label, path = key_file.KeyLabel("did:ipchain:pacific:EM", KeyRole.EVENT), tmp_path / "passphrase"
     sealed = key_file.seal_key(Secret(bytes(32)), label, Secret("sésame".encode()), key_file.MIN_COST)
     path.touch(0o600)
 
     def opened(passphrase):
         path.write_bytes(SAVED[how](passphrase))
-        return key_file.open_key_file(SAVED[how](sealed.decode()), path, label, from_file(path), test_keys=False)
+        return key_file.open_key_file(
+            SAVED[how](sealed.decode()), path, label, read_passphrase_file(path), test_keys=False
+        )
 
     assert opened("sésame\n").expose() == bytes(32)
     with pytest.raises(KeyRefused):
@@ -64,16 +66,16 @@ def test_a_sealed_key_opens_after_it_and_its_passphrase_were_saved_again(tmp_pat
 
 @pytest.mark.parametrize("how", ["utf-8 with mark", "utf-16", "utf-32"])
 def test_a_passphrase_from_a_file_with_a_mark_can_also_be_typed(tmp_path, how):
-    label, path = key_file.Label("did:ipchain:pacific:EM", KeyRole.EVENT), tmp_path / "passphrase"
+    label, path = key_file.KeyLabel("did:ipchain:pacific:EM", KeyRole.EVENT), tmp_path / "passphrase"
     path.touch(0o600)
     path.write_bytes(SAVED[how]("sésame\r\n"))
-    sealed = key_file.seal_key(Secret(bytes(32)), label, from_file(path), key_file.MIN_COST)
+    sealed = key_file.seal_key(Secret(bytes(32)), label, read_passphrase_file(path), key_file.MIN_COST)
 
-    for passphrase in (from_file(path), Secret("sésame".encode())):
+    for passphrase in (read_passphrase_file(path), Secret("sésame".encode())):
         assert key_file.open_key_file(sealed, path, label, passphrase, test_keys=False).expose() == bytes(32)
     path.write_bytes(SAVED[how]("\n"))
     with pytest.raises(UsageError, match="empty"):
-        key_file.seal_key(Secret(bytes(32)), label, from_file(path), key_file.MIN_COST)
+        key_file.seal_key(Secret(bytes(32)), label, read_passphrase_file(path), key_file.MIN_COST)
 
 
 @pytest.mark.asyncio
@@ -89,7 +91,7 @@ async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proo
         assert TEXT in await desk.at("EM", "contents read EM recipe")
         proof = (folder / "ann.json").read_text(encoding="utf-8")
         for how in SAVED.values():
-            for text, code in ((proof, Exit.HELD), (proof.replace("für", "fur"), Exit.NOT_HELD)):
+            for text, code in ((proof, Exit.SUCCESS), (proof.replace("für", "fur"), Exit.FAILURE)):
                 (folder / "copy.json").write_bytes(how(text))
                 await desk.at("EM", "contents verify copy.json --office EM", code)
 

@@ -15,7 +15,7 @@ from ipchain.cli.law import law
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.governance.motions import Ballot, Motion, Upgrade
-from ipchain.identity.key_changes import RevokeKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RevokeKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import DAY, SECOND
 from ipchain.node import control_server
@@ -82,10 +82,10 @@ async def test_an_office_with_a_wrong_clock_dates_nothing_until_it_is_corrected(
             await start(stack, network, OFFICES)
             with pytest.raises(RequestRefused, match=r"its clock is \d+ days.* " + ("ahead" if days > 0 else "behind")):
                 await submit(network, "AU", mark(1), TODAY + timedelta(days))
-            assert "clock" in describe_health_problem(network.running["AU"].standing(0))
-            await everywhere(network, OFFICES[1:], lambda node: len(node.law_status(0).editions) == len(OFFICES))
+            assert "clock" in describe_health_problem(network.running["AU"].build_status(0))
+            await everywhere(network, OFFICES[1:], lambda node: len(node.build_law_status(0).editions) == len(OFFICES))
             await everywhere(
-                network, ["EM"], lambda node: node.standing(0).role != "asking" and not node.refuses_work()
+                network, ["EM"], lambda node: node.build_status(0).role != "asking" and not node.find_refusal()
             )
             await submit(network, "EM", mark(2))
             if model != "hub":
@@ -108,7 +108,7 @@ async def test_a_clock_that_jumps_while_the_office_runs_is_noticed_before_the_ne
                 ahead_us["EM"] = 800 * DAY
                 with pytest.raises(RequestRefused, match="clock"):
                     await client.hand_in(TODAY + timedelta(800), "early", mark(2))
-            await everywhere(network, ["EM"], lambda node: "ahead" in node.standing(0).disagreement)
+            await everywhere(network, ["EM"], lambda node: "ahead" in node.build_status(0).disagreement)
 
 
 @pytest.mark.slow
@@ -147,8 +147,8 @@ async def test_offices_whose_states_differ_stop_unless_they_are_the_majority(tmp
 def revoke_consensus_key(network, office, after):
     keys, name = network.folder / "keys" / office, network.consortium.network
     recovery = open_key(keys, name, office, KeyRole.RECOVERY, None, test_keys=True)
-    change = RevokeKey(office, KeyRole.CONSENSUS, network.consortium.key_of(office, KeyRole.CONSENSUS))
-    signed = SignedChange(change, by_recovery=sign_key_change(change, name, office, recovery))
+    change = RevokeKey(office, KeyRole.CONSENSUS, network.consortium.get_public_key(office, KeyRole.CONSENSUS))
+    signed = SignedKeyChange(change, by_recovery=sign_key_change(change, name, office, recovery))
     network.consortium = renew_consortium(network.consortium, [signed], after)
 
 
@@ -168,15 +168,15 @@ async def test_a_vote_on_the_law_needs_every_office_with_a_key_and_can_be_lost(t
         revoke_consensus_key(network, "PL", network.running["EM"].office.height)
         async with AsyncExitStack() as stack:
             await start(stack, network, OFFICES[:3])
-            await everywhere(network, OFFICES[:3], lambda node: len(node.law_status(0).editions) == 3)
+            await everywhere(network, OFFICES[:3], lambda node: len(node.build_law_status(0).editions) == 3)
             for _ in range(2):
                 assert "open (EM yes)" in await command("EM", propose=True)
             with pytest.raises(UsageError, match="voted already"):
                 await command("EM", vote="no")
-            await everywhere(network, OFFICES[:3], lambda node: node.law_status(0).motion)
+            await everywhere(network, OFFICES[:3], lambda node: node.build_law_status(0).motion)
             await command("AU", vote="no")
             assert "rejected" in await command("JP", vote="no")
-            assert network.running["JP"].law_status(0).law == "2026-11"
+            assert network.running["JP"].build_law_status(0).law == "2026-11"
 
 
 async def test_the_facts_that_an_edition_adds_are_counted_and_a_correction_is_listed(tmp_path, capsys):
@@ -194,7 +194,7 @@ async def test_the_facts_that_an_edition_adds_are_counted_and_a_correction_is_li
             path, value = added[0]
             correction = json.dumps({"EM": {path: [value, "Source", "2027-01-01", "verified", ""]}})
             await submit(network, "EM", Motion("corrected", Upgrade(f"law 2027-02 {correction}")))
-            await everywhere(network, ["EM"], lambda node: node.law_status(0).motion)
+            await everywhere(network, ["EM"], lambda node: node.build_law_status(0).motion)
             proposed = await shown()
             assert f"EM {path}: not stated -> {value}" in proposed
             assert f"New facts: EM {len(added) - 1} " in proposed

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from ipchain.node.broker import process
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, Credentials
+from ipchain.node.broker.address import AUTHORITY_FILE, CERTIFICATE_FILE, KEY_FILE, Credentials
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import probe
 from ipchain.node.broker.program import Make
@@ -60,7 +60,7 @@ def test_a_process_starts_in_its_own_session_and_appends_to_a_private_log(tmp_pa
 @pytest.mark.parametrize("comment_lines", [0, PIPE_BUFFER_BYTES], ids=["short", "longer than a pipe's buffer"])
 def test_credentials_in_utf_16_connect_without_a_copy_on_disk(broker, monkeypatch, comment_lines):
     credentials = broker.tls_for("EM")
-    for name in (AUTHORITY, CERTIFICATE, KEY):
+    for name in (AUTHORITY_FILE, CERTIFICATE_FILE, KEY_FILE):
         path = credentials.folder / name
         path.write_text("#\n" * comment_lines + path.read_text(), encoding="utf-16", newline="\r\n")
     key_is_pipe = []
@@ -80,8 +80,8 @@ def test_credentials_in_utf_16_connect_without_a_copy_on_disk(broker, monkeypatc
 def test_a_long_key_that_is_never_read_does_not_block(broker):
     """The damaged certificate stops `ssl` before it opens the key."""
     folder = broker.tls_for("EM").folder
-    (folder / CERTIFICATE).write_text("damaged\n")
-    (folder / KEY).write_text("#\r\n" * PIPE_BUFFER_BYTES)
+    (folder / CERTIFICATE_FILE).write_text("damaged\n")
+    (folder / KEY_FILE).write_text("#\r\n" * PIPE_BUFFER_BYTES)
 
     with pytest.raises(BrokerProblem, match="damaged or do not belong together"):
         Credentials(folder).context()

@@ -29,10 +29,10 @@ def recorded(folder, model):
     async def play(network):
         async with AsyncExitStack() as tasks:
             for office in network.offices[1:]:
-                await tasks.enter_async_context(network.run_in_process(office, recordings=folder / "lives"))
+                await tasks.enter_async_context(network.run_in_process(office, recordings_folder=folder / "lives"))
             em = await tasks.enter_async_context(network.client("EM"))
             for life in range(2):
-                async with network.run_in_process("AU", recordings=folder / "lives"):
+                async with network.run_in_process("AU", recordings_folder=folder / "lives"):
                     for number in range(5):
                         await em.hand_in(DAY, f"{life}-{number}", mark(10 * life + number))
                     await until(lambda: all_stand_alike(network))
@@ -58,8 +58,8 @@ def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, mo
 
     again = [replay(life) for life in tasks]
     assert [played.difference for played in again] == [None] * len(tasks)
-    assert sum(played.inputs for played in again) > 10
-    assert all(played.effects for played in again)
+    assert sum(played.input_count for played in again) > 10
+    assert all(played.effect_count for played in again)
     assert main(["replay", str(tmp_path / "lives")]) == 0
 
     # Imitates another version of the code, which retransmits much sooner.
@@ -106,7 +106,7 @@ def test_an_office_outlives_its_recording(tmp_path, monkeypatch):
         return write(file, raw)
 
     async def play(network):
-        async with network.run_in_process("EM", recordings=tmp_path / "lives"), network.client("EM") as em:
+        async with network.run_in_process("EM", recordings_folder=tmp_path / "lives"), network.client("EM") as em:
             await em.hand_in(DAY, "before", mark(1))
             monkeypatch.setattr("ipchain.node.recording.os.write", full)
             assert (await em.hand_in(DAY, "after", mark(2))).is_in
@@ -116,7 +116,7 @@ def test_an_office_outlives_its_recording(tmp_path, monkeypatch):
         asyncio.run(play(network))
         assert sum("recording-ended" in line for line in network.lines["EM"]) == 1
     (life,) = (tmp_path / "lives").glob(f"*{SUFFIX}")
-    assert replay(life).inputs > 0
+    assert replay(life).input_count > 0
     assert replay(life).difference is None
 
 
@@ -128,7 +128,7 @@ def test_a_recording_that_was_cut_off_is_replayed_as_far_as_it_goes(tmp_path):
 
     played = replay(life)
     assert played.difference is None
-    assert played.inputs == whole.inputs - 1
+    assert played.input_count == whole.input_count - 1
 
 
 def test_what_is_no_recording_is_told_so(tmp_path, capfd):

@@ -10,7 +10,14 @@ from hypothesis import strategies as st
 
 from ipchain.encoding import encode
 from ipchain.errors import EncodingError, InvariantViolation
-from ipchain.identity.confidential import BUCKET_BYTES, MAX_TEXT_BYTES, Contents, Opening, pad_opening, unpad_opening
+from ipchain.identity.confidential import (
+    BUCKET_BYTES,
+    MAX_TEXT_BYTES,
+    Opening,
+    SealedContents,
+    pad_opening,
+    unpad_opening,
+)
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.key_file import derive_public_key
@@ -55,10 +62,10 @@ def test_anybody_can_check_a_text_that_is_shown_and_no_other_text_fits():
     contents = sealed()
     shown = cipher("GB").open(ABOUT, contents)
 
-    assert cipher("US").fits(ABOUT, contents, shown)
+    assert cipher("US").matches_commitment(ABOUT, contents, shown)
     for wrong in (Opening(TEXT + " ", shown.salt), Opening(TEXT, bytes(32)), Opening("", shown.salt)):
-        assert not cipher("US").fits(ABOUT, contents, wrong)
-    assert not cipher("US").fits(b"another entry", contents, shown)
+        assert not cipher("US").matches_commitment(ABOUT, contents, wrong)
+    assert not cipher("US").matches_commitment(b"another entry", contents, shown)
 
 
 def test_whoever_enters_another_text_than_it_commits_to_is_found_out():
@@ -87,7 +94,7 @@ def test_a_changed_bit_makes_contents_unreadable(field):
 @pytest.mark.slow
 @given(st.binary(max_size=99), st.binary(max_size=99), st.binary(max_size=99))
 def test_no_contents_of_a_peer_raise_an_error(commitment, key, ciphertext):
-    assert cipher("GB").open(ABOUT, Contents(commitment, (("GB", key),), ciphertext)) == "unreadable"
+    assert cipher("GB").open(ABOUT, SealedContents(commitment, (("GB", key),), ciphertext)) == "unreadable"
     whole = sealed()
     changed = msgspec.structs.replace(whole, commitment=commitment, ciphertext=ciphertext)
     assert cipher("GB").open(ABOUT, changed) == "unreadable"

@@ -14,7 +14,7 @@ from node_network import open_network, until
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.node import log as log_module
 from ipchain.node.clock import RunClock
-from ipchain.node.log import MAX_LINES_PER_REASON, REASONS, WITHIN_S, Log
+from ipchain.node.log import MAX_LINES_PER_REASON, RATE_LIMIT_INTERVAL_S, REASONS, Log
 from ipchain.node.status_page import PrometheusMetric, StatusPage, format_prometheus
 from ipchain.scenario_driver.gc_pause import gc_paused
 
@@ -42,7 +42,7 @@ PAGE = StatusPage(lambda: "figures\n", lambda: "", print)
     ],
 )
 def test_the_page_is_read_only_and_only_for_this_computer(asked, status):
-    assert PAGE.answer(asked)[0] == status
+    assert PAGE.build_response(asked)[0] == status
 
 
 @pytest.mark.parametrize("turns", range(5))
@@ -72,7 +72,10 @@ def test_a_running_office_shows_its_figures_and_whether_it_is_well(tmp_path):
                 return error.code, error.read().decode()
 
     async def play(network):
-        async with network.run_in_process("EM", status_port=0, waits=True) as office, network.client("EM") as em:
+        async with (
+            network.run_in_process("EM", status_port=0, waits_for_begin=True) as office,
+            network.client("EM") as em,
+        ):
             await until(page_is_open)
             (noted,) = (json.loads(line) for line in network.lines["EM"] if "status-page" in line)
             assert await asyncio.to_thread(get, noted["port"], "/health") == (
@@ -131,7 +134,7 @@ def test_one_reason_cannot_flood_the_log_and_what_was_left_out_is_counted(monkey
     log.note("stopping")
     assert len(lines) == MAX_LINES_PER_REASON + 1
 
-    now[0] += WITHIN_S
+    now[0] += RATE_LIMIT_INTERVAL_S
     log.note("no-connection", why="")
     assert json.loads(lines[-1])["unsaid_before"] == 30
 

@@ -4,17 +4,17 @@ import re
 from pathlib import Path
 
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.recovery.diagnosis import RECOVERY, Action
+from ipchain.recovery.diagnosis import RECOVERY, RecoveryAction
 
 TEXT = (Path(__file__).parents[2] / "docs" / "operating.md").read_text(encoding="utf-8")
 ACTIONS = {
-    Action.REFUSE: "does not start",
-    Action.HALT: "stops, keeps the files",
-    Action.QUARANTINE: "quarantine",
-    Action.CUT: "removes it and starts",
-    Action.REPAIR: "repairs it from other offices",
-    Action.MEND: "corrects it and starts",
-    Action.START: "starts",
+    RecoveryAction.REFUSE: "does not start",
+    RecoveryAction.HALT: "stops, keeps the files",
+    RecoveryAction.QUARANTINE: "quarantine",
+    RecoveryAction.TRUNCATE: "removes it and starts",
+    RecoveryAction.REPAIR: "repairs it from other offices",
+    RecoveryAction.REWRITE_HASHES: "corrects it and starts",
+    RecoveryAction.START: "starts",
 }
 
 
@@ -22,7 +22,7 @@ def test_the_page_lists_every_state_of_a_store_in_order_with_its_action():
     states = TEXT.partition("### What a start finds\n")[2].partition("\n#")[0]
     rows = re.findall(r"^\| `([a-z-]+)` \| [^|]+ \| ([^|]+) \|$", states, re.MULTILINE)
 
-    assert [state for state, _ in rows] == [rule.case.value for rule in RECOVERY]
+    assert [state for state, _ in rows] == [rule.state.value for rule in RECOVERY]
     assert [
         (state, told)
         for (state, told), rule in zip(rows, RECOVERY, strict=True)
@@ -34,4 +34,4 @@ def test_the_page_names_the_sizes_of_the_reserve():
     limits = ReserveLimits()
 
     assert f"{limits.reserve_bytes >> 20} MiB of the file `reserve`" in TEXT
-    assert f"Below {limits.low_bytes >> 20} MiB" in TEXT
+    assert f"Below {limits.min_free_bytes >> 20} MiB" in TEXT

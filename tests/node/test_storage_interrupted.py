@@ -61,12 +61,12 @@ def test_a_repair_is_done_or_can_be_done_again():
 
     def repair(disk):
         store = opened(disk).store
-        for missing in store.missing():
-            assert store.repair(missing.place, RECORDS[missing.place - 1].body)
+        for missing in store.list_damaged_records():
+            assert store.repair(missing.position, RECORDS[missing.position - 1].body)
         store.close()
 
     for after in interrupted(disk, repair):
-        case = opened(after).found.case
+        case = opened(after).diagnosis.state
         assert case in {StoreState.NORMAL, StoreState.SAFETY_DAMAGED, StoreState.TAIL_DAMAGED}
         repair(at_rest(after))
         assert found(after).records == bodies(RECORDS)
@@ -86,7 +86,7 @@ def test_a_torn_tail_is_cut_off_once_and_for_all():
 
     for after in interrupted(disk, opened):
         one = opened(after)
-        assert one.found.case in {StoreState.TORN_TAIL, StoreState.NORMAL}
+        assert one.diagnosis.state in {StoreState.TORN_TAIL, StoreState.NORMAL}
         assert one.records == bodies(RECORDS[:10])
 
 
@@ -98,7 +98,7 @@ def test_a_damaged_copy_of_a_hash_is_mended_or_can_be():
 
     for after in interrupted(disk, opened):
         one = opened(after)
-        assert one.found.case in {StoreState.COPY_DAMAGED, StoreState.NORMAL}
+        assert one.diagnosis.state in {StoreState.COPY_DAMAGED, StoreState.NORMAL}
         assert one.records == bodies(RECORDS)
 
 
@@ -119,7 +119,7 @@ def in_quarantine(disk):
 def test_who_was_in_quarantine_stays_there():
     """Also when the records have grown past the witness again, which would hide what was lost."""
     for after in interrupted(lost_tail(), in_quarantine):
-        assert found(after).found.case in {StoreState.LOST_TAIL, StoreState.QUARANTINED}
+        assert found(after).diagnosis.state in {StoreState.LOST_TAIL, StoreState.QUARANTINED}
         assert not opened(at_rest(after)).store.may_promise
 
 
@@ -129,7 +129,7 @@ def test_a_quarantine_without_its_mark_would_be_forgotten(monkeypatch):
     disk = lost_tail()
     in_quarantine(disk)
 
-    assert opened(at_rest(disk)).found.case is not StoreState.QUARANTINED
+    assert opened(at_rest(disk)).diagnosis.state is not StoreState.QUARANTINED
 
 
 @pytest.mark.slow
@@ -146,7 +146,7 @@ def test_a_rewritten_witness_is_there_or_can_be_rewritten():
 
     for after in interrupted(disk, rewrite):
         one = opened(after)
-        assert one.found.case in {StoreState.NORMAL, StoreState.WITNESS_DAMAGED}
+        assert one.diagnosis.state in {StoreState.NORMAL, StoreState.WITNESS_DAMAGED}
         assert one.records == bodies(RECORDS)
 
 
@@ -182,5 +182,5 @@ def test_a_store_is_restored_whole_or_not_at_all():
                 opened(after, place=OTHER)
             restore(after)
         one = found(after, place=OTHER)
-        assert one.found.case is StoreState.RESTORED
+        assert one.diagnosis.state is StoreState.RESTORED
         assert one.records == bodies(RECORDS)

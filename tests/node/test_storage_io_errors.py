@@ -18,7 +18,7 @@ from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.recovery.diagnosis import StoreRefused, StoreState
 from ipchain.recovery.record_kinds import StoredRecord
 
-SMALL = ReserveLimits(reserve_bytes=4096, low_bytes=0, checkpoint_pages=12)
+SMALL = ReserveLimits(reserve_bytes=4096, min_free_bytes=0, checkpoint_pages=12)
 BATCHES = (1, 1, 3, 1, 8, 1, 1, 2, 1, 1, 1, 5, 1, 1)
 
 
@@ -51,7 +51,7 @@ class Work:
             store.append(batch)
             self.known += self.under_way
             self.under_way = []
-        assert store.read(1, store.last) == tuple(self.known)
+        assert store.read(1, store.record_count) == tuple(self.known)
         try:
             store.backup(Path("shelf/copy.db"))
         except ComputerError:
@@ -90,13 +90,13 @@ def after(work, seed):
     """Killed and opened again, then without power and opened again: what must be there is there, both times."""
     disk = work.disk.after_kill()
     one = opened(disk, limits=SMALL)
-    assert one.found.case is StoreState.NORMAL
+    assert one.diagnosis.state is StoreState.NORMAL
     known = len(work.known)
     assert list(one.records[:known]) == work.known
     assert list(one.records[known:]) in ([], work.under_way)
     disk = disk.after_power_cut(Random(f"after {seed}"))
     again = opened(disk, limits=SMALL)
-    assert again.found.case is StoreState.NORMAL
+    assert again.diagnosis.state is StoreState.NORMAL
     assert again.records == one.records, "what was recovered was spoken of, and is gone"
     again.store.append(made_records(2, seed=9))
     again.store.close()
@@ -156,7 +156,7 @@ def test_no_room_at_any_write_is_ended_with_the_reserve_or_told_and_loses_nothin
         if work.store is not None and work.store.must_halt:
             ended_with_reserve += 1
             assert f"{PLACE}/reserve" not in disk.names
-            assert not work.store.takes_work
+            assert not work.store.has_disk_space
             if len(work.known) < 3 + sum(BATCHES):
                 assert isinstance(work.error, StorageFull), "the next append was refused"
                 assert work.error.exit_code == 4
@@ -202,8 +202,8 @@ def test_a_store_that_tries_again_after_a_failed_sync_is_seen(monkeypatch):
         try:
             honest(self, sealed)
         except store_module.DatabaseFault:
-            if self._parts.database.in_transaction:
-                self._parts.database.run("ROLLBACK")
+            if self._components.database.in_transaction:
+                self._components.database.run("ROLLBACK")
             honest(self, sealed)
 
     monkeypatch.setattr(store_module.Store, "_commit", stubborn)

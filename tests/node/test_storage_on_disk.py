@@ -23,7 +23,7 @@ from ipchain.node.storage.database import SETTINGS, DatabaseFault, DatabaseFault
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.errors import StorageFull, StorageStopped
 from ipchain.node.storage.opening import create_store, open_store, restore_store
-from ipchain.node.storage.quarantine_marks import DATABASE, LOG
+from ipchain.node.storage.quarantine_marks import DATABASE_FILE, WAL_FILE
 from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.storage.sqlite import SqliteDatabase
 from ipchain.recovery.diagnosis import StoreRefused, StoreState
@@ -31,7 +31,7 @@ from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.recovery.record_kinds import StoredRecord
 
 IDENTITY = StoreIdentity("test", "EM", b"k" * 32)
-SMALL = ReserveLimits(reserve_bytes=1 << 16, low_bytes=0, checkpoint_pages=50)
+SMALL = ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=0, checkpoint_pages=50)
 
 
 @pytest.fixture
@@ -70,7 +70,7 @@ def test_offices_that_start_at_one_moment_make_their_common_folder_together(tmp_
     def make(path, failed):
         try:
             start.wait()
-            FolderOnDisk(path).make()
+            FolderOnDisk(path).create_folder()
         except OSError as error:
             failed.append(error)
 
@@ -92,32 +92,32 @@ def test_the_log_of_an_empty_database_is_kept(node):
     """SQLite takes such a file for a new one, and deletes what lies beside it."""
     store = opened(node).store
     store.append(made_records(3))
-    log = (node / LOG).read_bytes()
-    store._parts.folder.unlock()  # as the death of its process would
-    os.truncate(node / DATABASE, 0)
+    log = (node / WAL_FILE).read_bytes()
+    store._components.folder.unlock()  # as the death of its process would
+    os.truncate(node / DATABASE_FILE, 0)
 
-    assert refusal(node).case is StoreState.MALFORMED
-    assert (node / f"evidence.{LOG}").read_bytes() == log
-    assert (node / LOG).read_bytes() == log
+    assert refusal(node).state is StoreState.MALFORMED
+    assert (node / f"evidence.{WAL_FILE}").read_bytes() == log
+    assert (node / WAL_FILE).read_bytes() == log
 
 
 def refusal(folder):
     with pytest.raises(StoreRefused) as caught:
         opened(folder)
-    return caught.value.found
+    return caught.value.diagnosis
 
 
 def test_an_append_does_not_make_the_log_longer_and_a_small_disk_is_left_its_room(node):
     log = node / "ledger.db-wal"
     store = opened(node).store
     length = log.stat().st_size
-    assert length == SMALL.log_bytes
+    assert length == SMALL.max_wal_bytes
     for _ in range(100):
         store.append(made_records(2))
     assert log.stat().st_size == length
     store.close()
 
-    opened(node, limits=ReserveLimits(reserve_bytes=1 << 16, low_bytes=1 << 60, checkpoint_pages=50))
+    opened(node, limits=ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=1 << 60, checkpoint_pages=50))
     assert log.stat().st_size < length
 
 
@@ -133,19 +133,19 @@ def test_what_was_appended_is_there_after_closing_and_after_a_killed_process(nod
     _forget(store)
 
     one = opened(node)
-    assert one.found.case is StoreState.NORMAL
+    assert one.diagnosis.state is StoreState.NORMAL
     assert one.records == bodies(records)
     one.store.close()
 
 
 def _forget(store):
     """As a kill does: the lock ends, nothing is written. The log stays because it is held open."""
-    store._parts.folder.unlock()
-    store._parts.witness.close()
-    copy = Path(store._parts.folder._path)
+    store._components.folder.unlock()
+    store._components.witness.close()
+    copy = Path(store._components.folder._path)
     log = (copy / "ledger.db-wal").read_bytes()
     database = (copy / "ledger.db").read_bytes()
-    store._parts.database.close()
+    store._components.database.close()
     (copy / "ledger.db").write_bytes(database)
     (copy / "ledger.db-wal").write_bytes(log)
     (copy / "ledger.db-wal").chmod(0o600)
@@ -163,7 +163,7 @@ def test_a_flipped_bit_in_the_log_is_caught_with_the_standard_library_too(node):
     log.write_bytes(raw)
 
     one = opened(node)
-    assert one.found.case is StoreState.LOST_TAIL
+    assert one.diagnosis.state is StoreState.LOST_TAIL
     assert len(one.records) < 20
     assert not one.store.may_promise
     assert (node / "evidence.ledger.db-wal").read_bytes() == bytes(raw)
@@ -173,9 +173,9 @@ def test_a_flipped_bit_in_the_log_is_caught_with_the_standard_library_too(node):
 
 
 def test_the_room_of_the_disk_is_looked_at(node):
-    assert opened(node).store.takes_work
+    assert opened(node).store.has_disk_space
     OPEN.pop().close()
-    assert not opened(node, limits=ReserveLimits(reserve_bytes=1 << 16, low_bytes=1 << 60)).store.takes_work
+    assert not opened(node, limits=ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=1 << 60)).store.has_disk_space
 
 
 def test_sqlite_is_told_to_leave_its_log_alone_where_it_can_be_told(tmp_path):
@@ -194,10 +194,10 @@ def test_sqlite_is_told_to_leave_its_log_alone_where_it_can_be_told(tmp_path):
 
 
 def test_every_setting_is_in_force(node):
-    database = opened(node).store._parts.database
+    database = opened(node).store._components.database
 
     read = {one.name: database.run(f"PRAGMA {one.name}") for one in SETTINGS}
-    assert {name: rows[0][0] for name, rows in read.items()} == {one.name: one.reads for one in SETTINGS}
+    assert {name: rows[0][0] for name, rows in read.items()} == {one.name: one.expected for one in SETTINGS}
     assert database.run("PRAGMA synchronous") == [(2,)]
 
 
@@ -219,7 +219,7 @@ def test_the_reserve_really_takes_its_room(node):
 
 def test_the_reserve_is_filled_where_the_system_cannot_take_room_otherwise(tmp_path, monkeypatch):
     monkeypatch.delattr(os, "posix_fallocate")
-    create_store(tmp_path / "node", IDENTITY, limits=ReserveLimits(reserve_bytes=(1 << 20) + 5, low_bytes=0))
+    create_store(tmp_path / "node", IDENTITY, limits=ReserveLimits(reserve_bytes=(1 << 20) + 5, min_free_bytes=0))
 
     assert (tmp_path / "node" / "reserve").stat().st_size == (1 << 20) + 5
 
@@ -242,7 +242,7 @@ def test_a_mode_that_lets_others_in_is_refused_with_the_remedy(node, name, mode)
     (node / name).chmod(mode)
     found = refusal(node)
 
-    assert found.case is StoreState.EXPOSED
+    assert found.state is StoreState.EXPOSED
     assert f"chmod {'700' if name == '.' else '600'}" in str(found)
 
 
@@ -250,13 +250,13 @@ def test_a_link_in_the_place_of_a_file_is_refused(node):
     (node / "safety.w").rename(node.parent / "elsewhere")
     (node / "safety.w").symlink_to(node.parent / "elsewhere")
 
-    assert refusal(node).case is StoreState.EXPOSED
+    assert refusal(node).state is StoreState.EXPOSED
 
 
 def test_a_folder_reached_by_a_link_is_refused(node):
     (node.parent / "link").symlink_to(node)
 
-    assert refusal(node.parent / "link").case is StoreState.EXPOSED
+    assert refusal(node.parent / "link").state is StoreState.EXPOSED
 
 
 def test_somebody_elses_file_is_refused(node):
@@ -264,14 +264,14 @@ def test_somebody_elses_file_is_refused(node):
     os.chown(node / "ledger.db", 12345, -1)
     found = refusal(node)
 
-    assert found.case is StoreState.EXPOSED
+    assert found.state is StoreState.EXPOSED
     assert "belongs to user 12345" in str(found)
 
 
 @pytest.mark.slow
 def test_a_second_start_is_refused_and_told_by_whom(node):
     store = opened(node).store
-    assert refusal(node).case is StoreState.LOCKED
+    assert refusal(node).state is StoreState.LOCKED
     script = f"""
         from pathlib import Path
         from ipchain.node.storage.opening import open_store
@@ -289,10 +289,10 @@ def test_a_second_start_is_refused_and_told_by_whom(node):
 
 def test_a_missing_or_broken_database_is_refused(node):
     (node / "ledger.db").write_bytes(b"SQLite format 3\0" + bytes(5000))
-    assert refusal(node).case is StoreState.MALFORMED
+    assert refusal(node).state is StoreState.MALFORMED
     (node / "ledger.db").unlink()
-    assert refusal(node).case is StoreState.ABSENT
-    assert refusal(node.parent / "nowhere").case is StoreState.ABSENT
+    assert refusal(node).state is StoreState.ABSENT
+    assert refusal(node.parent / "nowhere").state is StoreState.ABSENT
 
 
 def test_a_database_in_the_hands_of_another_program_is_refused(node):
@@ -301,7 +301,7 @@ def test_a_database_in_the_hands_of_another_program_is_refused(node):
     other.execute("BEGIN IMMEDIATE")
     (node / "ledger.db-wal").chmod(0o600)
 
-    assert refusal(node).case is StoreState.LOCKED
+    assert refusal(node).state is StoreState.LOCKED
     other.close()
     opened(node).store.close()
 
@@ -338,7 +338,7 @@ def test_only_the_thread_that_opened_the_store_may_use_it(node):
 def test_faults_of_the_standard_library_are_told_apart(tmp_path):
     with pytest.raises(DatabaseFault) as caught:
         SqliteDatabase(tmp_path / "nothing")
-    assert caught.value.trouble is DatabaseFaultKind.FAILED
+    assert caught.value.kind is DatabaseFaultKind.FAILED
     (tmp_path / "garbage").write_bytes(b"x" * 5000)
     database = connected(tmp_path / "garbage")
     for ask in (
@@ -347,7 +347,7 @@ def test_faults_of_the_standard_library_are_told_apart(tmp_path):
     ):
         with pytest.raises(DatabaseFault) as caught:
             ask()
-        assert caught.value.trouble is DatabaseFaultKind.MALFORMED
+        assert caught.value.kind is DatabaseFaultKind.MALFORMED
     with pytest.raises(InvariantViolation, match="copies-to-its-like"):
         database.copy_into(object())
     database.close()
@@ -368,15 +368,15 @@ def test_a_transaction_that_is_open_is_known(tmp_path):
 
 
 def test_folders_are_made_all_the_way(tmp_path):
-    FolderOnDisk(tmp_path / "a" / "b" / "c").make()
-    FolderOnDisk(tmp_path / "a" / "b" / "c").make()
+    FolderOnDisk(tmp_path / "a" / "b" / "c").create_folder()
+    FolderOnDisk(tmp_path / "a" / "b" / "c").create_folder()
 
     assert stat.S_IMODE((tmp_path / "a" / "b").stat().st_mode) == 0o700
 
 
 def test_a_folder_is_let_go_once(node):
     store = opened(node).store
-    folder = store._parts.folder
+    folder = store._components.folder
     store.close()
     store.close()
     folder.unlock()
@@ -409,7 +409,7 @@ def test_a_backup_can_be_restored_and_read(node):
     restore_store(node.parent / "copy.db", node.parent / "again", IDENTITY, limits=SMALL)
 
     one = opened(node.parent / "again")
-    assert one.found.case is StoreState.RESTORED
+    assert one.diagnosis.state is StoreState.RESTORED
     assert one.records == bodies(records)
     one.store.close()
     assert [path.name for path in node.parent.glob("copy.db*")] == ["copy.db"], "one plain file, nothing beside it"
@@ -489,17 +489,17 @@ def test_a_disk_that_is_really_full_ends_the_node_and_costs_nothing(small_disk):
         write_on()
     assert caught.value.exit_code == 4
     assert store.must_halt
-    assert not store.takes_work
+    assert not store.has_disk_space
     with pytest.raises(StorageStopped):
         store.append(made_records(1))
     store.close()
     with pytest.raises(OSError, match="No space left"):
         (small_disk / "filler").write_bytes(bytes(2 << 20))
-    assert refusal(small_disk / "node").case is StoreState.NO_ROOM
+    assert refusal(small_disk / "node").state is StoreState.NO_ROOM
     subprocess.run(["mount", "-o", "remount,size=8m", str(small_disk)], check=True)
 
     one = opened(small_disk / "node")
-    assert one.found.case is StoreState.NORMAL
+    assert one.diagnosis.state is StoreState.NORMAL
     assert list(one.records[: len(acknowledged)]) == acknowledged
     one.store.close()
 
@@ -509,5 +509,5 @@ def test_a_medium_that_is_read_only_is_refused(small_disk):
     subprocess.run(["mount", "-o", "remount,ro", str(small_disk)], check=True)
 
     found = refusal(small_disk / "node")
-    assert found.case is StoreState.MALFORMED
+    assert found.state is StoreState.MALFORMED
     assert os.strerror(errno.EROFS) in str(found)

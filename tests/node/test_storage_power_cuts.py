@@ -70,7 +70,9 @@ def survives(killed_at):
         again = opened(disk.after_power_cut(EverythingIsLost()))
     except StoreRefused:
         return False
-    return again.records == (*one.records, *bodies(made_records(2, seed=1))) and again.found.case is StoreState.NORMAL
+    return (
+        again.records == (*one.records, *bodies(made_records(2, seed=1))) and again.diagnosis.state is StoreState.NORMAL
+    )
 
 
 KILLED_AT = range(1, 70)
@@ -113,7 +115,7 @@ def found_after_torn_slots(write):
     disk.plan_on("write", "safety.w", "cut", nth=write)
     with suppress(PowerCut):
         opened(disk)
-    return opened(disk.after_power_cut(EverySecondSector())).found.case
+    return opened(disk.after_power_cut(EverySecondSector())).diagnosis.state
 
 
 def test_no_power_cut_tears_both_slots_of_the_witness():

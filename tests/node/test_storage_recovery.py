@@ -26,18 +26,18 @@ from ipchain.encoding import decode, digest
 from ipchain.ledger.block import Block
 from ipchain.ledger.chain import Chain
 from ipchain.node.storage import database as database_module
-from ipchain.node.storage.database import Setting
+from ipchain.node.storage.database import PragmaSetting
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.node.storage.opening import restore_store
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.node.storage.store import Missing
+from ipchain.node.storage.store import MissingRecord
 from ipchain.node.storage.witness import SLOT_BYTES
 from ipchain.office.messages import BlockRecord
 from ipchain.recovery.diagnosis import (
     ACTIONS_THAT_ALLOW_VOTING,
     RECOVERY,
-    Action,
-    StoreFacts,
+    RecoveryAction,
+    StoreFindings,
     StoreRefused,
     StoreState,
     diagnose,
@@ -66,12 +66,12 @@ def test_what_is_found_is_what_the_table_says(case, model, monkeypatch):
 
 
 def test_every_row_stands_in_the_table_once():
-    assert sorted(one.case for one in RECOVERY) == sorted(StoreState)
-    assert RECOVERY[-1].case is StoreState.NORMAL
+    assert sorted(one.state for one in RECOVERY) == sorted(StoreState)
+    assert RECOVERY[-1].state is StoreState.NORMAL
 
 
 def test_only_what_is_whole_may_vote():
-    assert {one.case for one in RECOVERY if one.action in ACTIONS_THAT_ALLOW_VOTING} == {
+    assert {one.state for one in RECOVERY if one.action in ACTIONS_THAT_ALLOW_VOTING} == {
         StoreState.NORMAL,
         StoreState.TORN_TAIL,
         StoreState.COPY_DAMAGED,
@@ -79,13 +79,13 @@ def test_only_what_is_whole_may_vote():
 
 
 def test_every_row_that_stops_a_node_tells_a_remedy():
-    assert [one.case for one in RECOVERY if one.action not in ACTIONS_THAT_ALLOW_VOTING and not one.remedy] == []
+    assert [one.state for one in RECOVERY if one.action not in ACTIONS_THAT_ALLOW_VOTING and not one.remedy] == []
 
 
 def found(disk, case, action, **given):
     """The store, after its row was looked at."""
     one = opened(disk, **given)
-    assert (one.found.case, one.found.row.action) == (case, action), str(one.found)
+    assert (one.diagnosis.state, one.diagnosis.rule.action) == (case, action), str(one.diagnosis)
     assert one.store.may_promise == (action in ACTIONS_THAT_ALLOW_VOTING)
     return one
 
@@ -94,20 +94,20 @@ def refused(disk, case, action, **given):
     """The refusal, after its row was looked at; the folder is free again."""
     with pytest.raises(StoreRefused) as caught:
         opened(disk, **given)
-    assert (caught.value.found.case, caught.value.found.row.action) == (case, action), str(caught.value)
+    assert (caught.value.diagnosis.state, caught.value.diagnosis.rule.action) == (case, action), str(caught.value)
     assert not disk.locks
     return caught.value
 
 
 def stays_in_quarantine(disk, case):
     """Marked for good: it may go on with what peers can give, but makes no promise, now and at the next start."""
-    one = found(disk, case, Action.QUARANTINE)
+    one = found(disk, case, RecoveryAction.QUARANTINE)
     with pytest.raises(Exception, match="no-promise-in-quarantine"):
         one.store.append([StoredRecord("safety", b"a vote")])
     one.store.append([StoredRecord("log", b"a block")])
     one.store.close()
-    again = found(at_rest(disk), StoreState.QUARANTINED, Action.QUARANTINE)
-    assert again.found.facts.marks == (case.value,)
+    again = found(at_rest(disk), StoreState.QUARANTINED, RecoveryAction.QUARANTINE)
+    assert again.diagnosis.findings.quarantine_marks == (case.value,)
     assert again.records[-1] == b"a block"
     again.store.close()
 
@@ -117,10 +117,10 @@ def stays_in_quarantine(disk, case):
 
 @row(StoreState.NORMAL)
 def all_records_valid(records, _monkeypatch):
-    one = found(filled_disk(records), StoreState.NORMAL, Action.START)
+    one = found(filled_disk(records), StoreState.NORMAL, RecoveryAction.START)
 
     assert one.records == bodies(records)
-    assert one.store.missing() == ()
+    assert one.store.list_damaged_records() == ()
 
 
 @row(StoreState.TORN_TAIL)
@@ -134,11 +134,11 @@ def last_record_bad_and_never_spoken_of(records, _monkeypatch):
     at_rest(disk)
     spoil(disk, len(records))
 
-    one = found(disk, StoreState.TORN_TAIL, Action.CUT)
+    one = found(disk, StoreState.TORN_TAIL, RecoveryAction.TRUNCATE)
     assert one.records == bodies(records[:-1])
     one.store.append(records[-1:])
     one.store.close()
-    assert found(disk, StoreState.NORMAL, Action.START).records == bodies(records)
+    assert found(disk, StoreState.NORMAL, RecoveryAction.START).records == bodies(records)
 
 
 @row(StoreState.COPY_DAMAGED)
@@ -152,10 +152,10 @@ def a_copy_of_a_hash_bad(records, _monkeypatch):
             disk = filled_disk(records)
             spoil(disk, place, column, table)
 
-            one = found(disk, StoreState.COPY_DAMAGED, Action.MEND)
+            one = found(disk, StoreState.COPY_DAMAGED, RecoveryAction.REWRITE_HASHES)
             assert one.records == whole
             one.store.close()
-            assert found(disk, StoreState.NORMAL, Action.START).records == whole
+            assert found(disk, StoreState.NORMAL, RecoveryAction.START).records == whole
 
 
 # ---- repaired by hash ---------------------------------------------------------------------------
@@ -164,7 +164,9 @@ def a_copy_of_a_hash_bad(records, _monkeypatch):
 def repaired(one, disk, records, *places):
     """Only the exact bytes are taken; then it is as it was."""
     store = one.store
-    assert store.missing() == tuple(Missing(place, digest_of_body(records[place - 1].body)) for place in places)
+    assert store.list_damaged_records() == tuple(
+        MissingRecord(place, digest_of_body(records[place - 1].body)) for place in places
+    )
     assert one.records == bodies(records[: places[0] - 1])
     for place in places:
         body = records[place - 1].body
@@ -172,10 +174,10 @@ def repaired(one, disk, records, *places):
         assert not store.repair(place, records[place - 2].body)
         assert store.repair(place, body)
         assert not store.repair(place, body), "it is not missing any more"
-    assert store.missing() == ()
+    assert store.list_damaged_records() == ()
     assert not store.may_promise, "only a new start proves the whole store"
     store.close()
-    assert found(disk, StoreState.NORMAL, Action.START).records == bodies(records)
+    assert found(disk, StoreState.NORMAL, RecoveryAction.START).records == bodies(records)
 
 
 @row(StoreState.TAIL_DAMAGED)
@@ -183,7 +185,7 @@ def last_record_bad_and_spoken_of(records, _monkeypatch):
     disk = filled_disk(records)
     spoil(disk, len(records))
 
-    repaired(found(disk, StoreState.TAIL_DAMAGED, Action.REPAIR), disk, records, len(records))
+    repaired(found(disk, StoreState.TAIL_DAMAGED, RecoveryAction.REPAIR), disk, records, len(records))
 
 
 @row(StoreState.RECORD_DAMAGED)
@@ -192,7 +194,7 @@ def bad_record_with_valid_ones_after_it(records, _monkeypatch):
     disk = filled_disk(records)
     spoil(disk, block)
 
-    repaired(found(disk, StoreState.RECORD_DAMAGED, Action.REPAIR), disk, records, block)
+    repaired(found(disk, StoreState.RECORD_DAMAGED, RecoveryAction.REPAIR), disk, records, block)
 
 
 @row(StoreState.SAFETY_DAMAGED)
@@ -202,7 +204,7 @@ def safety_record_bad(records, _monkeypatch):
     spoil(disk, promises[2])
     spoil(disk, promises[3])
 
-    repaired(found(disk, StoreState.SAFETY_DAMAGED, Action.REPAIR), disk, records, promises[2], promises[3])
+    repaired(found(disk, StoreState.SAFETY_DAMAGED, RecoveryAction.REPAIR), disk, records, promises[2], promises[3])
 
 
 # ---- quarantine ---------------------------------------------------------------------------------
@@ -214,7 +216,7 @@ def one_bit_of_the_log_that_sqlite_does_not_see(records, _monkeypatch):
     flip(disk, LOG, len(written_log(disk)) // 2)
 
     assert _structure(disk) == "ok", "SQLite itself sees nothing"
-    one = found(disk, StoreState.LOST_TAIL, Action.QUARANTINE)
+    one = found(disk, StoreState.LOST_TAIL, RecoveryAction.QUARANTINE)
     assert len(one.records) < len(records)
     assert one.records == bodies(records[: len(one.records)])
     one.store.close()
@@ -257,18 +259,18 @@ def a_witness_that_is_not_on_the_chain(records, _monkeypatch):
 def both_slots_invalid(records, _monkeypatch):
     disk = filled_disk(records)
     flip(disk, WITNESS, 20)
-    found(disk, StoreState.NORMAL, Action.START).store.close()  # one slot may be torn by any power cut
+    found(disk, StoreState.NORMAL, RecoveryAction.START).store.close()  # one slot may be torn by any power cut
     flip(disk, WITNESS, 20)
     flip(disk, WITNESS, SLOT_BYTES + 20)
 
-    one = found(at_rest(disk), StoreState.WITNESS_DAMAGED, Action.QUARANTINE)
+    one = found(at_rest(disk), StoreState.WITNESS_DAMAGED, RecoveryAction.QUARANTINE)
     assert one.records == bodies(records)
     one.store.close()
-    one = found(at_rest(disk), StoreState.WITNESS_DAMAGED, Action.QUARANTINE)
+    one = found(at_rest(disk), StoreState.WITNESS_DAMAGED, RecoveryAction.QUARANTINE)
     one.store.rewrite_witness()  # the peers have heard nothing above
     assert not one.store.may_promise
     one.store.close()
-    assert found(at_rest(disk), StoreState.NORMAL, Action.START).records == bodies(records)
+    assert found(at_rest(disk), StoreState.NORMAL, RecoveryAction.START).records == bodies(records)
 
 
 @row(StoreState.WITNESS_MISSING)
@@ -298,10 +300,10 @@ def marked_at_an_earlier_start(records, _monkeypatch):
     disk = filled_disk(records)
     Folder(disk, PLACE).create("quarantine.lost-tail", b"")
 
-    one = found(at_rest(disk), StoreState.QUARANTINED, Action.QUARANTINE)
+    one = found(at_rest(disk), StoreState.QUARANTINED, RecoveryAction.QUARANTINE)
     assert one.records == bodies(records)
     one.store.close()
-    found(at_rest(disk), StoreState.QUARANTINED, Action.QUARANTINE)
+    found(at_rest(disk), StoreState.QUARANTINED, RecoveryAction.QUARANTINE)
 
 
 # ---- halt ---------------------------------------------------------------------------------------
@@ -317,13 +319,13 @@ def the_root_differs_from_the_certified_one(records, _monkeypatch):
         bad = [body for body in held if body in certified and digest(body) != certified[body]]
         return f"block {blocks.index(bad[0]) + 1}" if bad else None
 
-    found(filled_disk(records), StoreState.NORMAL, Action.START, audit=audit).store.close()
+    found(filled_disk(records), StoreState.NORMAL, RecoveryAction.START, audit=audit).store.close()
     certified[blocks[2]] = digest(b"another state")
     disk = filled_disk(records, closed=False)
-    refusal = refused(disk, StoreState.ROOT_DIFFERS, Action.HALT, audit=audit)
+    refusal = refused(disk, StoreState.ROOT_DIFFERS, RecoveryAction.HALT, audit=audit)
     assert "block 3" in str(refusal)
     assert "node/evidence.ledger.db-wal" in disk.names
-    found(disk, StoreState.NORMAL, Action.START)
+    found(disk, StoreState.NORMAL, RecoveryAction.START)
 
 
 @row(StoreState.MALFORMED)
@@ -333,17 +335,17 @@ def the_database_is_malformed(records, _monkeypatch):
         disk = filled_disk(records)
         for offset in damaged:
             disk.names[DATABASE].seen[offset] = 0xFF
-        refused(at_rest(disk), StoreState.MALFORMED, Action.HALT)
+        refused(at_rest(disk), StoreState.MALFORMED, RecoveryAction.HALT)
     assert "node/evidence.safety.w" in disk.names
 
     disk = filled_disk(records)
     edit(disk, ("DELETE FROM records WHERE place = 2", ()), ("DELETE FROM seals WHERE place = 3", ()))
-    refused(disk, StoreState.MALFORMED, Action.HALT)
+    refused(disk, StoreState.MALFORMED, RecoveryAction.HALT)
 
     disk = filled_disk(records)
     disk.plan_on("read", "ledger.db")
-    refused(disk, StoreState.MALFORMED, Action.HALT)
-    found(disk, StoreState.NORMAL, Action.START)
+    refused(disk, StoreState.MALFORMED, RecoveryAction.HALT)
+    found(disk, StoreState.NORMAL, RecoveryAction.START)
 
 
 # ---- refuse -------------------------------------------------------------------------------------
@@ -356,9 +358,9 @@ def a_second_instance(records, _monkeypatch):
 
     with pytest.raises(StoreRefused) as caught:
         opened(disk)
-    assert caught.value.found.case is StoreState.LOCKED
+    assert caught.value.diagnosis.state is StoreState.LOCKED
     first.close()
-    found(disk, StoreState.NORMAL, Action.START)
+    found(disk, StoreState.NORMAL, RecoveryAction.START)
 
 
 @row(StoreState.NO_ROOM)
@@ -367,25 +369,25 @@ def no_room_for_the_reserve(records, _monkeypatch):
     disk.remove("node/reserve")
     disk.room = LIMITS.reserve_bytes - 1
 
-    refused(disk, StoreState.NO_ROOM, Action.REFUSE)
+    refused(disk, StoreState.NO_ROOM, RecoveryAction.REFUSE)
     disk.room = LIMITS.reserve_bytes
-    assert found(disk, StoreState.NORMAL, Action.START).records == bodies(records)
+    assert found(disk, StoreState.NORMAL, RecoveryAction.START).records == bodies(records)
 
 
 @row(StoreState.ABSENT)
 def no_store(records, _monkeypatch):
-    refused(FaultyDisk(), StoreState.ABSENT, Action.REFUSE)
+    refused(FaultyDisk(), StoreState.ABSENT, RecoveryAction.REFUSE)
     disk = filled_disk(records)
     disk.remove(DATABASE)
-    refused(disk, StoreState.ABSENT, Action.REFUSE)
+    refused(disk, StoreState.ABSENT, RecoveryAction.REFUSE)
 
 
 @row(StoreState.EXPOSED)
 def open_to_others(records, monkeypatch):
     disk = filled_disk(records)
-    monkeypatch.setattr(Folder, "exposure", lambda self, _names: f"{self.path} is open to others; chmod 700")
+    monkeypatch.setattr(Folder, "describe_exposure", lambda self, _names: f"{self.path} is open to others; chmod 700")
 
-    refusal = refused(disk, StoreState.EXPOSED, Action.REFUSE)
+    refusal = refused(disk, StoreState.EXPOSED, RecoveryAction.REFUSE)
     assert "chmod 700" in str(refusal)
 
 
@@ -396,7 +398,7 @@ def not_this_nodes_store(records, _monkeypatch):
         StoreIdentity("other", "EM", IDENTITY.consensus_key),
         StoreIdentity("test", "EM", b"j" * 32),
     ):
-        refused(filled_disk(records), StoreState.FOREIGN, Action.REFUSE, identity=other)
+        refused(filled_disk(records), StoreState.FOREIGN, RecoveryAction.REFUSE, identity=other)
     for change in (
         "PRAGMA application_id=1",
         "PRAGMA user_version=0",
@@ -406,7 +408,7 @@ def not_this_nodes_store(records, _monkeypatch):
     ):
         disk = filled_disk(records)
         edit(disk, (change, ()))
-        refused(disk, StoreState.FOREIGN, Action.REFUSE)
+        refused(disk, StoreState.FOREIGN, RecoveryAction.REFUSE)
 
 
 @row(StoreState.NEWER)
@@ -414,29 +416,32 @@ def written_by_a_newer_version(records, _monkeypatch):
     disk = filled_disk(records)
     edit(disk, ("PRAGMA user_version=2", ()))
 
-    assert "format 2, known is 1" in str(refused(disk, StoreState.NEWER, Action.REFUSE))
+    assert "format 2, known is 1" in str(refused(disk, StoreState.NEWER, RecoveryAction.REFUSE))
 
 
 @row(StoreState.UNSAFE)
 def a_setting_that_does_not_hold(records, monkeypatch):
     disk = filled_disk(records)
     edit(disk, ("PRAGMA journal_mode=DELETE", ()))
-    assert "journal_mode reads back as 'delete'" in str(refused(disk, StoreState.UNSAFE, Action.REFUSE))
+    assert "journal_mode reads back as 'delete'" in str(refused(disk, StoreState.UNSAFE, RecoveryAction.REFUSE))
 
     disk = filled_disk(records)
-    lax = Setting("synchronous", "NORMAL", 2)
+    lax = PragmaSetting("synchronous", "NORMAL", 2)
     monkeypatch.setattr(database_module, "SETTINGS", (*database_module.SETTINGS, lax))
-    assert "synchronous reads back as 1, not 2" in str(refused(disk, StoreState.UNSAFE, Action.REFUSE))
+    assert "synchronous reads back as 1, not 2" in str(refused(disk, StoreState.UNSAFE, RecoveryAction.REFUSE))
 
 
 # ---- the rows among themselves ------------------------------------------------------------------
 
 
 def test_more_than_one_finding_gives_the_graver_row():
-    graver = StoreFacts(marks=("lost-tail",), root="block 3 differs")
-    assert diagnose(graver).case is StoreState.ROOT_DIFFERS
-    assert diagnose(StoreFacts(is_copy=True, witness="missing")).case is StoreState.RESTORED
-    assert diagnose(StoreFacts(witnessed=3, last=2, damaged_copies=True)).case is StoreState.LOST_TAIL
+    graver = StoreFindings(quarantine_marks=("lost-tail",), root_mismatch="block 3 differs")
+    assert diagnose(graver).state is StoreState.ROOT_DIFFERS
+    assert diagnose(StoreFindings(is_restored_backup=True, witness_state="missing")).state is StoreState.RESTORED
+    assert (
+        diagnose(StoreFindings(witness_position=3, last_position=2, has_damaged_hashes=True)).state
+        is StoreState.LOST_TAIL
+    )
 
 
 def test_a_real_block_decodes_from_what_is_stored():
@@ -448,10 +453,10 @@ def test_a_real_block_decodes_from_what_is_stored():
 
 
 def test_a_small_reserve_is_made_whole_again_after_a_power_cut_in_its_making():
-    disk = new_disk(ReserveLimits(reserve_bytes=100, low_bytes=0))
+    disk = new_disk(ReserveLimits(reserve_bytes=100, min_free_bytes=0))
     disk.remove("node/reserve")
     Folder(disk, PLACE).create("reserve.making", b"x")
 
-    opened(disk, limits=ReserveLimits(reserve_bytes=100, low_bytes=0)).store.close()
+    opened(disk, limits=ReserveLimits(reserve_bytes=100, min_free_bytes=0)).store.close()
     assert len(disk.names["node/reserve"].seen) == 100
     assert "node/reserve.making" not in disk.names

@@ -67,11 +67,11 @@ def outcome(disk, had):
     try:
         one = opened(disk)
     except StoreRefused as refusal:
-        return refusal.found.case
+        return refusal.diagnosis.state
     assert one.records == had[: len(one.records)], "altered records were handed out"
     if one.store.may_promise and len(one.records) < len(had):
         return "silence"
-    return one.found.case
+    return one.diagnosis.state
 
 
 @pytest.mark.slow

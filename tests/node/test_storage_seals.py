@@ -2,12 +2,19 @@
 
 import pytest
 
-from ipchain.node.storage.witness import SLOT_BYTES, Slot, decode_slot, encode_slot, encode_witness, parse_witness
+from ipchain.node.storage.witness import (
+    SLOT_BYTES,
+    WitnessSlot,
+    decode_slot,
+    encode_slot,
+    encode_witness,
+    parse_witness,
+)
 from ipchain.recovery.record_chain import (
     CHECKPOINT_INTERVAL,
+    HashCopyRow,
     RecordRow,
     RowPair,
-    SecondCopy,
     StoreIdentity,
     check_chain,
     compute_chain_value,
@@ -27,7 +34,7 @@ def chained(bodies=BODIES):
             RowPair(
                 place,
                 RecordRow(place, one.kind, body, one.digest, before),
-                SecondCopy(place, one.kind, one.digest, one.chain),
+                HashCopyRow(place, one.kind, one.digest, one.chain),
             )
         )
         before = one.chain
@@ -53,8 +60,8 @@ def without(entries, place, *names):
 def test_a_sound_chain_is_proven():
     walked = check_chain(chained(), GENESIS)
 
-    assert walked.sound_prefix == BODIES
-    assert (walked.last, walked.faults, walked.mends, walked.bad_tail) == (7, [], [], None)
+    assert walked.valid_prefix == BODIES
+    assert (walked.last_position, walked.faults, walked.hash_repairs, walked.damaged_tail_start) == (7, [], [], None)
     assert walked.head == chained()[-1].kept.chain
 
 
@@ -80,9 +87,9 @@ def test_a_changed_body_is_a_fault_with_its_exact_hash(place):
     walked = check_chain(changed(chained(), place, written={"body": b"other"}), GENESIS)
 
     (fault,) = walked.faults
-    assert (fault.place, fault.digest) == (place, digest_of_body(BODIES[place - 1]))
-    assert fault.may_be_promise == (place % 2 == 1)
-    assert walked.sound_prefix == BODIES[: place - 1]
+    assert (fault.position, fault.digest) == (place, digest_of_body(BODIES[place - 1]))
+    assert fault.may_be_safety_record == (place % 2 == 1)
+    assert walked.valid_prefix == BODIES[: place - 1]
     assert len([body for body in walked.bodies if body is not None]) == 6, "the others are proven all the same"
     assert walked.head == chained()[-1].kept.chain
 
@@ -91,7 +98,7 @@ def test_a_changed_body_is_a_fault_with_its_exact_hash(place):
 def test_a_row_that_is_gone_is_a_fault_with_its_exact_hash(place):
     walked = check_chain(without(chained(), place, "written"), GENESIS)
 
-    assert [(fault.place, fault.digest) for fault in walked.faults] == [(place, digest_of_body(BODIES[place - 1]))]
+    assert [(fault.position, fault.digest) for fault in walked.faults] == [(place, digest_of_body(BODIES[place - 1]))]
 
 
 @pytest.mark.parametrize("place", [1, 4])
@@ -111,8 +118,8 @@ def test_a_damaged_copy_of_a_hash_is_mended_from_the_others(place, damage):
     walked = check_chain(changed(chained(), place, **damage), GENESIS)
 
     assert walked.faults == []
-    assert walked.sound_prefix == BODIES
-    ((mended, body),) = walked.mends
+    assert walked.valid_prefix == BODIES
+    ((mended, body),) = walked.hash_repairs
     entry = chained()[place - 1]
     assert body == BODIES[place - 1]
     assert (mended.kind, mended.digest, mended.before) == entry.written[1:2] + entry.written[3:]
@@ -122,7 +129,7 @@ def test_a_damaged_copy_of_a_hash_is_mended_from_the_others(place, damage):
 def test_a_seal_that_is_gone_is_mended_from_what_was_built_on_it():
     walked = check_chain(without(chained(), 4, "kept"), GENESIS)
 
-    assert (walked.faults, [mend.seal.place for mend in walked.mends]) == ([], [4])
+    assert (walked.faults, [mend.correct_link.position for mend in walked.hash_repairs]) == ([], [4])
 
 
 def test_the_last_seal_that_is_gone_is_mended_from_the_witness():
@@ -132,7 +139,7 @@ def test_the_last_seal_that_is_gone_is_mended_from_the_witness():
         "nothing else proves the last one"
     )
     walked = check_chain(entries, GENESIS, witness=(7, chained()[-1].kept.chain))
-    assert (walked.faults, [mend.seal.place for mend in walked.mends]) == ([], [7])
+    assert (walked.faults, [mend.correct_link.position for mend in walked.hash_repairs]) == ([], [7])
 
 
 def test_where_no_copy_is_proven_the_record_is_unknown_and_the_chain_goes_on_behind_it():
@@ -140,15 +147,15 @@ def test_where_no_copy_is_proven_the_record_is_unknown_and_the_chain_goes_on_beh
     walked = check_chain(entries, GENESIS)
 
     (fault,) = walked.faults
-    assert (fault.place, fault.kind, fault.digest, fault.may_be_promise) == (4, None, None, True)
+    assert (fault.position, fault.kind, fault.digest, fault.may_be_safety_record) == (4, None, None, True)
     assert walked.bodies[4:] == list(BODIES[4:])
 
 
 def test_a_place_that_is_gone_from_both_is_unknown():
     walked = check_chain(without(chained(), 7, "written", "kept"), GENESIS)
 
-    assert [(fault.place, fault.digest) for fault in walked.faults] == [(7, None)]
-    assert walked.bad_tail == 7
+    assert [(fault.position, fault.digest) for fault in walked.faults] == [(7, None)]
+    assert walked.damaged_tail_start == 7
 
 
 def test_the_bad_tail_begins_where_nothing_valid_follows():
@@ -157,21 +164,21 @@ def test_the_bad_tail_begins_where_nothing_valid_follows():
     )
     walked = check_chain(entries, GENESIS)
 
-    assert [fault.place for fault in walked.faults] == [2, 6, 7]
-    assert walked.bad_tail == 6
+    assert [fault.position for fault in walked.faults] == [2, 6, 7]
+    assert walked.damaged_tail_start == 6
 
 
 def test_a_later_start_needs_a_chain_value_that_was_proven():
     bodies = tuple(b"%d" % number for number in range(2 * CHECKPOINT_INTERVAL + 10))
     whole = check_chain(chained(bodies), GENESIS)
 
-    assert sorted(whole.stations) == [0, CHECKPOINT_INTERVAL, 2 * CHECKPOINT_INTERVAL]
+    assert sorted(whole.checkpoints) == [0, CHECKPOINT_INTERVAL, 2 * CHECKPOINT_INTERVAL]
     later = check_chain(
-        chained(bodies)[CHECKPOINT_INTERVAL:], whole.stations[CHECKPOINT_INTERVAL], after=CHECKPOINT_INTERVAL
+        chained(bodies)[CHECKPOINT_INTERVAL:], whole.checkpoints[CHECKPOINT_INTERVAL], after=CHECKPOINT_INTERVAL
     )
-    assert later.sound_prefix == bodies[CHECKPOINT_INTERVAL:]
+    assert later.valid_prefix == bodies[CHECKPOINT_INTERVAL:]
     assert (
-        check_chain(chained(bodies)[CHECKPOINT_INTERVAL:], GENESIS, after=CHECKPOINT_INTERVAL).faults[0].place
+        check_chain(chained(bodies)[CHECKPOINT_INTERVAL:], GENESIS, after=CHECKPOINT_INTERVAL).faults[0].position
         == CHECKPOINT_INTERVAL + 1
     )
 
@@ -180,11 +187,11 @@ def test_a_later_start_needs_a_chain_value_that_was_proven():
 
 
 def slots(*places):
-    return b"".join(encode_slot(GENESIS, Slot(place, bytes([place]) * 16)) for place in places)
+    return b"".join(encode_slot(GENESIS, WitnessSlot(place, bytes([place]) * 16)) for place in places)
 
 
 def test_the_newest_valid_slot_speaks_and_the_other_is_written_next():
-    assert parse_witness(GENESIS, slots(3, 4)).newest == Slot(4, b"\4" * 16)
+    assert parse_witness(GENESIS, slots(3, 4)).newest == WitnessSlot(4, b"\4" * 16)
     assert [parse_witness(GENESIS, slots(*places)).next_slot for places in ((3, 4), (5, 4), (0, 0))] == [0, 1, 1]
 
 
@@ -194,9 +201,9 @@ def test_a_torn_slot_leaves_the_other():
         raw = whole[: SLOT_BYTES + torn] + slots(2, 2)[SLOT_BYTES + torn :]
         said = parse_witness(GENESIS, raw)
         if torn == 0:
-            assert said.newest.place == 3, "the slot before the last"
+            assert said.newest.position == 3, "the slot before the last"
         else:
-            assert (said.newest.place, said.next_slot) == (3, 1)
+            assert (said.newest.position, said.next_slot) == (3, 1)
 
 
 def test_a_slot_of_another_store_or_size_says_nothing():
@@ -205,7 +212,7 @@ def test_a_slot_of_another_store_or_size_says_nothing():
     assert parse_witness(other, slots(3, 4)).newest is None
     assert decode_slot(GENESIS, slots(3)[:-1]) is None
     assert parse_witness(GENESIS, b"").newest is None
-    assert parse_witness(GENESIS, encode_witness(GENESIS, Slot(0, GENESIS))).newest == Slot(0, GENESIS)
+    assert parse_witness(GENESIS, encode_witness(GENESIS, WitnessSlot(0, GENESIS))).newest == WitnessSlot(0, GENESIS)
 
 
 def test_every_byte_of_a_slot_is_covered():

@@ -30,7 +30,7 @@ from ipchain.node.storage.database import DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.errors import RecordDamaged, StorageFull, StorageStopped
 from ipchain.node.storage.opening import create_store, restore_store
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.node.storage.store import Missing
+from ipchain.node.storage.store import MissingRecord
 from ipchain.node.storage.witness import parse_witness
 from ipchain.recovery.diagnosis import StoreRefused, StoreState
 from ipchain.recovery.record_chain import CHECKPOINT_INTERVAL, StoreIdentity, digest_of_body
@@ -48,7 +48,7 @@ def test_what_was_appended_comes_back_in_order():
     store.append(())
     store.append(records[1:40])
     store.append(records[40:])
-    assert store.last == 100
+    assert store.record_count == 100
     store.close()
 
     assert opened(disk).records == bodies(records)
@@ -73,12 +73,12 @@ def test_the_witness_names_every_append_also_one_without_a_promise():
     for _ in range(3):
         store.append([StoredRecord("log", b"a block")])
         said = parse_witness(IDENTITY.genesis, disk.durable(WITNESS))
-        assert said.newest.place == store.last
+        assert said.newest.position == store.record_count
 
 
 def test_the_log_is_moved_before_it_grows_without_end():
     disk = new_disk()
-    store = opened(disk, limits=ReserveLimits(reserve_bytes=4096, low_bytes=0, checkpoint_pages=50)).store
+    store = opened(disk, limits=ReserveLimits(reserve_bytes=4096, min_free_bytes=0, checkpoint_pages=50)).store
     for _ in range(60):
         store.append(made_records(5))
 
@@ -88,17 +88,17 @@ def test_the_log_is_moved_before_it_grows_without_end():
 
 def test_room_is_looked_at():
     disk = new_disk()
-    store = opened(disk, limits=ReserveLimits(reserve_bytes=4096, low_bytes=1000, checkpoint_pages=50)).store
-    assert store.takes_work
+    store = opened(disk, limits=ReserveLimits(reserve_bytes=4096, min_free_bytes=1000, checkpoint_pages=50)).store
+    assert store.has_disk_space
     disk.room = 999
-    assert not store.takes_work
+    assert not store.has_disk_space
     disk.room = 1000
-    assert store.takes_work
+    assert store.has_disk_space
     assert not store.must_halt
 
 
 def test_the_reserve_that_was_used_is_made_again():
-    roomy = ReserveLimits(reserve_bytes=1 << 16, low_bytes=0, checkpoint_pages=1)
+    roomy = ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=0, checkpoint_pages=1)
     disk = new_disk(roomy)
     store = opened(disk, limits=roomy).store
     disk.room = 0
@@ -148,7 +148,7 @@ def test_any_stretch_can_be_read_and_is_proven():
         assert store.read(first, last) == bodies(records[first - 1 : last])
     more = made_records(CHECKPOINT_INTERVAL, seed=4)
     store.append(more)
-    assert store.read(store.last - 3, store.last) == bodies(more[-4:])
+    assert store.read(store.record_count - 3, store.record_count) == bodies(more[-4:])
 
 
 @pytest.mark.parametrize(("first", "last"), [(0, 1), (2, 1), (1, 6)])
@@ -164,14 +164,14 @@ def test_a_record_that_rots_while_the_store_is_open_does_not_leave_the_node():
     disk = filled_disk(records)
     store = opened(disk).store
     rot_bytes(disk, DATABASE, records[29].body)
-    store._parts.database.run("PRAGMA shrink_memory")
+    store._components.database.run("PRAGMA shrink_memory")
 
     assert store.read(31, 35) == bodies(records[30:35]), "its neighbours are sound"
     assert not store.may_promise, "but the damage was seen on the way"
     with pytest.raises(RecordDamaged) as caught:
         store.read(28, 32)
-    assert caught.value.place == 30
-    assert store.missing() == (Missing(30, digest_of_body(records[29].body)),)
+    assert caught.value.position == 30
+    assert store.list_damaged_records() == (MissingRecord(30, digest_of_body(records[29].body)),)
     assert store.repair(30, records[29].body)
     assert store.read(28, 32) == bodies(records[27:32])
 
@@ -187,8 +187,8 @@ def test_a_record_of_unknown_hash_cannot_be_repaired():
     spoil(disk, 3)
     one = opened(disk)
 
-    assert one.found.case is StoreState.SAFETY_DAMAGED
-    assert one.store.missing() == (Missing(3, None),)
+    assert one.diagnosis.state is StoreState.SAFETY_DAMAGED
+    assert one.store.list_damaged_records() == (MissingRecord(3, None),)
     assert not one.store.repair(3, records[2].body), "nobody can prove that it was this"
     assert not one.store.repair(4, records[3].body), "that one is not missing"
 
@@ -213,7 +213,7 @@ def test_a_store_that_was_set_back_is_in_quarantine_from_the_next_opening_on():
         store.append(made_records(1))
     store.close()
 
-    assert opened(disk).found.case is StoreState.QUARANTINED
+    assert opened(disk).diagnosis.state is StoreState.QUARANTINED
 
 
 def test_a_row_under_a_wrong_number_is_missing_where_it_belongs_and_can_be_put_back():
@@ -221,14 +221,14 @@ def test_a_row_under_a_wrong_number_is_missing_where_it_belongs_and_can_be_put_b
     disk = filled_disk(records)
     edit(disk, ("UPDATE records SET place = 300 WHERE place = 6", ()))
     one = opened(disk)
-    assert one.found.case is StoreState.TAIL_DAMAGED
+    assert one.diagnosis.state is StoreState.TAIL_DAMAGED
     assert one.store.repair(6, records[5].body)
     one.store.close()
 
     store = opened(disk).store
     assert store.may_promise
     store.append(made_records(300))
-    assert store.last == 306
+    assert store.record_count == 306
 
 
 def test_a_row_where_none_belongs_is_taken_away():
@@ -237,9 +237,9 @@ def test_a_row_where_none_belongs_is_taken_away():
     edit(disk, ("INSERT INTO seals (place, kind, digest, chain) VALUES (-4, 0, x'00', x'00')", ()))
 
     one = opened(disk)
-    assert one.found.case is StoreState.COPY_DAMAGED
+    assert one.diagnosis.state is StoreState.COPY_DAMAGED
     one.store.close()
-    assert opened(disk).found.case is StoreState.NORMAL
+    assert opened(disk).diagnosis.state is StoreState.NORMAL
 
 
 def test_a_text_where_bytes_belong_is_no_error_of_ours():
@@ -247,8 +247,8 @@ def test_a_text_where_bytes_belong_is_no_error_of_ours():
     edit(disk, ("UPDATE records SET body = CAST(x'ff00fe' AS TEXT), kind = 'x' WHERE place = 3", ()))
 
     one = opened(disk)
-    assert one.found.case is StoreState.RECORD_DAMAGED
-    assert one.store.missing() == (Missing(3, digest_of_body(made_records(6)[2].body)),)
+    assert one.diagnosis.state is StoreState.RECORD_DAMAGED
+    assert one.store.list_damaged_records() == (MissingRecord(3, digest_of_body(made_records(6)[2].body)),)
 
 
 @pytest.mark.parametrize(
@@ -262,7 +262,7 @@ def test_an_error_of_the_disk_while_reading_or_repairing_ends_the_store(ask, at)
     disk = filled_disk(made_records(60, sizes=(300,)))
     spoil(disk, 2)
     store = opened(disk).store
-    store._parts.database.run("PRAGMA shrink_memory")
+    store._components.database.run("PRAGMA shrink_memory")
     disk.plan_on(*at)
 
     with pytest.raises(StorageStopped) as caught:
@@ -281,7 +281,7 @@ def test_an_error_while_rewriting_the_witness_ends_the_store():
     with pytest.raises(StorageStopped, match="witness"):
         store.rewrite_witness()
 
-    assert opened(disk.after_kill()).found.case in {StoreState.WITNESS_DAMAGED, StoreState.NORMAL}
+    assert opened(disk.after_kill()).diagnosis.state in {StoreState.WITNESS_DAMAGED, StoreState.NORMAL}
 
 
 def test_a_log_that_moves_only_in_part_is_a_fault(monkeypatch):
@@ -331,7 +331,7 @@ def test_what_an_unfinished_creation_left_is_no_obstacle():
     assert WITNESS in disk.names
     create_store(PLACE, IDENTITY, limits=LIMITS, home=home(disk.after_kill()))
 
-    assert opened(disk).found.case is StoreState.NORMAL
+    assert opened(disk).diagnosis.state is StoreState.NORMAL
 
 
 # ---- back up and restore ------------------------------------------------------------------------
@@ -386,7 +386,7 @@ def test_a_backup_put_in_place_by_hand_is_a_restored_store_too():
     disk.names[DATABASE].seen[:] = disk.names[str(SHELF)].seen
     edit(disk, ("PRAGMA journal_mode=WAL", ()))
 
-    assert opened(disk).found.case is StoreState.RESTORED
+    assert opened(disk).diagnosis.state is StoreState.RESTORED
 
 
 def test_nothing_is_restored_over_a_store():

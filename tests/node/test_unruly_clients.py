@@ -21,13 +21,13 @@ from ipchain.node import control_connections, control_readings, control_server, 
 from ipchain.node.control_client import ControlClient, OfficeGone, OfficeOutdated, RequestRefused, connect
 from ipchain.node.control_connections import REQUESTS_PER_TURN, THROTTLE_BYTES
 from ipchain.node.control_messages import (
-    BlocksTold,
-    Copy,
+    BackUpStore,
+    BlocksReply,
     Done,
-    FileTold,
-    Follow,
+    FileReply,
     ReadBlocks,
     StatusQuery,
+    Subscribe,
     encode_frame,
     short_address,
 )
@@ -55,7 +55,7 @@ def alone(tmp_path):
 async def serving(folder, reply_bytes=0):
     """A control socket whose node answers `StatusQuery` with so many bytes, and lists what happens to it."""
     node = SimpleNamespace(calls=[], notes=[], failures=[])
-    node.standing = lambda call: node.calls.append(call) or FileTold(call, bytes(reply_bytes))
+    node.build_status = lambda call: node.calls.append(call) or FileReply(call, bytes(reply_bytes))
     node.note, node.fail = lambda reason, **_: node.notes.append(reason), node.failures.append
     server = ControlServer(node, folder)
     await server.open()
@@ -98,7 +98,9 @@ async def until_reason(client, reference, reason):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("asks", [b"", encode_frame(StatusQuery(1)), encode_frame(Follow(1, messages=True)), b"\0\0"])
+@pytest.mark.parametrize(
+    "asks", [b"", encode_frame(StatusQuery(1)), encode_frame(Subscribe(1, messages=True)), b"\0\0"]
+)
 async def test_leaked_connections_leave_an_office_its_files(alone, asks):
     process = alone.start("EM", "--status-port", "0")
     resource.prlimit(process.pid, resource.RLIMIT_NOFILE, (128, 128))
@@ -121,7 +123,7 @@ async def test_at_the_limit_those_that_never_asked_go_first_and_followers_last(t
     monkeypatch.setattr(control_connections, "MAX_CLIENTS", 8)
     async with serving(tmp_path) as (_, node):
         follower, asker = node.connect(), node.connect()
-        follower.send(encode_frame(Follow(1, messages=False)))
+        follower.send(encode_frame(Subscribe(1, messages=False)))
         asker.send(encode_frame(StatusQuery(1)))
         await turns()
         idle = [node.connect() for _ in range(20)]
@@ -142,7 +144,7 @@ async def test_a_flood_is_served_in_turns_and_in_order_and_delays_no_other_clien
         await turns()
         assert node.calls.index(0) <= 1
         assert [call for call in node.calls if call] == list(range(1, 2_001))
-        assert flood.recv(1 << 20).endswith(encode_frame(FileTold(2_000, b"")))
+        assert flood.recv(1 << 20).endswith(encode_frame(FileReply(2_000, b"")))
 
 
 async def test_the_requests_of_a_client_that_does_not_read_wait_until_it_does(tmp_path):
@@ -163,7 +165,7 @@ async def test_followers_that_do_not_read_share_one_limit(tmp_path, monkeypatch)
     async with serving(tmp_path) as (server, node):
         reader, *stuck = followers = [node.connect() for _ in range(5)]
         for one in followers:
-            one.send(encode_frame(Follow(1, messages=False)))
+            one.send(encode_frame(Subscribe(1, messages=False)))
         await turns()
         for _ in range(200):
             server.publish_event(0, OfficeStarted("EM", 0, "0" * (THROTTLE_BYTES // 16), False))
@@ -180,12 +182,12 @@ async def test_a_bug_in_an_answer_ends_the_connection_and_only_a_fault_of_the_st
         raise damage
 
     async with serving(tmp_path) as (_, node):
-        node.standing = lambda call: call // 0
+        node.build_status = lambda call: call // 0
         async with connect(tmp_path) as client:
             with pytest.raises(RequestRefused, match="ZeroDivisionError"):
                 await client.standing()
         assert (node.notes, node.failures) == (["request-failed"], [])
-        node.standing = damaged
+        node.build_status = damaged
         node.connect().send(encode_frame(StatusQuery(1)))
         await turns()
         assert node.failures == [damage]
@@ -206,10 +208,10 @@ async def test_odd_requests_and_clients_that_vanish_change_nothing(alone, monkey
         await deposit(em, "one", erase_after=Term(5, 0, 0))
         for path in ("", "/", "nul\0/x", str(alone.folder / "consortium.yaml" / "x"), str(alone.folder / ("x" * 300))):
             with pytest.raises(RequestRefused):
-                await em._ask(lambda call, path=path: Copy(call, path or str(alone.folder)), Done)
+                await em._ask(lambda call, path=path: BackUpStore(call, path or str(alone.folder)), Done)
         await em.show_end(date.max)
         for last_words in (
-            encode_frame(Copy(1, str(alone.folder / "copy.db"))),
+            encode_frame(BackUpStore(1, str(alone.folder / "copy.db"))),
             encode_frame(StatusQuery(1)) * 500,
             b"\0\0\1\0half",
         ):
@@ -224,7 +226,7 @@ async def test_odd_requests_and_clients_that_vanish_change_nothing(alone, monkey
             *waiting, third = (asyncio.ensure_future(em.hand_in(DAY, f"{one}", mark(one))) for one in range(3))
             with pytest.raises(RequestRefused) as refused:
                 await third
-        alone.running["EM"].control.submit_postponed()
+        alone.running["EM"].control_server.submit_postponed()
         assert refused.value.reason == "overloaded"
         assert all(one.is_in for one in await asyncio.gather(*waiting))
 
@@ -280,7 +282,7 @@ async def test_only_so_many_requests_wait_for_a_block(alone, monkeypatch):
             await deposit(em, f"before-{number}")
             height = (await em.standing()).height + 1
             *waiting, third = (
-                asyncio.ensure_future(em._ask(lambda call, at=at: ReadBlocks(call, at, 1, 60_000), BlocksTold))
+                asyncio.ensure_future(em._ask(lambda call, at=at: ReadBlocks(call, at, 1, 60_000), BlocksReply))
                 for at in (height, height, height + 1_000)
             )
             assert (await asyncio.wait_for(third, 30)).blocks == ()

@@ -15,9 +15,9 @@ from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.node.wire import checks, limits, rate_limit
-from ipchain.node.wire.frame import EVERYONE, FIELD_BYTES, MOST_PAYLOAD_BYTES, Header
+from ipchain.node.wire.frame import EVERYONE, FIELD_BYTES, MAX_PAYLOAD_BYTES, Header
 from ipchain.node.wire.kinds import KINDS
-from ipchain.node.wire.rate_limit import STANDARD
+from ipchain.node.wire.rate_limit import DEFAULT_BUDGETS
 from ipchain.node.wire.sealing import Unsendable
 
 PAGE = (Path(__file__).resolve().parents[2] / "docs" / "wire.md").read_text(encoding="utf-8")
@@ -38,7 +38,7 @@ def test_the_frame():
     *header, payload, sealed = table("The frame", "Field")
 
     assert [(name, int(width)) for name, width, _ in header] == list(zip(Header._fields, FIELD_BYTES, strict=True))
-    assert payload[1] == f"1 to {MOST_PAYLOAD_BYTES:,}"
+    assert payload[1] == f"1 to {MAX_PAYLOAD_BYTES:,}"
     assert sealed[1] == "64"
     assert f"{EVERYONE:,}" in PAGE
 
@@ -63,7 +63,7 @@ def test_the_limits():
 
 
 def test_the_budgets():
-    rates = (STANDARD.consensus, STANDARD.sync, STANDARD.client, STANDARD.checking)
+    rates = (DEFAULT_BUDGETS.consensus, DEFAULT_BUDGETS.sync, DEFAULT_BUDGETS.client, DEFAULT_BUDGETS.checking)
     rows = table("Rate limits", "Class")
 
     assert [(number(row[1]), number(row[2])) for row in rows] == [(rate.per_second, rate.burst) for rate in rates]

@@ -12,7 +12,15 @@ from wire_strategies import ANY_MESSAGE
 from ipchain.consensus.pbft import messages as pbft
 from ipchain.errors import InvariantViolation
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.node.wire.fields import FIELDS, Code, Fields, Flag, Many, Number, Octets
+from ipchain.node.wire.fields import (
+    FIELDS,
+    ArrayRange,
+    BooleanRange,
+    BytesRange,
+    IntegerRange,
+    OfficeCodeRange,
+    StructRange,
+)
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.limits import MAX_MEMBERS, MAX_STRING_BYTES
@@ -23,11 +31,11 @@ LARGEST_HEIGHT = 2**63 - 1
 LONG = b"z" * (MAX_STRING_BYTES + 1)
 
 OUTSIDE = {
-    Number: lambda number: (number.least - 1, number.most + 1, -(2**63), 2**63, 2**64 - 1),
-    Flag: lambda _: (2, -1),
-    Code: lambda _: ("", "A", "ABC", "aU", "A1", "\u00c4U", "A\u0000", "AU ", "\u0391\u0392"),
-    Octets: lambda octets: (b"z" * (octets.least - 1), b"z" * (octets.most + 1)),
-    Many: lambda many: ((),) if many.least else (),
+    IntegerRange: lambda number: (number.minimum - 1, number.maximum + 1, -(2**63), 2**63, 2**64 - 1),
+    BooleanRange: lambda _: (2, -1),
+    OfficeCodeRange: lambda _: ("", "A", "ABC", "aU", "A1", "\u00c4U", "A\u0000", "AU ", "\u0391\u0392"),
+    BytesRange: lambda octets: (b"z" * (octets.min_bytes - 1), b"z" * (octets.max_bytes + 1)),
+    ArrayRange: lambda many: ((),) if many.min_length else (),
 }
 STRANGE = (None, [], [[]], "text", b"bytes", 1, True, 2**64 - 1, -1, [1, 2, 3], ["AU"], [b""])
 """Values of every type: those that are not of the field's own are refused by the decoder or the ranges."""
@@ -36,12 +44,12 @@ STRANGE = (None, [], [[]], "text", b"bytes", 1, True, 2**64 - 1, -1, [1, 2, 3], 
 def leaves(allowed, value, path=()):
     """Every place in a message, with its range: (path in the nested lists, range)."""
     yield path, allowed
-    if isinstance(allowed, Fields):
+    if isinstance(allowed, StructRange):
         for place, (name, inner) in enumerate(allowed.ranges.items(), start=1):
             yield from leaves(inner, getattr(value, name), (*path, place))
-    elif isinstance(allowed, Many):
+    elif isinstance(allowed, ArrayRange):
         for place, part in enumerate(value):
-            yield from leaves(allowed.each, part, (*path, place))
+            yield from leaves(allowed.element_range, part, (*path, place))
 
 
 def with_value(raw, path, value):
@@ -86,8 +94,8 @@ def test_a_value_just_outside_the_range_of_any_field_is_refused(name):
 def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
     message = SAMPLES[name]
     for path, allowed in leaves(FIELDS[type(message)], message):
-        if isinstance(allowed, Number):
-            for value in (allowed.least, allowed.most):
+        if isinstance(allowed, IntegerRange):
+            for value in (allowed.minimum, allowed.maximum):
                 payload = msgpack.packb(with_value(plain(message), path, value))
                 assert reason_for(name, payload) is None, (path, value)
 
@@ -109,7 +117,7 @@ def test_a_value_of_another_type_in_any_place_is_refused(name):
 def admissible(message, path, value):
     """The strange value happens to be a right one for this place."""
     allowed = dict(leaves(FIELDS[type(message)], message))[path]
-    if isinstance(allowed, Many):
+    if isinstance(allowed, ArrayRange):
         return allowed.admits(tuple(value) if isinstance(value, list) else value)
     return allowed.admits(value)
 
@@ -135,11 +143,11 @@ def test_no_number_of_any_message_reaches_64_bits():
 
     def largest(allowed):
         match allowed:
-            case Number(_, most):
+            case IntegerRange(_, most):
                 yield most
-            case Many(each):
+            case ArrayRange(each):
                 yield from largest(each)
-            case Fields():
+            case StructRange():
                 for inner in allowed.ranges.values():
                     yield from largest(inner)
 
@@ -237,9 +245,9 @@ def test_what_leads_a_laggard_back_may_be_of_any_view(name):
 def test_no_range_raises_whatever_it_is_asked(value):
     def every(allowed):
         yield allowed
-        if isinstance(allowed, Many):
-            yield from every(allowed.each)
-        if isinstance(allowed, Fields):
+        if isinstance(allowed, ArrayRange):
+            yield from every(allowed.element_range)
+        if isinstance(allowed, StructRange):
             for inner in allowed.ranges.values():
                 yield from every(inner)
 
@@ -257,9 +265,9 @@ def test_what_is_generated_from_the_ranges_is_admitted(message):
 
 def test_a_struct_with_a_field_that_has_no_range_is_our_own_mistake():
     with pytest.raises(InvariantViolation, match="every-field-has-a-range"):
-        Fields(SignedTransaction, {"body": Octets(1, 2)})
+        StructRange(SignedTransaction, {"body": BytesRange(1, 2)})
     with pytest.raises(InvariantViolation, match="every-field-has-a-range"):
-        Fields(SignedTransaction, {"signature": Octets(64, 64), "body": Octets(1, 2)})
+        StructRange(SignedTransaction, {"signature": BytesRange(64, 64), "body": BytesRange(1, 2)})
 
 
 @pytest.mark.parametrize(("length", "reason"), [(-1, None), (0, None), (1, Reason.STRING_LENGTH)])

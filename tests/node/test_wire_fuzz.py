@@ -19,7 +19,7 @@ from wire_strategies import ANY_MESSAGE
 
 from ipchain.node.wire import checks, prescan
 from ipchain.node.wire.fields import FIELDS
-from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
+from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.node.wire.replay_window import ReplayWindow
@@ -95,7 +95,7 @@ def with_instead(check, *instead):
     ("where", "name", "instead", "inputs", "told"),
     [
         (prescan, "count_payload_values", raises, 300, "ValueError: planted"),
-        (ReplayWindow, "use_up", raises, 300, "ValueError: planted"),
+        (ReplayWindow, "mark_used", raises, 300, "ValueError: planted"),
         (checks, "CHECKS", with_instead(checks.decode, bare_decode), 300, "ValidationError"),
         (checks, "CHECKS", with_instead(checks.canonical), 1_000, "not canonical"),
         (checks, "CHECKS", with_instead(checks.ranges), 1_000, "out of its range"),
@@ -114,19 +114,19 @@ def test_a_planted_fault_is_found_at_once(monkeypatch, where, name, instead, inp
 @pytest.mark.slow
 def test_a_planted_leak_is_seen(monkeypatch):
     kept = []
-    seen_before = ReplayWindow.seen
+    seen_before = ReplayWindow.check_replay
 
     def hoard(self, header, frame, **named):
         kept.append(b"x" * 1_000_000)
         return seen_before(self, header, frame, **named)
 
-    monkeypatch.setattr(ReplayWindow, "seen", hoard)
+    monkeypatch.setattr(ReplayWindow, "check_replay", hoard)
     assert wire_fuzz.fuzz(1_100)["growth_bytes"] > wire_fuzz.MOST_GROWTH
 
 
 # ---- attacks with a right signature: a member of the consortium is hostile ----------------------
 
-ROOM = MOST_PAYLOAD_BYTES
+ROOM = MAX_PAYLOAD_BYTES
 BOMBS = {
     "a tower of arrays": b"\x91" * ROOM,
     "a tower of wide arrays": b"\xdd\x00\x03\x00\x00" * (ROOM // 5),

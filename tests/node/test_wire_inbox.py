@@ -33,7 +33,7 @@ def test_nothing_waits_at_first():
 
     assert inbox.take() is None
     assert len(inbox) == 0
-    assert inbox.waiting(PEER, CLIENT) == (0, 0)
+    assert inbox.measure_queue(PEER, CLIENT) == (0, 0)
 
 
 def test_consensus_is_served_before_sync_and_sync_before_clients():
@@ -70,8 +70,8 @@ def test_at_most_1024_wait_of_one_peer_and_class(traffic, count, lost):
     inbox = Inbox()
     kept = [inbox.put(envelope(number, traffic=traffic)) for number in range(count)]
 
-    assert kept.count(False) == lost == inbox.dropped[PEER, traffic]
-    assert inbox.waiting(PEER, traffic)[0] == min(count, MAX_QUEUED)
+    assert kept.count(False) == lost == inbox.drop_counts[PEER, traffic]
+    assert inbox.measure_queue(PEER, traffic)[0] == min(count, MAX_QUEUED)
 
 
 @pytest.mark.parametrize("traffic", Traffic)
@@ -79,10 +79,10 @@ def test_at_most_8_mebibytes_wait_of_one_peer_and_class(traffic):
     inbox = Inbox()
     full = MAX_QUEUED_BYTES // MAX_FRAME_BYTES
     assert all(inbox.put(envelope(number, traffic=traffic, size_bytes=MAX_FRAME_BYTES)) for number in range(full))
-    assert inbox.waiting(PEER, traffic) == (full, MAX_QUEUED_BYTES)
+    assert inbox.measure_queue(PEER, traffic) == (full, MAX_QUEUED_BYTES)
 
     assert not inbox.put(envelope(full, traffic=traffic, size_bytes=107))
-    assert inbox.waiting(PEER, traffic)[1] <= MAX_QUEUED_BYTES
+    assert inbox.measure_queue(PEER, traffic)[1] <= MAX_QUEUED_BYTES
 
 
 def test_a_client_loses_its_oldest():
@@ -91,7 +91,7 @@ def test_a_client_loses_its_oldest():
         inbox.put(envelope(number, traffic=CLIENT))
 
     assert numbers(taken(inbox)) == list(range(3, MAX_QUEUED + 3))
-    assert inbox.dropped == {(PEER, CLIENT): 3}
+    assert inbox.drop_counts == {(PEER, CLIENT): 3}
 
 
 def test_a_large_one_of_a_client_pushes_out_as_many_as_it_needs():
@@ -100,7 +100,7 @@ def test_a_large_one_of_a_client_pushes_out_as_many_as_it_needs():
         assert inbox.put(envelope(number, traffic=CLIENT, size_bytes=100_000))
     assert not inbox.put(envelope(99, traffic=CLIENT, size_bytes=MAX_FRAME_BYTES))
 
-    assert inbox.dropped == {(PEER, CLIENT): 2}, "8 MiB - 83 * 100,000 were free, twice 100,000 more are needed"
+    assert inbox.drop_counts == {(PEER, CLIENT): 2}, "8 MiB - 83 * 100,000 were free, twice 100,000 more are needed"
     assert numbers(taken(inbox)) == [*range(2, 83), 99]
 
 
@@ -111,7 +111,7 @@ def test_consensus_and_sync_lose_the_newest_and_are_never_reordered(traffic):
         inbox.put(envelope(number, traffic=traffic))
 
     assert numbers(taken(inbox)) == list(range(MAX_QUEUED))
-    assert inbox.dropped == {(PEER, traffic): 3}
+    assert inbox.drop_counts == {(PEER, traffic): 3}
 
 
 @pytest.mark.slow
@@ -136,10 +136,10 @@ def test_everything_put_in_comes_out_once_in_order_or_is_counted_as_lost(steps):
             inbox.put(envelope(number, *step))
     out += taken(inbox)
 
-    assert len(out) + sum(inbox.dropped.values()) == put
+    assert len(out) + sum(inbox.drop_counts.values()) == put
     for office in OFFICES:
         for traffic in Traffic:
             of_one = [one.sequence for one in out if (one.sender, one.traffic) == (office, traffic)]
             assert of_one == sorted(set(of_one))
     assert len(inbox) == 0
-    assert all(inbox.waiting(office, traffic) == (0, 0) for office in OFFICES for traffic in Traffic)
+    assert all(inbox.measure_queue(office, traffic) == (0, 0) for office in OFFICES for traffic in Traffic)

@@ -11,12 +11,12 @@ def heard(wire, records, life=INSTANCE, by=PEER):
     """The proof that ME holds after a frame from a peer with this many records; None: it is not voting."""
     said = 0 if records is None else encode_record_count(records)
     wire.open(wire.frame(SAMPLES["prepare"], by=by, records=said, instance=life), by)
-    return wire.opener.latest_of(by)
+    return wire.opener.get_latest_proof(by)
 
 
 def test_the_frame_with_the_most_records_is_kept_as_proof():
     wire = WireHarness()
-    assert wire.opener.latest_of(PEER) == b""
+    assert wire.opener.get_latest_proof(PEER) == b""
     for records in (3, 7, 5):
         shown = heard(wire, records)
     assert verify_frame_proof(shown, wire.consortium, PEER) == SignedHeader(INSTANCE, encode_record_count(7))
@@ -26,7 +26,7 @@ def test_a_frame_that_was_refused_is_not_remembered():
     wire = WireHarness()
     forged = wire.frame(SAMPLES["prepare"], signer=wire.keys[THIRD], records=9)
     assert wire.reason(forged) is not None
-    assert wire.opener.latest_of(PEER) == b""
+    assert wire.opener.get_latest_proof(PEER) == b""
 
 
 @pytest.mark.parametrize("place", [0, 42, 60, -1])

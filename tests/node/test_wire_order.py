@@ -9,11 +9,11 @@ from wire_samples import SAMPLES, frame_of
 
 from ipchain.names import OfficeId
 from ipchain.node.wire import prescan
-from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, LEAST_FRAME_BYTES, Header
+from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, MIN_FRAME_BYTES, Header
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.limits import BAD_SIGNATURES, MAX_FRAME_BYTES, REMEMBERED_FRAMES
 from ipchain.node.wire.rate_limit import Budgets, Rate
-from ipchain.node.wire.reasons import MEANING, Reason, WireError
+from ipchain.node.wire.reasons import REASON_DESCRIPTIONS, Reason, WireError
 
 
 @pytest.fixture
@@ -29,7 +29,7 @@ def test_a_frame_with_one_fault_is_refused_for_it(wire, reason):
     frame, topic = broken(wire, reason)
 
     assert wire.open(frame, topic) == WireError(reason, topic)
-    assert wire.opener.refused == {(reason, topic): 1}
+    assert wire.opener.rejected_counts == {(reason, topic): 1}
 
 
 # One field cannot be wrong in two ways at once.
@@ -46,8 +46,8 @@ def test_of_two_faults_the_earlier_one_is_named(wire, earlier, later):
 
 def test_length_comes_before_everything(wire):
     assert wire.reason(b"") is Reason.LENGTH
-    assert wire.reason(bytes(LEAST_FRAME_BYTES - 1)) is Reason.LENGTH
-    assert wire.reason(bytes(LEAST_FRAME_BYTES)) is Reason.MAGIC
+    assert wire.reason(bytes(MIN_FRAME_BYTES - 1)) is Reason.LENGTH
+    assert wire.reason(bytes(MIN_FRAME_BYTES)) is Reason.MAGIC
     assert wire.reason(bytes(MAX_FRAME_BYTES)) is Reason.MAGIC
     assert wire.reason(bytes(MAX_FRAME_BYTES + 1)) is Reason.LENGTH
     assert wire.reason(bytes(10_000_000)) is Reason.LENGTH
@@ -56,7 +56,7 @@ def test_length_comes_before_everything(wire):
 def test_a_topic_of_nobody_names_no_peer(wire):
     assert wire.open(b"", "XX") == WireError(Reason.LENGTH, None)
     assert wire.open(wire.frame(VOTE), "XX") == WireError(Reason.TOPIC, None)
-    assert wire.opener.refused == {(Reason.LENGTH, None): 1, (Reason.TOPIC, None): 1}
+    assert wire.opener.rejected_counts == {(Reason.LENGTH, None): 1, (Reason.TOPIC, None): 1}
 
 
 # ---- reasons that need a past -------------------------------------------------------------------
@@ -109,8 +109,8 @@ def test_every_reason_has_a_test_and_a_meaning():
         Reason.OWN_FRAME, Reason.OWN_KEY_ELSEWHERE,
     }  # fmt: skip
 
-    assert set(FAULTS) | with_a_past == set(Reason) == set(MEANING)
-    assert list(MEANING) == list(Reason)
+    assert set(FAULTS) | with_a_past == set(Reason) == set(REASON_DESCRIPTIONS)
+    assert list(REASON_DESCRIPTIONS) == list(Reason)
 
 
 # ---- nothing dear too early ---------------------------------------------------------------------
@@ -195,4 +195,4 @@ def test_refusing_changes_nothing_but_counters_and_what_is_remembered_of_the_pee
 
     assert (standing.consortium, standing.current_view, standing.kinds) == before
     assert wire.opener._receiver is standing
-    assert sum(wire.opener.refused.values()) == len(ORDER)
+    assert sum(wire.opener.rejected_counts.values()) == len(ORDER)

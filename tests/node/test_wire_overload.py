@@ -11,7 +11,7 @@ from node_network import mark, open_network, until
 from ipchain.names import SECOND
 from ipchain.node import node as inside
 from ipchain.node.mqtt import port as overload
-from ipchain.node.mqtt.port import LoadShedding, Overload
+from ipchain.node.mqtt.port import LoadShedding, OverloadDetector
 from ipchain.node.wire import inbox
 from ipchain.office.queries import RightQuery
 
@@ -19,12 +19,12 @@ DAY = datetime.now(UTC).date()
 
 
 def test_only_what_lasts_is_relieved_and_what_waits_is_let_go_once_in_a_while():
-    one = Overload()
-    seen = [one.look(now * SECOND // 2, is_half_full=now != 3) for now in range(14)]
+    one = OverloadDetector()
+    seen = [one.update(now * SECOND // 2, is_half_full=now != 3) for now in range(14)]
     none, less, go = LoadShedding
     assert seen == [none] * 8 + [less] * 4 + [go, less]
-    assert one.look(8 * SECOND, is_half_full=True) is go
-    assert one.look(9 * SECOND, is_half_full=False) is none
+    assert one.update(8 * SECOND, is_half_full=True) is go
+    assert one.update(9 * SECOND, is_half_full=False) is none
 
 
 @pytest.mark.slow
@@ -51,14 +51,14 @@ def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, m
             slow.host.resume()
             await until(lambda: has(ru, number))
             await until(takes_work)
-            slow.port._overload.relief = LoadShedding.LESS_WORK
-            assert slow.refuses_work()[0] == "overloaded"
+            slow.port._overload.shedding = LoadShedding.REFUSE_REQUESTS
+            assert slow.find_refusal()[0] == "overloaded"
 
     async def has(client, number):
         return not (await client.ask(RightQuery(f"mark-{number}", DAY))).reason
 
     async def takes_work():
-        return network.running["RU"].refuses_work() is None
+        return network.running["RU"].find_refusal() is None
 
     def reasons(network):
         return [json.loads(line)["reason"] for line in network.lines["RU"]]

@@ -84,7 +84,7 @@ def replays():
     wire = listening()
     frame = wire.frame(VOTE)
     wire.open(frame)
-    wire.opener._peers[PEER].repeats._frames.clear()
+    wire.opener._peers[PEER].replay_window._recent_digests.clear()
     if isinstance(wire.open(frame), Envelope):
         yield "a replay was let through after the cache forgot it"
 
@@ -197,13 +197,13 @@ def always(answer):
     ("where", "name", "instead"),
     [
         (prescan, "count_payload_values", always(1)),
-        (PeerBuckets, "pay", always(True)),
-        (PeerBuckets, "pay", always(False)),
-        (ReplayWindow, "seen", always(None)),
-        (ReplayWindow, "_number_used", always(None)),
-        (ReplayWindow, "use_up", always(None)),
+        (PeerBuckets, "try_charge", always(True)),
+        (PeerBuckets, "try_charge", always(False)),
+        (ReplayWindow, "check_replay", always(None)),
+        (ReplayWindow, "_check_sequence", always(None)),
+        (ReplayWindow, "mark_used", always(None)),
         (SignatureFailures, "is_muted", always(False)),
-        (SignatureFailures, "bad_signature", always(None)),
+        (SignatureFailures, "record_failure", always(None)),
     ],
 )
 def test_each_guard_that_says_always_the_same_is_caught(monkeypatch, where, name, instead):

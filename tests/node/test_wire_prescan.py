@@ -12,12 +12,12 @@ from hypothesis import strategies as st
 from wire_strategies import ANY_MESSAGE
 
 from ipchain.encoding import encode
-from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
+from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
 from ipchain.node.wire.limits import MAX_DEPTH, MAX_ITEMS, MAX_STRING_BYTES
 from ipchain.node.wire.prescan import count_payload_values
 from ipchain.node.wire.reasons import Reason
 
-ROOM = MOST_PAYLOAD_BYTES
+ROOM = MAX_PAYLOAD_BYTES
 MIB = 1 << 20
 
 # Attacks that cost a decoder seconds or many megabytes; each is refused at its first lie.

@@ -9,11 +9,11 @@ from wire_samples import SAMPLES, signature
 from ipchain.errors import InvariantViolation
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.node.wire.checks import SignatureFailures
-from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
+from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS, Traffic
 from ipchain.node.wire.limits import BAD_SIGNATURES, KIB, MAX_FRAME_BYTES, MAX_ITEMS, MIB, MUTE_US
-from ipchain.node.wire.rate_limit import STANDARD, Bucket, Budgets, PeerBuckets, Rate, estimate_checking_us
+from ipchain.node.wire.rate_limit import DEFAULT_BUDGETS, Budgets, PeerBuckets, Rate, TokenBucket, estimate_checking_us
 from ipchain.node.wire.reasons import Reason
 from ipchain.office.messages import Relay
 
@@ -22,35 +22,35 @@ GENEROUS = Rate(10**9, 10**9)
 
 def test_the_standard_budgets_are_those_of_the_requirements():
     """W-10."""
-    assert Budgets() == STANDARD
-    assert Rate(500, 1_000) == STANDARD.consensus
-    assert STANDARD.sync.per_second == 2 * MIB
-    assert Rate(100, 500) == STANDARD.client
-    assert STANDARD.checking.per_second == 400_000, "two fifths of a second's microseconds"
+    assert Budgets() == DEFAULT_BUDGETS
+    assert Rate(500, 1_000) == DEFAULT_BUDGETS.consensus
+    assert DEFAULT_BUDGETS.sync.per_second == 2 * MIB
+    assert Rate(100, 500) == DEFAULT_BUDGETS.client
+    assert DEFAULT_BUDGETS.checking.per_second == 400_000, "two fifths of a second's microseconds"
 
 
 # ---- buckets ------------------------------------------------------------------------------------
 
 
 def pays(bucket, tokens, now):
-    if not bucket.holds(tokens, now):
+    if not bucket.has_tokens(tokens, now):
         return False
     bucket.take(tokens)
     return True
 
 
 def test_a_bucket_gives_its_burst_at_once_and_then_its_rate():
-    bucket = Bucket(Rate(500, 1_000))
+    bucket = TokenBucket(Rate(500, 1_000))
 
     assert sum(pays(bucket, 1, 0) for _ in range(2_000)) == 1_000
-    assert not bucket.holds(1, 1_999)
-    assert bucket.holds(1, 2_000), "500 a second is one every 2,000 us"
+    assert not bucket.has_tokens(1, 1_999)
+    assert bucket.has_tokens(1, 2_000), "500 a second is one every 2,000 us"
     assert sum(pays(bucket, 1, SECOND) for _ in range(2_000)) == 500
 
 
 @pytest.mark.slow
 def test_a_bucket_saves_no_more_than_its_burst_and_loses_nothing_to_rounding():
-    bucket = Bucket(Rate(3, 5))
+    bucket = TokenBucket(Rate(3, 5))
     assert sum(pays(bucket, 1, 0) for _ in range(9)) == 5
     taken = sum(pays(bucket, 1, now) for now in range(1, 10 * SECOND + 1, 7))
 
@@ -59,12 +59,12 @@ def test_a_bucket_saves_no_more_than_its_burst_and_loses_nothing_to_rounding():
 
 
 def test_a_clock_that_goes_back_adds_nothing():
-    bucket = Bucket(Rate(10, 1))
+    bucket = TokenBucket(Rate(10, 1))
     assert pays(bucket, 1, 5 * SECOND)
 
-    assert not bucket.holds(1, 0)
-    assert not bucket.holds(1, 5 * SECOND + 99_999)
-    assert bucket.holds(1, 5 * SECOND + 100_000)
+    assert not bucket.has_tokens(1, 0)
+    assert not bucket.has_tokens(1, 5 * SECOND + 99_999)
+    assert bucket.has_tokens(1, 5 * SECOND + 100_000)
 
 
 @pytest.mark.slow
@@ -75,7 +75,7 @@ def test_a_clock_that_goes_back_adds_nothing():
     st.lists(st.tuples(st.integers(0, 3 * SECOND), st.integers(1, 50)), max_size=40),
 )
 def test_never_more_than_burst_and_rate_together(per_second, burst, asked):
-    bucket, now, taken = Bucket(Rate(per_second, burst)), 0, 0
+    bucket, now, taken = TokenBucket(Rate(per_second, burst)), 0, 0
     for step, tokens in asked:
         now += step
         taken += tokens * pays(bucket, tokens, now)
@@ -96,29 +96,29 @@ def test_a_budget_that_no_frame_fits_is_our_own_mistake():
 
 @pytest.mark.parametrize(("traffic", "burst"), [(Traffic.CONSENSUS, 1_000), (Traffic.CLIENT, 500)])
 def test_frames_are_counted_in_their_class(traffic, burst):
-    buckets = PeerBuckets(STANDARD)
+    buckets = PeerBuckets(DEFAULT_BUDGETS)
     others = [other for other in Traffic if other is not traffic]
 
-    assert [buckets.pay(traffic, 200, 0) for _ in range(burst + 1)].count(True) == burst
-    assert all(buckets.pay(other, 200, 0) for other in others), "and in no other"
+    assert [buckets.try_charge(traffic, 200, 0) for _ in range(burst + 1)].count(True) == burst
+    assert all(buckets.try_charge(other, 200, 0) for other in others), "and in no other"
 
 
 @pytest.mark.parametrize(("bytes_over", "paid"), [(-1, True), (0, True), (1, False)])
 def test_sync_is_counted_in_bytes(bytes_over, paid):
     buckets = PeerBuckets(Budgets(sync=Rate(2 * MIB, 8 * MIB), checking=GENEROUS))
     full = 8 * MIB // (128 * KIB) - 1
-    assert all(buckets.pay(Traffic.SYNC, 128 * KIB, 0) for _ in range(full))
+    assert all(buckets.try_charge(Traffic.SYNC, 128 * KIB, 0) for _ in range(full))
 
-    assert buckets.pay(Traffic.SYNC, 128 * KIB + bytes_over, 0) is paid
+    assert buckets.try_charge(Traffic.SYNC, 128 * KIB + bytes_over, 0) is paid
 
 
 def test_what_is_refused_costs_nothing():
     buckets = PeerBuckets(Budgets(client=Rate(1, 1)))
-    assert buckets.pay(Traffic.CLIENT, 200, 0)
-    refused = [buckets.pay(Traffic.CLIENT, MAX_FRAME_BYTES, 0) for _ in range(100_000)]
+    assert buckets.try_charge(Traffic.CLIENT, 200, 0)
+    refused = [buckets.try_charge(Traffic.CLIENT, MAX_FRAME_BYTES, 0) for _ in range(100_000)]
 
     assert not any(refused)
-    assert buckets.pay(Traffic.CONSENSUS, 200, 0), "checking was not charged for them"
+    assert buckets.try_charge(Traffic.CONSENSUS, 200, 0), "checking was not charged for them"
 
 
 @pytest.mark.slow
@@ -128,7 +128,7 @@ def test_checking_takes_at_most_its_share_whatever_the_mixture():
     spent = 0
     for now in range(0, 10 * SECOND, 100):
         for traffic in Traffic:
-            if buckets.pay(traffic, 200, now):
+            if buckets.try_charge(traffic, 200, now):
                 spent += estimate_checking_us(200)
     assert 3_900_000 < spent <= 400_000 + 4_000_000
 
@@ -166,8 +166,8 @@ def test_one_peers_flood_leaves_the_others_alone():
             lost += not isinstance(answer, Envelope)
 
     assert (honest, lost) == (2_000, 0)
-    checked = wire.opener.refused[Reason.SIGNATURE, PEER]
-    muted = wire.opener.refused[Reason.MUTED, PEER]
+    checked = wire.opener.rejected_counts[Reason.SIGNATURE, PEER]
+    muted = wire.opener.rejected_counts[Reason.MUTED, PEER]
     assert checked == BAD_SIGNATURES, "muted after so many within ten seconds, for all the rest"
     assert checked + muted == flood
 
@@ -180,12 +180,12 @@ def test_a_flood_of_rightly_signed_frames_is_held_to_rate_and_burst():
     through = sum(isinstance(wire.open(frame, after_us=200), Envelope) for frame in frames)
 
     assert through <= 1_000 + 500 * 2_500 * 200 // SECOND
-    assert through + wire.opener.refused[Reason.BUDGET, PEER] == 2_500
+    assert through + wire.opener.rejected_counts[Reason.BUDGET, PEER] == 2_500
 
 
 def test_the_largest_honest_page_of_decisions_fits_the_burst_of_sync():
-    assert STANDARD.sync.burst >= 32 * MAX_FRAME_BYTES
-    assert STANDARD.checking.burst >= 32 * estimate_checking_us(MAX_FRAME_BYTES)
+    assert DEFAULT_BUDGETS.sync.burst >= 32 * MAX_FRAME_BYTES
+    assert DEFAULT_BUDGETS.checking.burst >= 32 * estimate_checking_us(MAX_FRAME_BYTES)
 
 
 # ---- muting -------------------------------------------------------------------------------------
@@ -195,7 +195,7 @@ def test_the_largest_honest_page_of_decisions_fits_the_burst_of_sync():
 def test_the_hundredth_wrong_signature_mutes(bad, mutes):
     failures = SignatureFailures()
     for moment in range(bad):
-        failures.bad_signature(moment)
+        failures.record_failure(moment)
 
     assert failures.is_muted(bad) is mutes
 
@@ -204,7 +204,7 @@ def test_the_hundredth_wrong_signature_mutes(bad, mutes):
 def test_a_hundred_count_only_within_ten_seconds(last_at, mutes):
     failures = SignatureFailures()
     for moment in [*range(BAD_SIGNATURES - 1), last_at]:
-        failures.bad_signature(moment)
+        failures.record_failure(moment)
 
     assert failures.is_muted(last_at) is mutes
 
@@ -212,18 +212,18 @@ def test_a_hundred_count_only_within_ten_seconds(last_at, mutes):
 def test_a_slow_trickle_never_mutes():
     failures = SignatureFailures()
     for moment in range(0, 100 * 10 * SECOND, 101_011):
-        failures.bad_signature(moment)
+        failures.record_failure(moment)
         assert not failures.is_muted(moment)
 
 
 def test_muting_ends_after_a_minute_and_counting_begins_anew():
     failures = SignatureFailures()
     for _ in range(BAD_SIGNATURES):
-        failures.bad_signature(5)
+        failures.record_failure(5)
 
     assert failures.is_muted(5 + MUTE_US - 1)
     assert not failures.is_muted(5 + MUTE_US)
-    failures.bad_signature(5 + MUTE_US)
+    failures.record_failure(5 + MUTE_US)
     assert not failures.is_muted(5 + MUTE_US)
 
 
@@ -234,7 +234,7 @@ def test_wrong_signatures_under_another_offices_topic_mute_nobody():
         forged = wire.frame(SAMPLES["prepare"], by=PEER, signer=wire.keys[LIAR])
         assert wire.reason(forged, LIAR) is Reason.TOPIC
 
-    assert [wire.opener.muted_until(office) for office in OFFICES] == [None] * 4
+    assert [wire.opener.get_muted_until(office) for office in OFFICES] == [None] * 4
     assert wire.verified == 0
 
 
@@ -242,7 +242,7 @@ def test_a_muted_peer_is_heard_again_after_a_minute():
     wire = WireHarness()
     for _ in range(BAD_SIGNATURES):
         wire.open(wire.frame(SAMPLES["prepare"], signer=wire.keys[LIAR]))
-    assert wire.opener.muted_until(PEER) == MUTE_US
+    assert wire.opener.get_muted_until(PEER) == MUTE_US
     asked = wire.verified
 
     assert wire.reason(wire.frame(SAMPLES["prepare"]), after_us=MUTE_US - 1) is Reason.MUTED
@@ -258,7 +258,7 @@ def test_a_client_that_hands_in_too_much_is_refused_and_consensus_goes_on():
     relay = Relay((SignedTransaction(b"x" * 300, signature("x")),))
     through = sum(isinstance(wire.open(wire.frame(relay)), Envelope) for _ in range(700))
 
-    assert through == STANDARD.client.burst
+    assert through == DEFAULT_BUDGETS.client.burst
     assert wire.reason(wire.frame(SAMPLES["prepare"])) is None
 
 
@@ -269,4 +269,4 @@ def test_every_kind_has_a_class_and_the_heavy_ones_are_sync():
     assert of_class[Traffic.CLIENT] == may_wait, "what may wait behind everything else"
     assert {"catch-up", "decided", "batch-wanted", "batch-given", "record-given"} <= of_class[Traffic.SYNC]
     assert {"prepare", "commit", "append-entries", "request-vote", "view-change"} <= of_class[Traffic.CONSENSUS]
-    assert MOST_PAYLOAD_BYTES < MAX_FRAME_BYTES
+    assert MAX_PAYLOAD_BYTES < MAX_FRAME_BYTES

@@ -30,7 +30,7 @@ from ipchain.node.wire.frame import HEADER_BYTES, PURPOSE, Header, build_frame_s
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import Reason
 
 BY_KIND = {kind.name: next(m for m in SAMPLES.values() if type(m) is kind.message) for kind in KINDS}
@@ -80,10 +80,10 @@ def test_across_protocols(heard):
 def test_across_epochs(heard):
     wire, _, frame = heard
     past = wire.epoch_members
-    wire.opener.move_to(
+    wire.opener.switch_epoch(
         Consortium(NETWORK, wire.protocol, EPOCH + 1, {EPOCH: past, EPOCH + 1: epoch_members(wire.keys)})
     )
-    fresh = Opener(wire.opener._receiver.consortium, ME, INSTANCE)
+    fresh = FrameOpener(wire.opener._receiver.consortium, ME, INSTANCE)
 
     assert wire.reason(frame) is Reason.DUPLICATE
     assert fresh.open(PEER, frame, 0).reason is Reason.EPOCH
@@ -123,8 +123,8 @@ def test_across_directions(heard):
     wire, message, _ = heard
     answer = wire.frame(message, recipient=OFFICES.index(THIRD))
     seats = {office: seat for seat, office in enumerate(OFFICES)}
-    third = Opener(wire.consortium, THIRD, INSTANCE)
-    back = Opener(wire.consortium, PEER, INSTANCE)
+    third = FrameOpener(wire.consortium, THIRD, INSTANCE)
+    back = FrameOpener(wire.consortium, PEER, INSTANCE)
 
     assert isinstance(third.open(PEER, answer, 0), Envelope)
     assert wire.reason(answer) is Reason.RECIPIENT
@@ -158,7 +158,7 @@ def test_of_a_revoked_key(heard):
     renewed = signers(seed=2)
     now = {office: (renewed if office == PEER else wire.keys)[office] for office in OFFICES}
     later = Consortium(NETWORK, wire.protocol, EPOCH + 1, {EPOCH: wire.epoch_members, EPOCH + 1: epoch_members(now)})
-    opener = Opener(later, ME, INSTANCE)
+    opener = FrameOpener(later, ME, INSTANCE)
     stolen = wire.frame(message, epoch=EPOCH + 1)
 
     assert opener.open(PEER, stolen, 0).reason is Reason.SIGNATURE
@@ -230,7 +230,7 @@ def test_an_altered_signature_of_the_same_strength_is_refused():
         keys = {office: signer.public_key for office, signer in wire.keys.items()} | {PEER: point}
         weak = EpochMembers(wire.epoch_members.membership, Ed25519Verifier(NETWORK, keys))
         for forged in (bytes(64), point + bytes(32), b"\x01" + bytes(63)):
-            opener = Opener(Consortium(NETWORK, "pbft", EPOCH, {EPOCH: weak}), ME, INSTANCE)
+            opener = FrameOpener(Consortium(NETWORK, "pbft", EPOCH, {EPOCH: weak}), ME, INSTANCE)
             assert opener.open(PEER, frame[:-64] + forged, 0).reason is Reason.SIGNATURE
 
 

@@ -21,21 +21,21 @@ def header(sequence, instance=1):
 def accept(repeats, sequence, instance=1, frame=None):
     """A rightly signed frame comes; why it was refused, or None."""
     name = header(sequence, instance)
-    reason = repeats.seen(name, frame or repr(name).encode() + bytes([len(repeats._frames) % 251]))
+    reason = repeats.check_replay(name, frame or repr(name).encode() + bytes([len(repeats._recent_digests) % 251]))
     if reason is None:
-        repeats.use_up(name)
+        repeats.mark_used(name)
     return reason
 
 
 @pytest.mark.parametrize(("between", "known"), [(8_190, True), (8_191, True), (8_192, False)])
 def test_the_cache_knows_the_last_8192_frames(between, known):
     repeats = ReplayWindow()
-    assert repeats.seen(header(1), b"the frame") is None
+    assert repeats.check_replay(header(1), b"the frame") is None
     for other in range(between):
-        assert repeats.seen(header(1), b"%d" % other) is None
+        assert repeats.check_replay(header(1), b"%d" % other) is None
 
-    assert (repeats.seen(header(1), b"the frame") is Reason.DUPLICATE) is known
-    assert len(repeats._frames) <= REMEMBERED_FRAMES == 8_192
+    assert (repeats.check_replay(header(1), b"the frame") is Reason.DUPLICATE) is known
+    assert len(repeats._recent_digests) <= REMEMBERED_FRAMES == 8_192
 
 
 @pytest.mark.parametrize(
@@ -56,15 +56,15 @@ def test_the_word_that_a_peer_is_gone_comes_through_once_however_late():
         assert accept(repeats, sequence) is None
     farewell, earlier = header(5), header(4)
 
-    assert repeats.seen(farewell, b"gone", is_will=True) is None
-    repeats.use_up(farewell, is_will=True)
+    assert repeats.check_replay(farewell, b"gone", is_will=True) is None
+    repeats.mark_used(farewell, is_will=True)
 
-    assert repeats.seen(farewell, b"gone", is_will=True) is Reason.DUPLICATE
-    assert repeats.seen(earlier, b"gone before", is_will=True) is Reason.DUPLICATE
+    assert repeats.check_replay(farewell, b"gone", is_will=True) is Reason.DUPLICATE
+    assert repeats.check_replay(earlier, b"gone before", is_will=True) is Reason.DUPLICATE
     assert accept(repeats, 89_999) is None
     assert accept(repeats, 6) is Reason.OLD_SEQUENCE
     assert accept(repeats, 1, instance=2) is None
-    assert repeats.seen(farewell, b"of an earlier life", is_will=True) is Reason.OLD_SESSION
+    assert repeats.check_replay(farewell, b"of an earlier life", is_will=True) is Reason.OLD_SESSION
 
 
 def test_frames_that_overtook_each_other_all_come_through_once():
@@ -84,7 +84,7 @@ def test_a_step_of_any_size_forgets_only_what_it_leaves_behind(step):
 
     assert accept(repeats, 1 + step) is Reason.DUPLICATE
     assert accept(repeats, 1) is (Reason.DUPLICATE if step < REMEMBERED_FRAMES else Reason.OLD_SEQUENCE)
-    assert repeats._used.bit_length() <= REMEMBERED_FRAMES
+    assert repeats._used_bitmap.bit_length() <= REMEMBERED_FRAMES
 
 
 def test_a_later_life_starts_afresh_and_an_earlier_one_is_over():
@@ -128,12 +128,12 @@ def test_a_replay_is_refused_even_after_garbage_washed_out_the_cache():
     wire = WireHarness()
     frame = wire.frame(VOTE)
     assert wire.reason(frame) is None
-    repeats = wire.opener._peers[PEER].repeats
+    repeats = wire.opener._peers[PEER].replay_window
     for other in range(REMEMBERED_FRAMES):
-        repeats.seen(header(other, INSTANCE + 1), b"garbage %d" % other)
+        repeats.check_replay(header(other, INSTANCE + 1), b"garbage %d" % other)
 
     assert wire.reason(frame) is Reason.DUPLICATE
-    assert len(repeats._frames) == REMEMBERED_FRAMES
+    assert len(repeats._recent_digests) == REMEMBERED_FRAMES
 
 
 def test_a_forgery_does_not_use_up_the_number_of_an_honest_frame():

@@ -21,15 +21,15 @@ from ipchain.consensus.pbft import messages as pbft
 from ipchain.consensus.raft import messages as raft
 from ipchain.encoding import encode
 from ipchain.errors import InvariantViolation, IpchainError
-from ipchain.identity.keys import Ed25519Signer, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.node.wire.frame import (
     FIELD_BYTES,
     HEADER_BYTES,
-    LEAST_FRAME_BYTES,
-    MOST_PAYLOAD_BYTES,
+    MAX_PAYLOAD_BYTES,
+    MIN_FRAME_BYTES,
     Header,
     network_tag,
     split_frames,
@@ -38,9 +38,9 @@ from ipchain.node.wire.frame import (
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.limits import MAX_ENTRIES, MAX_FRAME_BYTES
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import Reason
-from ipchain.node.wire.sealing import Sealer, Unsendable, next_instance
+from ipchain.node.wire.sealing import FrameSealer, Unsendable, next_instance
 from ipchain.office.messages import Relay
 
 VOTE = SAMPLES["prepare"]
@@ -63,9 +63,9 @@ def test_what_one_office_seals_every_other_opens(name):
     wire = WireHarness(PROTOCOL_OF[type(message)])
     frame = wire.sealer().seal(message)
     for me in (THIRD, LIAR, ME):
-        envelope = Opener(wire.consortium, me, 1).open(PEER, frame, 0)
+        envelope = FrameOpener(wire.consortium, me, 1).open(PEER, frame, 0)
         assert isinstance(envelope, Envelope)
-        assert (envelope.sender, envelope.to_everyone, envelope.message) == (PEER, True, message)
+        assert (envelope.sender, envelope.is_broadcast, envelope.message) == (PEER, True, message)
 
 
 def test_a_frame_for_one_office_is_opened_by_that_one_alone():
@@ -74,9 +74,9 @@ def test_a_frame_for_one_office_is_opened_by_that_one_alone():
 
     envelope = wire.open(frame)
     assert isinstance(envelope, Envelope)
-    assert not envelope.to_everyone
+    assert not envelope.is_broadcast
     for me in (THIRD, LIAR):
-        assert Opener(wire.consortium, me, 1).open(PEER, frame, 0).reason is Reason.RECIPIENT
+        assert FrameOpener(wire.consortium, me, 1).open(PEER, frame, 0).reason is Reason.RECIPIENT
 
 
 def test_frames_are_numbered_from_one_without_gaps():
@@ -96,7 +96,7 @@ def test_the_header_says_what_the_sealer_was_told():
 def test_the_header_is_as_wide_as_its_fields():
     assert sum(FIELD_BYTES) == HEADER_BYTES == 51
     assert len(FIELD_BYTES) == len(Header._fields)
-    assert LEAST_FRAME_BYTES == 51 + 1 + 64
+    assert MIN_FRAME_BYTES == 51 + 1 + 64
 
 
 # ---- what is not sealed -------------------------------------------------------------------------
@@ -105,7 +105,7 @@ def test_the_header_is_as_wide_as_its_fields():
 @pytest.mark.parametrize(("over", "fits"), [(-1, True), (0, True), (1, False)])
 def test_a_frame_of_at_most_256_kib_is_sealed_and_opened(over, fits):
     wire = WireHarness()
-    message = relay_of(MOST_PAYLOAD_BYTES + over)
+    message = relay_of(MAX_PAYLOAD_BYTES + over)
     sealer = wire.sealer()
     if fits:
         frame = sealer.seal(message)
@@ -160,12 +160,12 @@ def test_a_kind_of_another_protocol_is_our_own_mistake():
 
 def test_who_does_not_sit_in_the_consortium_neither_seals_nor_listens():
     wire = WireHarness()
-    stranger = Ed25519Signer(OfficeId("ZZ"), NETWORK, simulated_seed(1, OfficeId("ZZ")))
+    stranger = Ed25519Signer(OfficeId("ZZ"), NETWORK, derive_simulated_seed(1, OfficeId("ZZ")))
 
     with pytest.raises(InvariantViolation):
-        Sealer(wire.consortium, stranger, 1)
+        FrameSealer(wire.consortium, stranger, 1)
     with pytest.raises(InvariantViolation):
-        Opener(wire.consortium, OfficeId("ZZ"), 1)
+        FrameOpener(wire.consortium, OfficeId("ZZ"), 1)
 
 
 @pytest.mark.parametrize(
@@ -187,8 +187,8 @@ def test_after_a_move_to_another_epoch_old_frames_are_known_as_old():
     before = wire.frame(VOTE)
     keys = signers(seed=2)
     later = Consortium(NETWORK, "pbft", EPOCH + 1, {EPOCH: wire.epoch_members, EPOCH + 1: epoch_members(keys)})
-    wire.opener.move_to(later)
-    sealer = Sealer(later, keys[PEER], INSTANCE + 1)
+    wire.opener.switch_epoch(later)
+    sealer = FrameSealer(later, keys[PEER], INSTANCE + 1)
 
     assert wire.reason(before) is Reason.EPOCH
     assert isinstance(wire.open(sealer.seal(VOTE)), Envelope)
@@ -203,7 +203,7 @@ def test_a_move_keeps_what_is_remembered_of_who_stays_and_forgets_who_leaves():
     frame = wire.frame(VOTE)
     assert wire.reason(frame) is None
     staying = {office: signer for office, signer in wire.keys.items() if office != LIAR}
-    wire.opener.move_to(Consortium(NETWORK, "pbft", EPOCH, {EPOCH: epoch_members(staying)}))
+    wire.opener.switch_epoch(Consortium(NETWORK, "pbft", EPOCH, {EPOCH: epoch_members(staying)}))
 
     assert wire.reason(frame) is Reason.DUPLICATE
     assert wire.reason(wire.frame(VOTE, by=LIAR), LIAR) is not None
@@ -213,7 +213,7 @@ def test_a_move_keeps_what_is_remembered_of_who_stays_and_forgets_who_leaves():
 def test_a_sealer_moves_along():
     wire = WireHarness()
     sealer = wire.sealer()
-    sealer.move_to(Consortium(NETWORK, "pbft", EPOCH + 1, {EPOCH + 1: wire.epoch_members}))
+    sealer.switch_epoch(Consortium(NETWORK, "pbft", EPOCH + 1, {EPOCH + 1: wire.epoch_members}))
 
     assert unpack(sealer.seal(VOTE)).epoch == EPOCH + 1
 
@@ -221,7 +221,7 @@ def test_a_sealer_moves_along():
 def test_circles_of_one_epoch_are_values():
     wire = WireHarness()
 
-    assert wire.consortium.current == EpochMembers(wire.epoch_members.membership, wire.epoch_members.verifier)
+    assert wire.consortium.current_members == EpochMembers(wire.epoch_members.membership, wire.epoch_members.verifier)
     assert wire.consortium.offices == OFFICES
 
 
@@ -277,10 +277,10 @@ def test_a_publish_above_the_limit_and_an_empty_one_are_single_pieces():
 def test_a_publish_has_no_more_pieces_than_smallest_frames_fit():
     wire = WireHarness()
     smallest = wire.frame(payload=b"\x00", kind=None, message=VOTE)
-    pieces = list(split_frames(smallest * (MAX_FRAME_BYTES // LEAST_FRAME_BYTES)))
+    pieces = list(split_frames(smallest * (MAX_FRAME_BYTES // MIN_FRAME_BYTES)))
 
-    assert len(smallest) == LEAST_FRAME_BYTES
-    assert len(pieces) == MAX_FRAME_BYTES // LEAST_FRAME_BYTES
+    assert len(smallest) == MIN_FRAME_BYTES
+    assert len(pieces) == MAX_FRAME_BYTES // MIN_FRAME_BYTES
 
 
 @pytest.mark.sampled(2)
@@ -290,4 +290,4 @@ def test_no_frame_holds_a_byte_of_the_secret(name):
     message = SAMPLES[name]
     wire = WireHarness(PROTOCOL_OF[type(message)])
 
-    assert simulated_seed(1, PEER) not in wire.sealer().seal(message)
+    assert derive_simulated_seed(1, PEER) not in wire.sealer().seal(message)

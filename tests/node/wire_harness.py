@@ -3,15 +3,15 @@
 from functools import cache
 
 from ipchain.encoding import encode
-from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Member, Membership
 from ipchain.names import OfficeId
 from ipchain.node.wire.frame import EVERYONE, MAGIC, VERSION, Header, network_tag
 from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
-from ipchain.node.wire.sealing import Sealer, seal
+from ipchain.node.wire.sealing import FrameSealer, seal
 
 NETWORK = "harbour"
 OFFICES = tuple(OfficeId(code) for code in ("AU", "EM", "QM", "US"))
@@ -44,7 +44,7 @@ class CountingVerifier:
 
 @cache
 def signers(network=NETWORK, seed=1, offices=OFFICES):
-    return {office: Ed25519Signer(office, network, simulated_seed(seed, office)) for office in offices}
+    return {office: Ed25519Signer(office, network, derive_simulated_seed(seed, office)) for office in offices}
 
 
 def epoch_members(keys, network=NETWORK):
@@ -60,7 +60,7 @@ class WireHarness:
         self.network, self.protocol, self.epoch = network, protocol, epoch
         self.epoch_members = epoch_members(self.keys, network)
         self.consortium = Consortium(network, protocol, epoch, dict.fromkeys((epoch, *known), self.epoch_members))
-        self.opener = Opener(self.consortium, ME, INSTANCE, **chosen)
+        self.opener = FrameOpener(self.consortium, ME, INSTANCE, **chosen)
         self.now = 0
         self._sequence = 0
 
@@ -70,7 +70,7 @@ class WireHarness:
         return self.epoch_members.verifier.asked
 
     def sealer(self, office=PEER, instance=INSTANCE):
-        return Sealer(self.consortium, self.keys[office], instance)
+        return FrameSealer(self.consortium, self.keys[office], instance)
 
     def frame(self, message=None, *, payload=None, kind=None, by=PEER, signer=None, protocol=None, **header):
         """A frame as `by` would seal it, save for what is said otherwise; signed over whatever it then says."""

@@ -30,7 +30,7 @@ from ipchain.node.wire.node_messages import (
     RecordWanted,
     StartHints,
 )
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.messages import Relay
 
 GOLDEN = Path(__file__).with_name("golden")
@@ -177,7 +177,7 @@ def frame_of(name):
     """The sample as the peer's first frame."""
     message = SAMPLES[name]
     wire = WireHarness(PROTOCOL_OF[type(message)])
-    return Sealer(wire.consortium, wire.keys[PEER], INSTANCE, lambda: RECORDS).seal(message, TO_ONE.get(name))
+    return FrameSealer(wire.consortium, wire.keys[PEER], INSTANCE, lambda: RECORDS).seal(message, TO_ONE.get(name))
 
 
 def golden_text(name):

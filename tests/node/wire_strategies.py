@@ -2,7 +2,16 @@
 
 from hypothesis import strategies as st
 
-from ipchain.node.wire.fields import FIELDS, Code, Either, Fields, Flag, Many, Number, Octets
+from ipchain.node.wire.fields import (
+    FIELDS,
+    ArrayRange,
+    BooleanRange,
+    BytesRange,
+    IntegerRange,
+    OfficeCodeRange,
+    StructRange,
+    UnionRange,
+)
 
 SHORT = 200
 """Bytes of a generated body; its limit is tested by itself."""
@@ -14,27 +23,27 @@ CODES = st.text("ABCDEFGHIJKLMNOPQRSTUVWXYZ", min_size=2, max_size=2)
 def values(allowed):
     """A strategy for what this range admits, ends included."""
     match allowed:
-        case Number(least, most):
+        case IntegerRange(least, most):
             return st.one_of(st.integers(least, most), st.sampled_from([least, least + 1, most - 1, most]))
-        case Flag():
+        case BooleanRange():
             return st.booleans()
-        case Code():
+        case OfficeCodeRange():
             return CODES
-        case Octets(least, most):
+        case BytesRange(least, most):
             return st.binary(min_size=least, max_size=min(most, max(least, SHORT)))
-        case Many(each, least, most, rising):
+        case ArrayRange(each, least, most, rising):
             several = st.lists(values(each), min_size=least, max_size=min(most, FEW), unique=rising)
             return several.map(sorted).map(tuple) if rising else several.map(tuple)
-        case Fields():
+        case StructRange():
             return structs(allowed)
-        case Either(among):
+        case UnionRange(among):
             return st.one_of(*map(structs, among))
 
 
 def structs(fields):
     """A strategy for a whole struct; signers and signatures in equal number."""
     parts = {name: values(allowed) for name, allowed in fields.ranges.items()}
-    if not fields.paired:
+    if not fields.has_paired_signatures:
         return st.builds(fields.kind, **parts)
     return parts["signers"].flatmap(
         lambda signers: st.builds(

@@ -19,7 +19,7 @@ from ipchain.experiment.generated_scenarios import (
 from ipchain.identity.roster import Member, Membership
 from ipchain.interop import certificate as proof
 from ipchain.ledger.chain import Chain
-from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, is_member
+from ipchain.ledger.merkle import compute_audit_path, compute_merkle_root, verify_audit_path
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.random_streams import RandomStream
 from ipchain.simulation.world import SimulatedWorld
@@ -57,7 +57,7 @@ def _paths(draw):
 
 
 def _proves(shown, head):
-    return is_member(shown.leaf, shown.index, shown.count, shown.path, head)
+    return verify_audit_path(shown.leaf, shown.index, shown.count, shown.path, head)
 
 
 def _altered(honest, leaves):
@@ -99,11 +99,13 @@ def _certificates(draw):
     world = _world()
     decisions = world.hosts[OFFICES[0]].office.decisions
     chain = decisions.chain
-    filed = [height for height in range(1, chain.height + 1) if chain.at(height).batch.entries]
+    filed = [height for height in range(1, chain.height + 1) if chain.get_block(height).batch.entries]
     height, other = draw.sample(filed, 2)
     quorum, elsewhere = (decisions.decision(at)[1] for at in (height, other))
     signer = world.hosts[draw.choose(OFFICES)].config.signer
-    honest = proof.issue_certificate(chain.at(height), quorum, draw.below(len(chain.at(height).batch.entries)), signer)
+    honest = proof.issue_certificate(
+        chain.get_block(height), quorum, draw.below(len(chain.get_block(height).batch.entries)), signer
+    )
     for office in OFFICES[:2]:
         voucher = world.hosts[office].office.vouch(height, honest.header.digest, honest.index)
         honest = honest.with_voucher(office, voucher)

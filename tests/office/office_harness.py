@@ -78,7 +78,7 @@ class OfficeHarness:
                 me=self.me,
                 roster=Roster(Membership(tuple(Member(office) for office in OFFICES))),
                 make_core=make_core,
-                signer=self.ideal.signer(self.me),
+                signer=self.ideal.create_signer(self.me),
                 verifier=self.ideal,
                 random=RandomStream(1, "desk"),
                 profiles=PROFILES,
@@ -99,7 +99,7 @@ class OfficeHarness:
     def signed(self, office, number, action, reference=None, on=DAY, signer=None):
         kind, payload = encode_request(action)
         content = Transaction(office, number, on.toordinal(), reference or f"{office}/{number}", kind, payload)
-        return sign(content, signer or self.ideal.signer(office))
+        return sign(content, signer or self.ideal.create_signer(office))
 
 
 def filing(right="mark", owner="anna"):

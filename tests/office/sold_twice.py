@@ -1,6 +1,6 @@
 """A mark is sold twice, the second sale is refused, and dishonest offices certify it all the same."""
 
-from ipchain.interop.certificate import issue_certificate, vouch
+from ipchain.interop.certificate import issue_certificate, sign_voucher
 from ipchain.scenario.loader import parse
 from ipchain.simulation.world import SimulatedWorld
 
@@ -44,5 +44,5 @@ def certified(world, reference, offices=("EM",)):
     signers = {office: world.hosts[office].config.signer for office in offices}
     certificate = issue_certificate(block, decisions.decision(block.header.height)[1], index, signers[offices[0]])
     for office, signer in signers.items():
-        certificate = certificate.with_voucher(office, vouch(block.header.digest, index, signer))
+        certificate = certificate.with_voucher(office, sign_voucher(block.header.digest, index, signer))
     return certificate

@@ -28,7 +28,7 @@ from ipchain.interop.certificate import (
     PURPOSE,
     Certificate,
     check_certificate,
-    vouch,
+    sign_voucher,
 )
 from ipchain.ledger.block import Block
 from ipchain.ledger.chain import Chain
@@ -90,7 +90,7 @@ def signed_again(world, one, **changes):
     """What a lying issuer can make: any certificate, under its own valid signature."""
     changed = replace(one, **changes)
     signer, block = world.hosts[one.issuer].config.signer, changed.header.digest
-    vouchers = ((one.issuer, vouch(block, one.index, signer)),)
+    vouchers = ((one.issuer, sign_voucher(block, one.index, signer)),)
     return replace(changed, signature=signer.sign(PURPOSE, block), vouchers=vouchers)
 
 

@@ -6,14 +6,14 @@ import pytest
 from office_harness import DAY, A, B, C, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, Observe, Persist
-from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedChange, sign_key_change, to_key_act
-from ipchain.identity.key_history import Renewal, build_initial_key_history
+from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change, to_key_act
+from ipchain.identity.key_history import KeyRenewal, build_initial_key_history
 from ipchain.identity.key_ring import KeyRing
-from ipchain.identity.keys import Ed25519Signer, IdealSignatures, simulated_seed
+from ipchain.identity.keys import Ed25519Signer, IdealSignatures, derive_simulated_seed
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
-from ipchain.ledger.key_registry import BY_FILE, KEY_REPLACED, KEY_REVOKED, KEY_TOO_EARLY, KEY_UNKNOWN
+from ipchain.ledger.key_registry import KEY_CHANGES_BY_FILE_ONLY, KEY_REPLACED, KEY_REVOKED, KEY_TOO_EARLY, KEY_UNKNOWN
 from ipchain.ledger.transaction import KeyedTransaction, sign
 from ipchain.office.messages import BlockRecord, Relay, SubmissionRecord
 from ipchain.office.state import encode_request
@@ -24,7 +24,7 @@ EVENT, RECOVERY = KeyRole.EVENT, KeyRole.RECOVERY
 
 
 def secret(office, role=EVENT, number=0):
-    return Secret(simulated_seed(number, f"{office}/{role.value}"))
+    return Secret(derive_simulated_seed(number, f"{office}/{role.value}"))
 
 
 def signer(office, number, role=EVENT):
@@ -45,18 +45,18 @@ def rotation(office=A, old=0, new=1, by="old"):
     by_new = sign_key_change(change, NETWORK, office, secret(office, number=new))
     if by == "old":
         agreed = sign_key_change(change, NETWORK, office, secret(office, number=old))
-        return to_key_act(SignedChange(change, by_old=agreed, by_new=by_new))
+        return to_key_act(SignedKeyChange(change, by_old=agreed, by_new=by_new))
     agreed = sign_key_change(change, NETWORK, office, secret(office, RECOVERY))
-    return to_key_act(SignedChange(change, by_new=by_new, by_recovery=agreed))
+    return to_key_act(SignedKeyChange(change, by_new=by_new, by_recovery=agreed))
 
 
 def revocation(office=A, old=0, contested_after=None, others: Sequence = ()):
     change = RevokeKey(office, EVENT, key(office, old), contested_after)
     if others:
         agreed = {one: sign_key_change(change, NETWORK, one, secret(one)) for one in others}
-        return to_key_act(SignedChange(change, by_others=agreed))
+        return to_key_act(SignedKeyChange(change, by_others=agreed))
     return to_key_act(
-        SignedChange(change, by_recovery=sign_key_change(change, NETWORK, office, secret(office, RECOVERY)))
+        SignedKeyChange(change, by_recovery=sign_key_change(change, NETWORK, office, secret(office, RECOVERY)))
     )
 
 
@@ -65,9 +65,9 @@ class KeyHarness(OfficeHarness):
 
     def __init__(self, me=A, holds=(1,), ideal=None, records=(), **more):
         ideal = ideal or IdealSignatures(NETWORK)
-        self.ring = KeyRing(ideal.signer(me))
+        self.ring = KeyRing(ideal.create_signer(me))
         for number in holds:
-            self.ring.put(key(me, number), signer(me, number))
+            self.ring.add_key(key(me, number), signer(me, number))
         super().__init__(me, records, ideal, keys=KEYS, ring=self.ring, **more)
 
     def keyed(self, office, number, action, key_number=1, network=NETWORK):
@@ -173,7 +173,7 @@ def test_an_office_without_a_key_submits_the_change_under_the_key_that_it_brings
 def test_nobody_enters_a_key_of_their_own_for_another_office():
     harness = KeyHarness(B)
     change = RotateKey(A, EVENT, key(A), key(A, 1))
-    forged = to_key_act(SignedChange(change, by_new=sign_key_change(change, NETWORK, A, secret(A, number=1))))
+    forged = to_key_act(SignedKeyChange(change, by_new=sign_key_change(change, NETWORK, A, secret(A, number=1))))
     assert harness.enter(harness.keyed(A, 1, forged), harness.signed(A, 1, filing()))[0] == [KEY_UNKNOWN, "final"]
 
 
@@ -184,11 +184,11 @@ def test_waiting_entries_under_the_old_key_leave_every_mempool():
     _, effects = harness.enter(harness.signed(A, 1, rotation()))
 
     assert [one.reason for one in observed(effects, AdmissionRefused)] == [KEY_REPLACED]
-    assert harness.office.waiting() == 1
+    assert harness.office.count_pending_entries() == 1
     late = harness.office.receive(90, A, Relay((harness.signed(A, 3, filing("late")),)))
     assert [one.reason for one in observed(late, AdmissionRefused)] == [KEY_REPLACED]
     harness.office.receive(95, A, Relay((harness.keyed(A, 4, filing("new")),)))
-    assert harness.office.waiting() == 2
+    assert harness.office.count_pending_entries() == 2
 
 
 def test_the_office_signs_again_what_waited_once_and_under_new_numbers():
@@ -223,7 +223,7 @@ def test_an_entry_that_a_block_took_too_late_is_signed_again(crash):
     assert reasons == [KEY_REPLACED]
     if crash:
         assert again == change, "without the new key nothing could be signed"
-        harness.ring.put(key(A, 1), signer(A, 1))
+        harness.ring.add_key(key(A, 1), signer(A, 1))
         harness.reopen(tuple(records))
         again = kept(harness.office.start(90))
     assert (again.content.reference, again.content.key) == ("filed", key(A, 1))
@@ -244,10 +244,10 @@ def test_a_ledger_read_again_gives_the_same_keys():
 
     changes = [RotateKey(A, EVENT, key(A, one), key(A, one + 1)) for one in (0, 1)]
     signed = [
-        SignedChange(one, *(sign_key_change(one, NETWORK, A, secret(A, number=number + more)) for more in (0, 1)))
+        SignedKeyChange(one, *(sign_key_change(one, NETWORK, A, secret(A, number=number + more)) for more in (0, 1)))
         for number, one in enumerate(changes)
     ]
-    later = KeyHarness(B, records=tuple(records), renewals=(Renewal(1, signed[0]), Renewal(3, signed[1])))
+    later = KeyHarness(B, records=tuple(records), renewals=(KeyRenewal(1, signed[0]), KeyRenewal(3, signed[1])))
     assert later.office.state_root == harness.office.state_root
     assert later.enter(later.keyed(A, 4, filing("a")), later.keyed(A, 4, filing("b"), 2))[0] == [KEY_REPLACED, "final"]
 
@@ -255,12 +255,12 @@ def test_a_ledger_read_again_gives_the_same_keys():
 def turned(role, old=0, new=1):
     change = RotateKey(A, role, key(A, old, role), key(A, new, role))
     by = (sign_key_change(change, NETWORK, A, secret(A, role, number)) for number in (old, new))
-    return to_key_act(SignedChange(change, *by))
+    return to_key_act(SignedKeyChange(change, *by))
 
 
 def test_a_key_of_votes_stays_where_no_epoch_begins():
     harness = KeyHarness(B)
-    assert harness.enter(harness.signed(A, 1, turned(KeyRole.CONSENSUS)))[0] == [BY_FILE]
+    assert harness.enter(harness.signed(A, 1, turned(KeyRole.CONSENSUS)))[0] == [KEY_CHANGES_BY_FILE_ONLY]
 
 
 def test_a_new_recovery_key_takes_over_from_the_next_block_on():
@@ -272,7 +272,9 @@ def test_a_new_recovery_key_takes_over_from_the_next_block_on():
     ]
     change = RevokeKey(A, EVENT, key(A))
     by_old, by_new = (
-        to_key_act(SignedChange(change, by_recovery=sign_key_change(change, NETWORK, A, secret(A, RECOVERY, number))))
+        to_key_act(
+            SignedKeyChange(change, by_recovery=sign_key_change(change, NETWORK, A, secret(A, RECOVERY, number)))
+        )
         for number in (0, 1)
     )
     assert harness.enter(harness.signed(C, 1, by_old), harness.signed(C, 2, by_new))[0] == ["not-authorised", "final"]
@@ -281,9 +283,9 @@ def test_a_new_recovery_key_takes_over_from_the_next_block_on():
 def test_texts_are_sealed_for_the_reading_key_that_the_ledger_has():
     harness = KeyHarness(B)
     first = {office: key(office, role=KeyRole.READING) for office in (A, B)}
-    assert harness.office.consensus_keys.keys.readers(first) == first
+    assert harness.office.consensus_keys.keys.get_reading_keys(first) == first
     harness.enter(harness.signed(A, 1, turned(KeyRole.READING)))
-    assert harness.office.consensus_keys.keys.readers(first) == {B: first[B], A: key(A, 1, KeyRole.READING)}
+    assert harness.office.consensus_keys.keys.get_reading_keys(first) == {B: first[B], A: key(A, 1, KeyRole.READING)}
 
 
 def test_a_certificate_is_signed_with_the_key_of_today():

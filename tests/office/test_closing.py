@@ -5,7 +5,7 @@ from office_harness import DAY, OFFICES, A, B, C, OfficeHarness, batch, extensio
 
 from ipchain.consensus.core import NOTHING, Observe, Persist, SetTimer
 from ipchain.governance.constitution import Constitution
-from ipchain.governance.motions import Ballot, Close, Motion, ReadmitOffice, SuspendOffice
+from ipchain.governance.motions import Ballot, CloseVote, Motion, ReadmitOffice, SuspendOffice
 from ipchain.names import SECOND
 from ipchain.office.messages import SubmissionRecord
 from ipchain.office.obligations import CLOSE_TURN_US
@@ -38,7 +38,7 @@ def propose(harness, at=40, motion=OUT, by=A):
 
 
 def is_closing(entry):
-    return (entry.content.kind, entry.content.payload) == encode_request(Close("out"))
+    return (entry.content.kind, entry.content.payload) == encode_request(CloseVote("out"))
 
 
 # ---- turns --------------------------------------------------------------------------------------
@@ -127,7 +127,7 @@ def test_a_closing_that_survived_a_crash_is_offered_again_and_not_written_again(
     harness.reopen(kept)
     harness.office.start(30 * SECOND)
 
-    assert harness.office.waiting() == 1
+    assert harness.office.count_pending_entries() == 1
     assert handed_in(harness.office.timeout(30 * SECOND, TIMER)) == []
 
 

@@ -10,22 +10,22 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.processes.mqtt_packets import encode_publish
 from ipchain.node.mqtt.connection import build_topics
 from ipchain.node.storage.tables import TABLES
-from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES, PAGE_BYTES, StoreSize
+from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES, PAGE_BYTES, StoreGrowthTracker
 from ipchain.office.messages import SubmissionRecord
-from ipchain.trace.meter import Meter
+from ipchain.trace.meter import ByteMeter
 
 
 def test_a_packet_has_the_frame_and_the_topic_of_a_broadcast():
     frame = bytes(FRAME_BYTES + 7)
 
-    assert len(encode_publish(build_topics("run", "EM", ("EM", "JP")).to_all, frame)) == PACKET_BYTES + 7
+    assert len(encode_publish(build_topics("run", "EM", ("EM", "JP")).broadcast_topic, frame)) == PACKET_BYTES + 7
 
 
 @pytest.mark.sampled(3)
 @pytest.mark.parametrize("sizes", [(1,), (300,), (2_000,), (3_900,), (4_100,), (9_000,), (30_000,), (2_100, 40, 5_000)])
 def test_a_store_grows_as_sqlite_lays_out_its_pages(sizes):
-    meter = Meter()
-    counted = StoreSize(meter, "EM")
+    meter = ByteMeter()
+    counted = StoreGrowthTracker(meter, "EM")
     with closing(sqlite3.connect(":memory:")) as database:
         database.execute(f"PRAGMA page_size = {PAGE_BYTES}")
         database.execute(TABLES["records"])
@@ -38,5 +38,5 @@ def test_a_store_grows_as_sqlite_lays_out_its_pages(sizes):
             database.execute("INSERT INTO seals VALUES (?, ?, ?, ?)", row)
         (pages,) = database.execute("PRAGMA page_count").fetchone()
 
-    assert meter.inside("EM", [(0, 2_000)]) == pytest.approx(pages * PAGE_BYTES, rel=0.04)
-    assert meter.inside("EM", [(0, 1)]) == meter.inside("JP", [(0, 2_000)]) == 0
+    assert meter.sum_bytes("EM", [(0, 2_000)]) == pytest.approx(pages * PAGE_BYTES, rel=0.04)
+    assert meter.sum_bytes("EM", [(0, 1)]) == meter.sum_bytes("JP", [(0, 2_000)]) == 0

@@ -40,7 +40,7 @@ def test_an_entry_is_taken_in_once(harness, pool):
 def test_what_is_on_the_ledger_is_not_taken_in_again(harness, pool):
     one, two = entries(harness, 2)
     pool.admit(0, one)
-    pool.settle(batch(one, two))
+    pool.remove_committed(batch(one, two))
 
     assert [pool.admit(1, one), pool.admit(1, two), len(pool)] == [KNOWN, KNOWN, 0]
     assert pool.next_batch(1, 10) is None
@@ -52,13 +52,13 @@ def test_an_office_is_told_what_of_its_own_still_waits(harness, pool):
     for entry in (first, foreign, second, third):
         pool.admit(0, entry)
     pool.next_batch(1, 10)
-    pool.settle(batch(second))
+    pool.remove_committed(batch(second))
 
-    assert pool.own() == (first, third), "handed out is not settled, and others offer what is theirs"
+    assert pool.list_local_entries() == (first, third), "handed out is not settled, and others offer what is theirs"
 
 
 def test_forged_and_unreadable_entries_are_refused_each_for_its_reason(harness, pool):
-    forged = harness.signed(A, 1, filing(), signer=harness.ideal.signer(B))
+    forged = harness.signed(A, 1, filing(), signer=harness.ideal.create_signer(B))
     (good,) = entries(harness, 1)
 
     assert pool.admit(0, forged) == NOT_SIGNED
@@ -73,7 +73,7 @@ def test_a_full_pool_says_so_and_takes_in_again_after_a_block(harness):
     one, two, three = entries(harness, 3)
 
     assert [small.admit(0, entry) for entry in (one, two, three)] == [NEW, NEW, FULL]
-    small.settle(batch(one))
+    small.remove_committed(batch(one))
     assert small.admit(1, three) == NEW
 
 
@@ -122,7 +122,7 @@ def test_when_proposals_die_everything_unsettled_counts_as_new_in_the_old_order(
     for entry in waiting:
         pool.admit(0, entry)
     pool.next_batch(1, 10)
-    pool.settle(batch(waiting[2]))
+    pool.remove_committed(batch(waiting[2]))
     pool.take_back()
 
     assert pool.next_batch(2, 10).entries == (waiting[0], waiting[1], waiting[3])
@@ -136,7 +136,7 @@ def test_the_oldest_waiting_entry_is_the_one_that_is_not_settled(harness, pool):
     pool.next_batch(21, 10)
 
     assert pool.oldest_since() == 10
-    pool.settle(batch(one))
+    pool.remove_committed(batch(one))
     assert pool.oldest_since() == 20
     assert (pool.still_waiting(one), pool.still_waiting(two)) == (False, True)
 
@@ -159,5 +159,5 @@ def test_listing_own_entries_does_not_read_those_of_other_offices(harness, pool,
     read = []
     monkeypatch.setattr(type(own), "content", property(read.append))
 
-    assert pool.own() == (own,)
+    assert pool.list_local_entries() == (own,)
     assert read == []

@@ -70,9 +70,9 @@ def test_a_reference_is_taken_in_once(harness):
 
     assert of_kind(first, Persist)
     assert again == NOTHING
-    assert harness.office.waiting() == 1
-    assert harness.office.knows("file-1")
-    assert not harness.office.knows("file-2")
+    assert harness.office.count_pending_entries() == 1
+    assert harness.office.knows_reference("file-1")
+    assert not harness.office.knows_reference("file-2")
 
 
 def test_numbers_count_on_and_are_not_used_again_after_a_restart(harness):
@@ -88,13 +88,13 @@ def test_numbers_count_on_and_are_not_used_again_after_a_restart(harness):
 
 
 def test_a_full_office_refuses_and_uses_up_neither_number_nor_reference(harness, monkeypatch):
-    monkeypatch.setattr("ipchain.office.mempool.Mempool.admit_own", lambda *_: "mempool-full")
+    monkeypatch.setattr("ipchain.office.mempool.Mempool.admit_local", lambda *_: "mempool-full")
     (only,) = harness.office.submit(0, DAY, "one", filing())
     monkeypatch.undo()
 
     assert isinstance(only.event, AdmissionRefused)
     assert only.event.reason == "mempool-full"
-    assert not harness.office.knows("one")
+    assert not harness.office.knows_reference("one")
     assert submitted(harness.office.submit(0, DAY, "one", filing())).content.number == 1
 
 
@@ -106,19 +106,19 @@ def test_a_relayed_entry_wakes_the_core_and_is_not_told_on(harness):
 
     assert list(harness.office.receive(5, B, Relay((entry,)))) == []
     assert harness.core.asked == [("request", 5)]
-    assert harness.office.waiting() == 1
+    assert harness.office.count_pending_entries() == 1
     assert harness.office.receive(6, C, Relay((entry,))) == []
     assert harness.core.asked == [("request", 5)], "known entries wake nobody"
 
 
 def test_forged_relayed_entries_are_refused_and_the_good_ones_beside_them_kept(harness):
     good = harness.signed(B, 1, filing("good"))
-    forged = harness.signed(C, 1, filing("forged"), signer=harness.ideal.signer(B))
+    forged = harness.signed(C, 1, filing("forged"), signer=harness.ideal.create_signer(B))
     unreadable = SignedTransaction(b"\xc1", bytes(64))
     effects = list(harness.office.receive(5, B, Relay((forged, good, unreadable))))
 
     assert [effect.event.reason for effect in of_kind(effects, Observe)] == ["not-signed", "unreadable"]
-    assert harness.office.waiting() == 1
+    assert harness.office.count_pending_entries() == 1
     assert harness.core.asked == [("request", 5)]
 
 
@@ -256,7 +256,7 @@ def test_an_answer_owed_before_a_crash_is_still_owed_after_it():
 def test_an_answer_that_a_full_mempool_turns_away_stays_owed(monkeypatch):
     harness = OfficeHarness(me=B)
     (timer,) = of_kind(extend_to_b(harness), SetTimer)
-    monkeypatch.setattr("ipchain.office.mempool.Mempool.admit_own", lambda *_: "mempool-full")
+    monkeypatch.setattr("ipchain.office.mempool.Mempool.admit_local", lambda *_: "mempool-full")
     (retry,) = of_kind(harness.office.timeout(90, timer.timer), SetTimer)
     monkeypatch.undo()
 
@@ -274,7 +274,7 @@ def test_an_acceptance_that_the_law_has_come_to_forbid_is_followed_by_a_refusal(
 
     assert decode_action(refusal.content.kind, refusal.content.payload) == Answer("mark", False, "route-closed")
     assert of_kind(harness.decide(batch(refusal)), SetTimer) == []
-    assert harness.office.registers.awaiting(B) == ()
+    assert harness.office.registers.list_unanswered_designations(B) == ()
 
 
 def test_a_store_with_the_repeated_answers_of_version_0_3_owes_none():
@@ -288,7 +288,7 @@ def test_a_store_with_the_repeated_answers_of_version_0_3_owes_none():
     stored += [*map(SubmissionRecord, answers), *records(harness.decide(batch(*answers)))]
     harness.reopen(stored)
 
-    assert [harness.office.outcome(entry.content.reference) for entry in answers] == ["", "not-designated"]
+    assert [harness.office.find_refusal_reason(entry.content.reference) for entry in answers] == ["", "not-designated"]
     assert of_kind(harness.office.start(0), SetTimer) == []
 
 
@@ -333,9 +333,9 @@ def test_an_office_comes_back_with_the_same_ledger_registers_and_waiting_entries
 
     assert (again.height, again.head, again.state_root) == before
     assert before[0] == 7
-    assert again.waiting() == 3, "own entries that no block holds"
+    assert again.count_pending_entries() == 3, "own entries that no block holds"
     assert again.view("own-1", DAY).owners == (("anna", 1, 1),)
-    assert again.knows("own-9")
+    assert again.knows_reference("own-9")
 
 
 def test_after_a_restart_unsettled_own_entries_are_told_again(harness):

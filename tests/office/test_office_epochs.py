@@ -83,7 +83,9 @@ def test_a_protocol_without_epochs_keeps_its_first_members():
 def test_a_certificate_of_an_office_that_was_expelled_since_proves_nothing():
     harness = OfficeHarness(next_epoch=IN_TWO)
     harness.decide(batch(harness.signed(A, 9, filing())))
-    certificate = issue_certificate(harness.office.decisions.chain.at(1), None, 0, harness.ideal.signer(C))
+    certificate = issue_certificate(
+        harness.office.decisions.chain.get_block(1), None, 0, harness.ideal.create_signer(C)
+    )
     assert harness.office.verify(certificate) == ""
 
     adopted(harness, 1, Motion("out", ExpelOffice(C)))
@@ -94,14 +96,14 @@ def test_an_epoch_begins_above_the_block_that_brings_it():
     seating = Epochs(ALL, lambda height: height)
 
     with pytest.raises(InvariantViolation, match="epochs-begin-later"):
-        seating.follow(3, (A, B))
+        seating.record_membership(3, (A, B))
 
 
 def test_two_changes_before_one_epoch_begins_are_one():
     seating = Epochs(ALL, lambda height: 10 * (height // 10 + 1) + 1)
-    assert seating.follow(3, (A, B))
-    assert seating.follow(7, (A, C))
-    assert not seating.follow(8, (C, A))
+    assert seating.record_membership(3, (A, B))
+    assert seating.record_membership(7, (A, C))
+    assert not seating.record_membership(8, (C, A))
 
     assert [seating.roster.at(height - 1).offices for height in (10, 11)] == [OFFICES, (A, C)]
     assert seating.roster.epoch_at(10) == 1

@@ -5,7 +5,7 @@ from office_harness import DAY, B, OfficeHarness, batch, filing, of_kind
 
 from ipchain.consensus.core import Broadcast, Persist, SetTimer
 from ipchain.encoding import size_bytes
-from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
+from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
 from ipchain.office.config import RETRANSMIT_AFTER_US as PERIOD_US
 from ipchain.office.messages import Relay
 from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER, WINDOW_TIMER
@@ -90,7 +90,7 @@ def test_a_burst_leaves_in_order_in_messages_that_fit_a_frame(harness, count, ow
 
     assert [entry for entries in messages for entry in entries] == [entry for entry, _ in filed]
     assert len(messages) <= 5
-    assert all(len(one) <= MAX_RELAYED_ENTRIES and size_bytes(Relay(one)) <= MOST_PAYLOAD_BYTES for one in messages)
+    assert all(len(one) <= MAX_RELAYED_ENTRIES and size_bytes(Relay(one)) <= MAX_PAYLOAD_BYTES for one in messages)
 
 
 def test_without_a_window_every_entry_leaves_at_once():

@@ -6,12 +6,12 @@ from office_harness import DAY, OFFICES, PROFILES, A, B, C, batch, filing
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.council import Enacted, MotionClosed
 from ipchain.governance.electorate import Rule
-from ipchain.governance.motions import Ballot, Close, Motion, ReadmitOffice, SuspendOffice, Upgrade
+from ipchain.governance.motions import Ballot, CloseVote, Motion, ReadmitOffice, SuspendOffice, Upgrade
 from ipchain.identity.keys import IdealSignatures
 from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import SECOND
 from ipchain.office.history import DecidedBlocks
-from ipchain.office.state import MOTION_KIND, SharedExecutions, State, encode_request
+from ipchain.office.state import MOTION_KIND, ReplicatedState, SharedExecutions, encode_request
 from ipchain.office.used_references import FIRST_RESERVED_NUMBER
 from ipchain.rights.register import Registers
 
@@ -24,7 +24,7 @@ class Ledger:
     """One state and the blocks under it; block k is proposed at k seconds."""
 
     def __init__(self, shared=None):
-        self.state = State(PROFILES, Constitution(OFFICES, default=Rule()), shared)
+        self.state = ReplicatedState(PROFILES, Constitution(OFFICES, default=Rule()), shared)
         self.decisions = DecidedBlocks()
         self.blocks = []
         self._numbers = dict.fromkeys(OFFICES, 0)
@@ -33,7 +33,7 @@ class Ledger:
         self._numbers[office] = self._numbers.get(office, 0) + 1
         kind, payload = encode_request(request)
         content = Transaction(office, number or self._numbers[office], DAY.toordinal(), "step", kind, payload)
-        return sign(content, IDEAL.signer(office))
+        return sign(content, IDEAL.create_signer(office))
 
     def block(self, *entries, at=None):
         height = self.decisions.height + 1
@@ -65,7 +65,7 @@ def test_an_entry_of_governance_has_a_receipt_of_the_same_shape(ledger):
     assert (receipt.verb, receipt.right, receipt.kind, receipt.outcome, receipt.reason) == (
         "propose", "out", MOTION_KIND, "final", "",
     )  # fmt: skip
-    assert (receipt.signer, receipt.reference, receipt.owners, receipt.changed) == (A, "step", (), ())
+    assert (receipt.signer, receipt.reference, receipt.owners, receipt.changed_registers) == (A, "step", (), ())
 
 
 def test_late_double_foreign_and_senseless_acts_are_refused_with_a_reason(ledger):
@@ -77,7 +77,7 @@ def test_late_double_foreign_and_senseless_acts_are_refused_with_a_reason(ledger
         (B, Ballot("out", "perhaps")),
         (A, OUT),
         (A, Motion("x", SuspendOffice("ZZ"))),
-        (B, Close("out")),
+        (B, CloseVote("out")),
     ) == ["voted-before", "unknown-motion", "choice-unknown", "motion-exists", "office-unknown", "still-open"]
     late, _ = ledger.block(ledger.entry(B, Ballot("out", "yes")), at=60 * SECOND)
     assert [receipt.reason for receipt in late] == ["too-late"]
@@ -85,7 +85,7 @@ def test_late_double_foreign_and_senseless_acts_are_refused_with_a_reason(ledger
 
 def test_an_office_that_is_no_member_of_the_constitution_has_no_ballot():
     ledger = Ledger()
-    ledger.state = State(PROFILES, Constitution((A, B)))
+    ledger.state = ReplicatedState(PROFILES, Constitution((A, B)))
 
     assert ledger.do((A, Motion("m", Upgrade("2"))), (C, Ballot("m", "yes")), (C, Motion("n", Upgrade("2")))) == [
         "final", "not-a-member", "not-a-member",
@@ -98,7 +98,7 @@ def test_an_office_without_a_register_is_unknown(ledger):
 
 def test_bytes_that_are_nothing_are_refused_and_never_raise(ledger):
     content = Transaction(A, 1, DAY.toordinal(), "step", "vote", b"\xc1")
-    odd = sign(content, IDEAL.signer(A))
+    odd = sign(content, IDEAL.create_signer(A))
     receipts, _ = ledger.block(odd, SignedTransaction(b"\xc1", bytes(64)), ledger.entry(B, OUT))
 
     assert [(receipt.outcome, receipt.reason) for receipt in receipts] == [
@@ -116,7 +116,7 @@ def test_a_number_is_used_once_over_rights_and_governance(ledger):
     )  # fmt: skip
 
     assert [receipt.reason for receipt in receipts] == ["", "number-used", "", "number-used"]
-    assert ledger.state.council.poll("out").ballots == ()
+    assert ledger.state.council.get_poll("out").ballots == ()
 
 
 def test_an_entry_that_comes_again_changes_nothing(ledger):
@@ -139,7 +139,7 @@ def test_a_ledger_without_motions_has_the_registers_own_root(ledger):
     assert ledger.state.root == registers.root
 
 
-@pytest.mark.parametrize("acts", [((A, OUT),), ((A, Ballot("x", "yes")),), (("ZZ", OUT),), ((A, Close("out")),)])
+@pytest.mark.parametrize("acts", [((A, OUT),), ((A, Ballot("x", "yes")),), (("ZZ", OUT),), ((A, CloseVote("out")),)])
 def test_every_entry_of_governance_moves_the_root_also_a_refused_one(ledger, acts):
     before = ledger.state.root
     ledger.do(*acts)
@@ -162,7 +162,7 @@ def test_time_is_that_of_the_block_whatever_the_proposers_clock_says(ledger):
     ledger.block(ledger.entry(A, OUT), at=3 * SECOND)
 
     assert ledger.blocks[-1].header.time == 50 * SECOND + 1
-    assert ledger.state.council.poll("out").opened_at == 50 * SECOND + 1
+    assert ledger.state.council.get_poll("out").opened_at == 50 * SECOND + 1
 
 
 # ---- suspended offices --------------------------------------------------------------------------
@@ -170,7 +170,7 @@ def test_time_is_that_of_the_block_whatever_the_proposers_clock_says(ledger):
 
 def test_a_suspended_office_is_refused_from_the_stated_height_on_and_not_before(ledger):
     assert ledger.decide(OUT)[-1] == "final"
-    assert ledger.state.council.suspended == (C,)
+    assert ledger.state.council.suspended_offices == (C,)
     assert ledger.do((C, filing()), (B, filing("other"))) == ["office-suspended", "final"]
 
 
@@ -200,7 +200,7 @@ def test_a_suspended_office_does_not_move_the_legal_calendar(ledger):
     ledger.decide(OUT)
     today = ledger.state.registers.today
     kind, payload = encode_request(filing())
-    late = sign(Transaction(C, 77, DAY.toordinal() + 900, "step", kind, payload), IDEAL.signer(C))
+    late = sign(Transaction(C, 77, DAY.toordinal() + 900, "step", kind, payload), IDEAL.create_signer(C))
     ledger.block(late)
 
     assert ledger.state.registers.today == today
@@ -224,7 +224,7 @@ def test_offices_with_equal_ledgers_share_what_was_executed_and_come_to_the_same
 
     assert alone.root == first.root == second.root
     assert second.council.polls == alone.council.polls
-    assert second.registers.rights() == alone.registers.rights() == ("mark", "b", "c")
+    assert second.registers.list_right_ids() == alone.registers.list_right_ids() == ("mark", "b", "c")
 
 
 def test_an_office_that_enacted_otherwise_finds_nothing_of_the_others_and_works_for_itself(monkeypatch):
@@ -243,7 +243,7 @@ def test_an_office_that_enacted_otherwise_finds_nothing_of_the_others_and_works_
 def test_a_replayed_ledger_gives_the_same_roots():
     ledger = Ledger()
     story(ledger)
-    again, decisions = State(PROFILES, Constitution(OFFICES, default=Rule())), DecidedBlocks()
+    again, decisions = ReplicatedState(PROFILES, Constitution(OFFICES, default=Rule())), DecidedBlocks()
     for block in ledger.blocks:
         again.apply(block.header.height, block.batch, decisions)
         assert again.root == block.header.state_root
@@ -264,7 +264,7 @@ def test_what_was_brought_about_is_told_in_its_order(ledger):
 @pytest.mark.parametrize(("unique", "second"), [(True, "reference-used"), (False, "")])
 def test_a_deployed_office_uses_a_reference_once_unless_the_law_is_the_first_edition(unique, second):
     ledger = Ledger()
-    ledger.state = State(PROFILES, Constitution(OFFICES, default=Rule()), unique_references=unique)
+    ledger.state = ReplicatedState(PROFILES, Constitution(OFFICES, default=Rule()), unique_references=unique)
     first = ledger.entry(A, filing("one"), FIRST_RESERVED_NUMBER)
     others = [
         ledger.entry(*one)
@@ -275,4 +275,4 @@ def test_a_deployed_office_uses_a_reference_once_unless_the_law_is_the_first_edi
 
     assert [receipt.reason for receipt in receipts] == ["", second, "", "", second]
     assert receipts[3].outcome == "repeated"
-    assert ("two" in ledger.state.registers.rights()) is not unique
+    assert ("two" in ledger.state.registers.list_right_ids()) is not unique

@@ -75,7 +75,7 @@ class TestJointConsensus:
     def test_an_office_counts_by_the_newest_change_in_its_log_committed_or_not(self):
         network = network_of(3)
         network.isolate((AA,), (AB, AC, AD, AE))
-        network.seatings[AA].follow(network.places[AA].ledger.height, (AA, AB))
+        network.seatings[AA].record_membership(network.places[AA].ledger.height, (AA, AB))
         network.timeout(AA, "heartbeat")
         assert voters(network, AA) == ((AA, AB), (AA, AB, AC))
         assert network.places[AA].ledger.height == 1
@@ -83,7 +83,7 @@ class TestJointConsensus:
     def test_a_change_that_is_overwritten_counts_no_more(self):
         network = network_of(3)
         network.isolate((AA,), (AB, AC, AD, AE))
-        network.seatings[AA].follow(network.places[AA].ledger.height, (AA, AB))
+        network.seatings[AA].record_membership(network.places[AA].ledger.height, (AA, AB))
         network.timeout(AA, "heartbeat")
         network.run(5 * SECOND)
         network.isolate()
@@ -233,7 +233,7 @@ class TestHandingOver:
         network.fate = lambda _sender, _receiver, message: () if isinstance(message, StandNow) else (50_000,)
         network.start(AA)
         network.settle(lambda: "handover" in network.places[leader].timers, 15 * SECOND)
-        network.seatings[leader].follow(network.places[leader].ledger.height, (AB, AC))
+        network.seatings[leader].record_membership(network.places[leader].ledger.height, (AB, AC))
         network.timeout(leader, "heartbeat")
         assert changes(network, leader) == []
         network.settle(lambda: "handover" not in network.places[leader].timers, 2 * SECOND)

@@ -11,7 +11,7 @@ from own_code import EXAMPLE, command, example_in, small_in
 import ipchain
 from ipchain import extend
 from ipchain.api.handover import is_placeholder_source
-from ipchain.checkers.ledger.ledgers import SameLedger
+from ipchain.checkers.ledger.ledgers import AgreementGuarantee
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.extend import SECOND, Arrival, Chamber, Persist, SetTimer, Value, actions, events, votes
@@ -278,13 +278,13 @@ def test_each_of_several_ledgers_can_have_its_own(tmp_path):
 
 @pytest.mark.slow
 def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(tmp_path):
-    kept = SameLedger()
+    kept = AgreementGuarantee()
 
     def uses_an_object(trace):
-        kept.tally.checks += 1
+        kept.tally.evaluation_count += 1
 
     ipchain.run(small_in(tmp_path), checks=[uses_an_object]).save(tmp_path / "runs")
-    assert kept.tally.checks == 1
+    assert kept.tally.evaluation_count == 1
     assert is_placeholder_source((tmp_path / "runs/latest/beside/handed/uses_an_object.py").read_bytes())
     sys.modules["ipchain.plugins.plugin"]._PROVIDED_DEFINITIONS.clear()
     code, said = command("run runs/latest --allow-code", tmp_path)

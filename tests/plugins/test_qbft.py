@@ -14,11 +14,11 @@ from own_code import ROOT, command
 import ipchain
 from ipchain.adversary.blank_signatures import BlankSignatures
 from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
-from ipchain.adversary.lies import diff_messages, record_lies
+from ipchain.adversary.lies import diff_messages, record_deviations
 from ipchain.adversary.message_parts import is_decodable
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import UsageError
-from ipchain.experiment.runner import run_through
+from ipchain.experiment.runner import run_without_metrics
 from ipchain.extend import Send
 from ipchain.trace.events import Lied
 
@@ -136,18 +136,18 @@ def test_every_behaviour_lies_within_the_types_and_splits_no_correct_ledger(mode
     path = four(folder, lying(f"[{', '.join(TYPE_DRIVEN_ATTACKS)}]") + unheard, model)
     scenario = ipchain.load(path, allow_code=True, overrides=["duration=20 s", "load.0.until=12 s"]).value
 
-    with record_lies() as lies:
-        result = run_through(scenario, signatures="ideal")
+    with record_deviations() as lies:
+        result = run_without_metrics(scenario, signatures="ideal")
 
-    assert {lie.how for lie in lies} == set(TYPE_DRIVEN_ATTACKS)
-    assert all(is_decodable(lie.told) for lie in lies if lie.told)
+    assert {lie.behaviour for lie in lies} == set(TYPE_DRIVEN_ATTACKS)
+    assert all(is_decodable(lie.sent_message) for lie in lies if lie.sent_message)
     assert result.finding is Finding.HOLDS
-    assert result.digest == run_through(scenario, signatures="ideal").digest
+    assert result.digest == run_without_metrics(scenario, signatures="ideal").digest
 
 
 def test_a_blank_is_one_signature_of_one_office():
     blanks = BlankSignatures(None)
-    blank = blanks.blank("QM")
+    blank = blanks.issue_blank("QM")
     tries = [("QN", b"one", blank), ("QM", b"one", bytes(64)), ("QM", b"one", blank), ("QM", b"two", blank)]
 
     assert [blanks.bind_blank(office, "plugin", *rest) for office, *rest in tries] == [False, False, True, False]
@@ -170,12 +170,15 @@ def test_a_liar_of_ones_own_changes_a_field_and_signs_again(folder):
     scenario = ipchain.load(four(folder, lying("liar.py:EarlySeals")), allow_code=True).value
     (folder / "counting.py").write_text(COUNTING)
 
-    with record_lies() as lies:
-        run_through(scenario, signatures="ideal")
+    with record_deviations() as lies:
+        run_without_metrics(scenario, signatures="ideal")
     _, said = command("run four.ipchain.yaml --allow-code --set consensus.model=counting.py:Counting", folder)
 
-    assert {(lie.office, lie.how, lie.to) for lie in lies} == {("QM", "EarlySeals", to) for to in ("QN", "QP")}
-    assert [name for name, *_ in diff_messages(lies[0].truth, lies[0].told)] == ["body.round", "body.signature"]
+    assert {(lie.office, lie.behaviour, lie.to) for lie in lies} == {("QM", "EarlySeals", to) for to in ("QN", "QP")}
+    assert [name for name, *_ in diff_messages(lies[0].honest_message, lies[0].sent_message)] == [
+        "body.round",
+        "body.signature",
+    ]
     assert "a valid seal" in said
 
 
@@ -244,6 +247,6 @@ def test_one_leader_is_judged_for_each_height_if_rounds_restart(status, holds, f
     (folder / "terse.py").write_text(TERSE.replace("self.h * 1000 + self.r, p", status))
     scenario = ipchain.load(four(folder, "{at: 3 s, for: 2 s, crash: QN}", "terse.py:Qbft"), allow_code=True).value
 
-    findings = {one.id: one.finding for one in run_through(scenario, signatures="ideal").verdicts}
+    findings = {one.id: one.finding for one in run_without_metrics(scenario, signatures="ideal").verdicts}
 
     assert findings["one-leader"] is (Finding.HOLDS if holds else Finding.DOES_NOT_HOLD)

@@ -118,7 +118,7 @@ def commands(app, name):
 def command_line():
     app = App(name="ipchain")
     for verb in import_module("ipchain.cli.app").VERBS:
-        app.command(verb.function, name=verb.name)
+        app.command(verb.import_path, name=verb.name)
     return commands(app, "ipchain")
 
 

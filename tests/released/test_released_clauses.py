@@ -66,20 +66,20 @@ NOT_PLANTED = {
 @contextmanager
 def disabled(name):
     clause = CLAUSES[name]
-    edition = clause.since
-    force_setattr(clause, "since", "9999-12")
+    edition = clause.first_edition
+    force_setattr(clause, "first_edition", "9999-12")
     try:
         yield
     finally:
-        force_setattr(clause, "since", edition)
+        force_setattr(clause, "first_edition", edition)
 
 
 def test_every_clause_that_a_released_edition_added_is_listed():
     later_editions = set(LAWS.values()) - {clauses.FIRST_EDITION}
-    added = [name for name, clause in CLAUSES.items() if clause.since in later_editions]
+    added = [name for name, clause in CLAUSES.items() if clause.first_edition in later_editions]
 
     assert sorted([*DETECTED_BY_LEDGER, *DETECTED_BY_OUTCOME, *NOT_PLANTED]) == sorted(added)
-    assert all(CLAUSES[name].since < clauses.EDITION_2027_02 for name in NOT_PLANTED)
+    assert all(CLAUSES[name].first_edition < clauses.EDITION_2027_02 for name in NOT_PLANTED)
 
 
 @pytest.mark.parametrize(("clause", "name"), DETECTED_BY_LEDGER.items(), ids=DETECTED_BY_LEDGER)

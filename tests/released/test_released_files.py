@@ -21,7 +21,7 @@ from ipchain.node.control_client import connect
 from ipchain.node.keys.consortium import write_consortium
 from ipchain.node.keys.key_file import derive_public_key
 from ipchain.node.keys.key_store import open_key
-from ipchain.node.local_network.folder import CONSORTIUM, build_test_consortium
+from ipchain.node.local_network.folder import CONSORTIUM_FILE, build_test_consortium
 from ipchain.node.replay import replay
 from ipchain.report import figure_columns
 from ipchain.scenario.data.law_editions import NEWEST_EDITION
@@ -253,8 +253,8 @@ def test_recordings_are_still_read_and_fed_to_an_office(model):
     """A fix may change an office's effects, so a replay may end at a difference."""
     replays = [replay(path) for path in Path(model, "recordings").iterdir()]
 
-    assert all(result.inputs or result.difference for result in replays)
-    assert {result.opening.office for result in replays} == set(OFFICES)
+    assert all(result.input_count or result.difference for result in replays)
+    assert {result.header.office for result in replays} == set(OFFICES)
 
 
 @pytest.mark.slow
@@ -321,7 +321,7 @@ def test_a_local_network_keeps_its_law_although_the_newest_one_reads_its_steps_o
     def network(text):
         return build_test_consortium(tmp_path, "test", load_text(ScenarioText("abroad", "abroad", text.encode())))
 
-    write_consortium(tmp_path / CONSORTIUM, network(f"{story}law: {law}\n"))
+    write_consortium(tmp_path / CONSORTIUM_FILE, network(f"{story}law: {law}\n"))
     assert network(story).scenario.law == law
 
 

@@ -81,7 +81,7 @@ def test_the_released_names_remain(part):
 
 @pytest.mark.parametrize("loss", ["route", "parameter"])
 def test_a_planted_loss_in_the_gateway_is_caught(monkeypatch, loss):
-    route = next(route for route in ROUTES if route.parameters and not route.takes)
+    route = next(route for route in ROUTES if route.parameters and not route.request_media_type)
     routes = [other for other in ROUTES if other is not route]
     if loss == "parameter":
         routes.append(route._replace(parameters=route.parameters[1:]))

@@ -364,8 +364,8 @@ def test_grounds_after_the_second_unfold_on_the_page_and_in_markdown():
 def test_a_remark_that_stands_among_the_first_grounds_is_not_repeated():
     answer = without_causes(played(FILED + SELLS))
     dated, other = (
-        make_literal_clause(f"As of today, {answer.law.en}").stored(),
-        make_literal_clause("Something else.").stored(),
+        make_literal_clause(f"As of today, {answer.law.en}").localize(),
+        make_literal_clause("Something else.").localize(),
     )
 
     assert lay_out_answer(msgspec.structs.replace(answer, remarks=(dated, other))).remarks == (other,)
@@ -373,10 +373,12 @@ def test_a_remark_that_stands_among_the_first_grounds_is_not_repeated():
 
 def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
     summary = shown(played(FILED + SELLS)).summary
-    old = msgspec.structs.replace(summary.answer, questions=(), sentences=(make_literal_clause("All agree.").stored(),))
+    old = msgspec.structs.replace(
+        summary.answer, questions=(), sentences=(make_literal_clause("All agree.").localize(),)
+    )
     top = build_answer_header(old, None, "title", "story", SectionLocalizer("en", "verdict"), ())
 
-    assert (top.answer, top.asked, top.beside[0]) == (("All agree.",), [], ("In law", old.law.en))
+    assert (top.answer, top.asked, top.side_lines[0]) == (("All agree.",), [], ("In law", old.law.en))
     assert list(list_opening_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
 
 
@@ -433,7 +435,7 @@ def test_the_oracle_catches_a_planted_falsehood(name, true, false):
 
 
 @pytest.mark.parametrize(
-    "change", [{"register": "whole"}, {"expected": make_literal_clause("As expected").stored()}, {"steps": ()}]
+    "change", [{"register": "whole"}, {"expected": make_literal_clause("As expected").localize()}, {"steps": ()}]
 )
 def test_the_oracle_catches_a_hidden_failure(change):
     result = played(EXPECTED_SPLIT)

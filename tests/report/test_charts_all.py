@@ -14,7 +14,7 @@ from ipchain.report.charts.space_time_data import encode_space_time_data
 from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE
 from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.messages import gather_messages
-from ipchain.report.data.series import Band
+from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
 
 RUNS = ("split", "crash", "empty", "many")
@@ -46,7 +46,7 @@ def test_a_chart_has_a_title_a_finding_and_a_table_as_wide_as_its_head(name, lan
     for figure in figures:
         assert figure.title
         assert figure.finding.endswith((".", "。"))
-        assert {len(row) for row in figure.table.rows} <= {len(figure.table.head)}
+        assert {len(row) for row in figure.table.rows} <= {len(figure.table.headings)}
         title, told = (parsed(figure).find("{http://www.w3.org/2000/svg}" + tag) for tag in ("title", "desc"))
         assert (title.text, told.text) == (figure.title, figure.finding)
         assert parsed(figure).get("aria-labelledby") == title.get("id")
@@ -74,7 +74,7 @@ def test_names_with_markup_and_escapes_are_text_in_every_chart():
         run,
         offices=(OfficeId(HOSTILE), *run.offices[1:]),
         kinds=(HOSTILE, *run.kinds[1:]),
-        bands=(Band(HOSTILE, "partition", 10_000_000, None),),
+        bands=(FaultBand(HOSTILE, "partition", 10_000_000, None),),
         start_fault=HOSTILE,
     )
     lag = gather_lag(RunFacts(result("split")))

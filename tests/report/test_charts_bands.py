@@ -17,7 +17,7 @@ from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE
 from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.latency import gather_latency
 from ipchain.report.data.messages import ARRIVED, gather_messages
-from ipchain.report.data.series import Band
+from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
 
 OVER_TIME = (0, 1, 4, 5, 6)
@@ -50,7 +50,7 @@ def test_a_fault_is_shaded_where_it_was_in_force(name, place):
 def test_the_check_finds_a_band_that_is_shifted_by_a_second():
     lag = gather_lag(RunFacts(result("split")))
     (band,) = lag.bands
-    shifted = Band(band.fault, band.kind, band.since_us + 1_000_000, band.until_us + 1_000_000)
+    shifted = FaultBand(band.fault, band.kind, band.since_us + 1_000_000, band.until_us + 1_000_000)
     assert is_where_the_fault_was(draw_lag_in_entries(lag, Localizer("en")), result("split"))
     planted = msgspec.structs.replace(lag, bands=(shifted,))
     assert not is_where_the_fault_was(draw_lag_in_entries(planted, Localizer("en")), result("split"))
@@ -154,7 +154,9 @@ def test_a_fault_with_a_long_name_is_shortened_and_a_dozen_of_them_still_do_not_
 
     lag = gather_lag(RunFacts(result("split")))
     bands = tuple(
-        Band(f"a-very-long-name-of-a-fault-number-{place}", "crash", place * 3_000_000, place * 3_000_000 + 2_000_000)
+        FaultBand(
+            f"a-very-long-name-of-a-fault-number-{place}", "crash", place * 3_000_000, place * 3_000_000 + 2_000_000
+        )
         for place in range(12)
     )
     figure = draw_lag_in_entries(msgspec.structs.replace(lag, bands=bands), Localizer("en"))

@@ -9,8 +9,8 @@ from wording import pattern, wording
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.plot import WIDTH
 from ipchain.report.charts.power import OfficePower, draw_power_bars
-from ipchain.report.charts.scatter import Dimension, Point, Range, draw_scatter
-from ipchain.report.charts.share_bar import Portion, draw_share_bar
+from ipchain.report.charts.scatter import MeanWithInterval, ScatterAxis, ScatterPoint, draw_scatter
+from ipchain.report.charts.share_bar import BarSegment, draw_share_bar
 from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE, estimate_text_width
 from ipchain.report.page.words import Localizer
 
@@ -27,10 +27,15 @@ COMMUNITY = tuple(
 )
 """Council of the European Economic Community 1958."""
 
-RATE, WAIT = Dimension("Entries per second", "1/s"), Dimension("Time until final " * 9, "us")
+RATE, WAIT = ScatterAxis("Entries per second", "1/s"), ScatterAxis("Time until final " * 9, "us")
 LINES = {
-    "Raft": [Point("a", "slow", Range(10, 5, 20), Range(1e6, 5e5, 2e6)), Point("b", "fast", Range(40), Range(4e6))],
-    "a very long name " * 6 + " · far": [Point("c", "a long label " * 9, Range(10), Range(4e3), has_failed=True)],
+    "Raft": [
+        ScatterPoint("a", "slow", MeanWithInterval(10, 5, 20), MeanWithInterval(1e6, 5e5, 2e6)),
+        ScatterPoint("b", "fast", MeanWithInterval(40), MeanWithInterval(4e6)),
+    ],
+    "a very long name " * 6 + " · far": [
+        ScatterPoint("c", "a long label " * 9, MeanWithInterval(10), MeanWithInterval(4e3), has_failed=True)
+    ],
 }
 
 
@@ -38,16 +43,19 @@ def every(words):
     return (
         draw_power_bars("p", "Power", COMMUNITY, words),
         draw_share_bar(
-            "s", "Shares", [Portion("EM", 300, "300"), Portion("KR", 200, "200"), Portion("nobody", 1, "1")], words
+            "s",
+            "Shares",
+            [BarSegment("EM", 300, "300"), BarSegment("KR", 200, "200"), BarSegment("nobody", 1, "1")],
+            words,
         ),
         draw_scatter("f", "Plot", RATE, WAIT, LINES, "load", words),
-        draw_scatter("g", "Plot", RATE, Dimension("Wait", "us", is_log=True), LINES, "load", words),
+        draw_scatter("g", "Plot", RATE, ScatterAxis("Wait", "us", is_log=True), LINES, "load", words),
         draw_scatter(
             "z",
             "Zero",
             RATE,
-            Dimension("Wait", "us", is_log=True),
-            {"": [Point("a", "", Range(0), Range(0))]},
+            ScatterAxis("Wait", "us", is_log=True),
+            {"": [ScatterPoint("a", "", MeanWithInterval(0), MeanWithInterval(0))]},
             "",
             words,
         ),
@@ -62,7 +70,7 @@ def test_nothing_leaves_the_drawing_and_no_text_covers_another(language, place, 
     figure = every(Localizer(language))[place]
     assert outside(figure) == []
     assert touching(figure, letters) == []
-    assert {len(row) for row in figure.table.rows} == {len(figure.table.head)}
+    assert {len(row) for row in figure.table.rows} == {len(figure.table.headings)}
     assert figure.finding
 
 
@@ -97,7 +105,7 @@ def test_shares_fill_the_bar_and_half_is_counted():
     figure = draw_share_bar(
         "s",
         "Shares",
-        [Portion("a", 1, ""), Portion("b", 2, ""), Portion("c", 2, ""), Portion("d", 0, "")],
+        [BarSegment("a", 1, ""), BarSegment("b", 2, ""), BarSegment("c", 2, ""), BarSegment("d", 0, "")],
         Localizer("en"),
     )
     wide = [float(one.get("width")) for one in elements(figure, "rect")][:3]
@@ -137,7 +145,7 @@ def test_an_amount_is_rounded_for_reading_and_nearly_all_is_never_all(value, uni
     ],
 )
 def test_nobody_has_the_greatest_share_where_all_are_equal(amounts, said):
-    parts = [Portion(name, amount, "") for name, amount in zip("abc", amounts, strict=False)]
+    parts = [BarSegment(name, amount, "") for name, amount in zip("abc", amounts, strict=False)]
     assert draw_share_bar("s", "Shares", parts, Localizer("en")).finding == said
 
 

@@ -18,8 +18,10 @@ def test_a_cell_in_which_a_guarantee_broke_is_never_plainly_good(text):
     summary = shown(text).summary
     trusting, wary = summary.cells
     assert (trusting.verdict, wary.verdict) == ("holds", "holds")
-    assert "same-ledger" in summary.broken_in(trusting) or "parts" in summary.broken_in(trusting)
-    assert summary.broken_in(wary) == ()
+    assert "same-ledger" in summary.list_violated_guarantees(trusting) or "parts" in summary.list_violated_guarantees(
+        trusting
+    )
+    assert summary.list_violated_guarantees(wary) == ()
 
     lines = [line.text for line in format_comparison_results(summary, made=4, took_us=1, verbose=0)]
     cells = [line for line in lines if isinstance(line, tuple) and "2 of 2 runs" in line[1]]
@@ -43,4 +45,4 @@ def test_the_sheet_and_the_page_say_so_too():
 def test_where_a_cell_does_not_hold_its_verdict_says_enough():
     summary = shown(LIED_TO.replace("below: 30 s", "below: 1 ms")).summary
     assert comparison(LIED_TO.replace("below: 30 s", "below: 1 ms")).runs
-    assert [summary.broken_in(cell) for cell in summary.cells] == [(), ()]
+    assert [summary.list_violated_guarantees(cell) for cell in summary.cells] == [(), ()]

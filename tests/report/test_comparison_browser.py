@@ -22,9 +22,9 @@ from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
 from ipchain.report.comparison.questions import build_short_reply
-from ipchain.report.document.blocks import Bar, Grid, GridCell, GridRow
+from ipchain.report.document.blocks import AmountBar, ComparisonGrid, GridCell, GridRow
 from ipchain.report.page.frame import PageHeader
-from ipchain.report.page.sheet import Sheet, export_sheet_figures, render_sheet_page
+from ipchain.report.page.sheet import SheetPage, export_sheet_figures, render_sheet_page
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs.reading import load_needs
 
@@ -50,11 +50,11 @@ def files(tmp_path_factory):
 
 
 def wide_sheet():
-    results = ([GridCell(str(n * 37 % 50), n % 3 > 0, bar=Bar(n * 37 % 50, limit=30))] * 12 for n in range(50))
+    results = ([GridCell(str(n * 37 % 50), n % 3 > 0, bar=AmountBar(n * 37 % 50, limit=30))] * 12 for n in range(50))
     rows = [GridRow(f"candidate {n} · {'Long' * 16}", own) for n, own in enumerate(results)]
     rows.insert(3, GridRow("nothing", [GridCell("does not apply")] * 12))
-    grid = Grid("wide", "Wide", [f"Heading{n} {'x' * 64}" for n in range(12)], rows)
-    return Sheet(top=PageHeader("Tab", "Question?", ["Answer."]), tables=[grid])
+    grid = ComparisonGrid("wide", "Wide", [f"Heading{n} {'x' * 64}" for n in range(12)], rows)
+    return SheetPage(header=PageHeader("Tab", "Question?", ["Answer."]), tables=[grid])
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])

@@ -20,7 +20,7 @@ from ipchain.report.document.blocks import GridCell, Table
 from ipchain.report.page.sheet import export_sheet_figures
 from ipchain.report.page.words import Localizer
 from ipchain.report.result_folder import DamagedRun, ResultFolder
-from ipchain.report.rewrite import write_page_again
+from ipchain.report.rewrite import regenerate_report
 from ipchain.sentences.sentence import pack_finding, translate, unpack_finding
 from ipchain.sentences.visible_text import encode_json_file
 
@@ -65,7 +65,7 @@ def elements(page):
 def grid_of(data):
     """By cell and heading."""
     grid = build_comparison_sheet(data, "en").tables[-1]
-    return {row.name: dict(zip(grid.head, row.results, strict=True)) for row in grid.rows}
+    return {row.name: dict(zip(grid.headings, row.results, strict=True)) for row in grid.rows}
 
 
 @pytest.mark.slow
@@ -82,10 +82,10 @@ def test_a_check_that_failed_has_a_column_that_leads_to_a_run():
 
 @pytest.mark.slow
 def test_a_bar_is_the_mean_with_a_ring_for_each_run_and_figures_that_are_alike_are_only_named():
-    runs = [float(run.figure("messages_per_final.mean")) for run in comparison().runs_of("qqpbft+far")]
+    runs = [float(run.figure("messages_per_final.mean")) for run in comparison().list_runs("qqpbft+far")]
     row = grid_of(shown())["qqpbft · far"]
     assert row["Messages per entry"].bar.value == pytest.approx(sum(runs) / 4)
-    assert row["Messages per entry"].bar.runs == pytest.approx(runs)
+    assert row["Messages per entry"].bar.run_values == pytest.approx(runs)
     alike = wording("word-figure.availability")
     assert alike.capitalize() not in row
     assert alike in build_comparison_sheet(shown(), "en").tables[-1].note
@@ -97,7 +97,7 @@ def test_an_overloaded_cell_has_a_cross_although_its_checks_hold():
     first, *others = data.summary.cells
     first = replace(first, overload=OverloadTold(runs=4, offered=400, finished=151, queued=900))
     grid = grid_of(replace(data, summary=replace(data.summary, cells=(first, *others))))
-    assert [row[wording("comparison.head-register")].ok for row in grid.values()] == [False, True, True, True]
+    assert [row[wording("comparison.head-register")].is_ok for row in grid.values()] == [False, True, True, True]
 
 
 def test_a_metric_that_the_page_does_not_know_is_shown():
@@ -113,9 +113,9 @@ def test_where_all_holds_it_says_how_sure_that_is():
 
 
 def table_of(name, data):
-    blocks = (block for fold in build_comparison_sheet(data, "en").folds for block in fold.blocks)
+    blocks = (block for fold in build_comparison_sheet(data, "en").collapsed_sections for block in fold.blocks)
     table = next(block for block in blocks if isinstance(block, Table) and block.id == name)
-    return [dict(zip(table.head, row, strict=True)) for row in table.rows]
+    return [dict(zip(table.headings, row, strict=True)) for row in table.rows]
 
 
 def test_intervals_and_tests_stand_in_a_fold():
@@ -262,10 +262,10 @@ def filed(folder, raw, vouched=None):
 
 def test_the_page_is_written_again_from_the_folder_alone(tmp_path):
     filed(tmp_path, encode_json_file(shown(), indented=False))
-    path = write_page_again(tmp_path, "zh", "engineer", None)
+    path = regenerate_report(tmp_path, "zh", "engineer", None)
     assert path.name == "report.zh.html"
     assert path.read_bytes() == html("zh")
-    assert write_page_again(tmp_path, None, "member", tmp_path / "x.html").read_bytes() == html("en")
+    assert regenerate_report(tmp_path, None, "member", tmp_path / "x.html").read_bytes() == html("en")
 
 
 def test_a_damaged_dossier_is_a_typed_error(tmp_path):

@@ -242,7 +242,10 @@ def test_the_name_of_any_set_of_cells_selects_exactly_these():
     summary = grid(x="abc", y="de")
     cells, variants = [cell.name for cell in summary.cells], VariantNamer(summary, Localizer("en"))
     for some in (some for count in range(1, 7) for some in combinations(cells, count)):
-        parts = [set(re.findall(r"\b[a-e]\b", part)) for part in re.split(r", (?:or )?(?=with)", variants.where(some))]
+        parts = [
+            set(re.findall(r"\b[a-e]\b", part))
+            for part in re.split(r", (?:or )?(?=with)", variants.describe_cells(some))
+        ]
         named = {x + y for one in parts for x in one & {*"abc"} or "abc" for y in one & {*"de"} or "de"}
         assert named == set(some)
 

@@ -7,8 +7,8 @@ import pytest
 from charted import result
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.lag import Lag, gather_lag
-from ipchain.report.data.series import Series, downsample, list_fault_bands
+from ipchain.report.data.lag import LagData, gather_lag
+from ipchain.report.data.series import TimeSeries, downsample, list_fault_bands
 from ipchain.trace import EntryExecuted, FaultBegan, FaultEnded, Trace
 
 EFFECT = ("final", "pending")
@@ -37,7 +37,7 @@ def test_entries_behind_are_those_counted_by_hand_from_the_trace():
     played = result("split")
     lag = gather_lag(RunFacts(played))
     for one in lag.offices:
-        assert not one.entries.is_thinned
+        assert not one.entries.is_downsampled
         for moment in range(0, 40_000_000, 1_730_001):
             assert value_at(one.entries, moment) == len(behind_by_hand(played, one.office, moment)), (
                 one.office,
@@ -118,7 +118,7 @@ def test_thinning_keeps_the_greatest_and_the_last_of_every_slot():
     points = [(at, (at * 7919) % 101) for at in range(0, 10_000, 3)]
     kept = downsample(points, 50, 9_999)
     assert kept.of == len(points)
-    assert kept.is_thinned
+    assert kept.is_downsampled
     assert len(kept.at_us) <= 101
     drawn = list(zip(kept.at_us, kept.values, strict=True))
     assert drawn == sorted(set(drawn))
@@ -130,7 +130,7 @@ def test_thinning_keeps_the_greatest_and_the_last_of_every_slot():
 
 
 def test_a_short_series_is_not_thinned():
-    assert downsample([(1, 2), (3, 4)], 50, 9) == Series((1, 3), (2, 4), 2)
+    assert downsample([(1, 2), (3, 4)], 50, 9) == TimeSeries((1, 3), (2, 4), 2)
 
 
 def test_a_run_with_nothing_asked_has_no_lag():
@@ -141,7 +141,7 @@ def test_a_run_with_nothing_asked_has_no_lag():
 
 def test_the_value_survives_its_file():
     lag = gather_lag(RunFacts(result("crash")))
-    assert msgspec.json.decode(msgspec.json.encode(lag), type=Lag) == lag
+    assert msgspec.json.decode(msgspec.json.encode(lag), type=LagData) == lag
 
 
 def test_the_comparison_by_hand_catches_a_dropped_sample():
@@ -149,7 +149,7 @@ def test_the_comparison_by_hand_catches_a_dropped_sample():
     played = result("split")
     one = next(one for one in gather_lag(RunFacts(played)).offices if one.office == "AU")
     place = one.entries.values.index(one.most)
-    dropped = Series(
+    dropped = TimeSeries(
         one.entries.at_us[:place] + one.entries.at_us[place + 1 :],
         one.entries.values[:place] + one.entries.values[place + 1 :],
         one.entries.of,

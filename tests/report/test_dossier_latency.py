@@ -15,7 +15,7 @@ from ipchain.report.data.latency import (
     MAX_CURVE_POINTS,
     MAX_PLOTTED_REQUESTS,
     SLOWEST_ALWAYS_PLOTTED,
-    Latency,
+    LatencyData,
     _build_scatter_plot,
     gather_latency,
 )
@@ -151,7 +151,7 @@ def test_a_run_with_nothing_asked_has_empty_cuts():
 
 def test_the_value_survives_its_file():
     latency = gather_latency(RunFacts(result("crash")))
-    assert msgspec.json.decode(msgspec.json.encode(latency), type=Latency) == latency
+    assert msgspec.json.decode(msgspec.json.encode(latency), type=LatencyData) == latency
 
 
 def test_the_comparison_by_hand_catches_a_dropped_sample():

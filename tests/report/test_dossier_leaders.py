@@ -7,7 +7,7 @@ import pytest
 from charted import result
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.leaders import Leaders, gather_leaders
+from ipchain.report.data.leaders import LeadershipData, gather_leaders
 from ipchain.trace import FaultBegan, LeaderChosen, RoundEntered
 
 
@@ -60,4 +60,4 @@ def test_a_round_is_a_term_in_raft_and_a_view_in_pbft():
 
 def test_the_value_survives_its_file():
     leaders = gather_leaders(RunFacts(result("crash")))
-    assert msgspec.json.decode(msgspec.json.encode(leaders), type=Leaders) == leaders
+    assert msgspec.json.decode(msgspec.json.encode(leaders), type=LeadershipData) == leaders

@@ -16,13 +16,13 @@ from ipchain.report.charts.space_time import draw_space_time, list_first_window_
 from ipchain.report.charts.space_time_data import encode_space_time_data
 from ipchain.report.data.messages import (
     ARRIVED,
-    LOST_AT_ONCE,
     LOST_AT_RECEIVER,
-    LOST_UNDER_WAY,
+    LOST_IN_FLIGHT,
+    LOST_ON_SEND,
     MAX_EVENTS,
     MAX_STATIC_MESSAGES,
     MAX_WINDOW_IN_DELAYS,
-    Messages,
+    MessageExcerpt,
     _MessageLog,
     gather_messages,
 )
@@ -53,8 +53,8 @@ def test_every_message_of_the_trace_is_there_with_its_fate(name):
     assert found == [row[:4] for row in sent]
     lost = [event for _, event in played.trace if isinstance(event, Lost)]
     fates = run.messages.fates
-    assert fates.count(LOST_AT_ONCE) == sum(arrival == NEVER for *_, arrival in sent)
-    assert fates.count(LOST_UNDER_WAY) == sum(event.why == "partition" for event in lost)
+    assert fates.count(LOST_ON_SEND) == sum(arrival == NEVER for *_, arrival in sent)
+    assert fates.count(LOST_IN_FLIGHT) == sum(event.why == "partition" for event in lost)
     assert fates.count(LOST_AT_RECEIVER) == sum(event.why == "stopped" for event in lost)
     for row, (at, *_, arrival) in zip(rows(run), sent, strict=True):
         if row[5] in (ARRIVED, LOST_AT_RECEIVER):
@@ -74,7 +74,7 @@ def test_of_two_messages_on_one_line_the_one_due_now_is_lost_at_a_stopped_office
     sent.observe(40, Lost("EM", "RU", "Relay", "stopped"))
     assert sent.rows == [(1, 0, 1, 0, 49, ARRIVED), (2, 0, 1, 0, 38, LOST_AT_RECEIVER)]
     sent.observe(45, Lost("EM", "RU", "Relay", "partition"))
-    assert sent.rows[0] == (1, 0, 1, 0, 44, LOST_UNDER_WAY)
+    assert sent.rows[0] == (1, 0, 1, 0, 44, LOST_IN_FLIGHT)
 
 
 def test_a_live_loss_belongs_to_the_message_that_was_due_just_before_it():
@@ -86,9 +86,9 @@ def test_a_live_loss_belongs_to_the_message_that_was_due_just_before_it():
     sent.observe(50, Lost("EM", "RU", "Relay", "partition"))
     sent.observe(50, Lost("EM", "RU", "Relay", "partition"))
     assert [(took, fate) for *_, took, fate in sent.rows] == [
-        (49, LOST_UNDER_WAY),
+        (49, LOST_IN_FLIGHT),
         (39, LOST_AT_RECEIVER),
-        (47, LOST_UNDER_WAY),
+        (47, LOST_IN_FLIGHT),
     ]
     with pytest.raises(InvariantViolation):
         sent.observe(70, Lost("EM", "RU", "Relay", "stopped"))
@@ -100,7 +100,7 @@ def test_a_live_run_with_a_crash_has_its_page():
     lost = [event for _, event in played.trace if isinstance(event, Lost)]
     fates = gather_messages(RunFacts(played)).messages.fates
     assert any(event.why == "stopped" for event in lost)
-    assert fates.count(LOST_AT_RECEIVER) + fates.count(LOST_UNDER_WAY) == len(lost)
+    assert fates.count(LOST_AT_RECEIVER) + fates.count(LOST_IN_FLIGHT) == len(lost)
 
 
 def test_marks_are_the_events_of_the_trace():
@@ -117,7 +117,7 @@ def test_marks_are_the_events_of_the_trace():
     assert marks.marks.count("vote") == sum(isinstance(event, VoteCast) for _, event in played.trace)
     assert {"stopped", "started", "leader", "quorum", "request"} <= set(marks.marks)
     for mark, says in zip(marks.marks, marks.says, strict=True):
-        assert len(says) == len(MARK_BY_ID[mark].facts)
+        assert len(says) == len(MARK_BY_ID[mark].placeholders)
 
 
 @pytest.mark.parametrize("name", ["split", "crash", "many"])
@@ -197,7 +197,7 @@ def test_every_message_of_the_protocols_belongs_to_a_family():
 
 def test_the_value_survives_its_file():
     run = gather_messages(RunFacts(result("crash")))
-    assert msgspec.json.decode(msgspec.json.encode(run), type=Messages) == run
+    assert msgspec.json.decode(msgspec.json.encode(run), type=MessageExcerpt) == run
 
 
 BUSY = """\

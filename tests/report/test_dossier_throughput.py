@@ -5,7 +5,7 @@ import pytest
 from charted import result
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.throughput import MAX_SLOTS, Throughput, choose_slot_length, gather_throughput
+from ipchain.report.data.throughput import MAX_SLOTS, ThroughputData, choose_slot_length, gather_throughput
 from ipchain.trace import EntryExecuted, Requested
 
 SECOND = 1_000_000
@@ -77,4 +77,4 @@ def test_a_very_long_run_has_slots_of_whole_hours():
 
 def test_the_value_survives_its_file():
     flow = gather_throughput(RunFacts(result("crash")))
-    assert msgspec.json.decode(msgspec.json.encode(flow), type=Throughput) == flow
+    assert msgspec.json.decode(msgspec.json.encode(flow), type=ThroughputData) == flow

@@ -129,7 +129,7 @@ def test_a_ratio_is_taken_before_its_values_are_rounded():
 )
 def test_a_result_is_rounded_as_the_stated_number_is(stated, size, written):
     number = parse_number(stated)
-    assert number.format_alike(type(number.size)(size)) == written
+    assert number.format_in_same_unit(type(number.size)(size)) == written
 
 
 def test_a_run_that_two_findings_name_is_played_once():
@@ -166,7 +166,7 @@ NO_NUMBERS = {"party", "priority", "majority", "unanimity", "authority", "securi
 
 
 def own_numbers(finding):
-    texts = (PLACEHOLDER.sub("", text.in_language(language)) for text in finding.texts() for language in LANGUAGES)
+    texts = (PLACEHOLDER.sub("", text.in_language(language)) for text in finding.iter_texts() for language in LANGUAGES)
     return [found[0] for text in texts for found in NUMBER.finditer(text) if found[0].lower() not in NO_NUMBERS]
 
 
@@ -177,7 +177,7 @@ def test_no_text_has_a_number_of_its_own():
 
 def test_every_sentence_has_its_chinese_with_the_same_values():
     whole = load_shipped_findings()
-    for text in (whole.introduction, *whole.not_shown, *(text for one in whole.findings for text in one.texts())):
+    for text in (whole.introduction, *whole.not_shown, *(text for one in whole.findings for text in one.iter_texts())):
         assert not re.search(r"\b(?!ipchain)[a-z]{2}", PLACEHOLDER.sub("", text.in_language("zh")), re.ASCII), text.en
         assert set(PLACEHOLDER.findall(text.zh or text.en)) == set(PLACEHOLDER.findall(text.en)), text.en
 
@@ -205,7 +205,9 @@ def drawn(name, tag):
 
 
 def test_the_shapes_of_a_figure_have_the_sizes_of_its_values():
-    stated = {f"{one.id}.{name}": parse_number(text) for one in FINDINGS.values() for name, text in one.stated.items()}
+    stated = {
+        f"{one.id}.{name}": parse_number(text) for one in FINDINGS.values() for name, text in one.stated_values.items()
+    }
 
     def size(name):
         return float(stated[name].size)

@@ -14,7 +14,7 @@ from ipchain.answers.model import Cause
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.document.terminal import Terminal
+from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.terminal import PrintableRun, format_single_run
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import load
@@ -121,13 +121,13 @@ def answer():
 
 def printed(answer, *, grounds, causes, verbose=0):
     """With so many grounds and causes of 40 words each."""
-    because = tuple(make_literal_clause(f"ground-{number}" + " word" * 39).stored() for number in range(grounds))
-    said = (make_literal_clause(f"cause-{number}" + " word" * 39).stored() for number in range(causes))
+    because = tuple(make_literal_clause(f"ground-{number}" + " word" * 39).localize() for number in range(grounds))
+    said = (make_literal_clause(f"cause-{number}" + " word" * 39).localize() for number in range(causes))
     but_for = tuple(Cause(change="it", finding="decides", value="no", said=one) for one in said)
     questions = (replace(answer.questions[0], because=because, but_for=but_for),)
     made = replace(summary(), answer=replace(answer, questions=questions))
     stream = io.StringIO()
-    Terminal(stream, colour=False).draw(
+    TerminalRenderer(stream, colour=False).print_blocks(
         format_single_run(PrintableRun(made, Path("runs"), "new", "", 1), verbose=verbose)
     )
     return stream.getvalue()

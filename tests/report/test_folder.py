@@ -6,7 +6,13 @@ import pytest
 
 from ipchain.errors import ComputerError
 from ipchain.report import folder
-from ipchain.report.folder import PlaceTaken, point_latest, prepare_runs_folder, replace_folder, write_new
+from ipchain.report.folder import (
+    FolderNameTaken,
+    prepare_runs_folder,
+    replace_folder,
+    update_latest_link,
+    write_new_folder,
+)
 
 
 def contents(**files):
@@ -18,34 +24,34 @@ def listing(path):
 
 
 def test_a_folder_is_written_whole(tmp_path):
-    write_new(tmp_path / "a-1", contents(summary="s", ledger__EM="e"))
+    write_new_folder(tmp_path / "a-1", contents(summary="s", ledger__EM="e"))
     assert listing(tmp_path) == ["a-1", "a-1/ledger", "a-1/ledger/EM", "a-1/summary"]
 
 
 def test_a_taken_place_is_not_written_over(tmp_path):
-    write_new(tmp_path / "a-1", contents(summary="first"))
-    with pytest.raises(PlaceTaken):
-        write_new(tmp_path / "a-1", contents(summary="second"))
+    write_new_folder(tmp_path / "a-1", contents(summary="first"))
+    with pytest.raises(FolderNameTaken):
+        write_new_folder(tmp_path / "a-1", contents(summary="second"))
     assert (tmp_path / "a-1/summary").read_text() == "first"
     assert listing(tmp_path) == ["a-1", "a-1/summary"]
 
 
 def test_a_file_in_the_way_is_a_taken_place(tmp_path):
     (tmp_path / "a-1").write_text("mine")
-    with pytest.raises(PlaceTaken):
-        write_new(tmp_path / "a-1", contents(summary="s"))
+    with pytest.raises(FolderNameTaken):
+        write_new_folder(tmp_path / "a-1", contents(summary="s"))
     assert (tmp_path / "a-1").read_text() == "mine"
 
 
 def test_the_same_files_again_are_identical_whatever_the_provenance(tmp_path):
-    write_new(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"monday",))])
+    write_new_folder(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"monday",))])
     assert replace_folder(tmp_path / "a", [("summary", (b"s",)), ("provenance.json", (b"friday",))])
     assert (tmp_path / "a/provenance.json").read_bytes() == b"friday"
 
 
 @pytest.mark.parametrize("files", [{"summary": "t"}, {"summary": "s", "more": ""}, {"other": "s"}, {"summary": "ss"}])
 def test_other_files_replace_the_folder_and_are_not_identical(tmp_path, files):
-    write_new(tmp_path / "a", contents(summary="s"))
+    write_new_folder(tmp_path / "a", contents(summary="s"))
     assert not replace_folder(tmp_path / "a", contents(**files))
     assert listing(tmp_path / "a") == sorted(files)
     assert listing(tmp_path)[0] == "a"
@@ -61,12 +67,12 @@ class FullDisk:
 
 def test_a_full_disk_leaves_no_half_folder(tmp_path):
     with pytest.raises(ComputerError, match="a-1: No space left on device"):
-        write_new(tmp_path / "a-1", [("summary", (b"s",)), ("data/events", FullDisk())])
+        write_new_folder(tmp_path / "a-1", [("summary", (b"s",)), ("data/events", FullDisk())])
     assert listing(tmp_path) == []
 
 
 def test_a_full_disk_keeps_the_folder_that_was_there(tmp_path):
-    write_new(tmp_path / "a", contents(summary="first"))
+    write_new_folder(tmp_path / "a", contents(summary="first"))
     with pytest.raises(ComputerError):
         replace_folder(tmp_path / "a", [("summary", FullDisk())])
     assert (tmp_path / "a/summary").read_text() == "first"
@@ -79,12 +85,12 @@ def test_an_interruption_leaves_no_half_folder(tmp_path):
         raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
-        write_new(tmp_path / "a-1", [("summary", stopped())])
+        write_new_folder(tmp_path / "a-1", [("summary", stopped())])
     assert listing(tmp_path) == []
 
 
 def test_when_the_new_folder_cannot_be_put_in_place_the_old_one_comes_back(tmp_path, monkeypatch):
-    write_new(tmp_path / "a", contents(summary="first"))
+    write_new_folder(tmp_path / "a", contents(summary="first"))
 
     def refuse(_made, _folder):
         raise OSError(5, "Input/output error")
@@ -123,8 +129,8 @@ def test_readiness_is_found_out_before_anything_runs(tmp_path):
 
 def test_latest_leads_to_the_newest_run(tmp_path):
     for name in ("a-1", "b-2"):
-        write_new(tmp_path / name, contents(summary=name))
-        point_latest(tmp_path, name)
+        write_new_folder(tmp_path / name, contents(summary=name))
+        update_latest_link(tmp_path, name)
     assert (tmp_path / "latest/summary").read_text() == "b-2"
     assert str((tmp_path / "latest").readlink()) == "b-2"
 
@@ -134,7 +140,7 @@ def test_without_links_latest_is_a_line_of_text(tmp_path, monkeypatch):
         raise OSError(1, "Operation not permitted")
 
     monkeypatch.setattr(folder.Path, "symlink_to", refuse)
-    point_latest(tmp_path, "a-1")
+    update_latest_link(tmp_path, "a-1")
     assert listing(tmp_path) == ["latest.txt"]
     assert (tmp_path / "latest.txt").read_text() == "a-1\n"
 
@@ -142,7 +148,7 @@ def test_without_links_latest_is_a_line_of_text(tmp_path, monkeypatch):
 def test_a_folder_called_latest_that_is_not_ours_stays(tmp_path):
     (tmp_path / "latest").mkdir()
     (tmp_path / "latest/mine").write_text("")
-    point_latest(tmp_path, "a-1")
+    update_latest_link(tmp_path, "a-1")
     assert listing(tmp_path) == ["latest", "latest.txt", "latest/mine"]
 
 
@@ -152,7 +158,7 @@ def test_what_others_left_in_the_folder_stays_when_the_run_is_written_again(tmp_
         return (("summary.json", (text,)), ("provenance.json", (told.encode(),)))
 
     folder = tmp_path / "story-1"
-    write_new(folder, (*files(b"first"), ("gone.txt", (b"ours",))))
+    write_new_folder(folder, (*files(b"first"), ("gone.txt", (b"ours",))))
     (folder / "my-notes.txt").write_text("mine")
     (folder / "data").mkdir()
     (folder / "data/runs.csv").write_text("exported")

@@ -2,7 +2,7 @@ import pytest
 from results import NASTY, check, summary
 
 from ipchain.errors import ComputerError
-from ipchain.report.github import append_job_summary, is_github, list_annotations
+from ipchain.report.github import append_job_summary, is_github_actions, list_annotations
 
 
 def test_every_check_that_needs_attention_is_annotated_at_its_line():
@@ -28,9 +28,9 @@ def test_texts_cannot_start_commands_or_properties_of_their_own():
 
 
 def test_only_a_job_of_github_is_one():
-    assert is_github({"GITHUB_ACTIONS": "true"})
-    assert not is_github({})
-    assert not is_github({"GITHUB_ACTIONS": "false"})
+    assert is_github_actions({"GITHUB_ACTIONS": "true"})
+    assert not is_github_actions({})
+    assert not is_github_actions({"GITHUB_ACTIONS": "false"})
 
 
 def test_the_job_summary_grows(tmp_path):

@@ -52,7 +52,7 @@ def test_under_strict_a_should_fails():
 
 def test_the_copy_in_a_run_folder_has_no_times():
     assert b"time=" not in format_junit([JUnitSuite(summary(), "a")])
-    assert read(JUnitSuite(summary(), "a", took_us=1_250_000)).find("testsuite").attrib["time"] == "1.250"
+    assert read(JUnitSuite(summary(), "a", wall_time_us=1_250_000)).find("testsuite").attrib["time"] == "1.250"
 
 
 def test_control_characters_of_a_user_keep_the_file_readable():

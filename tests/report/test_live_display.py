@@ -12,11 +12,11 @@ from ipchain.experiment.runner import run
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND
 from ipchain.node.keys.cards import fingerprint
-from ipchain.report.document.blocks import Hanging
+from ipchain.report.document.blocks import HangingLine
 from ipchain.report.document.terminal import count_columns
 from ipchain.report.live.lines import show_as_lines
 from ipchain.report.live.screen import build_frame
-from ipchain.report.live.ticker import ticking
+from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.scenario.loader import load
 from ipchain.trace import LeaderChosen, OfficeStopped
@@ -60,13 +60,13 @@ class ViewUntil(LiveView):
 def view_at(seconds, scenario, signatures="ed25519"):
     view = ViewUntil(seconds)
     run(scenario, observer=view, signatures=signatures, measured=False)
-    view.catch_up(is_last=True)
+    view.apply_queued_events(is_last=True)
     return view
 
 
 def draw(view, width=100, height=30):
     console = Console(file=io.StringIO(), width=width, color_system=None)
-    console.print(build_frame(view, Hanging("  running  ", "0:10 of 0:20"), width=width, height=height))
+    console.print(build_frame(view, HangingLine("  running  ", "0:10 of 0:20"), width=width, height=height))
     return [line.rstrip() for line in console.file.getvalue().splitlines()]
 
 
@@ -87,7 +87,7 @@ def test_the_table_shows_each_office_above_the_timeline(crashed):
     key = fingerprint(office.keys[KeyRole.EVENT])
 
     assert cells_of(lines, "office") == ["office", "name", "key", "role", "view", "height", "head", "waiting"]
-    assert cells_of(lines, "EM") == ["EM", "EUIPO", key, "down", "0", "1", office.head[:8], "1"]
+    assert cells_of(lines, "EM") == ["EM", "EUIPO", key, "down", "0", "1", office.head_hash[:8], "1"]
     assert cells_of(lines, "US")[3] == "follows"
     assert lines[-3].split()[:5] == ["0:05", ".", "o", "o", "o"]
     assert lines[-1] == "  running  0:10 of 0:20"
@@ -164,9 +164,9 @@ def test_an_event_that_arrives_late_is_applied_in_the_order_of_time(tmp_path):
     view = LiveView()
     view.begin(write_scenario(tmp_path), "ideal")
     view.observe("", 2 * SECOND, OfficeStopped("EM", -1))
-    view.catch_up()
+    view.apply_queued_events()
     view.observe("", SECOND, LeaderChosen("EM", 0))
-    view.catch_up()
+    view.apply_queued_events()
 
     assert [(row.at_us, row.kind) for row in view.rows] == [(SECOND, "election"), (2 * SECOND, "outage")]
 
@@ -189,5 +189,5 @@ def test_an_error_in_the_display_is_not_lost():
         has_run.set()
         raise ZeroDivisionError
 
-    with pytest.raises(ZeroDivisionError), ticking(fail):
+    with pytest.raises(ZeroDivisionError), update_periodically(fail):
         has_run.wait()

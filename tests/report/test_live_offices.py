@@ -67,7 +67,7 @@ def watch(folder, model="raft", fault=CRASH, step=QUERY, **options):
 
 
 def heads(status):
-    return {code: (office.height, office.head) for code, office in status.offices.items()}
+    return {code: (office.height, office.head_hash) for code, office in status.offices.items()}
 
 
 def final_heads(result):
@@ -75,7 +75,7 @@ def final_heads(result):
 
 
 def waiting(status):
-    return {code: office.waiting for code, office in status.offices.items() if office.waiting}
+    return {code: office.pending_references for code, office in status.offices.items() if office.pending_references}
 
 
 def has_signed(key, result, reference):
@@ -102,7 +102,7 @@ def test_heights_and_heads_end_as_the_offices_report_them(tmp_path, model, word)
 
     assert heads(status) == final_heads(result)
     assert all(office.height > 0 and office.round is not None for office in status.offices.values())
-    assert status.round_word == word
+    assert status.round_label == word
     assert waiting(status) == {}
 
 

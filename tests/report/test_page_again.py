@@ -14,7 +14,7 @@ from ipchain.errors import ComputerError, InvariantViolation, UsageError
 from ipchain.report import rewrite as again
 from ipchain.report.data.run import FILE
 from ipchain.report.result_folder import DamagedRun
-from ipchain.report.rewrite import write_page_again
+from ipchain.report.rewrite import regenerate_report
 from ipchain.report.run_files import write_run_folder
 
 
@@ -39,16 +39,16 @@ def vouched(run, content, **changes):
 @pytest.mark.slow
 def test_without_a_wish_the_same_bytes_come_again(run):
     before = (run / "report.html").read_bytes()
-    assert write_page_again(run, None, "member", None) == run / "report.html"
+    assert regenerate_report(run, None, "member", None) == run / "report.html"
     assert (run / "report.html").read_bytes() == before
 
 
 @pytest.mark.slow
 def test_another_language_and_another_reader_get_files_of_their_own(run):
     before = (run / "report.html").read_bytes()
-    assert write_page_again(run, "zh", "member", None).name == "report.zh.html"
-    assert write_page_again(run, "en", "engineer", None).name == "report.engineer.html"
-    assert write_page_again(run, "zh", "researcher", None).name == "report.zh.researcher.html"
+    assert regenerate_report(run, "zh", "member", None).name == "report.zh.html"
+    assert regenerate_report(run, "en", "engineer", None).name == "report.engineer.html"
+    assert regenerate_report(run, "zh", "researcher", None).name == "report.zh.researcher.html"
     assert (run / "report.html").read_bytes() == before
     assert '<html lang="zh-Hans">' in (run / "report.zh.html").read_text(encoding="utf-8")
 
@@ -57,7 +57,7 @@ def test_nothing_but_the_dossier_and_what_vouches_for_it_is_needed(run, tmp_path
     (tmp_path / "alone/data").mkdir(parents=True)
     shutil.copy(run / FILE, tmp_path / "alone" / FILE)
     shutil.copy(run / "provenance.json", tmp_path / "alone")
-    written = write_page_again(tmp_path / "alone", None, "member", None)
+    written = regenerate_report(tmp_path / "alone", None, "member", None)
     assert written.read_bytes() == (run / "report.html").read_bytes()
 
 
@@ -66,8 +66,8 @@ def test_a_run_in_chinese_keeps_its_chinese_page(tmp_path):
     run = write_run_folder(result(), tmp_path, MAKING, keep_trace=False, language="zh").folder
     before = (run / "report.html").read_bytes()
     assert b'lang="zh-Hans"' in before
-    assert write_page_again(run, None, "member", None).name == "report.html"
-    assert write_page_again(run, "en", "member", None).name == "report.en.html"
+    assert regenerate_report(run, None, "member", None).name == "report.html"
+    assert regenerate_report(run, "en", "member", None).name == "report.en.html"
     assert (run / "report.html").read_bytes() == before
 
 
@@ -83,29 +83,29 @@ def test_a_scenario_chooses_the_language_of_its_page_where_there_is_one(tmp_path
 
 def test_a_folder_that_is_not_there_or_is_no_run_is_explained(tmp_path):
     with pytest.raises(UsageError, match="there is no run folder"):
-        write_page_again(tmp_path / "nowhere", None, "member", None)
+        regenerate_report(tmp_path / "nowhere", None, "member", None)
     with pytest.raises(UsageError, match=r"is no run folder: it has no data/dossier\.json"):
-        write_page_again(tmp_path, None, "member", None)
+        regenerate_report(tmp_path, None, "member", None)
 
 
 def test_a_run_of_an_earlier_version_is_explained(run):
     (run / FILE).unlink()
     with pytest.raises(UsageError, match="made by an earlier version; run the scenario again"):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
 
 
 def test_a_dossier_that_cannot_be_read_is_explained(run):
     (run / FILE).unlink()
     (run / FILE).mkdir()
     with pytest.raises(UsageError, match="cannot read"):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
 
 
 def test_one_changed_letter_is_noticed(run):
     content = (run / FILE).read_bytes()
     (run / FILE).write_bytes(content.replace(b"Filings arrive", b"Filings arrivf"))
     with pytest.raises(DamagedRun, match="it is not the file that was written"):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
 
 
 @pytest.mark.parametrize(
@@ -114,7 +114,7 @@ def test_one_changed_letter_is_noticed(run):
 def test_a_dossier_that_is_none_is_damaged(run, left):
     vouched(run, left)
     with pytest.raises(DamagedRun, match="is damaged, or of another version"):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
 
 
 def test_a_dossier_cut_off_anywhere_is_damaged(run):
@@ -122,14 +122,14 @@ def test_a_dossier_cut_off_anywhere_is_damaged(run):
     for length in range(1, len(content) - 2, len(content) // 40):
         vouched(run, content[:length])
         with pytest.raises(DamagedRun):
-            write_page_again(run, None, "member", None)
+            regenerate_report(run, None, "member", None)
 
 
 def test_a_dossier_of_another_format_is_damaged(run):
     document = json.loads((run / FILE).read_text(encoding="utf-8"))
     vouched(run, json.dumps({**document, "schema": "ipchain.dossier/2"}).encode())
     with pytest.raises(DamagedRun):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
 
 
 @pytest.mark.parametrize("left", [None, b"", b"{", b"{}", b"null"])
@@ -142,7 +142,7 @@ def test_without_a_whole_provenance_nobody_can_tell_and_the_page_is_kept(run, le
     if left is not None:
         (run / "provenance.json").write_bytes(left)
     with pytest.raises(DamagedRun, match="cannot be verified"):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
     assert (run / "report.html").read_bytes() == before
 
 
@@ -158,7 +158,7 @@ def test_whatever_is_vouched_for_gets_a_page_or_an_explanation(run):
         holder[key] = "x<y" if isinstance(before, str) else -(10**7) if number % 2 else 0
         vouched(run, json.dumps(document).encode(), code_sha256="0" * 64)
         with suppress(DamagedRun):
-            write_page_again(run, "zh", "member", run / "out.html")
+            regenerate_report(run, "zh", "member", run / "out.html")
         holder[key] = before
 
 
@@ -177,15 +177,15 @@ def test_a_bug_of_ours_is_not_blamed_on_the_file(run, monkeypatch):
 
     monkeypatch.setattr(again, "render_run_page", broken)
     with pytest.raises(InvariantViolation):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
     vouched(run, (run / FILE).read_bytes(), code_sha256="0" * 64)  # another program wrote it
     with pytest.raises(DamagedRun):
-        write_page_again(run, None, "member", None)
+        regenerate_report(run, None, "member", None)
 
 
 def test_a_page_that_cannot_be_written_is_the_computers_fault(run):
     with pytest.raises(ComputerError, match="cannot write"):
-        write_page_again(run, None, "member", run / "no/such/folder.html")
+        regenerate_report(run, None, "member", run / "no/such/folder.html")
 
 
 # ---- the verb ---------------------------------------------------------------------------------------

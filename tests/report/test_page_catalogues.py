@@ -67,10 +67,16 @@ def test_numbers_shares_dates_and_lists_are_written_as_the_language_writes_them(
         "0.3333",
         "2,500,000",
     )
-    assert (english.share(Fraction(1, 3)), chinese.share(Fraction(1, 3))) == ("33.3\N{NO-BREAK SPACE}%", "33.3%")
-    assert (english.date(date(2026, 1, 9)), chinese.date(date(2026, 1, 9))) == ("9 January 2026", "2026年1月9日")
-    assert (english.list(["EM", "RU"]), chinese.list(["EM", "RU"])) == ("EM, RU", "EM、RU")
-    assert english.moment(150_367_776) == "2:30.367"
+    assert (english.format_percentage(Fraction(1, 3)), chinese.format_percentage(Fraction(1, 3))) == (
+        "33.3\N{NO-BREAK SPACE}%",
+        "33.3%",
+    )
+    assert (english.format_date(date(2026, 1, 9)), chinese.format_date(date(2026, 1, 9))) == (
+        "9 January 2026",
+        "2026年1月9日",
+    )
+    assert (english.join_list(["EM", "RU"]), chinese.join_list(["EM", "RU"])) == ("EM, RU", "EM、RU")
+    assert english.format_precise_time(150_367_776) == "2:30.367"
 
 
 def test_the_chinese_glossary_has_a_row_for_every_row_of_the_english_one():

@@ -10,7 +10,7 @@ from wording import pattern, wording
 
 from ipchain.experiment.runner import run
 from ipchain.interop.layers import LAYER_OF, ReasonFamily
-from ipchain.report.data.interop import DeadlineShown, InteropShown, StopShown, gather_interop
+from ipchain.report.data.interop import DeadlineCounts, InteropData, LayerFailure, gather_interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page import interop
 from ipchain.report.page.render import render_run_page
@@ -136,7 +136,7 @@ def test_the_records_of_the_run_lose_what_the_other_cannot_hold(dossier):
 @pytest.mark.slow
 def test_claims_that_survive_are_counted(dossier):
     assert grid(dossier, "deadlines").before.startswith("1 of 1 claims")
-    none = grid(dossier, "deadlines", deadlines=(DeadlineShown(sort="renewal", claims=1, without=0, met=0),))
+    none = grid(dossier, "deadlines", deadlines=(DeadlineCounts(sort="renewal", claims=1, without=0, met=0),))
     assert "not measured" in none.before
     assert none.rows[0][4] == "not measured"
 
@@ -168,7 +168,7 @@ def test_every_table_is_whole_in_every_language(dossier, language):
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_reason_that_can_stop_something_has_a_sentence(dossier, language):
     stops = tuple(
-        StopShown(layer=layer.value, code=code, said=gather_reason(code), count=1)
+        LayerFailure(layer=layer.value, code=code, said=gather_reason(code), count=1)
         for family in (ReasonFamily.RIGHTS, ReasonFamily.GOVERNANCE, ReasonFamily.CERTIFICATE, ReasonFamily.MEASURED)
         for code, layer in LAYER_OF[family].items()
     )
@@ -185,9 +185,9 @@ def gather_reason(code):
 
 def test_the_scorecard_gets_its_three_figures(dossier):
     shown = dossier.interop
-    assert shown.well_formed == (8, 8)
-    assert shown.deadline == (1, 1)
-    equal, out = shown.round_trip
+    assert shown.well_formed_counts == (8, 8)
+    assert shown.deadline_counts == (1, 1)
+    equal, out = shown.round_trip_counts
     assert 0 < equal < out == sum(route.equal + route.lost + route.unsaid for route in shown.routes)
     by_id = {one.id: one for one in dossier.scorecard}
     assert by_id["schema-valid"].word == "met"
@@ -197,7 +197,7 @@ def test_the_scorecard_gets_its_three_figures(dossier):
 
 def test_what_is_shown_is_filed_and_read_back(result):
     shown = gather_interop(result)
-    assert msgspec.json.decode(msgspec.json.encode(shown), type=InteropShown) == shown
+    assert msgspec.json.decode(msgspec.json.encode(shown), type=InteropData) == shown
 
 
 def test_a_dossier_without_the_section_has_a_page_without_it(dossier):

@@ -12,13 +12,13 @@ from page_reader import TableRead, finding_of, section_of, texts
 from wording import pattern, wording
 
 from ipchain.experiment.runner import run
-from ipchain.report.data.legal import EffectRow, GroundShown
+from ipchain.report.data.legal import EffectRow, LegalGroundData
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.story import localize_reason
 from ipchain.report.page import legal
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
-from ipchain.rights.legal_effect import Dealing, Route, find_legal_effect
+from ipchain.rights.legal_effect import Dealing, RecordalRoute, find_legal_effect
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.loader import load
@@ -66,7 +66,7 @@ class TestTheMatrix:
 
     def test_the_three_are_named_and_australia_ignores_it_by_law_the_others_by_declaration(self):
         shown = next(one for one in dossier("licence-record-matrix").legal.acts if one.step == "record-licence")
-        assert shown.has == ("EM", "GB", "US")
+        assert shown.effective_offices == ("EM", "GB", "US")
         reasons = {row.office: row.reason.rpartition("-")[2] for row in shown.rows if row.has_effect == "no"}
         assert [office for office, why in reasons.items() if why == "law"] == ["AU"]
         assert sum(why == "declaration" for why in reasons.values()) == 7
@@ -141,7 +141,7 @@ def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
         for verb in ("assign", "license"):
             for kind in (Kind.TRADE_MARK, Kind.PATENT):
                 for refusal in ("", "frozen", "licence-not-recordable"):
-                    for route in Route:
+                    for route in RecordalRoute:
                         dealing = Dealing(verb, kind, DAY, None if refusal else DAY, refusal)
                         found = find_legal_effect(dealing, load_profile(code).legal, route, DAY)
                         row = EffectRow(
@@ -153,11 +153,11 @@ def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
                             gap_days=None,
                             held_us=None,
                             reason=found.reason,
-                            facts=found.facts,
-                            refusal=localize_reason(dict(found.facts).get("refusal", "")),
+                            facts=found.placeholder_values,
+                            refusal=localize_reason(dict(found.placeholder_values).get("refusal", "")),
                             grounds=tuple(
-                                GroundShown(
-                                    leaf=one.leaf,
+                                LegalGroundData(
+                                    leaf=one.path,
                                     value=one.value,
                                     source=one.source,
                                     as_of=one.as_of,

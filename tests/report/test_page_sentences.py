@@ -20,12 +20,12 @@ from ipchain.metrics.deadlines import ClaimKind
 from ipchain.metrics.deals import Ending
 from ipchain.metrics.packets import JOURNEY_STAGES
 from ipchain.report.data import subjects
-from ipchain.report.data.scorecard import Rating, Stream
+from ipchain.report.data.scorecard import Rating, Workstream
 from ipchain.report.data.story import localize_reason
 from ipchain.report.page import governance, legal, measured, scenes, story
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
-from ipchain.report.summary import CheckWord, VerdictWord
+from ipchain.report.summary import CheckVerdictName, RunVerdictName
 from ipchain.report.timeline.conditions import CONDITIONS
 from ipchain.rights import clauses
 from ipchain.rights.acts import ACTS
@@ -34,8 +34,8 @@ from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMod
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, Remedy
-from ipchain.scenario.needs.rules import LEAD_OFFICE_RULE, OWN_RULE, USUAL_RULES, parse_rule_name
-from ipchain.scenario.needs.table import NEEDS, BudgetNeed, NeedTrial, PowerNeed, VotingNeed
+from ipchain.scenario.needs.rules import COMMON_RULES, LEAD_OFFICE_RULE, OWN_RULE, parse_rule_name
+from ipchain.scenario.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed
 from ipchain.scenario.sections.faults import KeyEvent
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
@@ -72,7 +72,7 @@ LEAVES = (
     "rank.unrecordable_binds",
 )
 
-NAMED_RULES = [name for name in (*USUAL_RULES, "unanimity", LEAD_OFFICE_RULE, OWN_RULE) if not parse_rule_name(name)]
+NAMED_RULES = [name for name in (*COMMON_RULES, "unanimity", LEAD_OFFICE_RULE, OWN_RULE) if not parse_rule_name(name)]
 
 CLOSED_LISTS = {
     "legal.{}": [
@@ -80,7 +80,7 @@ CLOSED_LISTS = {
         *values([*Effect, *Confidence, *OppositionMode, *OptOut]),
         *get_args(Ending),
         *(key for key, _ in legal.EFFECT_STYLES.values()),
-        *map(legal.build_leaf_key, LEAVES),
+        *map(legal.build_fact_label_key, LEAVES),
         "no-class",
     ],
     "legal.{}-effect": ["ended", "contested"],
@@ -93,8 +93,8 @@ CLOSED_LISTS = {
     "governance.name-{}": governance.BUILT_IN_GOVERNANCE_MODELS,
     "governance.chamber-{}": ["offices", "weights", "lead", "chair"],
     "governance.quota-{}": ["of-all", "of-cast", "more-of-all", "more-of-cast"],
-    "must-hold.{}": [*get_args(CheckWord), *get_args(Stream)],
-    "scorecard.{}": [*get_args(Rating), *get_args(Stream)],
+    "must-hold.{}": [*get_args(CheckVerdictName), *get_args(Workstream)],
+    "scorecard.{}": [*get_args(Rating), *get_args(Workstream)],
     "interop.{}": [*values([*Layer, *ClaimKind, *Confidence]), *STOPS],
     "interop.{}-means": values(Layer),
     "interop.word-{}": [word.value.lower() for word in LABELS.words],
@@ -102,7 +102,7 @@ CLOSED_LISTS = {
     "measured.{}": [*METRICS, *measured.STATS],
     "ledgers.{}": [part.replace(" ", "-") for part in JOURNEY_STAGES],
     "follows.{}": get_args(FitTest),
-    "verdict.{}": [*get_args(VerdictWord), *(set(get_args(Ended)) - {"completed"})],
+    "verdict.{}": [*get_args(RunVerdictName), *(set(get_args(Ended)) - {"completed"})],
     "page.live-{}": set(get_args(Transport)) - {"simulated"},
     "picture.{}": [
         *CONDITIONS,
@@ -121,7 +121,11 @@ CLOSED_LISTS = {
     "advice.need-{}": NEEDS,
     "advice.without-{}": NEEDS,
     "advice.figure-{}": [
-        *(name for name, need in NEEDS.items() if isinstance(need, NeedTrial | BudgetNeed | PowerNeed | VotingNeed)),
+        *(
+            name
+            for name, need in NEEDS.items()
+            if isinstance(need, SimulatedNeed | BudgetNeed | PowerNeed | VotingNeed)
+        ),
         "price",
     ],
     "advice.name-{}": [*MODELS_BY_PREFERENCE, *NAMED_RULES, "hub-linked"],

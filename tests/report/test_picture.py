@@ -21,13 +21,13 @@ from ipchain.report.charts import office_map
 from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.moments import MAX_SCENES
-from ipchain.report.data.picture import Place
+from ipchain.report.data.picture import OfficeLocation
 from ipchain.report.data.run import FILE, RunData, collect_run_data
 from ipchain.report.data.stored import backfill_run_data
 from ipchain.report.page import frame, picture
 from ipchain.report.page.alone import render_standalone_picture
 from ipchain.report.page.render import render_run_page
-from ipchain.report.page.scenes import PictureSource, Scenes
+from ipchain.report.page.scenes import PictureSource, SceneDescriber
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.data.offices import INVENTED_CODES, list_offices_with_file
@@ -42,7 +42,9 @@ def played(text, *overrides):
 
 
 def view(data, language="en"):
-    return picture.build_drawing(Scenes(PictureSource(data.picture, data.head, data.story, data.answer), language))
+    return picture.build_drawing(
+        SceneDescriber(PictureSource(data.picture, data.head, data.story, data.answer), language)
+    )
 
 
 def styles(row):
@@ -208,10 +210,10 @@ def test_all_offices_that_there_can_be_stand_apart_and_inside_the_map():
     invented = "".join(f"  {code}: {{name: Invented {code}, near: EM}}\n" for code in sorted(INVENTED_CODES))
     offices = "".join(f"  {code}: {{}}\n" for code in list_offices_with_file()) + invented
     places = [
-        Place(one.code, one.latitude_udeg, one.longitude_udeg)
+        OfficeLocation(one.code, one.latitude_udeg, one.longitude_udeg)
         for one in scenario_of(f"{HEAD}offices:\n{offices}").offices
     ]
-    nowhere = [Place(place.office, 0, 0) for place in places]
+    nowhere = [OfficeLocation(place.office, 0, 0) for place in places]
     for some in (places, nowhere, nowhere[:2]):
         layout = office_map.lay_out_map(tuple(some))
         points = layout.points.values()
@@ -222,7 +224,9 @@ def test_all_offices_that_there_can_be_stand_apart_and_inside_the_map():
 
 def test_beyond_forty_offices_each_stays_at_its_place_and_equal_bars_are_shared():
     data = dossier("holding")
-    places = tuple(Place(f"O{number}", 400_000 * number, 1_500_000 * number - 60_000_000) for number in range(112))
+    places = tuple(
+        OfficeLocation(f"O{number}", 400_000 * number, 1_500_000 * number - 60_000_000) for number in range(112)
+    )
     (subject,) = data.picture.subjects
     tracks = subject.tracks | {place.office: subject.tracks["EM"] for place in places}
     many = replace(data.picture, places=data.picture.places + places, subjects=(replace(subject, tracks=tracks),))
@@ -239,16 +243,16 @@ def test_beyond_forty_offices_each_stays_at_its_place_and_equal_bars_are_shared(
 def test_the_calendar_names_its_days_in_order_and_moments_of_one_day_stand_apart(last):
     first = date(2026, 3, 2)
     axis = TimelineAxis([(first, 0), (first, 5), (last, 5), (last, 9)], is_calendar=True)
-    assert [day for _, day in sorted(axis.days())] == sorted({first, last})
-    assert all(other - one > 1 for one, other in pairwise(axis.xs))
-    assert (axis.xs[0], axis.xs[-1], len(axis.waits)) == (0, 100, int(last != first))
+    assert [day for _, day in sorted(axis.iter_day_ticks())] == sorted({first, last})
+    assert all(other - one > 1 for one, other in pairwise(axis.positions))
+    assert (axis.positions[0], axis.positions[-1], len(axis.waits)) == (0, 100, int(last != first))
 
 
 def test_two_close_days_are_drawn_wider_than_half_a_year():
     days = [date(2026, 1, 15), date(2026, 7, 13), date(2026, 7, 16), date(2027, 1, 16)]
     axis = TimelineAxis([(day, 0) for day in days], is_calendar=True)
-    assert axis.xs[2] - axis.xs[1] > axis.xs[1] - axis.xs[0]
-    assert axis.waits == [tuple(axis.xs[:2]), tuple(axis.xs[2:])]
+    assert axis.positions[2] - axis.positions[1] > axis.positions[1] - axis.positions[0]
+    assert axis.waits == [tuple(axis.positions[:2]), tuple(axis.positions[2:])]
 
 
 # ---- the question chooses the subject
@@ -335,7 +339,9 @@ def test_the_offices_of_one_ledger_share_a_bar_and_a_title_that_moves_has_its_ow
     result = ipchain.run("stolen-signers")
     summary, facts = reading_of(result)
     data = collect_ledgers_data(facts, summary, "en")
-    shown = picture.build_drawing(Scenes(PictureSource(data.picture, data.named, data.story, summary.answer), "en"))
+    shown = picture.build_drawing(
+        SceneDescriber(PictureSource(data.picture, data.named, data.story, summary.answer), "en")
+    )
     assert styles(shown.bars.rows[0]) == ["on", "wait", "on"]
     assert [row.name for row in shown.bars.rows[-2:]] == [
         wording("picture.on-ledger", name=one) for one in ("west", "east")

@@ -9,10 +9,20 @@ from markupsafe import Markup
 
 from ipchain.errors import InvariantViolation
 from ipchain.report.document import blocks
-from ipchain.report.document.blocks import AuthorText, Bullets, Details, Heading, Lines, Paragraph, Span, Strong, Table
-from ipchain.report.document.html import Html
+from ipchain.report.document.blocks import (
+    AuthorText,
+    BulletList,
+    Details,
+    Heading,
+    Paragraph,
+    SentenceLines,
+    Strong,
+    StyledText,
+    Table,
+)
+from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.document.markdown import render_markdown
-from ipchain.report.document.terminal import Terminal
+from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.sentences.localized import LocalizedText
 
 TEXT = '<b x="1">*a*|[b](c)&amp;\x1b[2J\u202e'
@@ -28,33 +38,51 @@ def in_markdown(text):
         AuthorText(text),
         Strong(text),
         Heading(text),
-        Lines([text]),
-        Bullets([text]),
+        SentenceLines([text]),
+        BulletList([text]),
         Details(text, [Paragraph(text)]),
     ]
     return [*everywhere(text), *inner]
 
 
 def on_the_page(text):
-    table = Table(("a", text), [("a", "b")], text, text, attributes=[{"class": text}], foot=(text, text))
+    table = Table(("a", text), [("a", "b")], text, text, row_attributes=[{"class": text}], footer_cells=(text, text))
     return [
         *in_markdown(text),
-        *(kind(text) for kind in (blocks.Code, blocks.Marked, blocks.Data, blocks.Verbatim, blocks.Finding)),
-        *(Span(text, text), blocks.Link(text, text), blocks.Command(text), blocks.Facts([(text, text)], "rows")),
-        *(LocalizedText(text), LocalizedText(text, own=True), blocks.Group("article", [Paragraph(text)], "motion")),
-        *(table, blocks.Figure("chart", text, text, Markup("<svg></svg>"), table, text)),
+        *(
+            kind(text)
+            for kind in (
+                blocks.Code,
+                blocks.TextWithCaveats,
+                blocks.MachineReadableCode,
+                blocks.Verbatim,
+                blocks.SectionFinding,
+            )
+        ),
+        *(
+            StyledText(text, text),
+            blocks.Link(text, text),
+            blocks.ShellCommand(text),
+            blocks.DescriptionList([(text, text)], "rows"),
+        ),
+        *(
+            LocalizedText(text),
+            LocalizedText(text, own=True),
+            blocks.BlockGroup("article", [Paragraph(text)], "motion"),
+        ),
+        *(table, blocks.ChartBlock("chart", text, text, Markup("<svg></svg>"), table, text)),
     ]
 
 
 def printed(*document, colour=False):
     stream = io.StringIO()
-    Terminal(stream, colour=colour).draw(document)
+    TerminalRenderer(stream, colour=colour).print_blocks(document)
     return stream.getvalue()
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_on_the_page_text_makes_no_element_and_no_attribute(language):
-    draw = Html(language, "en").draw
+    draw = HtmlRenderer(language, "en").render
     for block, harmless in zip(on_the_page(TEXT), on_the_page("harmless"), strict=True):
         drawn, expected = str(draw(block)), str(draw(harmless))
         assert re.findall(r'[<>"]', drawn) == re.findall(r'[<>"]', expected)
@@ -68,7 +96,7 @@ def test_in_markdown_every_sign_of_the_syntax_is_escaped():
 
 @pytest.mark.parametrize("colour", [False, True])
 def test_on_the_terminal_text_obeys_no_escape_and_begins_no_line(colour):
-    text = printed(*everywhere(f"{TEXT}\nHOLDS"), Paragraph(Span(TEXT, "bad")), colour=colour)
+    text = printed(*everywhere(f"{TEXT}\nHOLDS"), Paragraph(StyledText(TEXT, "bad")), colour=colour)
     assert text.count(VISIBLE) == 6
     assert text.count("\n") == 5
 
@@ -80,4 +108,4 @@ def test_columns_on_the_terminal_are_as_wide_as_their_visible_text():
 def test_a_block_that_a_format_cannot_draw_is_a_bug_and_is_not_left_out():
     for draw in (printed, lambda block: render_markdown([block])):
         with pytest.raises(InvariantViolation):
-            draw(blocks.Facts([("name", "value")], "rows"))
+            draw(blocks.DescriptionList([("name", "value")], "rows"))

@@ -12,7 +12,7 @@ from ipchain.names import SECOND
 from ipchain.report.data.governance import gather_governance
 from ipchain.report.data.power import gather_power
 from ipchain.report.data.run import collect_run_data
-from ipchain.report.data.scorecard import ScorecardInputs, Value, gather_scorecard
+from ipchain.report.data.scorecard import IndicatorValue, ScorecardInputs, gather_scorecard
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import LANGUAGES
 
@@ -58,7 +58,7 @@ def test_a_broken_guarantee_is_not_met(result):
 
 def test_steps_that_were_refused_as_expected_count_as_done_and_others_do_not(result):
     found = card(result)
-    assert found["flows", "assign"].value == Value("of", 2, 2)
+    assert found["flows", "assign"].value == IndicatorValue("of", 2, 2)
     silent = replace(result, scenario=replace(result.scenario, expect=()))
     assert card(silent)["flows", "assign"].word == "partly"
 
@@ -72,7 +72,7 @@ def test_a_name_in_clear_on_the_ledger_is_found(result):
 
 
 def test_the_figures_of_interoperability_are_taken_as_they_are(result):
-    found = card(result, round_trip=(3, 4), well_formed=(9, 9), deadlines=(0, 2))
+    found = card(result, round_trip_counts=(3, 4), well_formed_counts=(9, 9), deadline_counts=(0, 2))
     assert found["equal-after-conversion", ""].word == "partly"
     assert found["schema-valid", ""].word == "met"
     assert found["time-limits", ""].word == "not-met"

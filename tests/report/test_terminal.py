@@ -5,7 +5,7 @@ import pytest
 from results import EVERY_KIND, NASTY, check, scenario, summary
 from wording import wording
 
-from ipchain.report.document.terminal import Terminal
+from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.markdown import DIFFERENCES, EARLY_END_MESSAGES
 from ipchain.report.summary import Differs
 from ipchain.report.terminal import (
@@ -26,7 +26,7 @@ def shown(made=None, outcome="new"):
 
 def spoken(lines, *, colour=False):
     stream = io.StringIO()
-    Terminal(stream, colour=colour).draw(lines)
+    TerminalRenderer(stream, colour=colour).print_blocks(lines)
     return stream.getvalue()
 
 

@@ -11,14 +11,14 @@ from timeline_oracle import find_disagreements, print_timeline, timeline_of
 import ipchain
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import run
-from ipchain.report.document.blocks import Hanging
-from ipchain.report.document.terminal import Terminal, count_columns, find_width
+from ipchain.report.document.blocks import HangingLine
+from ipchain.report.document.terminal import TerminalRenderer, count_columns, find_terminal_width
 from ipchain.report.markdown import format_run_markdown
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.terminal import PrintableRun, format_run_in_batch, format_single_run
 from ipchain.report.timeline import condense, conditions, ledger_state, recorder
 from ipchain.report.timeline.wording import say
-from ipchain.scenario.sections.faults import FAULT_WORDS, CrashBoundary
+from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, CrashBoundary
 from ipchain.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
 from ipchain.trace import LeaderChosen
 
@@ -57,7 +57,7 @@ def print_run(text, *, width=None, verbose=0, language="en", format_run=format_s
         summarise(result, collect_run_inputs(result, b""), None), Path("runs/it"), "new", "", 1, language
     )
     stream = io.StringIO()
-    Terminal(stream, colour=False, width=width).draw(format_run(shown, verbose=verbose))
+    TerminalRenderer(stream, colour=False, width=width).print_blocks(format_run(shown, verbose=verbose))
     return stream.getvalue()
 
 
@@ -132,8 +132,8 @@ def test_wrapping_fits_the_terminal_and_loses_nothing(width, language):
 
 def test_a_wrapped_row_continues_below_its_text_and_keeps_a_unit_with_its_number():
     stream = io.StringIO()
-    row = Hanging("0:01  * o  ", "The request is confirmed in 4.4 s, at last.")
-    Terminal(stream, colour=False, width=42).draw([row])
+    row = HangingLine("0:01  * o  ", "The request is confirmed in 4.4 s, at last.")
+    TerminalRenderer(stream, colour=False, width=42).print_blocks([row])
     assert stream.getvalue() == "0:01  * o  The request is confirmed in\n           4.4 s, at last.\n"
 
 
@@ -184,7 +184,7 @@ def test_a_fork_has_a_row_and_the_end_says_that_the_copies_differ():
 
 
 def test_a_shortened_timeline_keeps_each_topic_and_counts_the_rest():
-    timeline = condense.condense(timeline_of(result_of(SALE)), 5)
+    timeline = condense.condense_timeline(timeline_of(result_of(SALE)), 5)
     assert {row.kind for row in timeline.rows} >= {"election", "fault", "step", "end"}
     assert len(timeline.rows) + sum(timeline.omitted.values()) == len(rows_of(SALE))
     assert "Not shown: " in print_timeline(timeline)
@@ -192,7 +192,7 @@ def test_a_shortened_timeline_keeps_each_topic_and_counts_the_rest():
 
 def test_every_kind_of_fault_has_its_sentences():
     ended_by_the_office = {"crash", "pause"}
-    kinds = FAULT_WORDS.keys() - ended_by_the_office - {"broker"}
+    kinds = FAULT_DECLARATIONS.keys() - ended_by_the_office - {"broker"}
     assert {f"end-{kind}" for kind in kinds} | {f"point-{point}" for point in CrashBoundary.__args__} <= set(say)
 
 
@@ -235,4 +235,4 @@ def test_changes_of_members_a_refounding_and_two_ledgers_agree_with_the_trace(na
 def test_a_pipe_is_wrapped_only_if_the_user_states_a_width(monkeypatch, columns, lines, width):
     monkeypatch.setenv("COLUMNS", columns)
     monkeypatch.setenv("LINES", lines)
-    assert find_width(io.StringIO()) == width
+    assert find_terminal_width(io.StringIO()) == width

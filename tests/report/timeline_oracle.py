@@ -6,9 +6,9 @@ from itertools import combinations
 
 import networkx as nx
 
-from ipchain.report.document.terminal import Terminal
+from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.report.timeline.condense import condense
+from ipchain.report.timeline.condense import condense_timeline
 from ipchain.report.timeline.layout import MAX_OFFICE_COLUMNS, format_for_terminal
 from ipchain.scenario.sections.faults import Broker, Partition
 from ipchain.scenario_driver.partitions import list_cut_links
@@ -38,14 +38,14 @@ def timeline_of(result):
 
 def print_timeline(timeline):
     stream = io.StringIO()
-    Terminal(stream, colour=False).draw(format_for_terminal(timeline))
+    TerminalRenderer(stream, colour=False).print_blocks(format_for_terminal(timeline))
     return stream.getvalue()
 
 
 def find_disagreements(result, max_rows=20):
     """List what the printed timeline says against the trace, both in full and shortened."""
     timeline = timeline_of(result)
-    return [*_check(result, timeline), *_check(result, condense(timeline, max_rows))]
+    return [*_check(result, timeline), *_check(result, condense_timeline(timeline, max_rows))]
 
 
 def _check(result, timeline):

@@ -60,7 +60,7 @@ def mixed_desk():
 
 def drawn_act(harness, draw):
     """One act, likely to be lawful: it names rights and parties that exist."""
-    rights = harness.registers.rights()
+    rights = harness.registers.list_right_ids()
     verb = draw.choose(("register", "assign", "assign", "license", "license", *FIRST_VERBS))
     if verb == "register" or not rights:
         name = f"right-{len(rights)}"
@@ -115,8 +115,8 @@ def office_for(harness, draw, act):
         return draw.choose(OFFICES)
     if isinstance(act, Extend):
         return right.origin
-    if isinstance(act, Answer) and right.awaiting:
-        return right.awaiting[0].office
+    if isinstance(act, Answer) and right.pending_designations:
+        return right.pending_designations[0].office
     if isinstance(act, Record) and right.unrecorded_at:
         return right.unrecorded_at[0]
     return draw.choose(right.parts).office
@@ -140,7 +140,7 @@ class Watch:
         if receipt.verb == "assign" and receipt.reason == "not-owner":
             held = sum(Fraction(*share) for party, *share in receipt.owners if party == act.assignor)
             assert held < Fraction(act.share_numerator, act.share_denominator)
-        for name in (receipt.right, receipt.divided):
+        for name in (receipt.right, receipt.divided_right):
             right = harness.registers.right(name)
             if right is not None:
                 self.title(right, receipt)
@@ -168,23 +168,27 @@ class Watch:
         law = self.laws[office].kinds[right.kind]
         before, after = State(receipt.status_before), State(receipt.status_after)
         seen = self.states.get(key, State.NONE)
-        cycle = LIFE_CYCLE_TABLES[right.kind][law.mode]
+        cycle = LIFE_CYCLE_TABLES[right.kind][law.opposition_mode]
         assert before is seen or before in calendar_makes(cycle, seen)
         if receipt.verb in {"register", "answer"}:
             assert before is State.NONE
-            opened = {cycle.opened, cycle.row(State.NONE, Event.DECLINE).to}
+            opened = {cycle.initial_state, cycle.find_row(State.NONE, Event.DECLINE).next_state}
             # The term of an extension runs from the request, so a late answer may find it over.
-            ends = right.part(office, harness.today).expires_on
+            ends = right.find_part(office, harness.today).expires_on
             is_over = receipt.verb == "answer" and ends is not None and ends <= harness.today
-            assert after in opened or right.divided_from or (is_over and after in calendar_makes(cycle, cycle.opened))
+            assert (
+                after in opened
+                or right.divided_from
+                or (is_over and after in calendar_makes(cycle, cycle.initial_state))
+            )
         else:
-            rows = [cycle.row(before, event) for event in HAPPENINGS[receipt.verb]]
-            assert after in {row.to for row in rows if row is not None} | (
+            rows = [cycle.find_row(before, event) for event in HAPPENINGS[receipt.verb]]
+            assert after in {row.next_state for row in rows if row is not None} | (
                 calendar_makes(cycle, before) if receipt.verb == "decide" else set()
-            ) or any(row is not None and after in calendar_makes(cycle, row.to) for row in rows)
+            ) or any(row is not None and after in calendar_makes(cycle, row.next_state) for row in rows)
         self.states[key] = after
-        if receipt.divided:
-            self.states[receipt.divided, office] = after
+        if receipt.divided_right:
+            self.states[receipt.divided_right, office] = after
 
     def licences(self, right):
         """No collisions in registers whose law blocks them; no sub-licence beyond its parent."""
@@ -196,10 +200,10 @@ class Watch:
             apart = (a.licensor, a.licensee) != (b.licensor, b.licensee)
             if (a.exclusive or b.exclusive) and meets and apart:
                 assert not same
-                assert a.number in b.conflicts
+                assert a.number in b.conflicting_numbers
         for held in right.licences:
-            if held.parent:
-                parent = by_number[held.parent]
+            if held.parent_number:
+                parent = by_number[held.parent_number]
                 assert parent.licensee == held.licensor
                 assert parent.may_sublicense
                 assert set(held.territory) <= set(parent.territory)
@@ -215,14 +219,16 @@ class Watch:
     def scope(self, harness, receipt):
         """What is split off leaves the parent, nothing is lost, nothing is in two rights."""
         if receipt.verb == "register" and receipt.outcome == "final":
-            self.scopes[receipt.right] = set(harness.registers.right(receipt.right).scope)
-        if receipt.divided:
-            rest, divided = (set(harness.registers.right(n).scope) for n in (receipt.right, receipt.divided))
+            self.scopes[receipt.right] = set(harness.registers.right(receipt.right).nice_classes)
+        if receipt.divided_right:
+            rest, divided = (
+                set(harness.registers.right(n).nice_classes) for n in (receipt.right, receipt.divided_right)
+            )
             assert rest
             assert divided
             assert not rest & divided
             assert rest | divided == self.scopes[receipt.right]
-            self.scopes[receipt.right], self.scopes[receipt.divided] = rest, divided
+            self.scopes[receipt.right], self.scopes[receipt.divided_right] = rest, divided
 
 
 def calendar_makes(cycle, state):
@@ -230,22 +236,22 @@ def calendar_makes(cycle, state):
     made, front = set(), [state]
     while front:
         here = front.pop()
-        for row in (cycle.row(here, event) for event in DATE_DRIVEN_EVENTS):
-            if row is not None and row.to not in made:
-                made.add(row.to)
-                front.append(row.to)
+        for row in (cycle.find_row(here, event) for event in DATE_DRIVEN_EVENTS):
+            if row is not None and row.next_state not in made:
+                made.add(row.next_state)
+                front.append(row.next_state)
     return made
 
 
 def overlap(a, b):
-    return (b.until is None or a.begins < b.until) and (a.until is None or b.begins < a.until)
+    return (b.until is None or a.begins_on < b.until) and (a.until is None or b.begins_on < a.until)
 
 
 def below(low, high, by_number):
-    while low.parent:
-        if low.parent == high.number:
+    while low.parent_number:
+        if low.parent_number == high.number:
             return True
-        low = by_number[low.parent]
+        low = by_number[low.parent_number]
     return False
 
 

@@ -62,10 +62,10 @@ def transformation(right="national", of="mark", **other):
 def drawn_entry(harness, draw):
     """Move the calendar, often to a day near the end of some period, and make an entry that may be some days old."""
     registers, offices = harness.registers, tuple(harness.profiles)
-    names = [name for name in registers.rights() if "/" not in name]
+    names = [name for name in registers.list_right_ids() if "/" not in name]
     right = registers.right(draw.choose(names[-3:])) if names else None
     if right is not None and draw.happens(1, 3):
-        parts = (*right.parts_on(harness.today), *right.tacit)
+        parts = (*right.list_parts_on(harness.today), *right.tacit)
         ends = [day for part in parts for day in (part.opposable_until, part.expires_on, part.grace_until) if day]
         ends += [right.filed_on + timedelta(days) for days in (182, 365, 913, 1826)]
         ends += [harness.today + timedelta(days) for days in (1, 90)]
@@ -79,13 +79,13 @@ def drawn_entry(harness, draw):
 
 
 def _drawn_act(harness, draw, right, offices):
-    name, at = f"right-{len(harness.registers.rights())}", draw.choose(offices)
+    name, at = f"right-{len(harness.registers.list_right_ids())}", draw.choose(offices)
     if right is None or draw.happens(1, 8):
         kind = draw.choose(("trade-mark", "trade-mark", "trade-mark", "patent", "design"))
         claimed = right.id if right is not None and draw.happens(1, 2) else ""
         return at, filing(name, kind=kind, priority=claimed, words="")
-    owner, home = right.title.owners()[0][0], draw.choose((right.origin, right.origin, at))
-    waiting = [asked.office for asked in right.awaiting]
+    owner, home = right.title.list_owners()[0][0], draw.choose((right.origin, right.origin, at))
+    waiting = [asked.office for asked in right.pending_designations]
     if waiting and draw.happens(1, 3):
         at = draw.choose(waiting)
         return at, harness.registers.build_required_answer(at, right.id)

@@ -95,8 +95,8 @@ def played(record, restored_on=None):
     assert scenario is not None, problems
     alone = StandaloneRegisters(scenario, ())
     for step in scenario.steps:
-        alone.take(step)
-    reasons = {one.reason for _, one in alone.executed if one.outcome == "refused"}
+        alone.execute_step(step)
+    reasons = {one.reason for _, one in alone.executed_entries if one.outcome == "refused"}
     return alone.registers.right("it"), sorted(reasons)
 
 
@@ -107,8 +107,8 @@ def judged(record):
 
 def _end(record, day):
     right, refusals = played(record)
-    part = right.part(record.office, date.max)
-    last_day = None if part.is_live else right.last_day(part)
+    part = right.find_part(record.office, date.max)
+    last_day = None if part.is_live else right.find_last_day(part)
     if record.kind == "patent" and not part.has_lapsed:
         last_day = None  # the file does not say when the fee falls due
     if refusals:
@@ -126,7 +126,7 @@ def _restoration(record, day):
         return UNKNOWN, f"missing: {', '.join(missing)}"
     if refusals:
         return WRONG, f"refused: {', '.join(refusals)}"
-    if not right.part(record.office, day).is_live:
+    if not right.find_part(record.office, day).is_live:
         return WRONG, "not in force again"
     if record.means == "last-request" and played(record, day + DAY)[1] != ["restoration-too-late"]:
         return WRONG, "restored a day later, too"

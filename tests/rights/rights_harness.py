@@ -122,12 +122,12 @@ class RightsHarness:
 
     def refused(self, office: str, action) -> str:
         """The reason code; that nothing else changed is checked here for every refusal."""
-        before = {name: self.registers.view(name, self.today) for name in self.registers.rights()}
+        before = {name: self.registers.build_view(name, self.today) for name in self.registers.list_right_ids()}
         receipt = self.do(office, action)
         assert receipt.outcome == "refused", receipt
-        assert receipt.changed == ()
+        assert receipt.changed_registers == ()
         assert receipt.status_before == receipt.status_after
-        assert before == {name: self.registers.view(name, self.today) for name in self.registers.rights()}
+        assert before == {name: self.registers.build_view(name, self.today) for name in self.registers.list_right_ids()}
         return receipt.reason
 
     def file(self, office: str = "EM", right: str = "mark", owner: str = "aurora", **other) -> Receipt:
@@ -142,11 +142,11 @@ class RightsHarness:
     def answer_all(self) -> None:
         """Every designated office answers as its own law wants it."""
         for office in self.profiles:
-            for right in self.registers.awaiting(office):
+            for right in self.registers.list_unanswered_designations(office):
                 self.must(office, self.registers.build_required_answer(office, right))
 
     def view(self, right: str = "mark"):
-        return self.registers.view(RightId(right), self.today)
+        return self.registers.build_view(RightId(right), self.today)
 
     def status(self, office: str = "EM", right: str = "mark") -> str:
         return dict(self.view(right).statuses).get(office, "")

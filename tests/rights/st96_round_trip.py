@@ -21,13 +21,13 @@ def drawn_story(seed, entries=60):
     """A harness after filings, designations, dealings, interests and challenges, many on the last day of a period."""
     harness, draw = consortium(wipo=seed % 3 == 0), RandomStream(seed, "st96")
     for number in range(entries):
-        names = harness.registers.rights()
+        names = harness.registers.list_right_ids()
         if not names or draw.happens(3, 5):
             harness.submit(drawn_entry(harness, draw))
             continue
         right = harness.registers.right(draw.choose(names[-4:]))
-        name, at, owner = right.id, draw.choose(right.parts).office, right.title.owners()[0][0]
-        goods, kind = draw.choose(((), right.scope[:1])), draw.choose(("trade-mark", "design", "utility-model"))
+        name, at, owner = right.id, draw.choose(right.parts).office, right.title.list_owners()[0][0]
+        goods, kind = draw.choose(((), right.nice_classes[:1])), draw.choose(("trade-mark", "design", "utility-model"))
         acts = (
             filing(f"n{number}", "R&D <Ltd>", kind, (9,) * (kind == "trade-mark"), f"{number}/26", words="A & 星"),
             licence(owner, "cirrus", (at,), exclusive=draw.happens(1, 2), power=True, right=name, goods=goods),
@@ -53,7 +53,7 @@ def round_trip(extracts, on, names, laws):
         written = [one for one in extracts if (one.office, one.kind) == (office, kind)]
         reading = read_register(((file.name, file.content),), Hints(), laws[office], on, office=office)
         wrong += [*map(str, reading.refused), *(note for note in reading.notes if "not understood" in note)]
-        back = {taken.number: taken for taken in reading.taken}
+        back = {taken.number: taken for taken in reading.imported}
         for one, number in zip(written, assign_export_numbers(written), strict=True):
             left_out, found = find_export_losses(one, names), back.get(number)
             expected = _as_written(one, names)
@@ -88,9 +88,9 @@ def _as_written(one, names):
         "classes": one.classes if one.kind == "trade-mark" else (),
         "owners": [names.get(party, party) for party, _, _ in one.owners],
         "days": (one.filed_on, one.published_on, one.registered_on),
-        "end": one.since if one.phase is Phase.ENDED and not has_run_out else one.last_day,
+        "end": one.state_since if one.phase is Phase.ENDED and not has_run_out else one.last_day,
         "licences": {
-            (names.get(it.licensee, it.licensee), it.exclusive, it.begins, it.until, it.territory, _goods(one, it))
+            (names.get(it.licensee, it.licensee), it.exclusive, it.begins_on, it.until, it.territory, _goods(one, it))
             for it, ended_on in one.licences
             if not ended_on
         },

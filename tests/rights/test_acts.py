@@ -29,7 +29,7 @@ def missing_sentences(verb):
 
 def test_every_action_has_its_meaning_and_its_step():
     assert list(ACTS) == list(ALL_VERBS)
-    assert {verb for verb, word in STEP_VERBS.items() if word.action} == ACTS.keys() - BY_OFFICES
+    assert {verb for verb, word in STEP_VERBS.items() if word.build_action} == ACTS.keys() - BY_OFFICES
     assert VERBS_WITHOUT_ENTRY.isdisjoint(ACTS)
 
 
@@ -49,7 +49,7 @@ def test_the_checker_knows_the_transitions_of_an_act(verb):
 
 @pytest.mark.parametrize("verb", ACTS)
 def test_required_fields_are_fields_of_the_action(verb):
-    assert set(ACTS[verb].required) <= set(ALL_VERBS[verb].__struct_fields__)
+    assert set(ACTS[verb].required_fields) <= set(ALL_VERBS[verb].__struct_fields__)
 
 
 def test_a_verb_that_is_no_act_has_no_property():

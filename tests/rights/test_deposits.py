@@ -10,7 +10,7 @@ from ipchain.office import disclosure
 from ipchain.rights import deposits
 from ipchain.rights.items import Deposited
 from ipchain.rights.register import Registers
-from ipchain.rights.ruling import Imported, Refused
+from ipchain.rights.ruling import AcceptedWithoutRight, Refused
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
 from ipchain.trace import ContentsTried, RegisterShown, StepDecided
@@ -144,7 +144,7 @@ def test_an_entry_that_is_taken_despite_this_reason_is_found(monkeypatch, reason
 
     def lenient(*arguments):
         office, ruling = judge(*arguments)
-        return office, Imported(()) if isinstance(ruling, Refused) and ruling.reason == reason else ruling
+        return office, AcceptedWithoutRight(()) if isinstance(ruling, Refused) and ruling.reason == reason else ruling
 
     monkeypatch.setattr(Registers, "_judge", lenient)
     assert broken(played(STORY))["register-rules"] == "register-rules.deposit-taken"
@@ -157,12 +157,12 @@ CHANGED = deposits._enter_changed_deposit
     ("owner", "name", "mistake", "found"),
     [
         (
-            deposits.Deposits,
-            "take_due",
+            deposits.DepositStore,
+            "take_due_deletions",
             lambda self, _: [key for day, key in self._due if day == day.min],
             "not-erased",
         ),
-        (deposits.Deposits, "refuse", lambda *_: None, "leaked"),
+        (deposits.DepositStore, "note_refusal", lambda *_: None, "leaked"),
         (disclosure, "compare_digest", lambda *_: True, "checked"),
         (Deposited, "is_erased", lambda self, _: self.has_code, "refused"),
         (deposits, "_enter_changed_deposit", lambda new, *rest: CHANGED(replace(new, day=new.day.min), *rest), "shown"),

@@ -67,7 +67,7 @@ def test_a_mark_that_is_frozen_in_japan_cannot_be_sold_at_euipo_unnoticed(monkey
     [
         ("hague-priority", "routes._priority_of_designation", lambda *_: None),
         ("madrid-priority", "routes._priority_of_designation", lambda right, *_: right.filed_on),
-        ("madrid-priority-added-class", "right.Right.inherited_rank", lambda _right, day, _number: day),
+        ("madrid-priority-added-class", "right.Right.find_inherited_rank_date", lambda _right, day, _number: day),
         ("madrid-sale-recorded-at-wipo", "right.Right.is_madrid_at", lambda *_: False),
     ],
 )
@@ -308,7 +308,7 @@ def breach(scenario, records):
     checker = RegisterRules(scenario)
     for now, event in records:
         checker.observe(now, event)
-    return checker.tally.breach and str(checker.tally.breach.observed)
+    return checker.tally.first_violation and str(checker.tally.first_violation.observed)
 
 
 @pytest.mark.slow

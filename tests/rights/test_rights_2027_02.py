@@ -235,4 +235,4 @@ def test_a_file_without_a_law_is_told_under_which_edition_it_held():
     steps = [filed(), act("extend", "to: [CH], route: madrid"), named("sale", act("assign", "from: a, to: v"))]
     text = text_of("DE, CH", steps, ["outcome: {step: sale, is: final}"]).replace("law: '2027-02'\n", "")
     result = run(parse(text, "story")[0])
-    assert (result.held_before, result.held_under) == (("check-1",), "2027-01")
+    assert (result.passing_under_older_law, result.older_law_edition) == (("check-1",), "2027-01")

@@ -17,7 +17,9 @@ VAULT = IdealCiphers(1, ("EM", "RU", "AU"))
 
 
 def enclosing(action=FILING, reference="step", office="EM", text="4 %"):
-    return seal_confidential_request(confidential_request(action, ("EM", "RU"), text), reference, VAULT.cipher(office))
+    return seal_confidential_request(
+        confidential_request(action, ("EM", "RU"), text), reference, VAULT.create_cipher(office)
+    )
 
 
 def test_whoever_reads_the_action_sees_no_difference():
@@ -53,8 +55,8 @@ def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
     ((place, at),) = harness.registers.confidential_entries.items()
     assert (place, at.height, at.index) == (("EM", "step"), 1, 0)
     bound = find_confidential_contents(entry)
-    assert VAULT.cipher("RU").open(bound.about, bound.contents).text == "4 %"
-    assert VAULT.cipher("AU").open(bound.about, bound.contents) == "not-named"
+    assert VAULT.create_cipher("RU").open(bound.binding, bound.contents).text == "4 %"
+    assert VAULT.create_cipher("AU").open(bound.binding, bound.contents) == "not-named"
 
 
 def test_contents_that_another_office_copies_are_noise_there():
@@ -65,7 +67,7 @@ def test_contents_that_another_office_copies_are_noise_there():
     )
 
     assert copied.contents == stolen
-    assert VAULT.cipher("EM").open(copied.about, copied.contents) == "unreadable"
+    assert VAULT.create_cipher("EM").open(copied.binding, copied.contents) == "unreadable"
 
 
 def test_what_is_no_entry_carries_no_letter():

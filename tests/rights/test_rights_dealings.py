@@ -25,8 +25,8 @@ class TestDivision:
     def test_goods_are_split_without_overlap_or_loss(self):
         harness = extended()
         receipt = harness.must("EM", sale("aurora", "borealis", goods=(30,)))
-        rest, divided = harness.view("mark"), harness.view(receipt.divided)
-        assert receipt.divided == "mark/2"
+        rest, divided = harness.view("mark"), harness.view(receipt.divided_right)
+        assert receipt.divided_right == "mark/2"
         assert (rest.nice_classes, divided.nice_classes) == ((29,), (30,))
         assert (rest.owners, divided.owners) == ((("aurora", 1, 1),), (("borealis", 1, 1),))
         assert (rest.kind, rest.words) == (divided.kind, divided.words)
@@ -65,7 +65,7 @@ class TestDivision:
         harness.file()
         harness.must("EM", Extend("mark", ("RU",)))
         harness.must("EM", sale("aurora", "borealis", goods=(30,)))
-        assert harness.registers.awaiting("RU") == ("mark", "mark/2")
+        assert harness.registers.list_unanswered_designations("RU") == ("mark", "mark/2")
         harness.answer_all()
         assert harness.status("RU", "mark") == harness.status("RU", "mark/2") == "registered"
 
@@ -88,12 +88,12 @@ class TestDivision:
     def test_naming_all_goods_is_a_sale_of_the_whole(self):
         harness = extended()
         receipt = harness.must("EM", sale("aurora", "borealis", goods=(30, 29)))
-        assert (receipt.divided, receipt.owners) == ("", (("borealis", 1, 1),))
+        assert (receipt.divided_right, receipt.owners) == ("", (("borealis", 1, 1),))
 
     def test_a_divided_right_gets_a_name_that_is_free(self):
         harness = extended()
         harness.file(right="mark/2", owner="carpathia")
-        assert harness.must("EM", sale("aurora", "borealis", goods=(30,))).divided == "mark/3"
+        assert harness.must("EM", sale("aurora", "borealis", goods=(30,))).divided_right == "mark/3"
         assert harness.view("mark/2").owners == (("carpathia", 1, 1),)
 
     def test_a_divided_right_keeps_the_record_and_the_licences_of_its_parent(self):
@@ -109,8 +109,8 @@ class TestDivision:
         harness = RightsHarness(profile("EM"))
         harness.must("EM", filing(classes=(1, 2, 3)))
         harness.must("EM", sale("aurora", "borealis", goods=(2, 3)))
-        assert harness.must("EM", sale("borealis", "carpathia", goods=(3,), right="mark/2")).divided == "mark/2/2"
-        scopes = [harness.view(name).nice_classes for name in harness.registers.rights()]
+        assert harness.must("EM", sale("borealis", "carpathia", goods=(3,), right="mark/2")).divided_right == "mark/2/2"
+        scopes = [harness.view(name).nice_classes for name in harness.registers.list_right_ids()]
         assert scopes == [(1,), (2,), (3,)]
 
 

@@ -24,7 +24,7 @@ def rows_of(kind):
     merged = {}
     for row, found in modes.items():
         where = "" if len(found) == len(LIFE_CYCLE_TABLES[kind]) else f" ({', '.join(found)})"
-        states = merged.setdefault((f"{row.event.value} ({row.category})", row.to.value), [])
+        states = merged.setdefault((f"{row.event.value} ({row.category})", row.next_state.value), [])
         states.append(f"{row.state.value or 'none'}{where}")
     return [(", ".join(states), *step) for step, states in merged.items()]
 

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from rights_harness import fact, profile
 
-from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, Route, find_legal_effect
+from ipchain.rights.legal_effect import EFFECT_REASONS, Dealing, RecordalRoute, find_legal_effect
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, MadridRules, OptOut, Term
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.sentences.sentence import Section
@@ -29,11 +29,11 @@ def licensed(entered=ENTRY, refusal="", kind=MARK):
     return Dealing("license", kind, CONTRACT, None if refusal else entered, refusal)
 
 
-def answered(dealing, profile, route=Route.OWN, today=LATER):
+def answered(dealing, profile, route=RecordalRoute.OWN, today=LATER):
     found = find_legal_effect(dealing, profile, route, today)
     assert found.reason in EFFECT_REASONS
     assert (found.since is not None) == (found.has_effect == "yes")
-    assert Section("legal")(found.reason, **dict(found.facts))
+    assert Section("legal")(found.reason, **dict(found.placeholder_values))
     return found.has_effect, found.since, found.reason
 
 
@@ -70,22 +70,22 @@ class TestRaceNotice:
         assert answered(sold(day), self.US) == ("yes", day, "recorded-late")
 
     def test_while_the_time_runs_an_unrecorded_act_is_neither_good_nor_bad(self):
-        found = answered(sold(), self.US, Route.ELSEWHERE, date(2026, 4, 10))
+        found = answered(sold(), self.US, RecordalRoute.ELSEWHERE, date(2026, 4, 10))
         assert found == ("unknown", None, "time-to-record-runs")
 
     def test_when_it_is_over_a_buyer_without_notice_wins(self):
-        found = answered(sold(), self.US, Route.ELSEWHERE, date(2026, 4, 11))
+        found = answered(sold(), self.US, RecordalRoute.ELSEWHERE, date(2026, 4, 11))
         assert found == ("no", None, "not-recorded-in-time")
 
     def test_a_file_that_does_not_state_the_time_leaves_it_unknown(self):
         silent = law(transfer=Effect.RACE_NOTICE)
         assert answered(sold(), silent) == ("unknown", None, "time-not-stated")
-        assert answered(sold(), silent, Route.ELSEWHERE) == ("unknown", None, "time-not-stated")
+        assert answered(sold(), silent, RecordalRoute.ELSEWHERE) == ("unknown", None, "time-not-stated")
 
     def test_the_answer_rests_on_both_leaves(self):
-        found = find_legal_effect(sold(), self.US, Route.OWN, LATER)
-        assert [one.leaf for one in found.grounds] == ["transfer.effect", "transfer.record_within"]
-        assert found.facts == (("term", "3 months"),)
+        found = find_legal_effect(sold(), self.US, RecordalRoute.OWN, LATER)
+        assert [one.path for one in found.grounds] == ["transfer.effect", "transfer.record_within"]
+        assert found.placeholder_values == (("term", "3 months"),)
 
 
 class TestAnActThatIsNotEnteredHere:
@@ -99,7 +99,7 @@ class TestAnActThatIsNotEnteredHere:
         ],
     )
     def test_an_entry_in_another_offices_register_is_none_here(self, effect, expected):
-        assert answered(sold(), law(transfer=effect), Route.ELSEWHERE) == expected
+        assert answered(sold(), law(transfer=effect), RecordalRoute.ELSEWHERE) == expected
 
     @pytest.mark.parametrize(
         ("effect", "expected"),
@@ -122,9 +122,9 @@ class TestAnActThatIsNotEnteredHere:
 class TestTheInternationalRegister:
     def test_a_licence_counts_where_the_file_says_so_by_the_class_of_the_law_there(self):
         madrid = MadridRules(ib_licence_effect=fact(True))
-        assert answered(licensed(), law(madrid=madrid), Route.INTERNATIONAL)[:2] == ("yes", ENTRY)
+        assert answered(licensed(), law(madrid=madrid), RecordalRoute.INTERNATIONAL)[:2] == ("yes", ENTRY)
         declaratory = law(Effect.DECLARATORY, madrid=madrid)
-        assert answered(licensed(), declaratory, Route.INTERNATIONAL)[:2] == ("yes", CONTRACT)
+        assert answered(licensed(), declaratory, RecordalRoute.INTERNATIONAL)[:2] == ("yes", CONTRACT)
 
     @pytest.mark.parametrize(
         ("way", "reason"),
@@ -137,22 +137,22 @@ class TestTheInternationalRegister:
     def test_it_is_ignored_where_the_office_opted_out_whatever_an_entry_at_home_would_do(self, way, reason):
         madrid = MadridRules(ib_licence_effect=fact(False), ib_licence_opt_out=fact(way) if way else None)
         for effect in Effect:
-            assert answered(licensed(), law(effect, madrid=madrid), Route.INTERNATIONAL) == ("no", None, reason)
+            assert answered(licensed(), law(effect, madrid=madrid), RecordalRoute.INTERNATIONAL) == ("no", None, reason)
 
     def test_where_the_file_is_silent_the_answer_is_unknown_and_never_no(self):
         for effect in Effect:
-            found = find_legal_effect(licensed(), law(effect), Route.INTERNATIONAL, LATER)
+            found = find_legal_effect(licensed(), law(effect), RecordalRoute.INTERNATIONAL, LATER)
             assert (found.has_effect, found.effect, found.grounds) == ("unknown", None, ())
 
     def test_no_file_says_what_a_change_of_owner_recorded_there_does_so_it_is_unknown(self):
         for code in list_offices_with_file():
-            found = find_legal_effect(sold(), load_profile(code).legal, Route.INTERNATIONAL, LATER)
+            found = find_legal_effect(sold(), load_profile(code).legal, RecordalRoute.INTERNATIONAL, LATER)
             assert found.has_effect == "unknown"
 
     def test_the_deciding_leaf_comes_first_with_its_source_day_and_confidence(self):
-        found = find_legal_effect(licensed(), load_profile("RU").legal, Route.INTERNATIONAL, LATER)
+        found = find_legal_effect(licensed(), load_profile("RU").legal, RecordalRoute.INTERNATIONAL, LATER)
         first, second = found.grounds
-        assert (first.leaf, first.value, first.source) == ("madrid.ib_licence_effect", "no", "WIPO Madrid licence page")
+        assert (first.path, first.value, first.source) == ("madrid.ib_licence_effect", "no", "WIPO Madrid licence page")
         assert (second.value, second.confidence) == ("by_declaration", Confidence.VERIFIED)
 
 
@@ -162,7 +162,7 @@ class TestTheShippedOffices:
     def test_a_licence_recorded_once_at_wipo_has_effect_in_three_of_eleven(self):
         """Use case 11; WIPO's licence page: seven by declaration, Australia by law."""
         found = {
-            code: find_legal_effect(licensed(), load_profile(code).legal, Route.INTERNATIONAL, LATER)
+            code: find_legal_effect(licensed(), load_profile(code).legal, RecordalRoute.INTERNATIONAL, LATER)
             for code in self.ELEVEN
         }
         assert {code for code, one in found.items() if one.has_effect == "yes"} == {"EM", "GB", "US"}
@@ -189,7 +189,7 @@ class TestTheShippedOffices:
         for code in list_offices_with_file():
             legal = load_profile(code).legal
             for dealing in (sold(), licensed(), sold(refusal="frozen"), licensed(refusal="frozen")):
-                for route in Route:
+                for route in RecordalRoute:
                     found = find_legal_effect(dealing, legal, route, LATER)
                     answered(dealing, legal, route)
                     assert found.grounds or found.has_effect == "unknown"

@@ -22,7 +22,7 @@ CLAUSES = [one for one in vars(clauses).values() if isinstance(one, clauses.Clau
 
 def test_every_clause_has_a_name_of_its_own_an_edition_and_its_words():
     assert len({one.name for one in CLAUSES}) == len(CLAUSES)
-    assert {one.since for one in CLAUSES} == set(clauses.EDITIONS)
+    assert {one.first_edition for one in CLAUSES} == set(clauses.EDITIONS)
     assert [
         one.name for one in CLAUSES for language in LANGUAGES if not find_template(language, "clauses", one.name)
     ] == []

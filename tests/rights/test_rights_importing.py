@@ -31,7 +31,7 @@ def holding(harness, office="EM", **changes):
 @pytest.mark.parametrize("mode", OppositionMode)
 @pytest.mark.parametrize("kind", [Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN])
 def test_every_state_stays_as_it_was_imported_and_only_live_rights_can_be_sold(kind, mode):
-    for state in sorted(get_import_table(LIFE_CYCLE_TABLES[kind][mode]).imported, key=str):
+    for state in sorted(get_import_table(LIFE_CYCLE_TABLES[kind][mode]).importable_states, key=str):
         harness = RightsHarness(profile("EM", mode))
         holding(harness, kind=kind.value, state=state.value, expires_on=0)
         assert harness.status() == state.value
@@ -51,7 +51,7 @@ def test_the_expiry_date_says_more_than_the_status(expires, state):
 def test_a_renewal_counts_from_the_end_of_the_paid_term(expires_on):
     harness = holding(RightsHarness(profile("EM")), expires_on=expires_on)
     harness.must("EM", Renew("mark"))
-    assert harness.registers.right("mark").part("EM", DAY).expires_on == date(2039, 5, 4)
+    assert harness.registers.right("mark").find_part("EM", DAY).expires_on == date(2039, 5, 4)
 
 
 def test_an_old_registration_cannot_be_opposed():
@@ -114,4 +114,4 @@ def test_one_invalid_right_refuses_the_whole_entry(changes, reason):
     harness = RightsHarness(profile("EM"))
     second = replace(MARK, **{"right": "second", "number": "101", **changes})
     assert harness.refused("EM", Import((MARK, second))) == reason
-    assert harness.registers.rights() == ()
+    assert harness.registers.list_right_ids() == ()

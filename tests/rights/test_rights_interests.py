@@ -3,7 +3,7 @@
 import pytest
 from rights_stories import act, decided, filed, holds, named, played
 
-from ipchain.answers.items import remark_on_items
+from ipchain.answers.items import list_item_remarks
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 
@@ -113,7 +113,7 @@ def test_like_marks_move_in_one_deal_or_not_at_all():
 @pytest.mark.parametrize(("facts", "is_told"), [({}, True), ({"rank.move_together": "no"}, False)])
 def test_the_answer_says_if_the_law_on_like_marks_is_unknown(facts, is_told):
     run = RunFacts(played([filed(), filed(right="n"), SALE], facts={"DE": facts}))
-    assert [one.facts["point"].key for one in remark_on_items(run)] == ["point-together"] * is_told
+    assert [one.arguments["point"].key for one in list_item_remarks(run)] == ["point-together"] * is_told
 
 
 def double_sale(late_by="30 days", knew=""):

@@ -63,7 +63,7 @@ def harness_for(kind, mode, *, window, grace, since_2027=False, edition="2027-01
 
 def can_happen(row, *, window, grace):
     """Whether the profile of `harness_for` lets this row be used."""
-    if row.event in {Event.WINDOW_PASSED, Event.DISMISS}:
+    if row.event in {Event.OPPOSITION_PERIOD_PASSED, Event.DISMISS}:
         return window
     if row.state is State.PUBLISHED and row.event is Event.DECIDE_FOR:
         return not window
@@ -76,19 +76,19 @@ def can_happen(row, *, window, grace):
 
 def path_to(cycle, state, **law):
     """The shortest way through the table from the opened state."""
-    paths = {cycle.opened: ()}
-    front = [cycle.opened]
+    paths = {cycle.initial_state: ()}
+    front = [cycle.initial_state]
     while front:
         here = front.pop(0)
         for row in cycle.rows:
             if (
                 row.state is here
-                and row.to not in paths
+                and row.next_state not in paths
                 and row.event not in {Event.DUTY_MISSED, Event.RESTORE}
                 and can_happen(row, **law)
             ):
-                paths[row.to] = (*paths[here], row)
-                front.append(row.to)
+                paths[row.next_state] = (*paths[here], row)
+                front.append(row.next_state)
     return paths.get(state)
 
 
@@ -125,12 +125,12 @@ def bring_about(harness, row):
     """Let the row's event happen: by an entry, or by moving the calendar to the day it is due."""
     if row.event is Event.DUTY_MISSED:
         harness.must("EM", act_for(harness, row.event))
-        harness.today = harness.registers.right("mark").part("EM", harness.today).lapse.day
+        harness.today = harness.registers.right("mark").find_part("EM", harness.today).lapse.day
         return
-    part = harness.registers.right("mark").part("EM", harness.today)
+    part = harness.registers.right("mark").find_part("EM", harness.today)
     if row.event in DATE_DRIVEN_EVENTS:
         harness.today = {
-            Event.WINDOW_PASSED: part.opposable_until,
+            Event.OPPOSITION_PERIOD_PASSED: part.opposable_until,
             Event.RENEWAL_MISSED: part.expires_on,
             Event.TERM_PASSED: part.expires_on,
             Event.GRACE_PASSED: part.grace_until,
@@ -143,13 +143,13 @@ def bring_about(harness, row):
         harness.must("EM", Challenge("mark", "borealis", "invalidity" if row.event is Event.CANCEL else "title"))
     receipt = harness.must("EM", act_for(harness, row.event))
     assert receipt.status_before == row.state.value
-    assert receipt.status_after == row.to.value
-    assert receipt.changed == ("EM",)
+    assert receipt.status_after == row.next_state.value
+    assert receipt.changed_registers == ("EM",)
 
 
 def brought_to(kind, mode, state, *needed):
     """A harness whose right is in this state, under a law that allows the needed rows."""
-    declined = LIFE_CYCLE_TABLES[kind][mode].row(State.NONE, Event.DECLINE).to
+    declined = LIFE_CYCLE_TABLES[kind][mode].find_row(State.NONE, Event.DECLINE).next_state
     if state is declined and path_to(LIFE_CYCLE_TABLES[kind][mode], state, window=True, grace=True) is None:
         harness = harness_for(kind, mode, window=True, grace=True)
         harness.must("RU", filing(kind=kind.value))
@@ -173,15 +173,18 @@ def brought_to(kind, mode, state, *needed):
 
 def lapsed(kind, mode, row):
     """A harness whose right has lapsed from the state to which this row restores it."""
-    cycle, law = LIFE_CYCLE_TABLES[kind][mode], {"window": row.to is State.PUBLISHED, "grace": False}
+    cycle, law = LIFE_CYCLE_TABLES[kind][mode], {"window": row.next_state is State.PUBLISHED, "grace": False}
     missed = next(
         one
-        for one in (cycle.row(row.to, Event.DUTY_MISSED), cycle.row(row.to, Event.TERM_PASSED))
-        if one and one.to is row.state
+        for one in (
+            cycle.find_row(row.next_state, Event.DUTY_MISSED),
+            cycle.find_row(row.next_state, Event.TERM_PASSED),
+        )
+        if one and one.next_state is row.state
     )
     harness = harness_for(kind, mode, **law, since_2027=True, edition="2027-02")
     harness.file(kind=kind.value)
-    for step in (*path_to(cycle, row.to, **law), missed):
+    for step in (*path_to(cycle, row.next_state, **law), missed):
         bring_about(harness, step)
     return harness
 
@@ -195,15 +198,15 @@ def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
         harness.file(kind=kind.value)
         harness.must("EM", Extend("mark", ("RU",)))
         harness.must("RU", refusal())
-        assert harness.status("RU") == row.to.value
+        assert harness.status("RU") == row.next_state.value
     elif row.event in OPENING:
         harness = harness_for(kind, mode, window=True, grace=True)
-        assert harness.do("EM", filing(kind=kind.value)).status_after == cycle.opened.value
-        assert row.event in cycle.opening
+        assert harness.do("EM", filing(kind=kind.value)).status_after == cycle.initial_state.value
+        assert row.event in cycle.opening_events
     else:
         harness = lapsed(kind, mode, row) if row.event is Event.RESTORE else brought_to(kind, mode, row.state, row)
         bring_about(harness, row)
-        assert harness.status() == row.to.value
+        assert harness.status() == row.next_state.value
 
 
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
@@ -215,12 +218,12 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
         if event not in {*DATE_DRIVEN_EVENTS, *OPENING, *SINCE_2027, Event.DECLINE, Event.UNFREEZE, Event.RESTORE}
     ]
     refused = 0
-    for state in cycle.states():
+    for state in cycle.list_states():
         if state in {State.NONE, State.FILED}:
             continue
         harness = brought_to(kind, mode, state)
         for event in entered:
-            if cycle.row(state, event) is None:
+            if cycle.find_row(state, event) is None:
                 reason = harness.refused("EM", act_for(harness, event))
                 assert reason in {"life-cycle", "window-closed", "opposition-not-offered", "nothing-to-decide"}
                 refused += 1
@@ -233,9 +236,9 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
 )
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_nothing_but_a_correction_or_a_restoration_follows_an_end(kind, mode, event):
-    for state in LIFE_CYCLE_TABLES[kind][mode].states():
+    for state in LIFE_CYCLE_TABLES[kind][mode].list_states():
         if PHASE[state] is Phase.ENDED:
-            assert LIFE_CYCLE_TABLES[kind][mode].row(state, event) is None
+            assert LIFE_CYCLE_TABLES[kind][mode].find_row(state, event) is None
 
 
 OPENED = {
@@ -253,7 +256,7 @@ OPENED = {
 
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_a_filing_opens_where_its_opposition_mode_says(kind, mode):
-    assert LIFE_CYCLE_TABLES[kind][mode].opened.value == OPENED[kind, mode]
+    assert LIFE_CYCLE_TABLES[kind][mode].initial_state.value == OPENED[kind, mode]
 
 
 def test_opposition_is_possible_exactly_where_the_mode_offers_it():
@@ -287,7 +290,7 @@ CATEGORY_BY_PHASES = {
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_the_category_letter_fits_what_the_row_does(kind, mode, row):
     """WIPO ST.27 categories by their effect: A files, B discontinues, F grants, H ceases."""
-    expected = CATEGORY_BY_PHASES.get((PHASE[row.state], PHASE[row.to]))
+    expected = CATEGORY_BY_PHASES.get((PHASE[row.state], PHASE[row.next_state]))
     if expected:
         assert row.category == expected
     else:
@@ -307,9 +310,9 @@ GIVE_UP = TransitionRow(State.REGISTERED, Event.SURRENDER, State.SURRENDERED, Ro
 
 def test_a_sound_table_passes_its_own_check():
     cycle = LifeCycle("sound", (Event.FILE, Event.GRANT), (FILE, GRANT, GIVE_UP))
-    assert cycle.opened is State.REGISTERED
-    assert cycle.states() == (State.NONE, State.FILED, State.REGISTERED, State.SURRENDERED)
-    assert cycle.row(State.FILED, Event.SURRENDER) is None
+    assert cycle.initial_state is State.REGISTERED
+    assert cycle.list_states() == (State.NONE, State.FILED, State.REGISTERED, State.SURRENDERED)
+    assert cycle.find_row(State.FILED, Event.SURRENDER) is None
 
 
 def test_an_ambiguous_row_is_found():

@@ -22,7 +22,7 @@ def offices(*codes, law="2026-12"):
 
 
 def part(harness, office, right="mark"):
-    return harness.registers.right(right).part(office, harness.today)
+    return harness.registers.right(right).find_part(office, harness.today)
 
 
 def rival(name="copy", **other):
@@ -37,7 +37,7 @@ def test_the_term_of_a_mark_starts_where_the_national_law_says(code):
     harness.today = date(2026, 2, 10)
     harness.answer_all()
     harness.today = date(2027, 1, 1)
-    registered = harness.registers.life("mark", code, harness.today).protected_on
+    registered = harness.registers.build_status_history("mark", code, harness.today).protected_on
     assert registered > DAY
     assert part(harness, code).expires_on == (registered if code in FROM_REGISTRATION else DAY).replace(year=2036)
 
@@ -92,7 +92,7 @@ def test_the_first_of_two_extensions_wins_even_if_both_acceptances_were_signed()
     assert harness.registers.build_required_answer("JP", "third").reason == "earlier-mark"
     harness.answer_all()
     assert [harness.status("JP", name) for name in ("mark", "copy", "third")] == ["registered", "refused", "refused"]
-    assert [one.effect.facts for one in harness.registers.effects("JP", DAY)][1:] == [
+    assert [one.effect.placeholder_values for one in harness.registers.list_effects("JP", DAY)][1:] == [
         (("refusal", "earlier-mark"),)
     ] * 2
 
@@ -121,15 +121,15 @@ def test_the_index_agrees_with_a_full_search_through_sales_divisions_corrections
     for number in range(120):
         harness.today += timedelta(draw.randrange(300))
         owner, words, classes = draw.choice("ab"), draw.choice("XY"), tuple(draw.sample(range(1, 9), 2))
-        rights = [harness.registers.right(name) for name in harness.registers.rights()]
-        live = [one for one in rights if one.live_parts(harness.today)]
+        rights = [harness.registers.right(name) for name in harness.registers.list_right_ids()]
+        live = [one for one in rights if one.list_live_parts(harness.today)]
         blocked = any(
-            one.words == words and {*one.scope} & {*classes} and one.title.share_of(owner) < 1 for one in live
+            one.words == words and {*one.nice_classes} & {*classes} and one.title.share_of(owner) < 1 for one in live
         )
         outcomes.add(blocked)
         assert bool(harness.do("JP", filing(f"m{number}", owner, classes=classes, words=words)).reason) == blocked
         for one in draw.sample(live, min(1, len(live))):
-            acts = [sale(*draw.sample("ab", 2), goods=goods, right=one.id) for goods in ((), one.scope[:1])]
+            acts = [sale(*draw.sample("ab", 2), goods=goods, right=one.id) for goods in ((), one.nice_classes[:1])]
             harness.do("JP", draw.choice([*acts, Surrender(one.id, ""), Correct(one.id, "", "words", words, "")]))
     assert outcomes == {True, False}
 
@@ -156,11 +156,11 @@ def test_new_law_applies_to_later_entries_only():
 
     harness.file("PL", "new", kind="design")
     assert [harness.do("PL", Oppose(name, "cato", "")).outcome for name in ("old", "new")] == ["refused", "pending"]
-    assert harness.registers.life("old", "PL", DAY).settled_on == DAY
+    assert harness.registers.build_status_history("old", "PL", DAY).settled_on == DAY
     assert harness.status("JP", "copy") == "registered"
     assert harness.refused("JP", rival("third", owner="dora")) == "earlier-mark"
     harness.must("JP", sale("cato", "dora"))
-    effects = [one.effect.effect for one in harness.registers.effects("JP", DAY)]
+    effects = [one.effect.effect for one in harness.registers.list_effects("JP", DAY)]
     assert effects == [Effect.THIRD_PARTY, Effect.CONSTITUTIVE]
 
 

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from periods_harness import TUESDAY, consortium, drawn_entry, received, transformation
 from rights_harness import RightsHarness, filing, licence, refusal, sale
 
-from ipchain.checkers.second_reading.due_dates import DueDates
-from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
+from ipchain.checkers.second_reading.due_dates import DueDatesGuarantee
+from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.office.trace_events import build_entry_event
 from ipchain.random_streams import RandomStream
 from ipchain.rights import law, packed_store, right, routes
@@ -35,11 +35,11 @@ def reason(harness, day, at, action):
 
 
 def status(harness, day, at):
-    return dict(harness.registers.view("mark", date.fromisoformat(day)).statuses).get(at)
+    return dict(harness.registers.build_view("mark", date.fromisoformat(day)).statuses).get(at)
 
 
 def rank(harness, name, at):
-    return harness.registers.life(name, at, harness.today).ranks_from
+    return harness.registers.build_status_history(name, at, harness.today).ranks_from
 
 
 def later(**other):
@@ -187,9 +187,15 @@ def test_a_priority_covers_only_the_classes_of_the_first_filing():
     harness.must("US", filing("rival", "umbra", classes=(1, 29), words="MARK"))
     harness.today = date(2026, 4, 1)
     new = harness.registers.right("mark")
-    new = replace(new, id="new", origin="US", scope=(1, 29), basis=right.Basis("priority", "mark", TUESDAY, (29,)))
-    new = replace(new, parts=harness.registers.filed_parts("US", new.kind, ""))
-    assert not harness.registers.has_earlier_mark(replace(new, scope=(29,)), "US")
+    new = replace(
+        new,
+        id="new",
+        origin="US",
+        nice_classes=(1, 29),
+        basis=right.EarlierRightClaim("priority", "mark", TUESDAY, (29,)),
+    )
+    new = replace(new, parts=harness.registers.get_filed_parts("US", new.kind, ""))
+    assert not harness.registers.has_earlier_mark(replace(new, nice_classes=(29,)), "US")
     assert harness.registers.has_earlier_mark(
         replace(new, parts=(replace(new.parts[0], filed_on=harness.today),)), "US"
     )
@@ -270,7 +276,7 @@ def test_a_national_phase_has_the_rank_and_the_term_of_the_first_filing():
 def test_a_certificate_is_outdated_when_what_it_says_has_changed(act, of_right, of_goods):
     harness = with_goods()
     harness.must("EM", act)
-    found = [harness.registers.why_outdated(batch.entries[0], "EM", harness.today) for batch in harness.batches]
+    found = [harness.registers.find_outdated_reason(batch.entries[0], "EM", harness.today) for batch in harness.batches]
     assert found == [of_right, of_goods, ""]
 
 
@@ -289,15 +295,15 @@ def violations(seed):
     draw = RandomStream(seed, "periods")
     dated_by = draw.choose((DatedBy(), DatedBy(), DatedBy("order"), DatedBy("receipt", Term(days=5))))
     harness = consortium(wipo=draw.happens(1, 2), dated_by=dated_by)
-    checkers = DueDates(harness.profiles), LifeCycleRespected(harness.profiles)
+    checkers = DueDatesGuarantee(harness.profiles), LifeCycleGuarantee(harness.profiles)
     for height in range(1, 120):
         entry = drawn_entry(harness, draw)
         event = build_entry_event("EM", height, 0, entry, harness.submit(entry)[0])
         for checker in checkers:
             checker.observe(height, event)
-    for held in map(harness.registers.right, harness.registers.rights()):
+    for held in map(harness.registers.right, harness.registers.list_right_ids()):
         assert packed_store.unpack_right(packed_store.pack_right(held)) == held
-    return [checker.tally.breach for checker in checkers if checker.tally.breach]
+    return [checker.tally.first_violation for checker in checkers if checker.tally.first_violation]
 
 
 @pytest.mark.slow
@@ -314,12 +320,14 @@ def route_with(name, **changed):
     "plant",
     [
         lambda patch: patch.setattr(law, "compute_last_day", lambda start, length, _: add_term(start, length)),
-        lambda patch: patch.setattr(law.KindLaw, "term_over", lambda _, start, length: add_term(start, length)),
-        lambda patch: patch.setattr(right.Right, "fall", lambda *_: None),
+        lambda patch: patch.setattr(
+            law.KindLaw, "compute_day_after_term", lambda _, start, length: add_term(start, length)
+        ),
+        lambda patch: patch.setattr(right.Right, "find_cessation", lambda *_: None),
         lambda patch: patch.setattr(right.Right, "before", lambda self, _: self),
         lambda patch: patch.setattr(right, "rewind_part", lambda part, _=None: part),
-        lambda patch: patch.setattr(law.KindLaw, "last_day_of", lambda _, day: day),
-        route_with("madrid", fate=Term(months=1)),
+        lambda patch: patch.setattr(law.KindLaw, "to_stated_expiry", lambda _, day: day),
+        route_with("madrid", dependency_period=Term(months=1)),
         route_with("madrid", term=Term(years=9)),
         lambda patch: patch.setattr(routes, "day_after", lambda day: day),
     ],

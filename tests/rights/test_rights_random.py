@@ -24,9 +24,9 @@ def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_sa
     harness, _ = play(seed)
     again = harness.replayed()
     assert again.root == harness.registers.root
-    assert again.rights() == harness.registers.rights()
-    for name in again.rights():
-        assert again.view(name, harness.today) == harness.registers.view(name, harness.today)
+    assert again.list_right_ids() == harness.registers.list_right_ids()
+    for name in again.list_right_ids():
+        assert again.build_view(name, harness.today) == harness.registers.build_view(name, harness.today)
 
 
 @pytest.mark.slow
@@ -39,12 +39,14 @@ def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypa
     for height, batch in enumerate(harness.batches, start=1):
         plain.apply(height, batch)
 
-    assert sum(isinstance(right, bytes) for right in packed._rights._rights.values()) > len(packed.rights()) - 3
+    assert sum(isinstance(right, bytes) for right in packed._rights._rights.values()) > len(packed.list_right_ids()) - 3
     assert packed.root == plain.root
-    assert [packed.right(name) for name in packed.rights()] == [plain.right(name) for name in plain.rights()]
+    assert [packed.right(name) for name in packed.list_right_ids()] == [
+        plain.right(name) for name in plain.list_right_ids()
+    ]
     assert list(packed._acts) == list(plain._acts)
     for office in OFFICES:
-        assert packed.effects(office, harness.today) == plain.effects(office, harness.today)
+        assert packed.list_effects(office, harness.today) == plain.list_effects(office, harness.today)
 
 
 @pytest.mark.slow
@@ -80,7 +82,7 @@ class TestPlantedFaultsAreSeen:
 
     @pytest.mark.slow
     def test_numbers_given_twice(self, monkeypatch):
-        monkeypatch.setattr(Registers, "number_is_free", lambda *_: True)
+        monkeypatch.setattr(Registers, "is_number_free", lambda *_: True)
         assert isinstance(caught_within(), AssertionError)
 
     def test_a_division_that_leaves_the_goods_with_both(self, monkeypatch):
@@ -88,7 +90,7 @@ class TestPlantedFaultsAreSeen:
 
         def keeps(case, right, part, goods, title):
             ruling = whole(case, right, part, goods, title)
-            return dealing.Entered(right, divided=ruling.divided)
+            return dealing.Entered(right, divided_right=ruling.divided_right)
 
         monkeypatch.setattr(dealing, "_divide_right", keeps)
         assert isinstance(caught_within(), AssertionError)

@@ -8,7 +8,7 @@ from msgspec.structs import replace as changed
 from rights_harness import DAY, RightsHarness, fact, filing, licence, profile, sale
 
 from ipchain.rights.actions import Decide, Extend, Freeze, Oppose, Record, Surrender
-from ipchain.rights.legal_effect import Route
+from ipchain.rights.legal_effect import RecordalRoute
 from ipchain.rights.legal_profile import Effect, Kind, MadridRules, OppositionMode
 from ipchain.rights.register import ExecutionCache, Registers
 
@@ -29,7 +29,7 @@ def harness():
 def told(made, office, on=None):
     return {
         view.reference: (view.effect.has_effect, view.effect.reason, view.effect.since)
-        for view in made.registers.effects(office, on or made.today)
+        for view in made.registers.list_effects(office, on or made.today)
     }
 
 
@@ -45,23 +45,23 @@ def international():
 def test_each_office_answers_for_itself_and_only_for_what_concerns_it():
     made = international()
     made.must("IB", licence("aurora", "borealis", ("EM", "RU"), exclusive=True))
-    views = {office: made.registers.effects(office, made.today)[-1] for office in ("EM", "RU")}
+    views = {office: made.registers.list_effects(office, made.today)[-1] for office in ("EM", "RU")}
     assert [(view.verb, view.route, view.recorded_at) for view in views.values()] == [
-        ("license", Route.INTERNATIONAL, "IB"),
-        ("license", Route.INTERNATIONAL, "IB"),
+        ("license", RecordalRoute.INTERNATIONAL, "IB"),
+        ("license", RecordalRoute.INTERNATIONAL, "IB"),
     ]
     assert views["EM"].effect.has_effect == "yes"
     assert views["RU"].effect.has_effect == "no"
-    assert [view.verb for view in made.registers.effects("KR", made.today)] == ["extend"]
-    assert made.registers.effects("IB", made.today) == ()
+    assert [view.verb for view in made.registers.list_effects("KR", made.today)] == ["extend"]
+    assert made.registers.list_effects("IB", made.today) == ()
 
 
 def test_the_same_licence_entered_at_home_has_effect_there_and_none_elsewhere():
     made = international()
     made.must("RU", licence("aurora", "borealis", ("RU", "EM")))
-    assert [made.registers.effects(office, made.today)[-1].route for office in ("RU", "EM")] == [
-        Route.OWN,
-        Route.ELSEWHERE,
+    assert [made.registers.list_effects(office, made.today)[-1].route for office in ("RU", "EM")] == [
+        RecordalRoute.OWN,
+        RecordalRoute.ELSEWHERE,
     ]
     assert told(made, "RU")["step"][0] == "yes"
     assert told(made, "EM")["step"][:2] == ("no", "not-against-others-without-entry")
@@ -72,7 +72,7 @@ def test_the_contract_may_be_older_than_the_entry():
     made.file("RU")
     made.today = date(2026, 3, 1)
     made.must("RU", changed(sale("aurora", "borealis"), signed_on=date(2026, 1, 15).toordinal()))
-    (view,) = made.registers.effects("RU", made.today)
+    (view,) = made.registers.list_effects("RU", made.today)
     assert (view.contract_on, view.entered_on) == (date(2026, 1, 15), date(2026, 3, 1))
 
 
@@ -84,9 +84,9 @@ def test_a_sale_concerns_every_office_where_the_right_lived_on_its_day_but_no_la
     made.must("EM", sale("aurora", "borealis"))
     made.today = date(2026, 3, 1)
     made.extend_to("KR")
-    assert [view.verb for view in made.registers.effects("RU", made.today)] == ["extend", "assign"]
-    assert [view.verb for view in made.registers.effects("EM", made.today)] == ["assign"]
-    assert [view.verb for view in made.registers.effects("KR", made.today)] == ["extend"]
+    assert [view.verb for view in made.registers.list_effects("RU", made.today)] == ["extend", "assign"]
+    assert [view.verb for view in made.registers.list_effects("EM", made.today)] == ["assign"]
+    assert [view.verb for view in made.registers.list_effects("KR", made.today)] == ["extend"]
 
 
 class TestASaleThatFurtherRegistersAreToldOf:
@@ -101,16 +101,16 @@ class TestASaleThatFurtherRegistersAreToldOf:
         return made
 
     def sale_at(self, made, office):
-        (view,) = (view for view in made.registers.effects(office, made.today) if view.verb == "assign")
+        (view,) = (view for view in made.registers.list_effects(office, made.today) if view.verb == "assign")
         return view.route, view.effect.has_effect, view.entered_on, view.recorded_at
 
     def test_it_has_effect_there_from_that_entry_on_and_nothing_changes_hands_again(self):
         made = self.sold()
-        assert self.sale_at(made, "RU") == (Route.ELSEWHERE, "no", date(2026, 5, 4), "EM")
+        assert self.sale_at(made, "RU") == (RecordalRoute.ELSEWHERE, "no", date(2026, 5, 4), "EM")
         made.must("RU", Record("mark"))
-        assert self.sale_at(made, "RU") == (Route.OWN, "yes", date(2026, 6, 1), "RU")
-        assert self.sale_at(made, "KR")[:2] == (Route.ELSEWHERE, "no")
-        assert self.sale_at(made, "EM") == (Route.OWN, "yes", date(2026, 5, 4), "EM")
+        assert self.sale_at(made, "RU") == (RecordalRoute.OWN, "yes", date(2026, 6, 1), "RU")
+        assert self.sale_at(made, "KR")[:2] == (RecordalRoute.ELSEWHERE, "no")
+        assert self.sale_at(made, "EM") == (RecordalRoute.OWN, "yes", date(2026, 5, 4), "EM")
         assert made.view().owners == (("borealis", 1, 1),)
 
     def test_one_entry_takes_over_all_sales_before_it_and_none_after(self):
@@ -119,8 +119,8 @@ class TestASaleThatFurtherRegistersAreToldOf:
         made.must("RU", Record("mark"))
         assert made.refused("RU", Record("mark")) == "nothing-to-record"
         made.must("EM", sale("carpathia", "daintree"))
-        routes = [view.route for view in made.registers.effects("RU", made.today) if view.verb == "assign"]
-        assert routes == [Route.OWN, Route.OWN, Route.ELSEWHERE]
+        routes = [view.route for view in made.registers.list_effects("RU", made.today) if view.verb == "assign"]
+        assert routes == [RecordalRoute.OWN, RecordalRoute.OWN, RecordalRoute.ELSEWHERE]
         # An office that entered a later sale itself still lacks the one before it.
         made.must("KR", Record("mark"))
 
@@ -130,9 +130,9 @@ class TestASaleThatFurtherRegistersAreToldOf:
         made.extend_to("EM", "RU", origin="IB")
         made.must("EM", sale("aurora", "borealis"))
         made.must("IB", Record("mark"))
-        assert self.sale_at(made, "RU")[0] is Route.INTERNATIONAL
+        assert self.sale_at(made, "RU")[0] is RecordalRoute.INTERNATIONAL
         made.must("RU", Record("mark"))
-        assert self.sale_at(made, "RU")[0] is Route.OWN
+        assert self.sale_at(made, "RU")[0] is RecordalRoute.OWN
 
     def test_a_right_that_was_split_off_for_the_buyer_needs_no_further_entry(self):
         made = harness()
@@ -154,7 +154,7 @@ def test_a_sale_that_an_office_refused_is_on_its_list_with_the_reason():
     made.file("RU")
     made.must("RU", Freeze("mark", "a court", ""))
     made.do("RU", sale("aurora", "borealis"))
-    (view,) = made.registers.effects("RU", made.today)
+    (view,) = made.registers.list_effects("RU", made.today)
     assert (view.entered_on, view.effect.has_effect) == (None, "no")
 
 
@@ -174,11 +174,14 @@ def test_an_extension_that_was_refused_or_fell_later_has_none():
     made.file("KR")
     made.must("KR", Extend("mark", ("EM", "RU")))
     made.answer_all()
-    (refused,) = made.registers.effects("RU", made.today)
-    assert (refused.effect.reason, refused.effect.facts) == ("office-refused", (("refusal", "kind-not-kept"),))
+    (refused,) = made.registers.list_effects("RU", made.today)
+    assert (refused.effect.reason, refused.effect.placeholder_values) == (
+        "office-refused",
+        (("refusal", "kind-not-kept"),),
+    )
     made.must("EM", Oppose("mark", "rival", ""))
     made.must("EM", Decide("mark", True, ""))
-    (fallen,) = made.registers.effects("EM", made.today)
+    (fallen,) = made.registers.list_effects("EM", made.today)
     assert (fallen.effect.has_effect, fallen.effect.reason) == ("no", "right-ended")
 
 
@@ -187,7 +190,7 @@ def test_a_licence_names_the_earlier_ones_it_collides_with():
     made.file("KR")
     made.must("KR", licence("aurora", "borealis", ("KR",), exclusive=True))
     made.must("KR", licence("aurora", "carpathia", ("KR",), exclusive=True))
-    assert [view.conflicts for view in made.registers.effects("KR", made.today)] == [(), ("step",)]
+    assert [view.conflicts for view in made.registers.list_effects("KR", made.today)] == [(), ("step",)]
 
 
 def test_a_register_that_looks_up_what_another_executed_says_the_same():
@@ -200,7 +203,7 @@ def test_a_register_that_looks_up_what_another_executed_says_the_same():
         for height, batch in enumerate(made.batches, 1):
             copy.apply(height, batch)
         for office in made.profiles:
-            assert copy.effects(office, made.today) == made.registers.effects(office, made.today)
+            assert copy.list_effects(office, made.today) == made.registers.list_effects(office, made.today)
     assert len(shared) == sum(len(batch.entries) for batch in made.batches)
 
 
@@ -210,21 +213,21 @@ class TestTheLifeInOneRegister:
         made.file("EM")
         made.today = date(2026, 1, 20)
         made.must("EM", Oppose("mark", "rival", ""))
-        life = made.registers.life("mark", "EM", made.today)
-        assert (life.mode, life.window, life.settled_on, life.opposed_while) == (
+        life = made.registers.build_status_history("mark", "EM", made.today)
+        assert (life.opposition_mode, life.opposition_period, life.settled_on, life.opposition_phase) == (
             OppositionMode.PRE,
             "3 months",
             None,
             "pending",
         )
         made.must("EM", Decide("mark", False, ""))
-        assert made.registers.life("mark", "EM", made.today).settled_on == date(2026, 1, 20)
+        assert made.registers.build_status_history("mark", "EM", made.today).settled_on == date(2026, 1, 20)
 
     def test_there_is_none_where_the_right_has_no_part(self):
         made = RightsHarness()
         made.must("EM", filing())
-        assert made.registers.life("mark", "RU", DAY) is None
-        assert made.registers.life("nothing", "EM", DAY) is None
+        assert made.registers.build_status_history("mark", "RU", DAY) is None
+        assert made.registers.build_status_history("nothing", "EM", DAY) is None
 
 
 @pytest.mark.parametrize("effect", list(Effect))
@@ -244,4 +247,4 @@ def test_a_refused_dealing_with_an_impossible_day_raises_nowhere():
     made = harness()
     made.file("EM")
     made.do("EM", changed(sale("aurora", "borealis"), signed_on=9_999_999))
-    assert made.registers.effects("EM", made.today)[-1].contract_on == made.today
+    assert made.registers.list_effects("EM", made.today)[-1].contract_on == made.today

@@ -34,7 +34,7 @@ class TestTheCableCutStory:
         third = harness.do("AU", licence("borealis", "daintree", ("AU",), exclusive=True, term=(5, 0, 0)))
         assert (first.outcome, first.owners) == ("final", (("borealis", 1, 1),))
         assert (second.outcome, second.reason, second.owners) == ("refused", "not-owner", (("borealis", 1, 1),))
-        assert (third.outcome, third.changed) == ("final", ("AU",))
+        assert (third.outcome, third.changed_registers) == ("final", ("AU",))
         view = harness.view()
         assert view.owners == (("borealis", 1, 1),)
         assert view.licensees == ("daintree",)
@@ -56,14 +56,18 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         harness = RightsHarness()
         harness.file()
         receipt = harness.must("EM", Extend("mark", ("RU", "AU")))
-        assert receipt.changed == ("EM",)
+        assert receipt.changed_registers == ("EM",)
         assert harness.view().statuses == (("EM", "published"),)
         assert harness.view().awaiting == ("RU", "AU")
-        assert harness.registers.awaiting("RU") == harness.registers.awaiting("AU") == ("mark",)
+        assert (
+            harness.registers.list_unanswered_designations("RU")
+            == harness.registers.list_unanswered_designations("AU")
+            == ("mark",)
+        )
         answer = harness.must("RU", harness.registers.build_required_answer("RU", "mark"))
-        assert (answer.changed, answer.status_before, answer.status_after) == (("RU",), "", "registered")
-        assert harness.registers.awaiting("RU") == ()
-        assert harness.registers.awaiting("AU") == ("mark",)
+        assert (answer.changed_registers, answer.status_before, answer.status_after) == (("RU",), "", "registered")
+        assert harness.registers.list_unanswered_designations("RU") == ()
+        assert harness.registers.list_unanswered_designations("AU") == ("mark",)
 
     def test_an_office_that_keeps_no_such_right_refuses_it(self):
         harness = RightsHarness(profile("EM"), profile("RU", kinds=(Kind.PATENT,)), profile("AU", stated=()))
@@ -83,7 +87,7 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         for right in ("mark", "nothing"):
             unasked = harness.registers.build_required_answer("RU", right)
             assert (unasked.accept, unasked.reason) == (False, "not-designated")
-        assert harness.registers.awaiting("ZZ") == ()
+        assert harness.registers.list_unanswered_designations("ZZ") == ()
 
     @pytest.mark.parametrize(
         "act",
@@ -101,7 +105,7 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         harness = extended()
         before = {part.office: part for part in harness.registers.right("mark").parts}
         receipt = harness.must("AU", act)
-        assert receipt.changed == ("AU",)
+        assert receipt.changed_registers == ("AU",)
         after = {part.office: part for part in harness.registers.right("mark").parts}
         assert {office for office in before if before[office] != after[office]} <= {"AU"}
 
@@ -126,7 +130,7 @@ class TestExactlyOnce:
         first = harness.submit(entry)[0]
         root = harness.registers.root
         again = harness.submit(entry)[0]
-        assert (first.outcome, again.outcome, again.changed) == ("final", "repeated", ())
+        assert (first.outcome, again.outcome, again.changed_registers) == ("final", "repeated", ())
         assert again.status_after == "published"
         assert harness.registers.root == root
         assert len(harness.view().history) == 1
@@ -204,7 +208,7 @@ class TestTheRoot:
             chain.append(Block(chain.next_header(batch, machine.root), batch))
         fresh = Registers(harness.profiles)
         replay(chain, fresh)
-        assert fresh.view("mark", DAY) == harness.registers.view("mark", DAY)
+        assert fresh.build_view("mark", DAY) == harness.registers.build_view("mark", DAY)
 
 
 class TestTheCalendar:
@@ -229,7 +233,7 @@ class TestTheCalendar:
         harness.file()
         harness.today = date(2026, 6, 1)
         harness.file(right="other")
-        assert harness.registers.view("mark", DAY) == harness.registers.view("mark", harness.today)
+        assert harness.registers.build_view("mark", DAY) == harness.registers.build_view("mark", harness.today)
 
     def test_an_opposed_mark_waits_for_the_decision_and_no_longer_for_the_calendar(self):
         harness = RightsHarness()
@@ -332,14 +336,14 @@ class TestTheCalendar:
 
 
 def test_a_view_of_a_right_that_nobody_filed_is_nothing():
-    assert RightsHarness().registers.view("mark", DAY) is None
+    assert RightsHarness().registers.build_view("mark", DAY) is None
 
 
 def test_rights_are_listed_in_order_of_entry():
     harness = RightsHarness()
     for name in ("zulu", "alpha", "mike"):
         harness.file(right=name)
-    assert harness.registers.rights() == ("zulu", "alpha", "mike")
+    assert harness.registers.list_right_ids() == ("zulu", "alpha", "mike")
 
 
 def test_use_case_7_one_mark_has_each_office_its_own_status():
@@ -367,7 +371,7 @@ def test_use_case_1_every_office_files_and_reads_the_same():
     harness = RightsHarness(*(profile(office) for office in ("EM", "MT", "EE", "LT", "IT", "PL")))
     receipts = [harness.do(office, filing(f"mark-{office}")) for office in harness.profiles]
     assert [receipt.outcome for receipt in receipts] == ["final"] * 6
-    assert [receipt.changed for receipt in receipts] == [(office,) for office in harness.profiles]
+    assert [receipt.changed_registers for receipt in receipts] == [(office,) for office in harness.profiles]
 
 
 def test_a_refusal_of_an_extension_needs_no_law_for_the_kind():

@@ -24,7 +24,7 @@ def filed(mode, window=...):
 
 def told(harness):
     """(protected, settled) as of the harness's day."""
-    part = harness.registers.right("mark").part("EM", harness.today)
+    part = harness.registers.right("mark").find_part("EM", harness.today)
     return find_first_protected_day(part), find_settlement_date(part, harness.mode, harness.today)
 
 
@@ -104,14 +104,14 @@ def test_a_renewal_or_an_expiry_much_later_moves_nothing():
 
 @pytest.mark.parametrize(("mode", "phase"), [(PRE, "pending"), (POST, "protected")])
 def test_opposed_means_pending_at_one_office_and_protected_at_another(mode, phase):
-    part = opposed(mode, upheld=False).registers.right("mark").part("EM", date(2026, 3, 1))
+    part = opposed(mode, upheld=False).registers.right("mark").find_part("EM", date(2026, 3, 1))
     assert find_opposition_phase(part) == phase
-    assert find_opposition_phase(filed(mode).registers.right("mark").part("EM", date(2026, 3, 1))) == ""
+    assert find_opposition_phase(filed(mode).registers.right("mark").find_part("EM", date(2026, 3, 1))) == ""
 
 
 def test_the_states_are_told_with_their_days_those_of_the_calendar_too():
-    part = opposed(PRE, upheld=False).registers.right("mark").part("EM", date(2036, 8, 1))
-    assert [(stay.state, stay.since) for stay in part.stays] == [
+    part = opposed(PRE, upheld=False).registers.right("mark").find_part("EM", date(2036, 8, 1))
+    assert [(stay.state, stay.since) for stay in part.status_history] == [
         (State.PUBLISHED, DAY),
         (State.OPPOSED, date(2026, 1, 20)),
         (State.REGISTERED, date(2026, 2, 15)),

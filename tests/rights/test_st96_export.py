@@ -22,7 +22,7 @@ from ipchain.rights.law import build_office_laws
 def trip(harness):
     day = max(harness.today, harness.registers.today)
     return round_trip(
-        list(harness.registers.extracts(harness.profiles, day)), day, {}, build_office_laws(harness.profiles)
+        list(harness.registers.build_extracts(harness.profiles, day)), day, {}, build_office_laws(harness.profiles)
     )
 
 
@@ -41,9 +41,9 @@ def test_extracts_say_what_queries_say():
     for seed in range(10):
         registers = (harness := drawn_story(seed)).registers
         day = max(harness.today, registers.today)
-        extracts = list(registers.extracts(harness.profiles, day))
-        for name in registers.rights():
-            view, own = registers.view(name, day), [one for one in extracts if one.right == name]
+        extracts = list(registers.build_extracts(harness.profiles, day))
+        for name in registers.list_right_ids():
+            view, own = registers.build_view(name, day), [one for one in extracts if one.right == name]
             assert [(one.office, one.state, one.owners) for one in own] == [(*it, view.owners) for it in view.statuses]
             running = {it.licensee for one in own for it, ended_on in one.licences if not ended_on}
             assert running == set(view.licensees), (seed, name)
@@ -77,7 +77,7 @@ def test_names_that_read_alike_and_control_characters_give_a_sound_file(licensed
 
 
 def test_extracts_show_the_registers_as_they_were_when_they_were_asked_for(licensed):
-    extracts = licensed.registers.extracts(("DE",), licensed.today)
+    extracts = licensed.registers.build_extracts(("DE",), licensed.today)
     licensed.must("DE", filing("later"))
     (one,) = extracts
     assert (one.right, one.state, one.classes, one.last_day) == ("a-b", "registered", (29, 30), date(2036, 1, 13))

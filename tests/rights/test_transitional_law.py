@@ -24,11 +24,11 @@ def corrected(edition, path, value):
 
 def last_day_of_import(code, kind, filed, registered, today, law="2027-02"):
     rules = build_office_law(profile(code, law)).kinds[Kind(kind)]
-    part = RegisterPart(code, rules.cycle, get_protected_state(rules.cycle), "1", DAY(filed))
+    part = RegisterPart(code, rules.life_cycle, get_protected_state(rules.life_cycle), "1", DAY(filed))
     part = complete_imported_part(
         part, rules, DAY(today), published_on=None, registered_on=DAY(registered), expires_on=None
     )
-    return str(part.stated(part.expires_on))
+    return str(part.to_stated_expiry(part.expires_on))
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_a_later_grant_can_bring_a_right_under_the_newer_law():
     rules = build_office_law(profile("US")).kinds[Kind.PATENT]
     filed = open_part("US", rules, "1", DAY("1977-02-01"), DAY("1977-02-01"))
     granted = apply_event(filed, rules, Event.DECIDE_FOR, DAY("1978-06-13"))
-    assert (granted.state, granted.stated(granted.expires_on)) == (State.IN_FORCE, DAY("1997-02-01"))
+    assert (granted.state, granted.to_stated_expiry(granted.expires_on)) == (State.IN_FORCE, DAY("1997-02-01"))
 
 
 def test_an_old_right_cites_the_old_fact():

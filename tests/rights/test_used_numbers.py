@@ -10,6 +10,6 @@ from ipchain.rights.register import UsedNumbers
 def test_the_ranges_answer_like_a_set_and_are_as_few_as_possible(numbers):
     used, seen = UsedNumbers(), set()
     for number in numbers:
-        assert used.use(number) == (number not in seen)
+        assert used.mark_used(number) == (number not in seen)
         seen.add(number)
     assert len(used._bounds) == 2 * sum(number - 1 not in seen for number in seen)

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.scenario.changes import Unplayable, apply_change, parse_change
+from ipchain.scenario.changes import InvalidChange, apply_change, parse_change
 from ipchain.scenario.loader import load, reread
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.random_faults import expand_random_faults
@@ -94,7 +94,7 @@ def test_a_setting_that_the_story_has_is_empty():
     ],
 )
 def test_a_change_that_cannot_be_played_has_a_message_and_a_remedy(name, text, said):
-    with pytest.raises(Unplayable) as refused:
+    with pytest.raises(InvalidChange) as refused:
         after(text, load(name), Question("outcome", step="second-sale"))
     assert said in str(refused.value)
     assert refused.value.problem.note

@@ -163,7 +163,7 @@ def test_a_scenario_can_be_read_again_from_what_was_carried_along(tmp_path):
     assert load_text(text) == scenario
     assert [load_cell(text, cell.choice) for cell in scenario.compare.cells] == list(load_all_cells(scenario))
     with pytest.raises(ScenarioError, match="was not carried along"):
-        load_text(replace(text, beside=()))
+        load_text(replace(text, referenced_files=()))
 
 
 def test_a_text_that_is_wrong_says_why():

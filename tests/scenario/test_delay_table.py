@@ -81,6 +81,6 @@ def test_rows_keep_their_text_and_line_in_every_encoding(encoding, separator):
 
 def test_the_process_of_an_office_gets_the_delays_without_the_file(tmp_path):
     scenario = load(FOLDER / "measured.yaml", overrides=("network.links=[{between: [EM, AU], loss: 1 %}]",))
-    network = RunLayout.of(scenario, "net", tmp_path).scenario().network
+    network = RunLayout.build(scenario, "net", tmp_path).scenario().network
     assert compute_delays(scenario.offices, network) == compute_delays(scenario.offices, scenario.network)
     assert {(link.first, link.second) for link in network.links if link.loss} == {("EM", "AU"), ("AU", "EM")}

@@ -176,7 +176,7 @@ def test_a_word_is_explained_wherever_it_stands():
     page = explain("assign")
     assert "assign  (action of a step)" in page
     for key in STEP.word("assign").shape.fields:
-        assert re.search(rf"^ +{key.key} +{re.escape(key.meaning)}$", page, re.MULTILINE)
+        assert re.search(rf"^ +{key.name} +{re.escape(key.meaning)}$", page, re.MULTILINE)
 
 
 @pytest.mark.parametrize(

@@ -10,8 +10,8 @@ from ipchain.experiment.runner import run
 from ipchain.scenario.completing.captions import format_fault_caption
 from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.loader import parse
-from ipchain.scenario.reading.binding import ByForm, Group, OneOf
-from ipchain.scenario.sections.faults import CHAOS_KINDS, DEFAULT_CHAOS_KINDS, FAULT_WORDS, FaultKind
+from ipchain.scenario.reading.binding import KeyGroup, OneOf, ShapeByYamlForm
+from ipchain.scenario.sections.faults import CHAOS_KINDS, DEFAULT_CHAOS_KINDS, FAULT_DECLARATIONS, FaultKind
 from ipchain.scenario_driver.link_faults import LinkFaults
 from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
 from ipchain.trace import FaultBegan, FaultEnded, FaultHit, RunStarted
@@ -39,20 +39,20 @@ BY_HAND = {
 }
 """Words whose required keys alone change nothing."""
 
-OF_ONE_LEDGER = [kind for kind in FAULT_WORDS if kind != "relay"]
+OF_ONE_LEDGER = [kind for kind in FAULT_DECLARATIONS if kind != "relay"]
 """tests/ecosystem plays the faults of relayers."""
 
 
 def example(shape):
-    if isinstance(shape, ByForm):
-        return example(shape.single)
-    if isinstance(shape, Group):
-        return "{" + ", ".join(f"{key.key}: {example(key.shape)}" for key in shape.fields if key.required) + "}"
-    return next(iter(shape.words)) if isinstance(shape, OneOf) else VALUES[shape.kind]
+    if isinstance(shape, ShapeByYamlForm):
+        return example(shape.scalar_shape)
+    if isinstance(shape, KeyGroup):
+        return "{" + ", ".join(f"{key.name}: {example(key.shape)}" for key in shape.fields if key.is_required) + "}"
+    return next(iter(shape.keywords)) if isinstance(shape, OneOf) else VALUES[shape.kind]
 
 
 def scenario_with(kind):
-    value = kind and (BY_HAND.get(kind) or example(FAULT_WORDS[kind].key.shape))
+    value = kind and (BY_HAND.get(kind) or example(FAULT_DECLARATIONS[kind].key.shape))
     scenario, problems = parse(SCENARIO.format(fault=kind and f"{{at: 2 s, for: 3 s, {kind}: {value}}}"), "one-fault")
     assert scenario is not None, problems
     return scenario
@@ -68,8 +68,8 @@ def healthy():
 
 
 def test_the_lists_of_kinds_agree():
-    assert set(get_args(FaultKind)) == set(FAULT_WORDS)
-    assert set(DEFAULT_CHAOS_KINDS) <= set(CHAOS_KINDS) == set(FAULT_DRAWERS) <= set(FAULT_WORDS)
+    assert set(get_args(FaultKind)) == set(FAULT_DECLARATIONS)
+    assert set(DEFAULT_CHAOS_KINDS) <= set(CHAOS_KINDS) == set(FAULT_DRAWERS) <= set(FAULT_DECLARATIONS)
 
 
 @pytest.mark.parametrize("kind", OF_ONE_LEDGER)

@@ -8,7 +8,7 @@ from small_scenario import whole
 
 import ipchain
 from ipchain.cli.check import check
-from ipchain.experiment.plan import Selection, plan_runs, select_cells
+from ipchain.experiment.plan import RunSelection, plan_runs, select_cells
 from ipchain.problems import render
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
@@ -194,7 +194,7 @@ def test_accepted_spellings_pass_strict(tmp_path):
     path = tmp_path / "x.ipchain.yaml"
     path.write_text(SHORT)
     assert check(str(path), strict=True) == 0
-    assert len(plan_runs([str(path)], Selection(), strict=True)[0]) == 1
+    assert len(plan_runs([str(path)], RunSelection(), strict=True)[0]) == 1
 
 
 HEAD = "ipchain: 1\ntitle: x\noffices: [EM, GB, JP, US]\n"

@@ -13,10 +13,10 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.scenario.describing.reference import format_reference
 from ipchain.scenario.loader import parse
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, ListOf, MappingOf
+from ipchain.scenario.reading.binding import Key, KeyGroup, ListOf, MappingOf, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.figures import format_duration, format_exact_share
 from ipchain.scenario.sections.consensus import CONSENSUS
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.suggestions import SYNONYMS
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -28,8 +28,8 @@ def test_the_reference_is_current():
 
 def test_the_reference_has_a_row_for_every_key():
     rows = {(row.split(" | ")[0].strip("*`\u2020"), row.split(" | ")[-1]) for row in format_reference().splitlines()}
-    for field in fields_below(TOP):
-        assert any(key == field.key and meaning.endswith(field.meaning) for key, meaning in rows), field.key
+    for field in fields_below(TOP_LEVEL_KEYS):
+        assert any(key == field.name and meaning.endswith(field.meaning) for key, meaning in rows), field.name
 
 
 def test_the_examples_of_the_guide_have_no_problem():
@@ -42,7 +42,7 @@ def test_the_examples_of_the_guide_have_no_problem():
 
 def test_the_defaults_in_the_table_are_those_of_the_models():
     raft, pbft = RaftSettings(), PbftSettings()
-    told = {field.key: field.default for field in CONSENSUS.fields}
+    told = {field.name: field.default for field in CONSENSUS.fields}
     assert told["block_interval"] == format_duration(raft.block_interval_us) == format_duration(pbft.block_interval_us)
     assert told["block_size"] == str(raft.block_size) == str(pbft.block_size)
     assert told["heartbeat"] == format_duration(raft.heartbeat_us)
@@ -75,18 +75,18 @@ def test_the_defaults_in_the_table_are_those_of_the_models():
 
 def fields_below(shape):
     match shape:
-        case Group():
+        case KeyGroup():
             below = shape.fields
-        case Choice():
-            below = (*shape.common, *shape.words)
+        case TaggedGroup():
+            below = (*shape.common_keys, *shape.keywords)
         case ListOf():
-            yield from fields_below(shape.of)
+            yield from fields_below(shape.item_shape)
             return
         case MappingOf():
             yield from fields_below(shape.value)
             return
-        case ByForm():
-            for one in (shape.single, shape.items, shape.group):
+        case ShapeByYamlForm():
+            for one in (shape.scalar_shape, shape.list_shape, shape.mapping_shape):
                 if one is not None:
                     yield from fields_below(one)
             return
@@ -98,7 +98,7 @@ def fields_below(shape):
 
 
 def test_every_key_has_a_meaning_in_one_line():
-    fields = list(fields_below(TOP))
+    fields = list(fields_below(TOP_LEVEL_KEYS))
     assert len(fields) > 150
     for field in fields:
         assert isinstance(field, Key)

@@ -11,7 +11,7 @@ from small_scenario import whole
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.reading.binding import Key
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, read_tree
 
 jsonschema = pytest.importorskip("jsonschema", reason="part of the dev group")
@@ -99,5 +99,5 @@ def test_the_accepted_second_names_and_short_forms_pass_the_schema(parties):
 
 def test_every_top_level_key_has_a_description():
     properties = build_scenario_schema()["properties"]
-    assert set(properties) == {"nodes", *(field.key for field in TOP.fields)}
-    assert all(properties[field.key]["description"] for field in TOP.fields if isinstance(field, Key))
+    assert set(properties) == {"nodes", *(field.name for field in TOP_LEVEL_KEYS.fields)}
+    assert all(properties[field.name]["description"] for field in TOP_LEVEL_KEYS.fields if isinstance(field, Key))

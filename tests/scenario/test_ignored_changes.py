@@ -4,7 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.plan import Selection, plan_runs
+from ipchain.experiment.plan import RunSelection, plan_runs
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loader import examine, parse
 from ipchain.workbench.loading import load_edited
@@ -129,8 +129,8 @@ def test_what_is_honoured_is_not_reported(more, overrides):
 @pytest.mark.parametrize(
     ("selection", "is_live", "reason"),
     [
-        (Selection(seeds=(3,), overrides=("seed=7",)), False, "--seed or --seeds takes precedence"),
-        (Selection(overrides=("answers.central=EM",)), True, "a live run is not repeated"),
+        (RunSelection(seeds=(3,), overrides=("seed=7",)), False, "--seed or --seeds takes precedence"),
+        (RunSelection(overrides=("answers.central=EM",)), True, "a live run is not repeated"),
     ],
 )
 def test_an_override_that_another_option_overrules_is_reported(selection, is_live, reason):

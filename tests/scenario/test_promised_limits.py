@@ -70,7 +70,7 @@ def test_allow_large_keeps_every_seed():
 
 @pytest.mark.slow
 def test_allow_large_lifts_the_limit_on_the_text():
-    text = whole("#" * SCENARIO_LIMITS.size_bytes)
+    text = whole("#" * SCENARIO_LIMITS.max_bytes)
     assert codes(text) == ["E107"]
     assert len(large(text).steps) == 1
 
@@ -79,7 +79,7 @@ def test_allow_large_lifts_the_limit_on_the_text():
 def test_what_could_not_be_held_in_memory_is_refused():
     assert codes(comparison(20, network=300, consensus=300, governance=300)) == ["E604"]
     assert codes(comparison(10**17, network=1)) == ["E604"]
-    assert codes("[" + "1," * SCENARIO_LIMITS.events + "1]") == ["E107"]
+    assert codes("[" + "1," * SCENARIO_LIMITS.max_events + "1]") == ["E107"]
 
 
 @pytest.mark.slow

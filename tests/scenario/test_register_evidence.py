@@ -77,8 +77,8 @@ def test_a_weak_doubt_is_a_note_that_names_the_column(form, name, values):
 
     reading = read(files, status="registered", kind="patent")
 
-    assert len(reading.taken) == 2
-    assert reading.taken == read(files, status="registered", kind="patent", ignore=(name,)).taken
+    assert len(reading.imported) == 2
+    assert reading.imported == read(files, status="registered", kind="patent", ignore=(name,)).imported
     assert any(f"{name} ('{values[0]}'" in note for note in reading.notes)
 
 
@@ -108,7 +108,7 @@ def test_a_weak_doubt_hides_no_true_status():
 @pytest.mark.parametrize("form", FORMS)
 def test_a_shareholder_is_no_later_owner(form):
     reading = read(register(form, "Shareholder", ("Drumil Ltd",), party="Applicant"), status="registered")
-    assert reading.taken[0].owners == ("Aurora Ltd",)
+    assert reading.imported[0].owners == ("Aurora Ltd",)
     assert any("Shareholder" in note for note in reading.notes)
 
 
@@ -120,5 +120,5 @@ def test_a_detail_of_a_party_is_a_note(form, key, value):
 
     reading = read(json.dumps(records) if form == "json" else xml("marks", {"mark": records}))
 
-    assert reading.taken[0].owners == ("Aurora Ltd", "Drumil Ltd")
+    assert reading.imported[0].owners == ("Aurora Ltd", "Drumil Ltd")
     assert any(key in note for note in reading.notes)

@@ -21,11 +21,11 @@ def mark(number, **more):
 def states(text, office="", **hints):
     reading = read(text, office, **hints)
     assert reading.refused == ()
-    return [one.state for one in reading.taken]
+    return [one.state for one in reading.imported]
 
 
 def owners(text, **hints):
-    return [one.owners for one in read(text, **hints).taken]
+    return [one.owners for one in read(text, **hints).imported]
 
 
 def notes(text, office="", **hints):
@@ -35,7 +35,7 @@ def notes(text, office="", **hints):
 def refusal(text, office="", **hints):
     with pytest.raises(UnreadableRegister) as caught:
         read(text, office, **hints)
-    return " ".join((str(caught.value), *caught.value.further))
+    return " ".join((str(caught.value), *caught.value.further_lines))
 
 
 # ---- headings -----------------------------------------------------------------------------------
@@ -101,7 +101,7 @@ def test_a_title_ends_those_below_it(records):
 
 def test_another_right_with_the_same_number_keeps_its_heading():
     text = json.dumps({"registered": [mark(7)], "withdrawn": [mark(7, owner="Drumil AG")]})
-    assert [one.state for one in read(text, records="./*").taken] == ["registered"]
+    assert [one.state for one in read(text, records="./*").imported] == ["registered"]
 
 
 def test_a_right_below_several_headings_has_the_latest_stage():
@@ -125,7 +125,7 @@ def test_headings_need_no_flag():
     ],
 )
 def test_each_list_has_the_kind_of_its_name(text, records):
-    taken = read(text, records=records, kind="patent", status="filed").taken
+    taken = read(text, records=records, kind="patent", status="filed").imported
     assert [one.kind for one in taken] == ["patent", "utility-model"]
 
 
@@ -175,15 +175,15 @@ def test_kind_codes_under_any_heading_are_noted():
 
 
 def test_y_for_yes_is_no_kind_code():
-    (taken,) = read(json.dumps([mark(7, status="Granted", publicInd="Y")]), kind="patent").taken
+    (taken,) = read(json.dumps([mark(7, status="Granted", publicInd="Y")]), kind="patent").imported
     assert taken.kind == "patent"
-    (taken,) = read(json.dumps([mark(7, status="Granted", kindCode="Y")]), kind="patent").taken
+    (taken,) = read(json.dumps([mark(7, status="Granted", kindCode="Y")]), kind="patent").imported
     assert taken.kind == "utility-model"
 
 
 def test_publication_numbers_show_patents():
     text = "Publication number,Applicant,Filed\nEP9908098A2,A,2012-06-05\nEP9908098B1,B,2012-06-05\n"
-    assert [(one.kind, one.state, one.owners) for one in read(text, "EP").taken] == [("patent", "in-force", ("B",))]
+    assert [(one.kind, one.state, one.owners) for one in read(text, "EP").imported] == [("patent", "in-force", ("B",))]
 
 
 def test_a_second_status_beside_the_chosen_one_is_named():
@@ -205,7 +205,7 @@ def test_a_table_of_titles_is_not_taken_for_marks_in_silence():
 def test_the_guess_has_the_number_that_every_record_has():
     raw = b"AU application number,Serial number,Owner,Status\n2020299001,,A,Filed\n1999099003,7,A,Filed\n"
     survey = survey_register((("a.csv", raw),), Hints(), build_office_law(load_profile("AU").legal), TODAY, "AU")
-    assert survey.guess == (("number", "AU application number"),)
+    assert survey.guessed_columns == (("number", "AU application number"),)
 
 
 # ---- terms --------------------------------------------------------------------------------------
@@ -227,20 +227,20 @@ PATENT = "Patent number,Assignee,Filing date,Grant date,Status,{}\n9990001,A,200
 def test_an_extension_is_noted_and_is_a_length_or_a_last_day(headings, cells, expires):
     text, name = PATENT.format(headings, cells), headings.rpartition(",")[2]
     assert f'extension: "{name}"' in notes(text, "US")
-    assert str(read(text, "US", columns=(("extension", name),)).taken[0].expires) == expires
+    assert str(read(text, "US", columns=(("extension", name),)).imported[0].expires) == expires
 
 
 @pytest.mark.parametrize(("stated", "expires"), [("2026-06-05", "2028-05-05"), ("2028-05-05", "2028-05-05")])
 def test_an_extension_is_added_to_an_expiry_date_only_if_that_lacks_it(stated, expires):
     text = PATENT.format("Expiry date,PTA", f"{stated},700")
     assert "perhaps the extension" in notes(text, "US")
-    assert str(read(text, "US", columns=(("extension", "PTA"),)).taken[0].expires) == expires
+    assert str(read(text, "US", columns=(("extension", "PTA"),)).imported[0].expires) == expires
 
 
 @pytest.mark.parametrize("extension", ["Yes", "2 years 3 months", "2020-01-02"])
 def test_an_extension_that_is_unclear_or_earlier_leaves_the_expiry_date(extension):
     reading = read(PATENT.format("Expiry date,SPC", f"2030-06-05,{extension}"), "US", columns=(("extension", "SPC"),))
-    assert str(reading.taken[0].expires) == "2030-06-05"
+    assert str(reading.imported[0].expires) == "2030-06-05"
     assert any("extension" in note for note in reading.notes)
 
 
@@ -250,14 +250,14 @@ def test_an_unread_expiry_date_is_named():
 
 def test_a_remark_after_a_date_is_left_out_unless_it_ends_the_right():
     reading = read(table({"filed": "05 May 2014 (Filing)"}, {"expires": "2030-01-02 (lapsed)"}))
-    assert (str(reading.taken[0].filed), reading.refused[0].field) == ("2014-05-05", "expires")
+    assert (str(reading.imported[0].filed), reading.refused[0].field) == ("2014-05-05", "expires")
 
 
 def test_a_mark_may_be_designated_after_its_international_registration():
     record = {"applicationNumber": "W09900001", "status": "ACCEPTED", "applicants": [{"name": "A"}]}
     text = json.dumps({"trademarks": [record | {"designationDate": "2020-01-15", "registrationDate": "2018-01-15"}]})
     hints = with_mapping(Hints(), "euipo-trademarks", None)
-    (taken,) = read(text, "EM", **asdict(hints)).taken
+    (taken,) = read(text, "EM", **asdict(hints)).imported
     assert (str(taken.filed), str(taken.registered)) == ("2020-01-15", "2020-01-15")
 
 
@@ -348,7 +348,7 @@ def test_the_letter_of_an_index_is_no_owner():
         {"number": "7", "status": "Filed", "current_owner": name, "index": {"owner": "A"}} for name in ("Ann", "")
     ]
     reading = read(json.dumps([records[0], records[1] | {"number": "8"}]))
-    assert [one.owners for one in reading.taken] == [("Ann",)]
+    assert [one.owners for one in reading.imported] == [("Ann",)]
 
 
 def test_a_wrapped_name_is_one_line():
@@ -376,7 +376,7 @@ def test_owners_between_the_records_are_not_all_their_co_owners():
 def test_rows_below_a_header_with_other_places_are_refused():
     first = "Number,Status,Owner,Agent\n7,Filed,A,X\n"
     reading = read(first + "Number,Status,Agent,Owner\n8,Filed,X,B\n")
-    assert ([one.owners for one in reading.taken], [one.row for one in reading.refused]) == ([("A",)], [3, 4])
+    assert ([one.owners for one in reading.imported], [one.row for one in reading.refused]) == ([("A",)], [3, 4])
     assert owners(first + "Number,Status,Owner,Attorney\n8,Filed,B,X\n")[-1] == ("B",)
     assert owners(
         "Number,Trademark,Type,Applicant,Role,Registered,Status\n7,X,Trademark,A,Applicant,,Registered\n"
@@ -415,7 +415,7 @@ def test_an_unread_column_of_offices_is_noted():
 
     assert 'office: "region"' in notes(listing("EM", "US"), "EM")
     assert "region" in notes(listing("DE", "US"), "DE")
-    assert [one.number for one in read(listing("EM", "US"), "EM", columns=(("office", "region"),)).taken] == ["7"]
+    assert [one.number for one in read(listing("EM", "US"), "EM", columns=(("office", "region"),)).imported] == ["7"]
 
 
 def test_a_second_status_of_any_name_is_named():
@@ -429,7 +429,7 @@ def test_a_second_status_of_any_name_is_named():
 def test_the_older_numbers_of_china_show_their_kind():
     numbers = ("CN02199991.1", "CN02299991.X", "CN97399991.2", "CN201999991", "CN202329999991.1")
     text = "Number,Owner,Status\n" + "".join(f"{number},A,Filed\n" for number in numbers)
-    kinds = [one.kind for one in read(text, "CN", kind="patent").taken]
+    kinds = [one.kind for one in read(text, "CN", kind="patent").imported]
     assert kinds == ["patent", "utility-model", "design", "patent", "utility-model"]
     assert 'begins with "CN0?2*" of' in notes(text, "CN", kinds=(("CN0?2*", "design"), ("CN97*", "design")))
 
@@ -466,7 +466,7 @@ def test_symbols_of_the_ipc_are_no_classes_of_marks():
 def test_a_korean_legal_form_is_no_second_owner():
     alone = [f"{name}대학교 산학협력단" for name in ("가", "나", "다", "라")]
     reading = read(owned_by("table", *alone, *(f"{name} 주식회사 드루밀" for name in alone)), unclear_owners="refuse")
-    assert [one.owners for one in reading.taken] == [(name,) for name in alone]
+    assert [one.owners for one in reading.imported] == [(name,) for name in alone]
 
 
 # ---- what only the values show ------------------------------------------------------------------
@@ -482,7 +482,7 @@ def test_dates_that_lie_years_ahead_are_guessed_to_be_the_expiry(form):
     assert "gildir" in notes(register("2031-01-02"))
     assert "useDue" in notes(register("2026-01-02").replace("gildir", "useDue"))
     law = build_office_law(load_profile("DE").legal)
-    guess = survey_register((("a", register("2031-01-02").encode()),), Hints(), law, TODAY, "DE").guess
+    guess = survey_register((("a", register("2031-01-02").encode()),), Hints(), law, TODAY, "DE").guessed_columns
     assert [(field, place.lstrip("./")) for field, place in guess] == [("expires", "gildir")]
 
 
@@ -504,7 +504,7 @@ def test_an_australian_b_can_be_an_application():
 def test_a_document_keeps_its_kind_code_in_a_link(form, link):
     numbers = ["CN129990001A", "CN129990002B"]
     text = written(form, [{"patent_number": link.format(one), "assignee": "A"} for one in numbers])
-    taken = read(text, "CN", status="registered").taken
+    taken = read(text, "CN", status="registered").imported
     assert [(one.number, one.state) for one in taken] == list(zip(numbers, ["examination", "in-force"], strict=True))
 
 
@@ -516,7 +516,7 @@ def test_a_publication_number_serves_where_there_is_no_other():
 def test_a_short_patent_is_no_patent_of_twenty_years():
     text = "Publication number,Owner,Status\nAU2019999001A4,A,Granted\nAU2019999002B2,A,Granted\n"
     assert [one.value for one in read(text, "AU").refused] == ["utility model"]
-    assert len(read(text, "AU", kinds=(("utility model", "patent"),)).taken) == 2
+    assert len(read(text, "AU", kinds=(("utility model", "patent"),)).imported) == 2
 
 
 def test_a_publication_alone_can_show_that_a_patent_has_ended():
@@ -529,7 +529,7 @@ def test_a_publication_alone_can_show_that_a_patent_has_ended():
 
 def test_the_uspto_has_classes_of_its_own():
     text = table({"classes": "025; 200"}, {"classes": "A"})
-    assert [one.classes for one in read(text, "US").taken] == [(25,), ()]
+    assert [one.classes for one in read(text, "US").imported] == [(25,), ()]
     assert len(read(text, "DE").refused) == len(read(text, "US", old_reading=True).refused) == 2
 
 
@@ -538,7 +538,7 @@ def test_the_uspto_has_classes_of_its_own():
 )
 def test_only_a_renewal_outdates_the_expiry_date(word):
     rows = f"7,A,Registered,2015-01-02,2015-06-01,2025-01-02\n7,A,{word},2015-01-02,2025-02-03,\n"
-    (right,) = read(f"Number,Owner,Status,Filed,Published,Expires\n{rows}", statuses=((word, "registered"),)).taken
+    (right,) = read(f"Number,Owner,Status,Filed,Published,Expires\n{rows}", statuses=((word, "registered"),)).imported
     assert (right.expires is None) is (word != "Not renewed")
 
 
@@ -571,7 +571,7 @@ def test_one_round_asks_for_what_the_gaps_of_a_status_raise_and_not_for_yes():
 )
 def test_the_title_shows_the_kind_of_a_patent_holders_right(noun, kind):
     text = f"registration number,registration date,patent holders,{noun} name\n990001,2026-01-30,A,Lamp\n"
-    assert read(text, "RU").taken[0].kind == kind
+    assert read(text, "RU").imported[0].kind == kind
 
 
 def test_a_notice_without_a_state_needs_every_date_of_grant():
@@ -583,7 +583,7 @@ def test_a_notice_without_a_state_needs_every_date_of_grant():
     hints = {"kind": "design", "statuses": (("39", "registered"), ("56", "none"))}
     assert "grantDate | registeredOrExtended" in notes(json.dumps(notices), **hints)
     reading = read(json.dumps(notices), columns=(("registered", "grantDate | registeredOrExtended"),), **hints)
-    assert ([one.state for one in reading.taken], [one.number for one in reading.refused]) == (
+    assert ([one.state for one in reading.imported], [one.number for one in reading.refused]) == (
         ["registered"] * 2,
         ["703"],
     )
@@ -634,7 +634,7 @@ def test_any_mixture_of_odd_cells_gives_rights_with_owners_or_a_remedy(form):
             remedies = [stop.remedy]
         else:
             remedies = [one.remedy for one in reading.refused]
-            assert all(one.owners and all(one.owners) for one in reading.taken)
+            assert all(one.owners and all(one.owners) for one in reading.imported)
         assert all(remedies)
 
 

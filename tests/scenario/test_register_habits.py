@@ -8,7 +8,7 @@ from register_files import read, table
 
 def states(reading):
     assert not reading.refused
-    return [one.state for one in reading.taken]
+    return [one.state for one in reading.imported]
 
 
 @pytest.mark.parametrize("word", ["Dead", "Inactive", "Ended", "Lapsed", "Marke gelöscht", "商标无效"])
@@ -26,13 +26,13 @@ def test_active_beside_pending_is_registered():
 def test_a_dead_mark_with_a_live_status_is_refused():
     text = "Number,Owner,Status,Live/Dead\n1,A,Registered,DEAD\n2,A,Cancelled,DEAD\n3,A,Registered,LIVE\n"
     assert [(one.number, one.value) for one in read(text).refused] == [("1", "Registered / DEAD")]
-    assert len(read(text, columns=(("status", "Status"),)).taken) == 3
+    assert len(read(text, columns=(("status", "Status"),)).imported) == 3
 
 
 def test_a_word_in_place_of_a_registration_number_is_none():
     reading = read("Serial number,Reg. No.,Owner,Status\n7,Pending,A,LIVE\n2,5990001.0,A,LIVE\n3,5.99E+06,A,LIVE\n")
     assert states(reading) == ["filed", "registered", "registered"]
-    assert [one.registration_number for one in reading.taken[:2]] == ["", "5990001"]
+    assert [one.registration_number for one in reading.imported[:2]] == ["", "5990001"]
     assert any("destroyed registration numbers" in note for note in reading.notes)
 
 
@@ -47,7 +47,7 @@ def test_a_word_in_place_of_a_registration_number_is_none():
 )
 def test_among_marks_the_type_design_is_a_picture(words, types, kinds):
     rows = "".join(f"7{at},A,{one},Registered,Ann\n" for at, one in enumerate(types))
-    assert [one.kind for one in read(f"Number,{words},Type,Status,Owner\n{rows}").taken] == kinds
+    assert [one.kind for one in read(f"Number,{words},Type,Status,Owner\n{rows}").imported] == kinds
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ def test_among_marks_the_type_design_is_a_picture(words, types, kinds):
 def test_each_design_of_an_application_is_a_right(heading, own, numbers):
     rows = "".join(f"990001,{one},Chair,Registered,Ann\n" for one in own)
     reading = read(f"Application number,{heading},Title,Status,Owner\n{rows}", kind="design")
-    assert ([one.number for one in reading.taken], reading.refused) == (numbers, ())
+    assert ([one.number for one in reading.imported], reading.refused) == (numbers, ())
 
 
 def test_designs_in_xml_are_told_apart_by_their_registrations():
@@ -72,7 +72,7 @@ def test_designs_in_xml_are_told_apart_by_their_registrations():
         for one in ("69907", "69908")
     )
     reading = read({"a.xml": f"<DesignDetails>{''.join(each)}</DesignDetails>"}, owner="Ann")
-    assert [(one.kind, one.number) for one in reading.taken] == [("design", "69907"), ("design", "69908")]
+    assert [(one.kind, one.number) for one in reading.imported] == [("design", "69907"), ("design", "69908")]
 
 
 @pytest.mark.parametrize(
@@ -89,26 +89,26 @@ def test_designs_in_xml_are_told_apart_by_their_registrations():
     ],
 )  # fmt: skip
 def test_owners_are_read_without_what_search_tools_add(cell, owners):
-    assert read(table({"owner": cell})).taken[0].owners == owners
+    assert read(table({"owner": cell})).imported[0].owners == owners
 
 
 def test_a_licence_counts_as_its_status_says():
     rows = "".join(f"{at},A,Registered,Bo,{word}\n" for at, word in enumerate(("Active", "Terminated", "", "Draft"), 7))
     reading = read("Number,Owner,Status,Licensee,License status\n" + rows)
-    assert [len(one.licences) for one in reading.taken] == [1, 0, 1]
+    assert [len(one.licences) for one in reading.imported] == [1, 0, 1]
     assert [one.value for one in reading.refused] == ["Draft"]
 
 
 def test_entities_of_xml_are_signs():
     (one,) = read(
         table({"mark": "L&apos;OR", "status": "Marque ayant fait l&apos;objet d&apos;un retrait total"})
-    ).taken
+    ).imported
     assert (one.words, one.state) == ("L'OR", "withdrawn")
 
 
 @pytest.mark.parametrize("text", ["108/05/04", "108/05/04(46-009)", "民國108年5月4日", "令和元年5月4日", "令和1.5.4"])
 def test_a_year_of_an_era_is_read(text):
-    assert read(table({"filed": text})).taken[0].filed == date(2019, 5, 4)
+    assert read(table({"filed": text})).imported[0].filed == date(2019, 5, 4)
 
 
 @pytest.mark.parametrize(
@@ -128,12 +128,12 @@ def test_a_year_of_an_era_is_read(text):
     ],
 )  # fmt: skip
 def test_the_headings_of_search_tools_are_known(text, expected):
-    assert [(one.number, one.state, one.classes) for one in read(text).taken] == [expected]
+    assert [(one.number, one.state, one.classes) for one in read(text).imported] == [expected]
 
 
 def test_a_us_patent_is_one_with_and_without_its_letter():
     reading = read(table({"number": "US D990002 S"}, {"number": "D990,002"}), "US")
-    assert (len(reading.taken), len(reading.repeated)) == (1, 1)
+    assert (len(reading.imported), len(reading.duplicates)) == (1, 1)
 
 
 def test_columns_that_may_hold_something_else_are_noted():
@@ -143,4 +143,4 @@ def test_columns_that_may_hold_something_else_are_noted():
         assert sum("is one owner" in note for note in read(table({"owner": owner})).notes) == notes
     docket = "Country,App. No.,Owner,Status\nGermany,71,Ann,Filed\nCanada,72,Ann,Filed\n"
     assert "'columns: {office: \"Country\"}'" in read(docket, "DE").notes[0]
-    assert [one.number for one in read(docket, "DE", columns=(("office", "Country"),)).taken] == ["71"]
+    assert [one.number for one in read(docket, "DE", columns=(("office", "Country"),)).imported] == ["71"]

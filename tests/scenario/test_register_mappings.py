@@ -52,7 +52,7 @@ SCENARIO = "ipchain: 1\ntitle: T\nduration: 3 s\ncalendar: 2026-12-01\noffices: 
 
 
 def lines_of(error):
-    return "\n".join((str(error), *error.further))
+    return "\n".join((str(error), *error.further_lines))
 
 
 def refusal(text, **hints):
@@ -68,7 +68,7 @@ def test_a_name_of_several_places_is_refused_with_their_paths_and_values(name):
 
 
 def test_a_path_gives_all_owners_and_a_number_shows_a_utility_model():
-    taken = read(GAZETTE, status="filed", kind="patent", columns=(("owner", "titular/nome-completo"),)).taken
+    taken = read(GAZETTE, status="filed", kind="patent", columns=(("owner", "titular/nome-completo"),)).imported
     assert [(one.kind, *one.owners) for one in taken] == [("patent", "AURORA", "DRUMIL"), ("utility-model", "LUNJOR")]
 
 
@@ -79,14 +79,14 @@ def test_a_path_gives_all_owners_and_a_number_shows_a_utility_model():
      {"099990001": MARK}],
 )  # fmt: skip
 def test_json_with_usual_names_needs_no_mapping(document, encoding):
-    (one,) = read(json.dumps(document).encode(encoding), "EM").taken
+    (one,) = read(json.dumps(document).encode(encoding), "EM").imported
     assert (one.words, one.state, one.owners, one.classes) == ("KELVOR", "registered", ("Aurora Foods",), (25, 34))
 
 
 def test_an_owner_without_a_name_is_not_lost():
     text = json.dumps(MARK | {"applicants": [{"identifier": "1", "name": "Aurora"}, {"identifier": "2"}]})
     assert read(text).refused[0].field == "owner"
-    assert read(text, columns=(("owner", "applicants/name | identifier"),)).taken[0].owners == ("Aurora", "2")
+    assert read(text, columns=(("owner", "applicants/name | identifier"),)).imported[0].owners == ("Aurora", "2")
 
 
 def test_parties_with_roles_are_told_apart():
@@ -94,37 +94,40 @@ def test_parties_with_roles_are_told_apart():
     text = xml("all", {"one": [{"@number": number, "status": "filed", "party": parties} for number in "78"]})
     assert "which parties" in refusal(text, columns=(("owner", "party/name"),))
     for columns in ({"owner": "party[@role=holder]/name"}, {"owner": "party/name", "role": "@role"}):
-        assert [one.owners for one in read(text, columns=tuple(columns.items())).taken] == [("Aurora",)] * 2
+        assert [one.owners for one in read(text, columns=tuple(columns.items())).imported] == [("Aurora",)] * 2
 
 
 def test_a_second_list_of_records_is_not_dropped():
     text = json.dumps({"live": [MARK], "other": [MARK | {"applicationNumber": "7"}]})
-    assert len(read(text, records=re.search("'records: (.*)'", refusal(text))[1]).taken) == 2
+    assert len(read(text, records=re.search("'records: (.*)'", refusal(text))[1]).imported) == 2
 
 
 def test_json_beside_the_tables_of_an_archive_is_left_alone():
-    assert len(read(zipped({"a.csv": table({}), "about.json": '{"'})).taken) == 1
-    assert len(read(zipped({"a.json": json.dumps(MARK)})).taken) == 1
+    assert len(read(zipped({"a.csv": table({}), "about.json": '{"'})).imported) == 1
+    assert len(read(zipped({"a.json": json.dumps(MARK)})).imported) == 1
 
 
 @pytest.mark.parametrize("hints", [{}, {"status": "registered"}])
 @pytest.mark.parametrize("order", [(0, 1, 2), (0, 2, 1)])
 def test_the_newest_publication_counts(order, hints):
     reading = read("\n".join(PUBLICATIONS[at] for at in order), kind="patent", **hints)
-    assert ([(one.state, one.owners) for one in reading.taken], reading.refused) == ([("in-force", ("DRUMIL AG",))], ())
+    assert ([(one.state, one.owners) for one in reading.imported], reading.refused) == (
+        [("in-force", ("DRUMIL AG",))],
+        (),
+    )
 
 
 def test_a_flag_grants_no_application():
     reading = read("\n".join(PUBLICATIONS[:2]), kind="patent", status="registered")
-    assert reading.taken[0].state == "examination"
+    assert reading.imported[0].state == "examination"
     assert any("despite" in note for note in reading.notes)
-    taken = read("Number,Owner,Grant date\n7,A,2020-01-01\n8,B,\n", status="registered").taken
+    taken = read("Number,Owner,Grant date\n7,A,2020-01-01\n8,B,\n", status="registered").imported
     assert [one.state for one in taken] == ["registered", "filed"]
 
 
 @pytest.mark.parametrize("attribute", ["PRODUCTION", "PARALLEL-RUN"])
 def test_a_grant_needs_no_flag_and_has_its_extension(attribute):
-    (one,) = read(GRANT.format(attribute), "US").taken
+    (one,) = read(GRANT.format(attribute), "US").imported
     assert (one.state, one.expires) == ("in-force", date(2028, 5, 5))
 
 
@@ -136,26 +139,26 @@ def test_a_grant_needs_no_flag_and_has_its_extension(attribute):
 def test_an_unused_place_that_may_contradict_the_flags_stops_the_import(form, name, value):
     text, flags = written(form, [{"Number": "7", "Owner": "A", name: value}]), {"status": "filed", "kind": "patent"}
     assert f"{name} ('{value}')" in refusal(text, **flags)
-    assert read(text, ignore=(name,), **flags).taken
-    assert form == "json" or read(text, old_reading=True, **flags).taken
+    assert read(text, ignore=(name,), **flags).imported
+    assert form == "json" or read(text, old_reading=True, **flags).imported
 
 
 def test_a_second_owner_who_owns_another_right_alone_is_asked_for_too():
     text = "Number,Status,Client 1,Client 2\n7,filed,A,B\n8,filed,B,\n"
     columns = tuple(advised(refusal(text, columns=(("owner", "Client 1"),))))
-    assert [one.owners for one in read(text, columns=columns).taken] == [("A", "B"), ("B",)]
+    assert [one.owners for one in read(text, columns=columns).imported] == [("A", "B"), ("B",)]
 
 
 def test_a_status_beside_the_element_of_a_right_counts():
     entries = [{"status": "expired", "mark": {"applicationNumber": number, "owner": "A"}} for number in "78"]
-    assert {one.state for one in read(written("xml", entries), status="registered").taken} == {"expired"}
+    assert {one.state for one in read(written("xml", entries), status="registered").imported} == {"expired"}
 
 
 def test_an_own_status_element_in_a_standard_is_asked_for():
     mark = {"ApplicationNumber": "7", "ExpiryDate": "", "Applicant": {"Name": "A"}, "Own": {"Stage": "Withdrawn"}}
     text = xml("TrademarkBag", {"Trademark": mark})
     assert "Own/Stage" in refusal(text)
-    assert read(text, columns=(("status", "Own/Stage"),)).taken[0].state == "withdrawn"
+    assert read(text, columns=(("status", "Own/Stage"),)).imported[0].state == "withdrawn"
 
 
 @pytest.mark.parametrize(
@@ -168,25 +171,25 @@ def test_an_own_status_element_in_a_standard_is_asked_for():
     ],
 )
 def test_a_number_can_show_the_kind_but_its_check_letter_does_not(number, kind):
-    (one,) = read(f"Number,Owner\n{number},A\n", kind="patent", status="filed", kinds=(("X*", "design"),)).taken
+    (one,) = read(f"Number,Owner\n{number},A\n", kind="patent", status="filed", kinds=(("X*", "design"),)).imported
     assert (one.kind, one.state) == (kind, "filed")
 
 
 def test_a_kind_code_with_two_meanings_is_asked_for():
     text = "Application number,Owner,Kind\n7,Aurora,A\n"
     assert read(text, kind="patent", status="registered").refused[0].value == "A"
-    assert read(text, kind="patent", statuses=(("A", "registered"),)).taken[0].state == "in-force"
+    assert read(text, kind="patent", statuses=(("A", "registered"),)).imported[0].state == "in-force"
 
 
 def test_two_places_of_one_field_must_agree():
-    assert read(json.dumps(MARK | {"filingDate": "2019-06-19"})).taken[0].filed == date(2019, 6, 19)
+    assert read(json.dumps(MARK | {"filingDate": "2019-06-19"})).imported[0].filed == date(2019, 6, 19)
     assert read(json.dumps(MARK | {"filingDate": "2018-06-19"})).refused[0].field == "filed"
 
 
 @pytest.mark.parametrize("sign", [{"current": False}, {"endDate": "2020-01-01"}])
 def test_a_former_owner_is_no_co_owner(sign):
     text = json.dumps(MARK | {"applicants": [{"name": "Drumil", **sign}, {"name": "Aurora"}]})
-    assert read(text, columns=tuple(advised(refusal(text)))).taken[0].owners == ("Aurora",)
+    assert read(text, columns=tuple(advised(refusal(text)))).imported[0].owners == ("Aurora",)
 
 
 @pytest.mark.parametrize("form", ["xml", "json"])
@@ -195,9 +198,9 @@ def test_dated_owners_stop_the_import_only_if_their_dates_differ(form):
         owners = [{"Name": "Drumil", **earlier}, {"Name": "Aurora", "ExecutionDate": "2020-01-02"}]
         return written(form, [{"ApplicationNumber": "7", "Status": "filed", "Owner": owners}] * 2)
 
-    assert read(register(ExecutionDate="2020-01-02")).taken[0].owners == ("Drumil", "Aurora")
+    assert read(register(ExecutionDate="2020-01-02")).imported[0].owners == ("Drumil", "Aurora")
     for text in (register(), register(ExecutionDate="2019-01-02")):
-        assert read(text, records="entry", columns=tuple(advised(refusal(text)))).taken[0].owners == ("Aurora",)
+        assert read(text, records="entry", columns=tuple(advised(refusal(text)))).imported[0].owners == ("Aurora",)
 
 
 @pytest.mark.parametrize("form", ["xml", "json"])
@@ -207,7 +210,7 @@ def test_an_item_of_a_list_is_chosen_by_its_position(form):
     (refused,) = read(text, records="entry", columns=(("number", "qa[2]"), ("status", "qs"))).refused
     assert "step[last]/qs" in refused.remedy
     reading = read(text, records="entry", columns=(("number", "qa[2]"), ("status", "step[last]/qs")))
-    assert [(one.number, one.state) for one in reading.taken] == [("81", "filed"), ("82", "registered")]
+    assert [(one.number, one.state) for one in reading.imported] == [("81", "filed"), ("82", "registered")]
     for position in (0, -1):
         assert "[last]" in refusal(text, records="entry", columns=(("number", f"qa[{position}]"), ("status", "qs")))
 
@@ -233,7 +236,7 @@ PARTIES = [
 def test_conditions_neither_add_a_party_nor_lose_one(form, path, owners):
     text = written(form, [{"ApplicationNumber": "7", "Status": "filed", "party": PARTIES}])
     reading = read(text, records="entry", columns=(("owner", path),), ignore=("lang", "role"))
-    assert ([one.owners for one in reading.taken], len(reading.refused)) == (owners, 1 - len(owners))
+    assert ([one.owners for one in reading.imported], len(reading.refused)) == (owners, 1 - len(owners))
 
 
 def test_a_condition_without_effect_stops_the_import():
@@ -243,7 +246,7 @@ def test_a_condition_without_effect_stops_the_import():
     assert "marks[1]" in refusal(text, records="marks[1]")
     assert "applicants[2]" in refusal(text, ignore=("applicants[2]",))
     for path, day in (("qd[type=end]/a.b", date(2020, 1, 2)), ("qd[3]/a.b?", None)):
-        assert read(text, columns=(("expires", path),)).taken[0].expires == day
+        assert read(text, columns=(("expires", path),)).imported[0].expires == day
 
 
 def test_a_fault_in_a_later_document_has_its_line_in_the_file():
@@ -254,14 +257,14 @@ def test_a_fault_in_a_later_document_has_its_line_in_the_file():
 def test_one_owner_of_a_list_is_not_taken_in_silence():
     text = json.dumps(MARK | {"applicants": [{"name": "Drumil"}, {"name": "Aurora"}]})
     reading = read(text, columns=(("owner", "applicants[last]/name"),))
-    assert reading.taken[0].owners == ("Aurora",)
+    assert reading.imported[0].owners == ("Aurora",)
     assert any("applicants[last]" in note for note in reading.notes)
 
 
 def test_a_kind_above_the_records_is_not_overruled():
     text = json.dumps({"type": "utility model", "items": [MARK]})
     assert "../type" in refusal(text, kind="patent")
-    assert read(text, kind="utility-model").taken
+    assert read(text, kind="utility-model").imported
 
 
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
@@ -278,7 +281,7 @@ def test_a_kind_above_the_records_is_not_overruled():
 )
 def test_owners_are_separated_alike_in_every_format(form, cell, owners):
     record = {"ApplicationNumber": "7", "Status": "filed", "Applicant": f'"{cell}"' if form == "table" else cell}
-    assert read(written(form, [record])).taken[0].owners == owners
+    assert read(written(form, [record])).imported[0].owners == owners
 
 
 def test_the_key_of_a_database_is_not_taken_for_the_number():
@@ -288,13 +291,13 @@ def test_the_key_of_a_database_is_not_taken_for_the_number():
 
 def test_owners_of_one_family_keep_their_first_names():
     text = json.dumps(MARK | {"applicants": [{"name": "Kelvor", "firstName": one} for one in ("Ana", "Bo")]})
-    assert read(text, columns=tuple(advised(refusal(text)))).taken[0].owners == ("Ana Kelvor", "Bo Kelvor")
-    assert read(json.dumps(MARK | {"applicants": [{"name": "Bo Kelvor", "firstName": "Bo"}]})).taken
+    assert read(text, columns=tuple(advised(refusal(text)))).imported[0].owners == ("Ana Kelvor", "Bo Kelvor")
+    assert read(json.dumps(MARK | {"applicants": [{"name": "Bo Kelvor", "firstName": "Bo"}]})).imported
 
 
 def test_the_first_designs_of_two_applications_are_two_designs():
     common = {"designNumber": 1, "status": "filed", "owner": "A", "locarno": "08", "trademarkHasImage": False}
-    taken = read(json.dumps([{"applicationNumber": number, **common} for number in "78"])).taken
+    taken = read(json.dumps([{"applicationNumber": number, **common} for number in "78"])).imported
     assert [(one.number, one.kind) for one in taken] == [("7", "design"), ("8", "design")]
 
 
@@ -309,8 +312,8 @@ def test_a_kind_that_nothing_shows_is_asked_for_or_noted():
 def test_another_separator_of_owners_is_asked_for(form, separator):
     owners = [("Aurora Co., Ltd.", "Drumil A/S"), ("Ana Kelvor", "Bo Sandell")]
     text = owned_by(form, *map(separator.join, owners))
-    assert [one.owners for one in read(text, **answers(refusal(text))).taken] == owners
-    assert [len(one.owners) for one in read(text, owner_separator="none").taken] == [1, 1]
+    assert [one.owners for one in read(text, **answers(refusal(text))).imported] == owners
+    assert [len(one.owners) for one in read(text, owner_separator="none").imported] == [1, 1]
 
 
 @pytest.mark.parametrize(
@@ -320,7 +323,7 @@ def test_another_separator_of_owners_is_asked_for(form, separator):
      "Kelvor Company and Distillery Ltd", "Drumil AG & Cie. KG", "Kelvor Canada Inc./Kelvor Québec Inc."],
 )  # fmt: skip
 def test_one_name_stops_nothing(name):
-    assert read(table({"owner": name})).taken[0].owners == (name,)
+    assert read(table({"owner": name})).imported[0].owners == (name,)
 
 
 @pytest.mark.parametrize("between", [" & ", "\n", "  ", " + ", ", "])
@@ -329,7 +332,7 @@ def test_an_advised_separator_keeps_its_meaning_in_a_mapping_file(between):
     text = table({"owner": between.join(owners)})
     setting = re.search("'(owner_separator: .*?)'", refusal(text))[1]
     hints = with_mapping(Hints(), "a.yaml", lambda _: setting.encode())
-    assert read(text, owner_separator=hints.owner_separator).taken[0].owners == owners
+    assert read(text, owner_separator=hints.owner_separator).imported[0].owners == owners
 
 
 @pytest.mark.parametrize("separator", ["", ","])
@@ -344,52 +347,52 @@ def test_an_owner_around_the_records_adds_to_their_own():
         [{"owner": "A", "marks": [mark | {"coOwner": "B"}]}, {"owner": "C", "marks": [mark | {"number": "72"}]}]
     )
     columns = tuple(advised(refusal(text, columns=(("owner", "../owner"),))))
-    assert [one.owners for one in read(text, columns=columns).taken] == [("A", "B"), ("C",)]
+    assert [one.owners for one in read(text, columns=columns).imported] == [("A", "B"), ("C",)]
 
 
 def test_a_gazette_of_patents_keeps_its_utility_models():
     text = xml("revista", {"@diretoria": "Patente", "despacho": PROCESSES})
-    taken = read(text, status="filed", columns=(("kind", "../../@diretoria"),)).taken
+    taken = read(text, status="filed", columns=(("kind", "../../@diretoria"),)).imported
     assert [one.kind for one in taken] == ["patent", "utility-model"]
 
 
 def test_a_family_has_a_code_or_a_document_on_each_line_of_a_cell():
     text = 'Number,Assignees,Codes\n71,"(US20039990001)\nAURORA","A1\nB1"\n72,DRUMIL,"A1\nS1"\n'
-    taken = read(text, kind="patent", status="registered", columns=(("publication", "Codes"),)).taken
+    taken = read(text, kind="patent", status="registered", columns=(("publication", "Codes"),)).imported
     assert [(one.state, *one.owners) for one in taken] == [("in-force", "AURORA"), ("examination", "DRUMIL")]
 
 
 def test_application_numbers_may_begin_at_one():
-    assert len(read(json.dumps([MARK | {"applicationNumber": number} for number in "123"])).taken) == 3
+    assert len(read(json.dumps([MARK | {"applicationNumber": number} for number in "123"])).imported) == 3
 
 
 def test_of_owners_with_dates_the_newest_count():
     owners = [{"name": {"value": name}, "recorded_date": f"{year}-01-02"} for name, year in (("A", 2020), ("B", 2021))]
     text = json.dumps(MARK | {"applicants": owners, "registrationDate": -1})
-    assert read(text, **answers(refusal(text))).taken[0].owners == ("B",)
+    assert read(text, **answers(refusal(text))).imported[0].owners == ("B",)
 
 
 @pytest.mark.parametrize(("first", "last"), [("CN-199000001-A", "CN-199000001-B"), ("CA-9900001-A1", "CA-9900001-C")])
 def test_a_grant_with_a_letter_for_its_code_replaces_its_application(first, last):
-    (one,) = read(f"Publication number,Owner\n{first},A\n{last},B\n", kind="patent").taken
+    (one,) = read(f"Publication number,Owner\n{first},A\n{last},B\n", kind="patent").imported
     assert (one.state, one.owners) == ("in-force", ("B",))
 
 
 def test_one_name_twice_is_one_owner_or_is_noted():
     reading = read(owned_by("table", "AURORA INC; Aurora, Inc.", "甲株式会社; Kou Ltd"))
-    assert reading.taken[0].owners == ("Aurora, Inc.",)
+    assert reading.imported[0].owners == ("Aurora, Inc.",)
     assert any("Kou Ltd" in note for note in reading.notes)
 
 
 def test_a_named_separator_leaves_the_usual_one_between_whole_names():
     text = owned_by("table", "Aurora AG; Drumil Ltd", "KELVOR; ANN,FENBRE; BO")
-    owners = [one.owners for one in read(text, owner_separator=",").taken]
+    owners = [one.owners for one in read(text, owner_separator=",").imported]
     assert owners == [("Aurora AG", "Drumil Ltd"), ("KELVOR; ANN", "FENBRE; BO")]
 
 
 def test_a_semicolon_and_a_space_may_stand_inside_the_names_of_a_list():
     reading = read(owned_by("table", "KELVOR; ANN;VAN DRUMIL; BO"), owner_separator="semicolon without space")
-    assert reading.taken[0].owners == ("KELVOR; ANN", "VAN DRUMIL; BO")
+    assert reading.imported[0].owners == ("KELVOR; ANN", "VAN DRUMIL; BO")
 
 
 @pytest.mark.parametrize(
@@ -401,7 +404,7 @@ def test_a_semicolon_and_a_space_may_stand_inside_the_names_of_a_list():
     ],
 )
 def test_a_name_in_json_loses_its_country_as_in_a_table(cells, first):
-    assert read(owned_by("json", *cells)).taken[0].owners == (first,)
+    assert read(owned_by("json", *cells)).imported[0].owners == (first,)
 
 
 @pytest.mark.parametrize(
@@ -417,12 +420,12 @@ def test_a_name_in_json_loses_its_country_as_in_a_table(cells, first):
     ],
 )
 def test_an_unread_holder_beside_the_applicant_stops_the_import(text):
-    assert [one.owners for one in read(text, **answers(refusal(text))).taken] == [("Drumil",), ("Lunjor",)]
+    assert [one.owners for one in read(text, **answers(refusal(text))).imported] == [("Drumil",), ("Lunjor",)]
 
 
 @pytest.mark.parametrize(("heading", "name"), [("Case owner", "Bo"), ("New owner", "Aurora")])
 def test_a_clerk_or_the_same_name_beside_the_applicant_stops_nothing(heading, name):
-    assert read(f"Number,Status,Applicant,{heading}\n7,Filed,Aurora,{name}\n").taken[0].owners == ("Aurora",)
+    assert read(f"Number,Status,Applicant,{heading}\n7,Filed,Aurora,{name}\n").imported[0].owners == ("Aurora",)
 
 
 def test_a_status_that_means_no_state_leaves_it_to_the_grant(tmp_path):
@@ -435,7 +438,7 @@ def test_a_status_that_means_no_state_leaves_it_to_the_grant(tmp_path):
         {"statuses": (*pending, ("B1", "none")), "ignore": ("Grant date",)},
         {"statuses": pending, "old_reading": True},
     ):
-        assert [one.state for one in read(text, kind="patent", **hints).taken] == ["filed"] * 4
+        assert [one.state for one in read(text, kind="patent", **hints).imported] == ["filed"] * 4
     (tmp_path / "a.csv").write_text(text)
     path = tmp_path / "s.ipchain.yaml"
     path.write_text(SCENARIO + '{files: a.csv, kind: patent, statuses: {"25.1": none, "-": none}}\n')
@@ -447,7 +450,7 @@ def test_a_translation_without_a_date_of_grant_is_asked_for_and_is_no_second_rig
     text += "DE-69990002-D1,A,\nDE-69990002-T2,A,\nDE-119990003-T5,A,\nGB 9990001 D0,A,\n"
     (refused,) = read(text, kind="patent").refused
     assert "'statuses: {DE T2: STATE}'" in refused.remedy
-    taken = read(text, kind="patent", statuses=(("DE T2", "registered"),)).taken
+    taken = read(text, kind="patent", statuses=(("DE T2", "registered"),)).imported
     assert [one.state for one in taken] == ["in-force", "in-force", "filed", "filed"]
 
 
@@ -459,7 +462,7 @@ def test_one_place_for_the_number_and_another_field_is_read_or_refused(form, fie
     for columns in (both, both[::-1]):
         with suppress(UnreadableRegister):
             reading = read(owned_by(form, "Aurora"), columns=columns)
-            assert [one.number for one in (*reading.taken, *reading.refused)] == ["700"]
+            assert [one.number for one in (*reading.imported, *reading.refused)] == ["700"]
 
 
 def test_a_number_that_the_files_may_lack_is_asked_for_if_they_do():
@@ -484,13 +487,13 @@ def test_a_number_that_the_files_may_lack_is_asked_for_if_they_do():
 )
 def test_an_address_in_brackets_is_cut_off_whole_or_refused(cell, owner):
     reading = read(owned_by("json", cell, "Bo", "Bo"), owner_address=True, owner_separator=";")
-    assert [one.owners for one in reading.taken[:-2]] == ([(owner,)] if owner else [])
+    assert [one.owners for one in reading.imported[:-2]] == ([(owner,)] if owner else [])
     assert len(reading.refused) == (owner is None)
 
 
 def test_a_prefix_of_xml_in_json_is_no_part_of_the_name():
     record = {"number": "7", "owner": "A", "reg:document": {"reg:date": "2020-01-02"}}
-    assert read(json.dumps([record]), status="filed").taken[0].state == "filed"
+    assert read(json.dumps([record]), status="filed").imported[0].state == "filed"
 
 
 @pytest.mark.parametrize(("filed", "rights"), [("2019-01-02", 1), ("2018-01-02", 2)])
@@ -498,7 +501,7 @@ def test_a_prefix_of_xml_in_json_is_no_part_of_the_name():
 def test_documents_with_one_number_and_filing_date_are_one_right(first, second, filed, rights):
     text = f"Publication number,Owner,Status,Filed\n{first},A,Pending,2019-01-02\n{second},A,Granted,{filed}\n"
     reading = read(text, kind="patent")
-    assert (len(reading.taken), reading.refused) == (rights, ())
+    assert (len(reading.imported), reading.refused) == (rights, ())
 
 
 def test_an_unread_date_of_grant_is_noted_if_a_status_leaves_the_state_to_it():
@@ -508,13 +511,13 @@ def test_an_unread_date_of_grant_is_noted_if_a_status_leaves_the_state_to_it():
 
 def test_legal_forms_stay_with_their_name():
     text = owned_by("json", "Aurora, S.C., K.L.V.R., Drumil, S.R.L. DE C.V.")
-    (right,) = read(text, owner_separator=",", unclear_owners="take").taken
+    (right,) = read(text, owner_separator=",", unclear_owners="take").imported
     assert right.owners == ("Aurora, S.C.", "K.L.V.R.", "Drumil, S.R.L. DE C.V.")
 
 
 def test_a_letter_after_a_number_is_a_kind_code_except_in_singapore():
     text = "Patent number,Owner,Status\nUA999001U,A,Granted\nES9990002Y,A,Granted\nSG10209990003U,A,Granted\n"
-    assert [one.kind for one in read(text).taken] == ["utility-model", "utility-model", "patent"]
+    assert [one.kind for one in read(text).imported] == ["utility-model", "utility-model", "patent"]
 
 
 def test_codes_under_an_unknown_name_are_shown_beside_a_status_for_all():
@@ -527,7 +530,7 @@ def test_a_status_beside_the_bibliographic_data_of_st36_is_read():
     data = {"application-reference": {"document-id": {"doc-number": "999001"}}, "assignees": {"assignee": "Aurora"}}
     own = {"status": {"description": "Withdrawn"}}
     text = xml("qm-patent-document", {"@doc-number": "999001", "bibliographic-data": data, "qm-data": own})
-    assert read(text, status="filed", columns=(("number", "@doc-number"),)).taken[0].state == "discontinued"
+    assert read(text, status="filed", columns=(("number", "@doc-number"),)).imported[0].state == "discontinued"
 
 
 def test_the_guess_keeps_co_owners_among_holders_and_applicants(tmp_path, monkeypatch):
@@ -536,7 +539,7 @@ def test_the_guess_keeps_co_owners_among_holders_and_applicants(tmp_path, monkey
     Path("a.csv").write_text(text)
     assert main(["import", "a.csv", "--write-mapping", "a.mapping.yaml"]) == 0
     guess = with_mapping(Hints(), "a.mapping.yaml", lambda name: Path(name).read_bytes())
-    assert [one.owners for one in read(text, columns=guess.columns).taken] == [("Cy", "Di"), ("Al", "Bo")]
+    assert [one.owners for one in read(text, columns=guess.columns).imported] == [("Cy", "Di"), ("Al", "Bo")]
 
 
 def test_a_sale_to_another_applicant_of_the_file_is_named():
@@ -546,7 +549,7 @@ def test_a_sale_to_another_applicant_of_the_file_is_named():
 
 def test_two_stray_quotes_swallow_no_record():
     text = 'Number,Mark,Owner,Status\n7,"AURORA, Al, Filed\n8, DISK 12", Bo, Filed\n'
-    assert [one.owners for one in read(text).taken] == [("Al",), ("Bo",)]
+    assert [one.owners for one in read(text).imported] == [("Al",), ("Bo",)]
 
 
 def test_an_unknown_encoding_is_chosen_by_how_a_word_reads():
@@ -565,9 +568,9 @@ def test_the_preview_counts_the_kinds_and_shows_the_extremes_of_the_owners(tmp_p
 
 def test_surnames_and_spellings_are_not_taken_for_co_owners():
     text = owned_by("table", "Aurora AG", "Kelvor; Ann", "Fenbre; Bo", "Lunjor; Cy", *(f"{one} AG" for one in "ABCDE"))
-    assert read(text, **answers(refusal(text))).taken[1].owners == ("Kelvor; Ann",)
+    assert read(text, **answers(refusal(text))).imported[1].owners == ("Kelvor; Ann",)
     assert "spellings of one name" in refusal(owned_by("json", *(f"{one} INC [US]; {one} Inc." for one in "ABC")))
-    taken = read(owned_by("json", ["Kelvor; Ann"], ["Aurora", "Drumil"])).taken
+    taken = read(owned_by("json", ["Kelvor; Ann"], ["Aurora", "Drumil"])).imported
     assert [one.owners for one in taken] == [("Kelvor; Ann",), ("Aurora", "Drumil")]
 
 
@@ -575,29 +578,29 @@ def test_surnames_and_spellings_are_not_taken_for_co_owners():
 def test_the_formats_of_one_name_are_offered_as_conditions(form):
     text = owned_by(form, *[[{"@format": "short", "name": "AURORA"}, {"@format": "own", "name": "Aurora AG"}]] * 2)
     assert "Applicant[@format=short] or [@format=own]" in refusal(text)
-    assert read(text, columns=(("owner", "Applicant[@format=own]/name"),)).taken[0].owners == ("Aurora AG",)
+    assert read(text, columns=(("owner", "Applicant[@format=own]/name"),)).imported[0].owners == ("Aurora AG",)
 
 
 def test_addresses_that_would_make_several_parties_of_one_are_asked_for():
     text = owned_by(
         "table", "Aurora, Inc., 1 Pier Road, 99001 Tula", "RU, Aurora, Inc., 99002", "Kelvor, Ann, Bonn, DE"
     )
-    assert [one.owners[0] for one in read(text, **answers(refusal(text))).taken] == ["Aurora, Inc."] * 2 + [
+    assert [one.owners[0] for one in read(text, **answers(refusal(text))).imported] == ["Aurora, Inc."] * 2 + [
         "Kelvor, Ann"
     ]
-    assert read(text, owner_address=False).taken[2].owners == ("Kelvor, Ann, Bonn, DE",)
+    assert read(text, owner_address=False).imported[2].owners == ("Kelvor, Ann, Bonn, DE",)
 
 
 @pytest.mark.parametrize("cells", [("['A, B']", "['C [US]', 'D']"), ("A, B 100 %", "C 70% | D 30%")])
 def test_brackets_and_shares_are_no_part_of_a_name(cells):
     text = owned_by("table", *cells)
-    assert [one.owners for one in read(text).taken] == [("A, B",), ("C", "D")]
-    assert read(text, old_reading=True).taken[0].owners == cells[:1]
+    assert [one.owners for one in read(text).imported] == [("A, B",), ("C", "D")]
+    assert read(text, old_reading=True).imported[0].owners == cells[:1]
 
 
 def test_two_columns_of_one_owner_do_not_add_up():
     text = "Number,Status,Assignee - DWPI,Optimized Assignee\n7,filed,AURORA PLC,AURORA\n"
-    assert read(text, **answers(refusal(text))).taken[0].owners == ("AURORA PLC",)
+    assert read(text, **answers(refusal(text))).imported[0].owners == ("AURORA PLC",)
 
 
 @pytest.mark.parametrize("form", ["xml", "json"])
@@ -608,7 +611,7 @@ def test_rights_may_be_listed_below_their_owner(form):
     groups = [{"case": marks("71", "72"), "owner": "Aurora"}, {"owner": "Fenbre"}, {"case": marks("73")}]
     text = written(form, [*groups, {"owner": ["Drumil", "Lunjor"], "case": marks("74")}])
     reading = read(text, **answers(refusal(text)))
-    assert [one.owners for one in reading.taken] == [("Aurora",), ("Aurora",), ("Drumil", "Lunjor")]
+    assert [one.owners for one in reading.imported] == [("Aurora",), ("Aurora",), ("Drumil", "Lunjor")]
     assert [one.number for one in reading.refused] == ["73"]
 
 
@@ -625,7 +628,7 @@ HEADINGS, CELLS = ["number", "owner", "status", "filed"], ["9901", "Aurora", "fi
     ],
 )
 def test_json_may_be_a_table_with_the_midnight_of_tokyo_in_unix_time(document, columns):
-    (one,) = read(json.dumps(document), columns=columns).taken
+    (one,) = read(json.dumps(document), columns=columns).imported
     assert (one.number, one.owners, one.filed) == ("9901", ("Aurora",), date(2019, 6, 19))
 
 
@@ -639,14 +642,14 @@ def test_the_first_refusal_names_what_the_second_would():
 def test_designs_with_one_registration_number_stay_apart():
     designs = [{"Muster": f"M91-{at}", "RegistrationNumber": "M91", "Owner": "A", "Status": "filed"} for at in "12"]
     text = written("xml", designs)
-    taken = read(text, kind="design", **answers(" ".join(read(text, kind="design").notes))).taken
+    taken = read(text, kind="design", **answers(" ".join(read(text, kind="design").notes))).imported
     assert [one.number for one in taken] == ["M91-1", "M91-2"]
 
 
 def test_a_kind_code_is_answered_for_one_office():
     text = "Publication number,Owner\nUS5990005A,Aurora\nGB990003A,Aurora\nCH990003A5,Aurora\n"
     assert [one.value for one in read(text, kind="patent").refused] == ["GB A", "CH A5"]
-    taken = read(text, kind="patent", status="filed", statuses=(("GB A", "filed"), ("CH A5", "registered"))).taken
+    taken = read(text, kind="patent", status="filed", statuses=(("GB A", "filed"), ("CH A5", "registered"))).imported
     assert [one.state for one in taken] == ["in-force", "filed", "in-force"]
 
 
@@ -657,13 +660,13 @@ def test_an_examined_application_of_the_epo_exchange_has_one_applicant_and_no_gr
         "publication-reference": day, "application-reference": day, "parties": {"applicants": {"applicant": names}},
         "dates-of-public-availability": {"examined-printed-without-grant": day},
     }  # fmt: skip
-    (one,) = read(xml("exchange-document", {"bibliographic-data": data})).taken
+    (one,) = read(xml("exchange-document", {"bibliographic-data": data})).imported
     assert (one.owners, one.state, one.registered) == (("A docdba",), "examination", None)
 
 
 def test_a_counter_is_no_number_and_a_flag_no_date():
     common = {"owner": "A", "status": "granted", "granted": True, "grantDate": "2020-01-01"}
-    taken = read(json.dumps([{"no": at, "certificateNumber": f"I990{at}", **common} for at in (1, 2, 3)])).taken
+    taken = read(json.dumps([{"no": at, "certificateNumber": f"I990{at}", **common} for at in (1, 2, 3)])).imported
     assert (taken[0].number, taken[0].registered) == ("I9901", date(2020, 1, 1))
 
 
@@ -675,7 +678,7 @@ def test_a_record_that_is_split_at_spaces_is_no_header():
 def test_undated_notices_on_one_right_must_agree(second, taken):
     first = {"applicationNumber": "7", "status": "In force", "owner": {"name": "Aurora"}}
     reading = read(json.dumps([first, first | {"status": second, "filingDate": "2019-01-02"}]), kind="patent")
-    assert ([one.filed for one in reading.taken], len(reading.refused)) == (taken, 1 - len(taken))
+    assert ([one.filed for one in reading.imported], len(reading.refused)) == (taken, 1 - len(taken))
 
 
 @pytest.mark.parametrize(
@@ -689,22 +692,22 @@ def test_a_second_notice_repeats_or_replaces_the_first_or_is_another_right(chang
     first = {"number": "7", "status": "Granted", "title": "Pump", "publicationDate": "2020-01-01"}
     first["owner"] = [{"name": "A"}, {"name": "B"}]
     reading = read(json.dumps([first, first | change]), kind="patent")
-    assert ([one.state for one in reading.taken], len(reading.refused)) == (states, refused)
+    assert ([one.state for one in reading.imported], len(reading.refused)) == (states, refused)
 
 
 def test_a_later_notice_names_the_owner_that_the_first_lacks():
     first = {"applicationNumber": "7", "status": "Granted", "filingDate": "not found"}
-    assert read(json.dumps([first, first | {"owner": {"name": "A"}}]), kind="patent").taken[0].owners == ("A",)
+    assert read(json.dumps([first, first | {"owner": {"name": "A"}}]), kind="patent").imported[0].owners == ("A",)
 
 
 def test_a_grant_with_a_number_of_its_own_replaces_no_application():
     text = "Number,Owner,Status\nCN1990001A,A,Filed\nCN1990001C,B,Granted\n"
-    assert [one.owners for one in read(text, kind="patent").taken] == [("A",), ("B",)]
+    assert [one.owners for one in read(text, kind="patent").imported] == [("A",), ("B",)]
 
 
 def test_the_offices_own_uses_of_letters_and_digits():
     text = "Application number,Publication number,Owner\n7,SG10209990003S,A\n8,CL2099990001S1,A\nCN201990999001,,A\n"
-    taken = read(text, kind="patent", status="filed").taken
+    taken = read(text, kind="patent", status="filed").imported
     assert [(one.kind, one.state) for one in taken] == [
         (kind, "filed") for kind in ("patent", "design", "utility-model")
     ]
@@ -714,13 +717,13 @@ def test_the_kind_code_in_a_number_needs_no_status_and_counts_before_one():
     text = "Number,Owner\nEP-9908098-B1,A\nTW-M999001-U,A\n"
     for hints in ({}, {"status": "published"}):
         reading = read(text, kind="patent", **hints)
-        assert [one.state for one in reading.taken] == ["in-force"] * 2
+        assert [one.state for one in reading.imported] == ["in-force"] * 2
 
 
 def test_a_design_patent_shows_in_its_number_and_runs_from_its_grant():
     head = "Number,Owner,Status,Filed,Publication date\n"
     text = head + "".join(f"{number},A,Granted,2012-10-17,2015-09-15\n" for number in ("D999001", "US D999002 S"))
-    taken = read(text, "US", kind="patent").taken
+    taken = read(text, "US", kind="patent").imported
     assert [(one.kind, one.registered) for one in taken] == [("design", date(2015, 9, 15))] * 2
 
 
@@ -730,13 +733,13 @@ def test_an_unknown_status_hides_no_kind_code_from_the_first_refusal():
 
 
 def test_a_us_publication_is_one_right_with_and_without_its_zero():
-    assert len(read("Number,Owner\nUS20150999001A1,A\nUS-2015999001-A1,A\n", kind="patent").taken) == 1
+    assert len(read("Number,Owner\nUS20150999001A1,A\nUS-2015999001-A1,A\n", kind="patent").imported) == 1
 
 
 def test_a_status_that_contradicts_a_grant_is_named_and_an_empty_one_yields_to_it():
     text = "Number,Owner,Status,Grant date\n7,A,Pending,2020-01-02\n8,A,,2020-01-02\n9,A,,\n"
     reading = read(text, kind="patent", status="filed")
-    assert [one.state for one in reading.taken] == ["filed", "in-force", "filed"]
+    assert [one.state for one in reading.imported] == ["filed", "in-force", "filed"]
     assert any("Pending" in note for note in reading.notes)
 
 
@@ -747,7 +750,7 @@ def test_the_kind_codes_of_a_family_grant_no_application():
 
 def test_a_kind_code_is_found_under_a_short_name():
     record = {"applicationNumber": "7", "owner": "A", "pub_num": "CN109999001A"}
-    assert read(json.dumps([record]), kind="patent").taken[0].state == "filed"
+    assert read(json.dumps([record]), kind="patent").imported[0].state == "filed"
 
 
 @pytest.mark.parametrize(("office", "is_named"), [("AR", True), ("DE", False)])
@@ -760,18 +763,18 @@ def test_the_last_letter_of_a_number_is_asked_for_and_its_meaning_counts():
     asked = [one.value for one in read(text, kind="patent").refused]
     assert asked == ["US A", "MD Y"]
     reading = read(text, kind="patent", status="filed", statuses=tuple((one, "registered") for one in asked))
-    assert [one.state for one in reading.taken] == ["in-force"] * 3
+    assert [one.state for one in reading.imported] == ["in-force"] * 3
 
 
 def test_an_undated_utility_model_is_asked_for():
     text = "Number,Owner,Grant date\nEP-9908098-B1,A,2020-01-02\nUA-999001-U,A,\n"
     assert [one.value for one in read(text, kind="patent").refused] == ["UA U"]
-    assert read(text, kind="patent", status="registered").taken[1].state == "filed"
+    assert read(text, kind="patent", status="registered").imported[1].state == "filed"
 
 
 def test_a_later_notice_without_the_mark_does_not_replace_it():
     text = "Number,Owner,Status,Mark,Filed,Published\n7,A,Filed,KELVOR,2019-01-02,2020-01-02\n"
-    assert read(text + "7,A,Filed,,2019-01-02,2021-01-02\n").taken[0].words == "KELVOR"
+    assert read(text + "7,A,Filed,,2019-01-02,2021-01-02\n").imported[0].words == "KELVOR"
 
 
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
@@ -785,7 +788,7 @@ def test_the_newest_notice_keeps_the_mark_its_classes_and_after_a_sale_its_state
     ]
     text = written(form, [dict(zip(names, one, strict=True)) for one in notices[::step]])
     reading = read(text, statuses=(("Sold", "none"),))
-    found = [(one.state, one.owners, one.words, one.filed, one.classes) for one in reading.taken]
+    found = [(one.state, one.owners, one.words, one.filed, one.classes) for one in reading.imported]
     assert (found, reading.refused) == ([("registered", ("B",), "KELVOR", date(2019, 1, 2), (30,))], ())
 
 
@@ -802,20 +805,20 @@ def test_the_newest_notice_keeps_the_mark_its_classes_and_after_a_sale_its_state
 def test_only_a_grant_or_a_renewal_outdates_what_a_notice_does_not_repeat(first, last, state, expires):
     text = "Number,Owner,Filed,Published,Status,Registered,Expires\n"
     text += f"7,A,2010-01-02,2011-01-02,{first}\n7,B,,2015-01-02,{last}\n"
-    (right,) = read(text, statuses=(("565", "none"),)).taken
+    (right,) = read(text, statuses=(("565", "none"),)).imported
     assert (right.owners, right.state, right.expires, bool(right.registered)) == (("B",), state, expires, True)
 
 
 @pytest.mark.parametrize("role", ["Co-owner", "Joint owner", "Registered proprietor", "Mitinhaber"])
 def test_a_role_loses_no_co_owner(role):
     text = f"Number,Status,Owner,Role\n7,Filed,A,Owner\n7,Filed,B,{role}\n7,Filed,C,Correspondent\n"
-    assert (read(text).taken[0].owners, read(text, old_reading=True).taken[0].owners) == (("A", "B"), ("A",))
+    assert (read(text).imported[0].owners, read(text, old_reading=True).imported[0].owners) == (("A", "B"), ("A",))
 
 
 @pytest.mark.parametrize(("old", "new", "owners"), [("2015-01-28", "2020-02-03", [("B",)]), ("28.1.15", "3.2.20", [])])
 def test_owners_are_not_ordered_by_the_day_of_the_month(old, new, owners):
     text = f"Number,Status,Owner,Since\n7,Filed,A,{old}\n7,Filed,B,{new}\n"
-    assert [one.owners for one in read(text, columns=(("owner_rank", "Since"),)).taken] == owners
+    assert [one.owners for one in read(text, columns=(("owner_rank", "Since"),)).imported] == owners
 
 
 def test_a_party_that_is_not_said_to_be_current_is_named():
@@ -825,12 +828,14 @@ def test_a_party_that_is_not_said_to_be_current_is_named():
 
 def test_a_date_of_grant_counts_before_a_mapped_kind_code():
     text = "Number,Owner,Grant date\nJP-3999001-U,A,2020-01-02\nJP-3999002-U,A,\n"
-    taken = read(text, kind="patent", statuses=(("JP U", "filed"),)).taken
+    taken = read(text, kind="patent", statuses=(("JP U", "filed"),)).imported
     assert [one.state for one in taken] == ["in-force", "filed"]
 
 
 def test_a_design_shows_in_the_number_of_its_publication():
-    (right,) = read("Number,Owner,Qp\nUS29/999001,A,USD999001\n", kind="patent", columns=(("publication", "Qp"),)).taken
+    (right,) = read(
+        "Number,Owner,Qp\nUS29/999001,A,USD999001\n", kind="patent", columns=(("publication", "Qp"),)
+    ).imported
     assert (right.kind, right.state) == ("design", "registered")
 
 
@@ -1004,5 +1009,5 @@ def test_the_printed_remedy_gives_the_register_or_a_refusal(register, flags):
             reading, outcome = read(text, **answers(remedies), **flags), "read after one round"
     event(outcome if reading and not reading.refused else "refused")
     if reading:
-        taken = [(one.number, one.state == "filed", one.kind, one.owners) for one in reading.taken]
+        taken = [(one.number, one.state == "filed", one.kind, one.owners) for one in reading.imported]
         assert set(taken) <= set(rights) if reading.refused else taken == rights

@@ -61,8 +61,8 @@ def test_unclear_owners_refuse_their_record_until_they_are_named(form, cell, sep
     assert refused.number == "700"
     meant = ("KELVOR; ANN", "Drumil, Bo")
     for owners in (answer(refused, meant), ((cell, meant),)):
-        assert [one.owners for one in read(text, owners=owners, **hints).taken] == [meant, ("Fenbre Ltd",)]
-    assert len(read(text, owner_separator=separator, unclear_owners="take").taken) == 2
+        assert [one.owners for one in read(text, owners=owners, **hints).imported] == [meant, ("Fenbre Ltd",)]
+    assert len(read(text, owner_separator=separator, unclear_owners="take").imported) == 2
 
 
 @pytest.mark.sampled(4)
@@ -83,16 +83,16 @@ def test_unclear_owners_refuse_their_record_until_they_are_named(form, cell, sep
     ],
 )  # fmt: skip
 def test_clear_owners_need_no_answer(form, cell, separator, count):
-    (right,) = read(owned_by(form, cell), owner_separator=separator, unclear_owners="refuse").taken
+    (right,) = read(owned_by(form, cell), owner_separator=separator, unclear_owners="refuse").imported
     assert len(right.owners) == count
 
 
 def test_a_table_that_a_release_may_have_read_right_is_only_noted():
     text = owned_by("table", "Kelvor Oil and Gas France", "Aurora et al.")
     reading = read(text)
-    assert [one.number for one in reading.taken] == ["700"]
+    assert [one.number for one in reading.imported] == ["700"]
     assert any("Kelvor Oil" in note for note in reading.notes)
-    assert len(read(text, old_reading=True).taken) == 2
+    assert len(read(text, old_reading=True).imported) == 2
 
 
 def test_what_some_cells_show_makes_the_others_unclear():
@@ -100,41 +100,43 @@ def test_what_some_cells_show_makes_the_others_unclear():
     twice = [*(f"{name} Corp; {name} Corporation" for name in names), "TOYO BOSEKI; Toyobo Kabushiki"]
     spaced = [*(f"Fenbre Ltd {name} Corp" for name in names), "Fenbre Ltd", "Ann Kelvor Bo Drumil"]
     for cells in (twice, spaced):
-        assert not read(owned_by("json", *cells), owner_separator=";").taken
-        assert read(owned_by("json", cells[-1]), owner_separator=";").taken
+        assert not read(owned_by("json", *cells), owner_separator=";").imported
+        assert read(owned_by("json", cells[-1]), owner_separator=";").imported
 
 
 def test_an_answer_for_one_name_counts_in_each_list_and_an_unused_one_is_named():
     owners = (("Aurora et al.", ("Aurora AG", "Lunjor SA")), ("Drumill", ("Drumil",)))
     reading = read(owned_by("json", "Fenbre Ltd; Aurora et al."), owners=owners)
-    assert reading.taken[0].owners == ("Fenbre Ltd", "Aurora AG", "Lunjor SA")
+    assert reading.imported[0].owners == ("Fenbre Ltd", "Aurora AG", "Lunjor SA")
     assert [note for note in reading.notes if "Drumill" in note and "Aurora" not in note]
 
 
 def test_neither_a_second_country_nor_a_town_stays_in_a_name():
     text = owned_by("table", "Aurora (US)", "Drumil SRL, (IT); and Bo Fenbre (FR)", "Ann Kelvor, Lunjor (DE)")
     reading = read(text, owner_address=True)
-    assert [one.owners for one in reading.taken] == [("Aurora",), ("Drumil SRL", "Bo Fenbre")]
-    assert read(owned_by("table", "Aurora (US)(US)")).taken[0].owners == ("Aurora",)
-    assert read(owned_by("table", "Aurora (US) [US]")).taken[0].owners == ("Aurora (US)",)
-    assert read(text, owner_address=True, owners=answer(reading.refused[0], ["A"])).taken[2].owners == ("A",)
+    assert [one.owners for one in reading.imported] == [("Aurora",), ("Drumil SRL", "Bo Fenbre")]
+    assert read(owned_by("table", "Aurora (US)(US)")).imported[0].owners == ("Aurora",)
+    assert read(owned_by("table", "Aurora (US) [US]")).imported[0].owners == ("Aurora (US)",)
+    assert read(text, owner_address=True, owners=answer(reading.refused[0], ["A"])).imported[2].owners == ("A",)
 
 
 @pytest.mark.parametrize("form", ["table", "json"])
 def test_a_country_is_found_beside_placeholders_and_with_a_state(form):
-    taken = read(owned_by(form, "Aurora (US)", "Drumil (BR/SP)", "-", "-")).taken
+    taken = read(owned_by(form, "Aurora (US)", "Drumil (BR/SP)", "-", "-")).imported
     assert [(*one.owners, one.country) for one in taken] == [("Aurora", "US"), ("Drumil", "BR")]
 
 
 def test_an_address_without_spaces_is_cut_off_or_refused():
     cells = ("Aurora Inc.,Lunjor,MA,US", "Aurora Inc.,US", "Aurora SE(Germany)")
-    assert [one.owners for one in read(owned_by("table", *cells), owner_address=True).taken] == [("Aurora Inc.",)] * 2
+    assert [one.owners for one in read(owned_by("table", *cells), owner_address=True).imported] == [
+        ("Aurora Inc.",)
+    ] * 2
 
 
 def test_an_answer_counts_for_no_other_text():
     owners = (("Kelvor, Drumil", ("A",)), (";", ("B",)), ("X AG / Y AG", ("X AG / Y AG",)))
     text = owned_by("json", "Kelvor, Drumil", ["Kelvor", "Drumil"], "", ["X AG / Y AG", "Z"], "Q AG / R AG")
-    taken = read(text, owners=owners, owner="C").taken
+    taken = read(text, owners=owners, owner="C").imported
     assert [one.owners for one in taken] == [("A",), ("Kelvor", "Drumil"), ("C",), ("X AG / Y AG", "Z")]
 
 
@@ -149,7 +151,7 @@ def test_an_answer_counts_for_no_other_text():
     ],
 )
 def test_registers_that_only_resemble_unclear_ones_are_taken(cells, hints):
-    assert len(read(owned_by("json", *cells), **{"unclear_owners": "refuse"} | hints).taken) == len(cells)
+    assert len(read(owned_by("json", *cells), **{"unclear_owners": "refuse"} | hints).imported) == len(cells)
 
 
 @pytest.mark.slow
@@ -158,7 +160,7 @@ def test_registers_that_only_resemble_unclear_ones_are_taken(cells, hints):
 def test_the_printed_answer_settles_any_text(text, separator):
     register = owned_by("json", f"A{text}z et al.")
     (refused,) = read(register, owner_separator=separator).refused
-    assert read(register, owner_separator=separator, owners=answer(refused, ["Bo"])).taken[0].owners == ("Bo",)
+    assert read(register, owner_separator=separator, owners=answer(refused, ["Bo"])).imported[0].owners == ("Bo",)
 
 
 def test_a_written_guess_counts_once_it_is_confirmed_and_goes_into_the_archive(tmp_path, monkeypatch):
@@ -218,7 +220,7 @@ def test_another_owner_in_an_overlapping_export_is_no_co_owner():
         *further_classes,
     ]
     for lines in (by_class, [header, *rows, sold], [header, rows[0], sold, *rows[1:], *rows, sold]):
-        assert read("".join(lines)).taken[0].owners == ("Aurora AG", "Drumil GmbH")
+        assert read("".join(lines)).imported[0].owners == ("Aurora AG", "Drumil GmbH")
 
 
 def test_a_party_in_a_row_without_a_number_is_asked_for():
@@ -226,8 +228,8 @@ def test_a_party_in_a_row_without_a_number_is_asked_for():
     (refused,) = read(text, unclear_owners="take").refused
     assert refused.number == "700"
     owners = answer(refused, refused.value.split("; "))
-    assert read(text, owners=owners).taken[0].owners == ("Aurora AG", "Drumil GmbH", "Ann Kelvor")
-    assert read(text, old_reading=True).taken[0].owners == ("Aurora AG",)
+    assert read(text, owners=owners).imported[0].owners == ("Aurora AG", "Drumil GmbH", "Ann Kelvor")
+    assert read(text, old_reading=True).imported[0].owners == ("Aurora AG",)
 
 
 @pytest.mark.parametrize(
@@ -243,7 +245,7 @@ def test_a_party_in_a_row_without_a_number_is_asked_for():
 )
 def test_another_row_without_a_number_leaves_the_right_above_it_alone(row):
     reading = read(f"Number,Status,Mark,Owner\n700,Valid,X,Aurora AG\n{row}\n701,Valid,Y,Kelvor SA\n")
-    assert [one.owners for one in reading.taken] == [("Aurora AG",), ("Kelvor SA",)]
+    assert [one.owners for one in reading.imported] == [("Aurora AG",), ("Kelvor SA",)]
 
 
 def test_an_address_after_a_slash_is_cut_off_or_refused():
@@ -253,4 +255,4 @@ def test_an_address_after_a_slash_is_cut_off_or_refused():
         "kelvor.com, inc. /The Tower,Suite 300,Lunjor 94000",
     )
     reading = read(owned_by("table", *cells), owner_address=True)
-    assert ([one.owners for one in reading.taken], len(reading.refused)) == ([("Drumil Ltd",)] * 2, 1)
+    assert ([one.owners for one in reading.imported], len(reading.refused)) == ([("Drumil Ltd",)] * 2, 1)

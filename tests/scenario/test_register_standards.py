@@ -49,7 +49,7 @@ IN_BOOK = el("ApplicantDetails", book("Applicant", "Brindle Ltd"))
 
 
 def only(text, office=""):
-    (one,) = read(text, office).taken
+    (one,) = read(text, office).imported
     return one
 
 
@@ -83,21 +83,21 @@ def test_owners_may_stand_beside_the_mark():
     beside = el("ApplicantDetails", *parties)
     assert only(st66(mark(office="US", status="702"), beside=beside)).owners == ("B",)
     two = read(st66(mark(), mark(number="502"), beside=beside))
-    assert (two.taken, doubts(two)) == ((), ["a party beside the rights, without a key"])
+    assert (two.imported, doubts(two)) == ((), ["a party beside the rights, without a key"])
 
 
 def test_an_owner_is_known_by_its_key_until_a_file_gives_its_name():
     keyed = st66(*(mark(el("ApplicantDetails/ApplicantKey/Identifier", key), number=f"5{key}") for key in "78"))
-    assert [one.owners for one in read(keyed).taken] == [("7",), ("8",)]
+    assert [one.owners for one in read(keyed).imported] == [("7",), ("8",)]
     names = el("Transaction/ApplicantDetails", book("Applicant", "Brindle Ltd", el("ApplicantIdentifier", "7")))
     reading = read({"applicants.xml": names, "marks.xml": keyed})
-    assert [one.owners for one in reading.taken] == [("Brindle Ltd",), ("8",)]
+    assert [one.owners for one in reading.imported] == [("Brindle Ltd",), ("8",)]
     assert any("by the office's key" in note and "marks.xml, record 2" in note for note in reading.notes)
 
 
 def test_a_named_element_gives_all_its_text():
     text = st66(mark(el("ApplicantDetails/ApplicantKey/Identifier", "7")))
-    assert read(text, columns=(("owner", "ApplicantKey"),)).taken[0].owners == ("7",)
+    assert read(text, columns=(("owner", "ApplicantKey"),)).imported[0].owners == ("7",)
 
 
 # ---- states and dates -----------------------------------------------------------------------------
@@ -120,7 +120,7 @@ def test_a_status_counts_with_the_registration(status, before, after):
     assert only(st66(mark(IN_BOOK, status=status))).state == before
     text = st66(mark(IN_BOOK, el("RegistrationDate", "2020-01-21"), status=status))
     assert only(text).state == after
-    assert read(text, statuses=((status, "surrendered"),)).taken[0].state == "surrendered"
+    assert read(text, statuses=((status, "surrendered"),)).imported[0].state == "surrendered"
 
 
 def test_a_deleted_mark_that_was_not_renewed_has_expired():
@@ -140,7 +140,7 @@ def test_a_later_record_deletes_or_replaces_an_earlier_one():
     changes = mark(IN_BOOK, number="2", status="Application withdrawn", tag='TradeMark operationCode="Update"')
     deleted = el('TradeMark operationCode="Delete"', el("RegistrationOfficeCode", "EM"), el("ApplicationNumber", "3"))
     reading = read({"a.xml": first, "b.xml": st66(changes, deleted)})
-    assert [(one.number, one.state) for one in reading.taken] == [("1", "registered"), ("2", "withdrawn")]
+    assert [(one.number, one.state) for one in reading.imported] == [("1", "registered"), ("2", "withdrawn")]
     assert (reading.refused, any("marked as deleted" in note for note in reading.notes)) == ((), True)
 
 
@@ -179,10 +179,10 @@ def test_inline_elements_belong_to_their_text():
 def test_each_design_of_an_application_is_a_right():
     status, number = el("DesignCurrentStatusCode", "Registered"), el("ApplicationNumber", "0099")
     designs = (el("Design", el("DesignIdentifier", f"0099-000{at}"), number, status, IN_BOOK) for at in (1, 2))
-    assert [one.number for one in read(el("DesignDetails", *designs)).taken] == ["0099-0001", "0099-0002"]
+    assert [one.number for one in read(el("DesignDetails", *designs)).imported] == ["0099-0001", "0099-0002"]
     inner = el("DesignBag", el("Design", el("DesignIdentifier", "1"), status), el("Design", status, IN_BOOK))
     application = el("DesignApplication", number, inner, el("ApplicantBag", party("Applicant", "Tarn")))
-    taken = read(application).taken
+    taken = read(application).imported
     assert [(one.number, one.kind, *one.owners) for one in taken] == [
         ("0099-1", "design", "Tarn"),
         ("0099-2", "design", "Brindle Ltd"),
@@ -233,7 +233,7 @@ def test_priorities_basic_marks_and_pledges_come_along():
     basic = el("RegistrationOfficeCode", "DE"), el("BasicApplicationBag/BasicApplication/BasicApplicationNumber", "88")
     pledge = el("MarkRecordBag", record("2021-01-01", el("LicenceCategory", "Security interest"), licensee="Bank"))
     reading = read(st96(claims, el("BasicRegistrationApplicationBag/BasicRegistrationApplication", *basic), pledge))
-    (one,) = reading.taken
+    (one,) = reading.imported
     assert one.priorities == (EarlierFiling("FR", "77", date(2018, 12, 1)),)
     assert one.basic_marks == (EarlierFiling("DE", "88", None),)
     assert (one.pledges, one.licences) == ((Pledge("Bank", date(2021, 1, 1)),), ())
@@ -252,7 +252,7 @@ def test_a_security_at_the_american_office_stands_until_it_is_released():
         assignment("2020-01-01", "ASSIGNS THE ENTIRE INTEREST", "Oldmere", "BRINDLE LTD."),
     )
     reading = read(st96(el("AssignmentBag", *entries), office="US", status="700"))
-    assert (reading.taken[0].pledges, doubts(reading)) == ((Pledge("Fund", date(2021, 1, 1)),), [])
+    assert (reading.imported[0].pledges, doubts(reading)) == ((Pledge("Fund", date(2021, 1, 1)),), [])
 
 
 @pytest.mark.parametrize(
@@ -272,7 +272,7 @@ def test_a_security_at_the_american_office_stands_until_it_is_released():
 )
 def test_what_bears_on_owner_status_or_licence_and_is_not_understood_is_reported(more, said):
     reading = read(st96(more, el("CancellationPendingIndicator", "false"), el("MarkDescription", "a licence plate")))
-    assert reading.taken[0].owners == ("Brindle Ltd",)
+    assert reading.imported[0].owners == ("Brindle Ltd",)
     assert [said in doubt for doubt in doubts(reading)] == [True]
 
 
@@ -368,7 +368,10 @@ def test_an_unknown_element_with_a_number_in_it_is_a_record():
         own = el("SerialNumber", place), el("ApplicationNumber", number), el("ApplicationStatus", "Registered")
         return el("Hit", *own, el("Applicant", "Ann"))
 
-    assert [one.number for one in read(el("response/items", hit("1", "401"), hit("2", "402"))).taken] == ["401", "402"]
+    assert [one.number for one in read(el("response/items", hit("1", "401"), hit("2", "402"))).imported] == [
+        "401",
+        "402",
+    ]
 
 
 def test_a_party_that_is_given_by_key_and_by_name_is_one_owner():
@@ -384,8 +387,8 @@ def test_a_weekly_file_of_grants_is_many_documents_without_a_status():
         whole = el('us-patent-grant status="PRODUCTION"/us-bibliographic-data-grant', *data, filed)
         return f'<?xml version="1.0"?>\n{whole}\n'
 
-    assert read(grant("291")).taken[0].state == "registered"
-    taken = read(grant("291") + grant("292"), status="registered").taken
+    assert read(grant("291")).imported[0].state == "registered"
+    taken = read(grant("291") + grant("292"), status="registered").imported
     assert [(one.number, one.kind, one.registered) for one in taken] == [
         (number, "design", date(2019, 11, 27)) for number in ("291", "292")
     ]
@@ -397,5 +400,5 @@ def test_of_the_publications_of_an_application_the_newest_counts_with_the_origin
         data = document("publication-reference", "2900001", day, kind), el("parties/applicants", *spellings)
         return el("exchange-document/bibliographic-data", *data, document("application-reference", "109", "20100624"))
 
-    (one,) = read(el("all", published("20191127", "B1"), published("20111228", "A1")), status="in-force").taken
+    (one,) = read(el("all", published("20191127", "B1"), published("20111228", "A1")), status="in-force").imported
     assert (one.owners, one.registered) == (("original",), date(2019, 11, 27))

@@ -31,8 +31,8 @@ def facts(one):
 
 
 def only(reading):
-    assert (reading.refused, len(reading.taken)) == ((), 1)
-    return reading.taken[0]
+    assert (reading.refused, len(reading.imported)) == ((), 1)
+    return reading.imported[0]
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)
@@ -102,12 +102,12 @@ def test_what_has_two_meanings_or_none_is_refused_with_its_row(column, text, fie
     assert [(one.row, one.field) for one in reading.refused] == [(3, field)]
     assert reading.refused[0].why
     assert reading.refused[0].remedy
-    assert [one.row for one in reading.taken] == [2]
+    assert [one.row for one in reading.imported] == [2]
 
 
 @pytest.mark.parametrize(("other", "month"), [("13/02/2016", 4), ("02/13/2016", 3)])
 def test_one_date_settles_the_order_for_the_whole_file(other, month):
-    assert read(table({"filed": "03/04/2016"}, {"filed": other})).taken[0].filed.month == month
+    assert read(table({"filed": "03/04/2016"}, {"filed": other})).imported[0].filed.month == month
 
 
 def test_a_file_with_both_orders_settles_nothing_until_the_user_does():
@@ -117,17 +117,17 @@ def test_a_file_with_both_orders_settles_nothing_until_the_user_does():
 
 
 def test_two_classes_that_look_like_a_decimal_are_refused_where_the_other_lists_have_zeros():
-    assert read(table({"classes": "3,4"}, {"classes": "3,9,35"})).taken[0].classes == (3, 4)
+    assert read(table({"classes": "3,4"}, {"classes": "3,9,35"})).imported[0].classes == (3, 4)
     assert [one.row for one in read(table({"classes": "3,4"}, {"classes": "03,09,35"})).refused] == [2]
 
 
 def test_a_right_with_an_end_and_no_status_is_not_taken_for_a_live_one():
     reading = read("Number,Owner,Expires,Cancellation date\n7,A,2030-01-01,\n8,A,2030-01-01,2024-01-01\n")
-    assert [one.state for one in reading.taken] == ["registered", "cancelled"]
+    assert [one.state for one in reading.imported] == ["registered", "cancelled"]
 
 
 def test_a_check_digit_is_not_taken_for_a_decimal():
-    assert [one.number for one in read(table({"number": "39512345.0"}, {"number": "39512346.8"})).taken] == [
+    assert [one.number for one in read(table({"number": "39512345.0"}, {"number": "39512346.8"})).imported] == [
         "39512345.0",
         "39512346.8",
     ]
@@ -136,15 +136,15 @@ def test_a_check_digit_is_not_taken_for_a_decimal():
 def test_rows_count_as_in_a_spreadsheet_and_titles_and_totals_are_no_records():
     first, second = table({"mark": "TWO\nLINES"}, {"status": "?"}).removeprefix(HEADER + "\n").split('"30"\n', 1)
     reading = read(f'Register of marks\n\n{HEADER}\n{first}"30"\n,,,\n{second}{HEADER}\nTotal,2\n')
-    assert ([one.row for one in reading.taken], [one.row for one in reading.refused]) == ([4], [6])
+    assert ([one.row for one in reading.imported], [one.row for one in reading.refused]) == ([4], [6])
 
 
 def test_a_further_row_of_a_number_repeats_it_or_adds_an_owner_or_is_refused():
     reading = read(
         table({"number": "07"}, {"number": "7"}, {"number": "7", "owner": "B"}, {"number": "7", "mark": "X"})
     )
-    assert [one.owners for one in reading.taken] == [("Aurora Ltd", "B")]
-    assert [(one.row, one.repeats_row) for one in reading.repeated] == [(3, 2)]
+    assert [one.owners for one in reading.imported] == [("Aurora Ltd", "B")]
+    assert [(one.row, one.repeats_row) for one in reading.duplicates] == [(3, 2)]
     assert [(one.row, one.why) for one in reading.refused] == [(5, "number taken in row 2")]
 
 
@@ -155,7 +155,7 @@ def test_a_stray_quote_swallows_no_rows():
     reading = read(
         BARS + 'UK001|"OPEN|A|Registered\nUK002|"BIG" APPLE|B|Expired\nUK003|"TALL|C|Expired\nUK004|12"|D|Expired\n'
     )
-    assert [one.words for one in reading.taken] == ['"OPEN', '"BIG" APPLE', '"TALL', '12"']
+    assert [one.words for one in reading.imported] == ['"OPEN', '"BIG" APPLE', '"TALL', '12"']
 
 
 @pytest.mark.parametrize("column", range(4))
@@ -165,7 +165,7 @@ def test_running_text_with_many_commas_stays_in_its_cell(column):
     for row, cell in zip(rows, ("Goods", goods, goods), strict=True):
         row.insert(column, cell)
     text = "\n".join(map(",".join, rows))
-    assert ([one.owners for one in read(text).taken], read(text).refused) == ([("Al",), ("Bo",)], ())
+    assert ([one.owners for one in read(text).imported], read(text).refused) == ([("Al",), ("Bo",)], ())
     assert read(text, old_reading=True).refused
 
 
@@ -173,19 +173,19 @@ def test_running_text_with_many_commas_stays_in_its_cell(column):
 @pytest.mark.parametrize("last", ['12"|C|Expired', '12"|C|Expired|', '1|2"|C|Expired'])
 def test_stray_quotes_swallow_no_rows_between_broken_ones(first, last):
     reading = read(BARS + f"UK001|{first}\nUK002|X|B|Expired\nUK003|Y|B|Expired\nUK004|{last}\n")
-    assert len(reading.taken) + len(reading.refused) == 4
+    assert len(reading.imported) + len(reading.refused) == 4
 
 
 def test_a_row_with_a_bare_separator_refuses_its_right_even_if_a_co_owners_row_is_sound():
     reading = read(BARS + "UK001|X|A|Registered\nUK001|X|B|C|Registered\nUK002|Y|A|Registered\n")
-    assert ([one.number for one in reading.taken], [one.number for one in reading.refused]) == (["UK002"], ["UK001"])
+    assert ([one.number for one in reading.imported], [one.number for one in reading.refused]) == (["UK002"], ["UK001"])
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "gb18030"])
 def test_a_long_table_is_read_whole_only_if_its_top_has_records(encoding):
     header, rows = "注册号,申请人,商标状态\n", "".join(f"{at},甲公司{'𠀀' * 20},已注册\n" for at in range(1, 1_000))
-    assert len(read((header + rows).encode(encoding)).taken) == 999
+    assert len(read((header + rows).encode(encoding)).imported) == 999
     with pytest.raises(UnreadableRegister, match="no record in its first 64 KiB"):
         read((header + f"{' ' * 99}\n" * 700 + rows).encode(encoding))
 
@@ -225,7 +225,7 @@ def test_files_that_lack_what_every_right_needs_are_refused_whole(text, hints, c
 )
 def test_a_column_that_counts_the_rows_is_not_the_number(header):
     rows = "".join(f"{at},471{at},X,A,Registered\n" for at in (1, 2, 3))
-    assert read(f"{header},Mark,Owner,Status\n{rows}").taken[0].number == "4711"
+    assert read(f"{header},Mark,Owner,Status\n{rows}").imported[0].number == "4711"
 
 
 def test_a_licence_without_its_licensee_is_not_dropped_in_silence():
@@ -241,7 +241,7 @@ def test_no_name_of_a_column_has_two_meanings():
 
 def test_a_list_for_several_offices_gives_each_only_its_own():
     reading = read("Office,Number,Owner,Status\nDE,1,A,Registered\nFR,1,A,Registered\n", "DE")
-    assert ([one.row for one in reading.taken], [(one.row, one.field) for one in reading.refused]) == (
+    assert ([one.row for one in reading.imported], [(one.row, one.field) for one in reading.refused]) == (
         [2],
         [(3, "office")],
     )
@@ -279,7 +279,7 @@ def test_licences_and_territories_are_read_from_columns():
 )
 def test_a_cell_is_split_into_names_as_its_column_shows(heading, cells, owners):
     text = table(*({"owner": cell} for cell in cells)).replace("Owner", heading, 1)
-    assert read(text).taken[0].owners == owners
+    assert read(text).imported[0].owners == owners
 
 
 def test_licensees_are_split_as_owners_are():
@@ -317,7 +317,7 @@ def test_the_current_assignee_wins_and_unread_owners_are_named():
 )
 def test_one_number_in_two_spellings_is_one_right(first, second, rights):
     reading = read(table({"number": first}, {"number": second}), "US", kind="patent")
-    assert (len(reading.taken), len(reading.repeated)) == (rights, 2 - rights)
+    assert (len(reading.imported), len(reading.duplicates)) == (rights, 2 - rights)
 
 
 @pytest.mark.parametrize("word", ["Pending", "TBD", "not yet registered", "n.a.", "?", "noch nicht", "暂无", "нет"])
@@ -342,18 +342,18 @@ def test_a_word_for_not_yet_is_no_date_and_is_noted(word):
     ],
 )  # fmt: skip
 def test_a_status_has_the_state_on_which_its_parts_agree(word, state):
-    assert [one.state for one in read(table({"status": word}), "US").taken] == ([state] if state else [])
+    assert [one.state for one in read(table({"status": word}), "US").imported] == ([state] if state else [])
 
 
 def test_a_live_right_is_registered_only_with_its_registration():
     reading = read("Serial number,Reg. No.,Owner,Live/Dead\n71,88,A,LIVE\n72,,A,LIVE\n")
-    assert [one.state for one in reading.taken] == ["registered", "filed"]
+    assert [one.state for one in reading.imported] == ["registered", "filed"]
 
 
 def test_a_column_of_yes_and_no_says_whether_a_right_is_in_force():
     rows = "1,20290304,A,true\n2,20290304,A,false\n3,20190304,A,false\n"
     reading = read(f"registration number,expiration date,right holder name,actual\n{rows}")
-    assert [one.state for one in reading.taken] == ["registered", "cancelled", "expired"]
+    assert [one.state for one in reading.imported] == ["registered", "cancelled", "expired"]
 
 
 def test_a_renewal_date_is_the_next_one_unless_the_table_shows_otherwise():
@@ -406,7 +406,7 @@ AUSTRALIAN = {
 
 @pytest.mark.parametrize("files", [AUSTRALIAN, {"all.zip": zipped(AUSTRALIAN)}], ids=["files", "archive"])
 def test_tables_are_joined_by_kind_and_number_and_only_current_rows_count(files):
-    assert [(one.kind, one.state, one.words, one.owners, one.classes) for one in read(files).taken] == [
+    assert [(one.kind, one.state, one.words, one.owners, one.classes) for one in read(files).imported] == [
         ("trade-mark", "filed", "AURORA", ("New; Co",), (9,)),
         ("patent", "in-force", "", ("Inventor",), ()),
         ("trade-mark", "withdrawn", "MOON", ("B",), ()),
@@ -432,9 +432,9 @@ def test_the_latest_owner_of_an_american_case_file_counts_and_its_attorney_does_
 def test_a_number_that_stands_twice_is_refused_where_the_tables_do_not_show_which_rows_are_whose():
     main = "number,status\n1,Registered\n2,Registered\n1,Registered\n"
     in_step = read({"a.csv": main, "b.csv": "number,mark,owner\n1,X,A\n2,Y,B\n1,Z,C\n"})
-    assert ([one.words for one in in_step.taken], [one.row for one in in_step.refused]) == (["X", "Y"], [4])
+    assert ([one.words for one in in_step.imported], [one.row for one in in_step.refused]) == (["X", "Y"], [4])
     in_order = read({"a.csv": main, "b.csv": "number,mark,owner\n1,X,A\n1,Z,C\n2,Y,B\n"})
-    assert [one.words for one in in_order.taken] == ["Y"]
+    assert [one.words for one in in_order.imported] == ["Y"]
 
 
 @pytest.mark.slow
@@ -448,7 +448,7 @@ def test_damaged_tables_give_a_reading_or_a_cause_and_never_an_error_of_ours():
             at = chance.randrange(len(raw) + 1)
             raw[at : at + chance.choice((0, 1, 9))] = chance.choice(pieces)
         try:
-            read_some += len(read(bytes(raw)).taken)
+            read_some += len(read(bytes(raw)).imported)
         except UnreadableRegister:
             continue
     assert read_some > 50

@@ -76,21 +76,21 @@ SHEET = (
     ids=str,
 )
 def test_a_workbook_is_read_wherever_it_keeps_its_parts(how):
-    (one,) = read(workbook(SHEET, **how)).taken
+    (one,) = read(workbook(SHEET, **how)).imported
     assert (one.row, one.number, one.owners, one.expires) == (5, "4711", ("Aurora",), date(2036, 3, 24))
 
 
 def test_a_number_has_the_15_digits_that_excel_shows_and_a_longer_one_is_lost():
     numbers = ("201610123456.70001", "201620345678.89999", "123456789012345", "12345678901234567")
     reading = read(workbook(rows(HEADER, *((f"><v>{one}</v>", "Ann", "Granted") for one in numbers))))
-    assert [one.number for one in reading.taken] == ["201610123456.7", "201620345678.9", "123456789012345"]
+    assert [one.number for one in reading.imported] == ["201610123456.7", "201620345678.9", "123456789012345"]
     assert [(one.row, one.why) for one in reading.refused] == [(5, "the number is lost")]
 
 
 @pytest.mark.parametrize("filed", [DATE.format(42066), 42066], ids=["a date", "a bare number"])
 def test_dates_may_count_from_1904(filed):
     raw = workbook(rows(HEADER, (1, "Ann", "Registered", filed, DATE.format(0))), book='<workbookPr date1904="1"/>')
-    assert [(one.filed, one.expires) for one in read(raw).taken] == [(date(2019, 3, 4), None)]
+    assert [(one.filed, one.expires) for one in read(raw).imported] == [(date(2019, 3, 4), None)]
 
 
 def formatted(formats, *lines, merged=()):
@@ -108,9 +108,12 @@ def test_numbers_and_marks_are_read_as_shown_but_not_in_the_old_reading():
     cells = (((990004, 1), "KELVOR"), (2, (7, 2)), (3, (1, 3)), (4, (45484, 4)))
     raw = formatted(('"D"0', "000", 9, 16), *((*line, "Ann", "Filed") for line in cells))
     now, old = read(raw), read(raw, old_reading=True)
-    assert [(one.number, one.words) for one in now.taken] == [("D990004", "KELVOR"), ("2", "007"), ("3", "100%")]
+    assert [(one.number, one.words) for one in now.imported] == [("D990004", "KELVOR"), ("2", "007"), ("3", "100%")]
     assert [(one.row, one.value, one.why) for one in now.refused] == [(5, "11-Jul", "the text is lost")]
-    assert (old.taken[0].number, [one.words for one in old.taken]) == ("990004", ["KELVOR", "7", "1", "2024-07-11"])
+    assert (old.imported[0].number, [one.words for one in old.imported]) == (
+        "990004",
+        ["KELVOR", "7", "1", "2024-07-11"],
+    )
 
 
 @pytest.mark.parametrize(
@@ -122,39 +125,39 @@ def test_numbers_and_marks_are_read_as_shown_but_not_in_the_old_reading():
 )  # fmt: skip
 def test_a_format_adds_to_a_number(number, code, words):
     reading = read(formatted((code,), (1, (number, 1), "Ann", "Filed")))
-    assert ([one.words for one in reading.taken], reading.notes) == ([words], ())
+    assert ([one.words for one in reading.imported], reading.notes) == ([words], ())
 
 
 @pytest.mark.parametrize("code", [1, 11, 12, 44, "# ?/?", "0.0,", ";;;", "[>9]0.0;00.0", "[DBNum1]General", '0.0"'])
 def test_a_format_that_rounds_or_is_not_known_is_named(code):
     reading = read(formatted((code,), *(((number, 1), "A", "Ann", "Filed") for number in (201610123456.7, 99001.5))))
-    assert [one.number for one in reading.taken] == ["201610123456.7", "99001.5"]
+    assert [one.number for one in reading.imported] == ["201610123456.7", "99001.5"]
     assert all(fact in reading.notes[0] for fact in ("row 2", "1 more", "'Number'", "'201610123456.7'"))
 
 
 @pytest.mark.parametrize(("day", "code"), [(45484, 16), (45484, "yyyy"), (45484, 3), (45484, 31), (20240711, 3)])
 def test_a_date_keeps_its_day_in_any_format(day, code):
-    (one,) = read(formatted((code,), (1, "A", "Ann", "Filed", (day, 1)))).taken
+    (one,) = read(formatted((code,), (1, "A", "Ann", "Filed", (day, 1)))).imported
     assert one.filed == date(2024, 7, 11)
 
 
 def test_a_format_counts_for_a_formula_and_a_merged_cell_but_not_for_a_text():
     marks = (' t="n" s="1"><f>3+4</f><v>7</v>', None, ' s="1" t="s"><v>1</v>')
     raw = formatted(("000",), *((at, one, "Ann", "Filed") for at, one in enumerate(marks, 5)), merged=("B2:B3",))
-    assert [one.words for one in read(raw).taken] == ["007", "007", "Owner"]
+    assert [one.words for one in read(raw).imported] == ["007", "007", "Owner"]
 
 
 def test_a_merged_cell_counts_in_each_of_its_rows():
     sheet = rows(("Our marks",), HEADER, (1, "Ann", "Registered"), (2, None, "Expired"), (3, None, "Filed"))
     reading = read(workbook(sheet, merged=("A1:E1", "B3:B4")))
-    assert [one.owners for one in reading.taken] == [("Ann",), ("Ann",)]
+    assert [one.owners for one in reading.imported] == [("Ann",), ("Ann",)]
     assert [(one.row, one.field) for one in reading.refused] == [(5, "owner")]
 
 
 def test_a_header_may_have_two_rows():
     sheet = rows(("Number", "Owner", None, "Status"), (None, "Name", "Country"), (1, "Ann", "MT", "Registered"))
     reading = read(workbook(sheet, merged=("A1:A2", "B1:C1", "D1:D2")))
-    assert ([(one.owners, one.country) for one in reading.taken], reading.refused) == ([(("Ann",), "MT")], ())
+    assert ([(one.owners, one.country) for one in reading.imported], reading.refused) == ([(("Ann",), "MT")], ())
 
 
 @pytest.mark.parametrize(
@@ -171,22 +174,22 @@ def test_a_formula_without_a_value_is_not_taken_for_an_empty_cell(cell, why):
     sheet = rows(HEADER, (1, "Ann", "Registered", None, cell), (2, "Ann", "Registered", None, saved))
     reading = read(workbook(sheet, book='<calcPr fullCalcOnLoad="1"/>'))
     assert [(one.row, one.field, why in one.why) for one in reading.refused] == [(2, "expires", True)]
-    assert [one.row for one in reading.taken] == [3]
+    assert [one.row for one in reading.imported] == [3]
 
 
 def test_empty_cells_with_a_format_take_no_room():
-    assert len(read(workbook(SHEET + '<row r="1048576"><c r="XFD1048576" s="1"/></row>')).taken) == 1
+    assert len(read(workbook(SHEET + '<row r="1048576"><c r="XFD1048576" s="1"/></row>')).imported) == 1
 
 
 def test_a_print_setting_is_not_the_place_of_a_cell():
     sheet = rows(HEADER, *((number, "Ann", "Registered") for number in range(1, 100)))
-    assert len(read(workbook(sheet, settings='<pageSetup pageOrder="overThenDown"/>')).taken) == 99
+    assert len(read(workbook(sheet, settings='<pageSetup pageOrder="overThenDown"/>')).imported) == 99
 
 
 def test_a_long_sheet_is_read_whole_only_if_its_top_has_records(monkeypatch):
     monkeypatch.setattr(module, "_TOP_BYTES", 9_500)
     lines = [(number, "Ann", "Registered") for number in range(1, 100)]
-    assert len(read(workbook(rows(HEADER, *lines))).taken) == 99
+    assert len(read(workbook(rows(HEADER, *lines))).imported) == 99
     with pytest.raises(UnreadableRegister, match="no row names the columns"):
         read(workbook(rows(*lines, *lines) + '<row><c t="s"><v>7</v></c></row>'))
     with pytest.raises(UnreadableRegister, match="far below the top"):
@@ -196,7 +199,7 @@ def test_a_long_sheet_is_read_whole_only_if_its_top_has_records(monkeypatch):
 @pytest.mark.parametrize("days", ["-1e18", "1e18", "-3", "1e308", "-1e308"])
 def test_a_date_far_out_of_range_refuses_its_record_alone(days, capfd):
     reading = read(workbook(rows(HEADER, (1, "Ann", "Filed", DATE.format(days)), (2, "Ann", "Filed"))))
-    assert ([one.field for one in reading.refused], len(reading.taken), capfd.readouterr().err) == (["filed"], 1, "")
+    assert ([one.field for one in reading.refused], len(reading.imported), capfd.readouterr().err) == (["filed"], 1, "")
 
 
 HARMFUL = {
@@ -293,7 +296,7 @@ def with_sheets(tables):
 @pytest.mark.parametrize("kind", ["", "patent"])
 def test_a_sheet_for_each_kind(kind):
     lines = (("Number", "Owner", "Status"), (7, "A", "Filed"))
-    taken = read(with_sheets(dict.fromkeys(("Trade marks", "Patents", "Utility models"), lines)), kind=kind).taken
+    taken = read(with_sheets(dict.fromkeys(("Trade marks", "Patents", "Utility models"), lines)), kind=kind).imported
     assert [one.kind for one in taken] == ["trade-mark", "patent", "utility-model"]
 
 
@@ -302,7 +305,7 @@ def test_the_name_of_a_sheet_counts_before_the_flag_for_the_status():
     book = with_sheets({"Marks": (header, (7, "A", "X")), "Abandoned marks": (header, (8, "A", "Y"))})
 
     def states(**hints):
-        return [one.state for one in read(book, status="registered", **hints).taken]
+        return [one.state for one in read(book, status="registered", **hints).imported]
 
     assert states() == ["registered", "withdrawn"]
     assert states(ignore=("Abandoned marks",)) == states(old_reading=True) == ["registered", "registered"]
@@ -312,24 +315,24 @@ def test_the_name_of_a_sheet_counts_before_the_flag_for_the_status():
 def test_a_sheet_shows_its_kind_beside_one_that_is_empty_or_has_a_column_for_it(others):
     header = ("Number", "Owner", "Status")
     book = with_sheets({"Designs": (header, (7, "A", "Filed")), "Patents": ((*header, "Type"), *others)})
-    assert read(book).taken[0].kind == "design"
+    assert read(book).imported[0].kind == "design"
 
 
 def test_a_sheet_of_grants_completes_that_of_the_filings():
     filed = (("Number", "Owner", "Title", "Filed"), (7, "A", "Pump", "2015-01-02"))
     granted = (("Number", "Owner", "Title", "Granted"), (7, "A", "Pump", "2016-01-02"))
-    (taken,) = read(with_sheets({"Filed": filed, "Granted": granted}), kind="patent").taken
+    (taken,) = read(with_sheets({"Filed": filed, "Granted": granted}), kind="patent").imported
     assert taken.state == "in-force"
 
 
 def test_the_only_sheet_has_a_name_too():
-    (taken,) = read(with_sheets({"Abandoned": (("Number", "Owner", "Mark"), (7, "A", "X"))})).taken
+    (taken,) = read(with_sheets({"Abandoned": (("Number", "Owner", "Mark"), (7, "A", "X"))})).imported
     assert taken.state == "withdrawn"
 
 
 def test_a_joined_sheet_gives_no_status():
     marks, ends = (("Number", "Owner", "Mark"), (7, "A", "X")), (("Number", "Expires"), (7, "2030-01-01"))
-    (taken,) = read(with_sheets({"Marks": marks, "Expired": ends}), status="registered").taken
+    (taken,) = read(with_sheets({"Marks": marks, "Expired": ends}), status="registered").imported
     assert taken.state == "registered"
 
 

@@ -48,14 +48,14 @@ CASE_FILE = """<!DOCTYPE trademark-applications-daily [<!ELEMENT case-file ANY>]
 
 @pytest.mark.parametrize("encoding", ["UTF-8", "UTF-16", "GB18030"])
 def test_an_element_counts_by_its_place_in_the_record(encoding):
-    (one,) = read(ST96.replace("UTF-8", encoding).encode(encoding)).taken
+    (one,) = read(ST96.replace("UTF-8", encoding).encode(encoding)).imported
     assert (one.number, one.words, one.filed, one.classes) == ("4711/2016", "AURORA & CO", date(2016, 3, 24), (9,))
     assert one.owners == ("Aurora; AG", "Ann Kelvor")
     assert one.licences == (Licence("Cirrus", True, date(2020, 1, 1), None),)
 
 
 def test_an_american_case_file_is_read_in_spite_of_its_document_type():
-    (one,) = read(CASE_FILE).taken
+    (one,) = read(CASE_FILE).imported
     assert (one.number, one.words, one.state, one.owners, one.classes) == (
         "4711",
         "AURORA",
@@ -68,7 +68,7 @@ def test_an_american_case_file_is_read_in_spite_of_its_document_type():
 def test_archives_may_hold_one_file_for_each_mark():
     marks = {f"{number}.xml": ST96.replace("4711", number) for number in "12"} | {"1.png": "", "__MACOSX/._1.xml": ""}
     reading = read({"week.zip": zipped(marks), "3.xml.gz": gzip.compress(ST96.encode())})
-    assert [one.file for one in reading.taken] == ["week.zip/1.xml", "week.zip/2.xml", "3.xml.gz"]
+    assert [one.file for one in reading.imported] == ["week.zip/1.xml", "week.zip/2.xml", "3.xml.gz"]
 
 
 HARMFUL = {
@@ -109,7 +109,7 @@ def test_unpacking_stops_at_the_limit(pack, monkeypatch):
 def test_the_names_in_an_archive_lead_nowhere(tmp_path, monkeypatch):
     (tmp_path / "inner").mkdir()
     monkeypatch.chdir(tmp_path / "inner")
-    assert len(read(zipped({"../marks.csv": table({})})).taken) == 1
+    assert len(read(zipped({"../marks.csv": table({})})).imported) == 1
     assert [path.name for path in tmp_path.rglob("*")] == ["inner"]
 
 

@@ -8,7 +8,7 @@ from small_scenario import whole
 from ipchain.errors import UsageError
 from ipchain.problems import ScenarioError
 from ipchain.scenario import files
-from ipchain.scenario.files import NotReadable, find_scenario, split_safe_path
+from ipchain.scenario.files import UnreadableFile, find_scenario, split_safe_path
 from ipchain.scenario.loader import examine, load, parse
 
 
@@ -100,7 +100,7 @@ OUTSIDE = [
 @pytest.mark.parametrize("named", OUTSIDE)
 def test_a_file_outside_the_scenarios_folder_is_not_read(folder, named):
     """`extends` and tables of delays use the same reader."""
-    with pytest.raises(NotReadable):
+    with pytest.raises(UnreadableFile):
         split_safe_path(named.replace("\\\\", "\\"))
     _, problems = examine(extending(folder, f'"{named}"'))
     assert "E103" in {one.code for one in problems}

@@ -5,7 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.scenario.files import LARGE, SUFFIX, find_shipped_folder, list_shipped_scenarios, order_by_index
+from ipchain.scenario.files import (
+    LARGE_GROUP_PREFIX,
+    SUFFIX,
+    find_shipped_folder,
+    list_shipped_scenarios,
+    order_by_index,
+)
 from ipchain.scenario.loader import examine, load, load_all_cells
 
 NAMES = [name for name, _ in list_shipped_scenarios(with_large=True)]
@@ -27,7 +33,9 @@ def test_the_five_first_scenarios_are_there():
 
 
 def test_only_the_large_scenarios_are_left_out_of_what_plays_every_shipped_one():
-    assert [name for name, _ in list_shipped_scenarios()] == [name for name in NAMES if not name.startswith(LARGE)]
+    assert [name for name, _ in list_shipped_scenarios()] == [
+        name for name in NAMES if not name.startswith(LARGE_GROUP_PREFIX)
+    ]
 
 
 def test_short_names_are_unique():

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from ipchain.interop.status import StatusWord
+from ipchain.interop.status import CommonStatus
 from ipchain.problems import ScenarioError
 from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.rights.lifecycle import State
@@ -97,9 +97,10 @@ def test_every_state_but_one_has_a_common_word():
 
 def test_ipas_has_twenty_statuses():
     ipas = STANDARDS.table.ipas
-    count = {word: sum(fact.value is word for fact in ipas.values()) for word in StatusWord}
+    count = {word: sum(fact.value is word for fact in ipas.values()) for word in CommonStatus}
     assert [
-        count[word] for word in (StatusWord.PENDING, StatusWord.REGISTERED, StatusWord.EXPIRED, StatusWord.ENDED)
+        count[word]
+        for word in (CommonStatus.PENDING, CommonStatus.REGISTERED, CommonStatus.EXPIRED, CommonStatus.ENDED)
     ] == [8, 4, 2, 8]
 
 

@@ -102,8 +102,8 @@ def test_only_settings_that_differ_from_their_default_are_told():
     told = describe_changed_settings(loaded(more=more + "dated_by: {model: receipt}\n"))
 
     assert [one.setting.name for one in told] == ["consensus.first_leader", "network.uplink"]
-    assert "DPMA" in told[0].said
-    assert all(one.said.text("zh") != one.said for one in told)
+    assert "DPMA" in told[0].clause
+    assert all(one.clause.text("zh") != one.clause for one in told)
 
 
 def test_a_jump_to_a_day_makes_up_for_an_earlier_one_that_is_off():

@@ -34,7 +34,7 @@ def read_back(parse, text):
     if not isinstance(read, InvalidValue):
         return {read}
     found = re.findall(r"write '([^']+)'(?: or '([^']+)')?", " ".join((read.note, *read.advice)))
-    return {parse(one) for one in (read.meant, *(one for pair in found for one in pair)) if one}
+    return {parse(one) for one in (read.correction, *(one for pair in found for one in pair)) if one}
 
 
 @st.composite
@@ -95,8 +95,8 @@ PIECES = [
 def test_a_spelling_that_counts_as_meant_is_valid(text):
     for kind in scalars.SCALARS.values():
         read = kind.read(text)
-        if isinstance(read, InvalidValue) and read.meant:
-            assert not isinstance(kind.read(read.meant), InvalidValue)
+        if isinstance(read, InvalidValue) and read.correction:
+            assert not isinstance(kind.read(read.correction), InvalidValue)
 
 
 @pytest.mark.parametrize(
@@ -114,7 +114,7 @@ def test_a_spelling_that_counts_as_meant_is_valid(text):
     ],
 )
 def test_a_text_with_one_meaning_gets_that_spelling(parse, text, spelling):
-    assert (parse(text).note, parse(text).meant) == (f"write '{spelling}'", spelling)
+    assert (parse(text).note, parse(text).correction) == (f"write '{spelling}'", spelling)
 
 
 @pytest.mark.parametrize(
@@ -136,4 +136,4 @@ def test_a_text_with_one_meaning_gets_that_spelling(parse, text, spelling):
 )
 def test_a_text_with_two_meanings_or_none_is_not_guessed(parse, text, meanings):
     assert read_back(parse, text) == meanings
-    assert not parse(text).meant
+    assert not parse(text).correction

@@ -11,7 +11,7 @@ from ipchain.problems import InvalidValue
 from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading import figures, scalars
-from ipchain.scenario.reading.scalars import Moment, RandomOffices, Slowdown
+from ipchain.scenario.reading.scalars import EventBoundary, RandomOffices, Slowdown
 from ipchain.scenario.yaml import values
 
 
@@ -39,16 +39,16 @@ from ipchain.scenario.yaml import values
         (values.parse_size, "1 MiB", 1 << 20),
         (values.parse_bandwidth, "10 Mbit/s", 10_000_000),
         (values.parse_bool, "no", False),
-        (values.parse_whole_number, "0", 0),
+        (values.parse_non_negative_integer, "0", 0),
         (values.parse_date, "2028-02-29", date(2028, 2, 29)),
         (values.parse_name, "cable-cut", "cable-cut"),
         (values.parse_free_text, "  \u201cquoted\u201d \u2013 text ", "\u201cquoted\u201d \u2013 text"),
         (scalars.parse_jitter, "10 %", Fraction(1, 10)),
         (scalars.parse_jitter, "20 ms", 20_000),
-        (scalars.parse_slowdown, "+200 ms", Slowdown(plus_us=200_000)),
-        (scalars.parse_slowdown, "x 5", Slowdown(times=Fraction(5))),
-        (scalars.parse_slowdown, "\u00d7 1.5", Slowdown(times=Fraction(3, 2))),
-        (scalars.parse_moment, "cable-cut ends", Moment("cable-cut", "ends")),
+        (scalars.parse_slowdown, "+200 ms", Slowdown(added_delay_us=200_000)),
+        (scalars.parse_slowdown, "x 5", Slowdown(factor=Fraction(5))),
+        (scalars.parse_slowdown, "\u00d7 1.5", Slowdown(factor=Fraction(3, 2))),
+        (scalars.parse_moment, "cable-cut ends", EventBoundary("cable-cut", "ends")),
         (scalars.parse_seed_range, "1-30", range(1, 31)),
         (scalars.parse_seed_range, "7", range(7, 8)),
         (scalars.parse_office_selection, "random 2", RandomOffices(2)),
@@ -107,10 +107,10 @@ def test_a_value_is_read_exactly(read, text, value):
         (values.parse_size, "2", "E303", "write it like '2 KB' or '1 MiB'"),
         (values.parse_bandwidth, "0 Mbit/s", "E302", "write '10 Mbit/s'"),
         (values.parse_bool, "off", "E307", "write 'yes' or 'no'"),
-        (values.parse_whole_number, "4.2", "E301", "write digits only, such as 42"),
-        (values.parse_whole_number, "1e3", "E301", "write digits only, such as 42"),
-        (values.parse_whole_number, "042", "E301", "write 42"),
-        (values.parse_whole_number, "9" * 19, "E302", "write at most 18 digits"),
+        (values.parse_non_negative_integer, "4.2", "E301", "write digits only, such as 42"),
+        (values.parse_non_negative_integer, "1e3", "E301", "write digits only, such as 42"),
+        (values.parse_non_negative_integer, "042", "E301", "write 42"),
+        (values.parse_non_negative_integer, "9" * 19, "E302", "write at most 18 digits"),
         (values.parse_date, "31.12.2026", "E304", "write year-month-day, such as 2026-01-31"),
         (values.parse_date, "2026-02-30", "E304", "write year-month-day"),
         (values.parse_name, "cable cut!", "E308", "write 'cable-cut'"),

@@ -205,7 +205,7 @@ class TestReckoning:
         )
         polls = forecast_votes(timed(*steps, governance="{model: weighted, weights: {EM: 2, RU: 1, AU: 1}}")).polls
         assert [poll.status for poll in polls] == ["adopted", "adopted", "lapsed"]
-        assert polls[2].tally().counts[0].needed == 8
+        assert polls[2].tally().chamber_counts[0].required_yes == 8
 
     def test_a_vote_that_is_open_when_the_run_ends_is_reported_so(self):
         scenario = timed("{id: v, vote: {proposal: m, ballots: {EM: yes}}}")
@@ -232,6 +232,6 @@ def test_power_that_is_too_much_to_count_is_reported_as_not_counted(monkeypatch)
     def endless(*_):
         raise GameTooLarge(128, 20, 3_000_000, 2_000_000)
 
-    monkeypatch.setattr(vote_forecast, "compute_power_facts", endless)
+    monkeypatch.setattr(vote_forecast, "summarise_voting_power", endless)
     told = describe_constitution(of_seven("{quota_of: all}"))
     assert re.search(r"not counted.*too many offices", told[1])

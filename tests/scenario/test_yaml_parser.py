@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from ipchain.problems import Source
-from ipchain.scenario.yaml.parser import NeedsFullParser, NotYaml, parse_with_libyaml, parse_with_ruamel
+from ipchain.scenario.yaml.parser import NeedsFullParser, YamlSyntaxError, parse_with_libyaml, parse_with_ruamel
 from ipchain.scenario.yaml.tree import read_tree
 
 ROOT = Path(__file__).parents[2]
@@ -35,7 +35,7 @@ def test_the_parsers_agree_on_random_texts_that_both_accept():
         text = stream.choice(FRAMES) % "".join(stream.choices(TOKENS, k=stream.randint(1, 6)))
         try:
             fast, full = nodes(parse_with_libyaml, text), nodes(parse_with_ruamel, text)
-        except (NeedsFullParser, NotYaml):
+        except (NeedsFullParser, YamlSyntaxError):
             continue
         assert fast == full, text
         compared += 1

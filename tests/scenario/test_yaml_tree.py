@@ -31,14 +31,14 @@ def test_every_key_and_value_knows_its_line_column_and_length():
     tree = read_tree(TEXT, "x.yaml")
     assert isinstance(tree, MapNode)
     assert tree.keys() == ("title", "offices", "steps")
-    assert place(tree.entry("title").key) == (2, 1, 5)
+    assert place(tree.get_entry("title").key) == (2, 1, 5)
     assert place(tree.get("title")) == (2, 8, 6)
     offices = tree.get("offices")
     assert isinstance(offices, ListNode)
     assert place(offices) == (3, 10, 1)
     assert [place(item) for item in offices.items] == [(3, 11, 2), (3, 15, 4)]
     second = tree.get("steps").items[1]
-    assert place(second.entry("at").key) == (9, 15, 2)
+    assert place(second.get_entry("at").key) == (9, 15, 2)
     assert place(second.get("at")) == (9, 19, 4)
 
 

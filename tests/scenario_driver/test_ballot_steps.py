@@ -315,7 +315,7 @@ def smuggled(model, monkeypatch):
     monkeypatch.setattr(Smuggler, "goods", entry, raising=False)
     monkeypatch.setattr("ipchain.office.office.Mempool", Smuggler)
     made.run()
-    return made, {one.id: one.verdict(120 * SECOND) for one in found}, entry
+    return made, {one.id: one.evaluate(120 * SECOND) for one in found}, entry
 
 
 def test_a_pbft_backup_votes_for_no_block_with_a_forged_ballot(monkeypatch):

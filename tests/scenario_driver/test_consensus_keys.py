@@ -99,7 +99,7 @@ def test_an_office_without_a_key_is_not_heard_and_its_colleagues_refuse_nothing(
 @pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint"])
 def test_votes_that_the_old_key_goes_on_signing_count_for_nobody(model, monkeypatch):
     """Norland does not change over, as a thief would not: under models that bear a liar three decide without it."""
-    monkeypatch.setattr(ConsensusSigner, "_signer", lambda signer: signer._ring.signer_for(None))
+    monkeypatch.setattr(ConsensusSigner, "_signer", lambda signer: signer._ring.get_signer(None))
     result = played(model)
 
     assert findings(result)["keys-end-in-time"] is not Finding.DOES_NOT_HOLD
@@ -112,9 +112,9 @@ def test_votes_that_the_old_key_goes_on_signing_count_for_nobody(model, monkeypa
 @pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "tendermint"])
 def test_offices_that_go_on_counting_votes_under_an_ended_key_are_caught(model, monkeypatch):
-    monkeypatch.setattr(ConsensusSigner, "_signer", lambda signer: signer._ring.signer_for(None))
-    monkeypatch.setattr(ConsensusVerifier, "verify", lambda eye, *said: eye._first.verify(*said))
-    monkeypatch.setattr(ConsensusVerifier, "forged", lambda eye, *said: eye._first.forged(*said))
+    monkeypatch.setattr(ConsensusSigner, "_signer", lambda signer: signer._ring.get_signer(None))
+    monkeypatch.setattr(ConsensusVerifier, "verify", lambda eye, *said: eye._initial_verifier.verify(*said))
+    monkeypatch.setattr(ConsensusVerifier, "forged", lambda eye, *said: eye._initial_verifier.forged(*said))
     assert findings(played(model))["keys-end-in-time"] is Finding.DOES_NOT_HOLD
 
 

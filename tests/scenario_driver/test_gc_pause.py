@@ -7,7 +7,7 @@ import weakref
 import pytest
 
 from ipchain.scenario_driver import gc_pause
-from ipchain.scenario_driver.gc_pause import MAX_NEW_BLOCKS, LastCollection, gc_afterwards, gc_disabled, gc_reduced
+from ipchain.scenario_driver.gc_pause import MAX_NEW_BLOCKS, LastCollection, gc_deferred, gc_disabled, gc_reduced
 
 
 class Cycle:
@@ -65,7 +65,7 @@ def test_garbage_of_earlier_runs_is_collected_once_much_has_come(last_search):
     with gc_disabled():
         assert left() is not None, "little is left alone"
 
-    last_search.left = -MAX_NEW_BLOCKS
+    last_search.allocated_blocks = -MAX_NEW_BLOCKS
     with gc_disabled():
         assert left() is None
 
@@ -73,10 +73,10 @@ def test_garbage_of_earlier_runs_is_collected_once_much_has_come(last_search):
 @pytest.mark.slow
 def test_existing_objects_are_scanned_once_and_not_before_every_run(last_search):
     """With a notebook's libraries loaded, a full collection takes as long as a small run."""
-    last_search.left = 0
+    last_search.allocated_blocks = 0
     loaded = [[] for _ in range(2 * MAX_NEW_BLOCKS)]
     with gc_disabled():
-        assert last_search.left > len(loaded)
+        assert last_search.allocated_blocks > len(loaded)
     searches = gc.get_stats()[2]["collections"]
     with gc_disabled():
         pass
@@ -84,7 +84,7 @@ def test_existing_objects_are_scanned_once_and_not_before_every_run(last_search)
 
 
 def test_a_run_of_a_campaign_is_freed_at_its_end_without_a_full_collection(last_search):
-    @gc_afterwards()
+    @gc_deferred()
     def run():
         with gc_disabled():
             return weakref.ref(Cycle())

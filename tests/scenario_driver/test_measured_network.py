@@ -29,7 +29,7 @@ def test_each_direction_has_the_delays_and_the_loss_of_its_rows(measured):
     network = build_topology(measured().value).make_network(1)
 
     def shares(sender, receiver):
-        drawn = Counter(network.copies(0, sender, [receiver], 0)[1][0] for _ in range(2000))
+        drawn = Counter(network.draw_deliveries(0, sender, [receiver], 0)[1][0] for _ in range(2000))
         return {delay_us: count / 2000 for delay_us, count in drawn.items()}
 
     assert network.broadcast(0, "QM", 0) is None, "the fast path knows no samples"

@@ -35,8 +35,8 @@ def network(shape="normal", **link):
 
 
 def fates(net, count):
-    link = net.link(EM, RU)
-    return [net.arrivals(0, link, 100) for _ in range(count)]
+    link = net.get_link(EM, RU)
+    return [net.draw_arrivals(0, link, 100) for _ in range(count)]
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_delays_have_the_stated_mean_and_spread(shape, mean, deviation):
 def test_a_broadcast_on_lossy_links_draws_what_single_messages_draw(shape, loss):
     together, singly = (network(shape, loss=loss, spread_us=20_000) for _ in range(2))
     for _ in range(2_000):
-        wanted = [arrival for to in (RU, AU) for arrival in singly.arrivals(0, singly.link(EM, to), 100)]
+        wanted = [arrival for to in (RU, AU) for arrival in singly.draw_arrivals(0, singly.get_link(EM, to), 100)]
 
         assert together.broadcast(0, EM, 100) == wanted
 
@@ -83,9 +83,11 @@ def test_a_table_of_delays_made_after_a_while_changes_no_arrival(monkeypatch):
 def test_the_copies_of_a_message_get_the_same_draws_as_single_messages(spread_us, more):
     together, single = (network(loss=1 << 29, spread_us=spread_us, **more) for _ in range(2))
     for now in range(0, 30_000, 100):
-        fates = [(to, arrival) for to in (RU, AU) for arrival in single.arrivals(now, single.link(EM, to), 100)]
+        fates = [
+            (to, arrival) for to in (RU, AU) for arrival in single.draw_arrivals(now, single.get_link(EM, to), 100)
+        ]
 
-        assert list(zip(*together.copies(now, EM, (RU, AU), 100), strict=True)) == fates
+        assert list(zip(*together.draw_deliveries(now, EM, (RU, AU), 100), strict=True)) == fates
 
 
 def test_bursts_without_a_loss_change_no_draw():
@@ -119,11 +121,11 @@ def test_reordering_lets_later_messages_overtake():
 
 def test_a_narrow_line_is_busy_until_the_message_before_has_left_it():
     net = network(spread_us=0, bandwidth_bps=8_000)  # a thousand bytes a second
-    link = net.link(EM, RU)
+    link = net.get_link(EM, RU)
 
-    assert net.arrivals(0, link, 500) == (600_000,)
-    assert net.arrivals(0, link, 500) == (1_100_000,)
-    assert net.arrivals(2_000_000, link, 500) == (2_600_000,)
+    assert net.draw_arrivals(0, link, 500) == (600_000,)
+    assert net.draw_arrivals(0, link, 500) == (1_100_000,)
+    assert net.draw_arrivals(2_000_000, link, 500) == (2_600_000,)
 
 
 def test_a_narrow_uplink_sends_to_one_after_the_other():
@@ -131,19 +133,19 @@ def test_a_narrow_uplink_sends_to_one_after_the_other():
     net = Network(OFFICES, links, "normal", RandomStream(1, "network"), uplink_bps=8_000)
 
     assert net.broadcast(0, EM, 500) is None  # the short path knows no limit
-    assert net.copies(0, EM, (RU, AU), 500)[1] == [600_000, 1_100_000]
-    assert net.copies(0, RU, (AU,), 500)[1] == [600_000]
+    assert net.draw_deliveries(0, EM, (RU, AU), 500)[1] == [600_000, 1_100_000]
+    assert net.draw_deliveries(0, RU, (AU,), 500)[1] == [600_000]
 
 
 def test_a_closed_link_delivers_nothing_and_disables_the_fast_path():
     net = network()
     assert net.broadcast(0, EM, 10) is not None
     links = [DirectedLink(a, b, 100_000, 0, is_open=(a, b) != (EM, RU)) for a in OFFICES for b in OFFICES if a != b]
-    net.replace(links)
+    net.replace_links(links)
 
     assert net.broadcast(0, EM, 10) is None
-    assert net.arrivals(0, net.link(EM, RU), 10) == (NEVER,)
-    assert net.arrivals(0, net.link(EM, AU), 10) == (100_000,)
+    assert net.draw_arrivals(0, net.get_link(EM, RU), 10) == (NEVER,)
+    assert net.draw_arrivals(0, net.get_link(EM, AU), 10) == (100_000,)
 
 
 def test_a_fast_link_keeps_its_floor_of_a_tenth_of_the_delay():

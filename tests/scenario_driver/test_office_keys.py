@@ -165,6 +165,6 @@ def test_a_thief_needs_a_stolen_key_and_an_entry(steps, said):
 @pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_offices_that_go_on_believing_a_revoked_key_are_caught(model, monkeypatch):
-    monkeypatch.setattr("ipchain.ledger.key_registry.KeyRegistry.fault", lambda *_: "")
+    monkeypatch.setattr("ipchain.ledger.key_registry.KeyRegistry.find_key_fault", lambda *_: "")
     result = run(scenario(model, steps=STEPS))
     assert "keys-end-in-time" in [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD]

@@ -16,9 +16,9 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.identity.keys import SigningVerifier
 from ipchain.ledger.transaction import decode_transaction, get_endorsements
-from ipchain.office.endorsements import Endorsed, Endorsers
+from ipchain.office.endorsements import Endorsed, EndorsementCounter
 from ipchain.office.office import Office
-from ipchain.office.state import State
+from ipchain.office.state import ReplicatedState
 from ipchain.problems import ScenarioError
 from ipchain.report.data.governance import gather_governance
 from ipchain.scenario.completing.guarantees import is_within_fault_bound
@@ -87,14 +87,14 @@ def keys(said):
     """The keys of a sentence and of those within it."""
     if isinstance(said, tuple):
         return {key for one in said for key in keys(one)}
-    return {said.key, *keys(tuple(said.facts.values()))} if hasattr(said, "facts") else set()
+    return {said.key, *keys(tuple(said.arguments.values()))} if hasattr(said, "arguments") else set()
 
 
 def told(facts):
     """The keys of what a run says without being unfolded."""
     draft = build_draft(facts)
-    failure = (draft.failure.first, draft.failure.more) if draft.failure else ()
-    return keys((*failure, *((one.answer, one.because[:2]) for one in draft.replies), draft.remarks))
+    failure = (draft.failure.main_clause, draft.failure.extra_clause) if draft.failure else ()
+    return keys((*failure, *((one.answer, one.grounds[:2]) for one in draft.replies), draft.remarks))
 
 
 def judged_again(facts, change):
@@ -102,7 +102,7 @@ def judged_again(facts, change):
     scenario = facts.scenario
     checkers = build_checkers(scenario, SigningVerifier(build_signers_and_verifier(scenario, "ideal")[0]))
     show_events(checkers, [(at, one) for at, event in facts.trace.compact for one in change(at, event)])
-    return {one.id for one in checkers if one.verdict(facts.end_us).finding is Finding.DOES_NOT_HOLD}
+    return {one.id for one in checkers if one.evaluate(facts.end_us).finding is Finding.DOES_NOT_HOLD}
 
 
 # ---- schemas --------------------------------------------------------------------------------------
@@ -115,11 +115,13 @@ SCHEMA = motion("schema", 1, "decision: upgrade, version: schema 2")
 def test_a_late_office_stops_and_catches_up_without_loss(model, transport):
     facts = played(SCHEMA, filing("mark", 15), upgrade("US", 30), model=model, transport=transport)
 
-    (stopped_at, stop), *_ = facts.events(SchemaUnread)
-    own = [(at, one.height) for at, one in facts.events(BlockCommitted) if one.office == "US"]
+    (stopped_at, stop), *_ = facts.list_events(SchemaUnread)
+    own = [(at, one.height) for at, one in facts.list_events(BlockCommitted) if one.office == "US"]
     assert (stop.office, stop.height) == ("US", facts.motions["schema"].in_force_from)
     assert max(height for at, height in own if at < 30_000_000) == stop.height - 1
-    assert facts.down["US"] == [pytest.approx((stopped_at, 30_000_000), abs=0 if transport == "simulated" else 10**6)]
+    assert facts.downtimes["US"] == [
+        pytest.approx((stopped_at, 30_000_000), abs=0 if transport == "simulated" else 10**6)
+    ]
     assert len({blocks[-1].header.digest for blocks in facts.result.ledgers.values()}) == 1
     assert {"late", "late-caught-up"} <= told(facts)
     assert not broken(facts)
@@ -130,7 +132,7 @@ def test_a_late_office_stops_and_catches_up_without_loss(model, transport):
 def test_the_ledger_stands_while_too_many_are_late(model):
     facts = played(SCHEMA, filing("mark", 15), *(upgrade(one, 30) for one in ("JP", "KR", "US")), model=model)
 
-    assert facts.results["mark"].decided_us > 30_000_000
+    assert facts.step_results["mark"].decided_us > 30_000_000
     assert "late-standstill" in told(facts)
     assert not broken(facts)
 
@@ -139,7 +141,7 @@ def test_an_office_that_upgrades_before_the_named_block_never_stops():
     named = motion("schema", 1, "decision: upgrade, version: schema 2, from_block: 6")
     facts = played(named, upgrade("US", 10), upgrade("KR", 40), *(filing(f"m{n}", 15 + 2 * n) for n in range(5)))
 
-    assert [(one.office, one.height) for _, one in facts.events(SchemaUnread)] == [("KR", 6)]
+    assert [(one.office, one.height) for _, one in facts.list_events(SchemaUnread)] == [("KR", 6)]
 
 
 def test_under_an_older_law_a_schema_is_only_recorded():
@@ -155,7 +157,7 @@ def test_a_schema_counts_once_the_edition_is_voted_in():
     scenario, problems = parse(text(edition, schema, upgrade("US", 30), more="law: 2026-12"), "old")
 
     assert not problems
-    assert [one.office for _, one in RunFacts(run(scenario, measured=False)).events(SchemaUnread)] == ["US"]
+    assert [one.office for _, one in RunFacts(run(scenario, measured=False)).list_events(SchemaUnread)] == ["US"]
 
 
 @pytest.mark.slow
@@ -196,7 +198,7 @@ def test_an_entry_is_judged_by_the_settings_of_its_block(transport):
         transport=transport,
     )
 
-    assert (facts.results["early"].reason, facts.outcome("again")) == ("not-endorsed", "final")
+    assert (facts.step_results["early"].reason, facts.get_step_outcome("again")) == ("not-endorsed", "final")
     assert [signatures(facts, one) for one in ("mark", "early", "again")] == [1, 2, 3]
     assert "endorsed-too-early" in told(facts)
     assert not broken(facts)
@@ -206,8 +208,8 @@ def test_an_act_waits_for_an_endorser_that_is_down():
     down = "{at: 4 s, crash: US, for: 16 s}"
     facts = played(filing("mark", 1), sale("sale", 5), governance="{endorse: {assign: 5}}", faults=[down])
 
-    assert facts.outcome("sale") == "final"
-    assert facts.results["sale"].decided_us > 20_000_000
+    assert facts.get_step_outcome("sale") == "final"
+    assert facts.step_results["sale"].decided_us > 20_000_000
 
 
 def test_one_stolen_key_sells_nothing_and_a_new_key_endorses():
@@ -220,7 +222,7 @@ def test_one_stolen_key_sells_nothing_and_a_new_key_endorses():
         faults=["{at: 8 s, key: {office: EM, event: stolen}, for: 10 s}"],
     )
 
-    assert (facts.results["forged"].reason, facts.outcome("sale")) == ("not-endorsed", "final")
+    assert (facts.step_results["forged"].reason, facts.get_step_outcome("sale")) == ("not-endorsed", "final")
     assert not broken(facts)
 
 
@@ -228,8 +230,8 @@ def test_an_act_that_needs_more_offices_than_may_write_is_refused():
     suspension = motion("out", 3, "decision: suspend-office, office: US")
     facts = played(filing("mark", 1), suspension, sale("sale", 20), governance="{endorse: {assign: 5}}")
 
-    assert facts.results["sale"].reason == "not-endorsed"
-    assert "endorsed-impossible" in keys(next(list_setting_statements(facts)).first)
+    assert facts.step_results["sale"].reason == "not-endorsed"
+    assert "endorsed-impossible" in keys(next(list_setting_statements(facts)).main_clause)
     assert not broken(facts)
 
 
@@ -249,7 +251,7 @@ def test_requests_that_wait_for_an_endorser_do_not_all_keep_asking(monkeypatch, 
     steps, away = [filing(f"m{n}", 2 + n / 4) for n in range(8)], f"{{at: 1 s, {fault}: US, for: 40 s}}"
     facts = played(*steps, governance="{endorse: {register: 5}}", faults=[away])
 
-    assert [facts.outcome(f"m{n}") for n in range(8)] == ["final"] * 8
+    assert [facts.get_step_outcome(f"m{n}") for n in range(8)] == ["final"] * 8
     most, second, *_ = (count for _, count in Counter(asked).most_common())
     assert second < most / 4
 
@@ -259,7 +261,7 @@ def test_a_named_block_that_has_passed_or_never_comes_is_told(block, key):
     facts = played(motion("named", 1, f"decision: upgrade, endorse: {{assign: 3}}, from_block: {block}"))
     (shown,) = gather_governance(facts).motions
 
-    assert key in keys(describe_motion(facts, facts.steps["named"]).more)
+    assert key in keys(describe_motion(facts, facts.steps["named"]).extra_clause)
     assert (shown.in_force_from, shown.enacted) == (max(block, facts.motions["named"].enacted.height), block == 1)
 
 
@@ -274,10 +276,12 @@ def test_forged_endorsements_do_not_count(monkeypatch, is_planted):
     forged = (("GB", bytes(64)),)
     monkeypatch.setattr(endorsing, "with_endorsements", lambda _, one: Endorsed(one.verb, one.payload, forged))
     if is_planted:
-        monkeypatch.setattr(Endorsers, "count", lambda _, _among, _office, _ref, one, _at: 1 + len(one.endorsements))
+        monkeypatch.setattr(
+            EndorsementCounter, "count", lambda _, _among, _office, _ref, one, _at: 1 + len(one.endorsements)
+        )
     facts = played(filing("mark", 1), sale("sale", 5), governance=TWO)
 
-    assert facts.outcome("sale") == ("final" if is_planted else "refused")
+    assert facts.get_step_outcome("sale") == ("final" if is_planted else "refused")
     assert broken(facts) == ({"endorsed-as-required"} if is_planted else set())
 
 
@@ -287,7 +291,9 @@ def test_endorsements_count_for_one_entry(monkeypatch):
     def twice(office, now, on, reference, request):
         effects = list(honest(office, now, on, reference, request))
         if isinstance(request, Endorsed):
-            again = office._own.sign(on.toordinal(), reference, request.verb, request.payload, request.endorsements)
+            again = office._own_entries.sign(
+                on.toordinal(), reference, request.verb, request.payload, request.endorsements
+            )
             effects += office._submit_own(now, again)
         return effects
 
@@ -299,7 +305,7 @@ def test_endorsements_count_for_one_entry(monkeypatch):
 
 
 def test_an_office_that_refuses_an_endorsed_act_is_found(monkeypatch):
-    monkeypatch.setattr(State, "_lacks_endorsements", lambda _, content, _height: content.kind == "assign")
+    monkeypatch.setattr(ReplicatedState, "_lacks_endorsements", lambda _, content, _height: content.kind == "assign")
 
     assert broken(played(filing("mark", 1), sale("sale", 5), governance=TWO)) == {"endorsed-as-required"}
 
@@ -327,8 +333,8 @@ steps: [
 def test_linked_ledgers_endorse_what_crosses_and_follow_a_new_number():
     facts = RunFacts(run(loaded(LINKED), measured=False))
 
-    assert [facts.outcome(one) for one in ("follow", "move", "sale")] == ["final"] * 3
-    assert (signatures(facts.parts["west"], "move/to/JP"), signatures(facts.parts["east"], "sale")) == (3, 2)
+    assert [facts.get_step_outcome(one) for one in ("follow", "move", "sale")] == ["final"] * 3
+    assert (signatures(facts.ledgers["west"], "move/to/JP"), signatures(facts.ledgers["east"], "sale")) == (3, 2)
     assert not broken(facts)
 
 
@@ -358,9 +364,9 @@ def test_two_of_five_go_on_after_three_crashes(model):
     )
     facts = played(*steps, governance=CLAUSE, faults=[GONE], model=model)
 
-    outcomes = [facts.outcome(one) for one in ("refound", "sale", "check", "vote-ballots")]
+    outcomes = [facts.get_step_outcome(one) for one in ("refound", "sale", "check", "vote-ballots")]
     assert outcomes == ["final", "final", "valid", "adopted"]
-    assert (facts.split, broken(facts)) == (None, set())
+    assert (facts.fork, broken(facts)) == (None, set())
     assert {"refounded", "refounded-no-loss"} <= told(facts)
 
 
@@ -372,7 +378,7 @@ def test_absent_offices_that_are_a_quorum_continue_a_second_ledger(model):
         steps = (filing("mark", 1), refound, filing("other", 35, "KR"))
         facts = played(*steps, governance=clause, faults=[f"{{at: 5 s, {fault}, for: 25 s}}"], model=model)
 
-        assert [side.offices for side in facts.split.sides] == [ALL[1:], ("EM",)]
+        assert [side.offices for side in facts.fork.branches] == [ALL[1:], ("EM",)]
         assert broken(facts) == {"same-ledger"}
         assert {"split", "split-refounded"} <= told(facts)
 
@@ -383,7 +389,7 @@ def test_two_groups_that_refound_split_the_register():
     clause = "{emergency: {signers: [EM, GB, KR, US], needed: 2, after: 10 s}}"
     facts = played(filing("mark", 1), REFOUND, other, governance=clause, faults=faults)
 
-    assert {side.offices for side in facts.split.sides} == {("EM", "GB"), ("KR", "US")}
+    assert {side.offices for side in facts.fork.branches} == {("EM", "GB"), ("KR", "US")}
     assert broken(facts) == {"same-ledger"}
 
 
@@ -397,11 +403,15 @@ def test_final_entries_that_only_crashed_offices_have_are_listed_as_lost():
     facts = played(filing("mark", 1), filing("lost", 7, "JP"), REFOUND, governance=CLAUSE, faults=CUT_THEN_GONE)
     draft = build_draft(facts)
 
-    assert (facts.outcome("lost"), facts.lost, facts.split) == ("final", {"lost": "refound"}, None)
+    assert (facts.get_step_outcome("lost"), facts.dropped_by_refounding, facts.fork) == (
+        "final",
+        {"lost": "refound"},
+        None,
+    )
     assert broken(facts) == {"nothing-lost"}
     assert "refounded-lost" in told(facts)
-    assert "line-lost" in keys(draft.steps["lost"][0])
-    assert "lost" not in facts.law.rights
+    assert "line-lost" in keys(draft.step_outcomes["lost"][0])
+    assert "lost" not in facts.legal_state.rights
     assert [(one.reference, one.office) for one in gather_governance(facts).lost] == [("lost", "JP")]
 
 
@@ -412,9 +422,11 @@ def test_a_member_that_is_behind_gets_the_newest_block_of_the_others(monkeypatch
     faults = ["{at: 0 s, crash: EM, for: 8 s}", GONE]
     facts = played(filing("mark", 2, "GB"), REFOUND, governance=CLAUSE, faults=faults)
 
-    assert facts.held.refoundings["refound"][1].last_block == (0 if is_planted else facts.requests["mark"].entry.height)
+    assert facts.refounding_history.refoundings["refound"][1].last_block == (
+        0 if is_planted else facts.requests["mark"].entry.height
+    )
     assert ("refounded-by-clause" in broken(facts)) == is_planted
-    assert is_planted or "EM" in {one.office for _, one in facts.executions["mark"]}
+    assert is_planted or "EM" in {one.office for _, one in facts.executions_by_right["mark"]}
 
 
 def test_a_liar_among_the_new_members_counts_against_their_number():
@@ -427,7 +439,11 @@ def test_a_liar_among_the_new_members_counts_against_their_number():
 
     facts = RunFacts(run(with_liar("GB, QM, QN"), measured=False))
 
-    assert (facts.outcome("mark"), facts.left_out, broken(facts)) == ("final", {"JP", "KR", "US"}, set())
+    assert (facts.get_step_outcome("mark"), facts.stranded_offices, broken(facts)) == (
+        "final",
+        {"JP", "KR", "US"},
+        set(),
+    )
     assert (is_within_fault_bound(facts.scenario), is_within_fault_bound(with_liar("GB, QM"))) == (True, False)
 
 
@@ -438,8 +454,8 @@ def test_rules_that_the_new_members_cannot_meet_give_way_to_the_default():
     scenario, problems = parse(source, "led")
     facts = RunFacts(run(scenario, measured=False))
 
-    assert (problems, facts.outcome("vote-ballots"), broken(facts)) == ((), "adopted", set())
-    assert "votes-by-head" in keys(describe_motion(facts, facts.steps["vote"]).first)
+    assert (problems, facts.get_step_outcome("vote-ballots"), broken(facts)) == ((), "adopted", set())
+    assert "votes-by-head" in keys(describe_motion(facts, facts.steps["vote"]).main_clause)
 
 
 @pytest.mark.slow
@@ -458,7 +474,7 @@ def test_an_office_that_is_admitted_again_moves_to_the_new_ledger_with_its_entri
     back = motion("back", 30, "decision: admit-office, office: JP", ("EM", "GB"))
     facts = played(filing("mark", 1), filing("lost", 7, "JP"), REFOUND, back, governance=CLAUSE, faults=faults)
 
-    assert (facts.lost, facts.left_out, broken(facts)) == ({}, {"KR", "US"}, set())
+    assert (facts.dropped_by_refounding, facts.stranded_offices, broken(facts)) == ({}, {"KR", "US"}, set())
     assert facts.result.ledgers["JP"][-1].header == facts.result.ledgers["EM"][-1].header
 
 
@@ -476,24 +492,24 @@ def test_an_office_that_is_admitted_again_moves_to_the_new_ledger_with_its_entri
 def test_a_refounding_outside_the_clause_is_refused_with_its_reason(fault, members, reason):
     facts = played(REFOUND.replace("EM, GB", members), governance=CLAUSE, faults=[fault])
 
-    assert (facts.results["refound"].reason, facts.held.refoundings) == (reason, {})
-    assert "refound-refused" in keys(next(list_setting_statements(facts)).first)
+    assert (facts.step_results["refound"].reason, facts.refounding_history.refoundings) == (reason, {})
+    assert "refound-refused" in keys(next(list_setting_statements(facts)).main_clause)
 
 
 def test_offices_that_reach_each_other_and_decide_nothing_have_no_quorum():
     silent = "{at: 5 s, lose: {share: 100 %}, for: 14 s 900 ms}"
     facts = played(filing("mark", 6), REFOUND, governance=CLAUSE, faults=[silent])
 
-    assert [facts.outcome(one) for one in ("refound", "mark")] == ["final", "final"]
+    assert [facts.get_step_outcome(one) for one in ("refound", "mark")] == ["final", "final"]
 
 
 def test_a_refounding_that_the_clause_forbids_is_found(monkeypatch):
     honest = Office.endorse
     with monkeypatch.context() as patches:
-        patches.setattr(Refoundings, "_refusal_of_time", lambda *_: "")
+        patches.setattr(Refoundings, "_check_waiting_period", lambda *_: "")
         assert "refounded-by-clause" in broken(played(REFOUND, governance=CLAUSE))
     monkeypatch.setattr(Office, "endorse", lambda *about: honest(*about)[::-1])
-    monkeypatch.setattr(Endorsers, "count", lambda *_: 2)
+    monkeypatch.setattr(EndorsementCounter, "count", lambda *_: 2)
     assert broken(played(REFOUND, governance=CLAUSE, faults=[GONE])) == {"refounded-by-clause"}
 
 

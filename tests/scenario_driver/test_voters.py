@@ -59,21 +59,23 @@ def test_a_bloc_votes_as_one_and_loses_with_each_no():
     cast, facts = ballots(result), RunFacts(result)
     south = [(cast[name, "QR"], cast[name, "QS"]) for name in facts.motions]
     assert set(south) == {("yes", "yes"), ("no", "no")}
-    records = build_voting_records(facts.motions_of_load)
+    records = build_voting_records(facts.generated_motions)
     assert (records["QR"].lost, records["QR"].sided) == (south.count(("no", "no")), 20)
     assert (records["QM"].voted, records["QM"].sided) == (20, 0)
-    assert [one.finding.name for _, one in facts.judged if not one.built_in] == ["HOLDS", "DOES_NOT_HOLD"]
+    assert [one.finding.name for _, one in facts.expectation_verdicts if not one.built_in] == ["HOLDS", "DOES_NOT_HOLD"]
 
 
 def test_a_delay_beyond_the_vote_is_an_absence():
     facts = RunFacts(played("quota: 2/3", "{delay: 10 days}", 5))
-    assert ([one.outcome for one in facts.motions_of_load], facts.ballots) == (["lapsed"] * 5, ())
+    assert ([one.outcome for one in facts.generated_motions], facts.ballots) == (["lapsed"] * 5, ())
 
 
 @pytest.mark.slow
 def test_an_entry_meets_no_more_motions_in_a_longer_run():
-    held, poll = [], VotingRecord.poll
-    with patch.object(VotingRecord, "poll", lambda record, name: held.append(len(record.polls)) or poll(record, name)):
+    held, poll = [], VotingRecord.get_poll
+    with patch.object(
+        VotingRecord, "get_poll", lambda record, name: held.append(len(record.polls)) or poll(record, name)
+    ):
         played("quota: 2/3", "{}", 40)
     assert 5 < max(held) < 15
 

@@ -16,9 +16,9 @@ from ipchain.search.fuzz.time_bounds import (
     compute_progress_bound_us,
     compute_recovery_bound_us,
 )
-from ipchain.search.fuzz.tuning import Pace
+from ipchain.search.fuzz.tuning import ConsortiumTiming
 
-PACE = Pace(10 * MILLISECOND, 100 * MILLISECOND, 10 * MILLISECOND, 500, tiny=False)
+PACE = ConsortiumTiming(10 * MILLISECOND, 100 * MILLISECOND, 10 * MILLISECOND, 500, has_minimal_limits=False)
 
 
 def calm(model):

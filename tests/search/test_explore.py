@@ -10,8 +10,8 @@ from ipchain.consensus.raft.core import RaftCore
 from ipchain.errors import UsageError
 from ipchain.search.exploration.diagram import format_story_diagram
 from ipchain.search.exploration.explore import build_exploration
-from ipchain.search.exploration.global_state import CRASH, Allowed, Step
-from ipchain.search.exploration.search import NoLongerApplies
+from ipchain.search.exploration.global_state import CRASH, ExplorationLimits, ExplorationStep
+from ipchain.search.exploration.search import StepNotEnabled
 from ipchain.trace import CopyConfirmed
 
 
@@ -22,7 +22,7 @@ from ipchain.trace import CopyConfirmed
 )
 def test_nothing_breaks_in_the_first_worlds(model, worlds):
     found = build_exploration(model).run(2, worlds)
-    assert not found.broken
+    assert not found.violation
     assert found.progress.worlds >= worlds, "as many as were asked for"
     assert found.progress.longest > 20, "whole stories, not beginnings"
 
@@ -30,16 +30,16 @@ def test_nothing_breaks_in_the_first_worlds(model, worlds):
 def test_everything_is_decided_when_nothing_surprises():
     for model in ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub"):
         explored = build_exploration(model)
-        next_steps, world = explored.next_steps, explored.next_steps.first
+        next_steps, world = explored.next_steps, explored.next_steps.initial_state
         while (step := next_steps.find_default_step(world)) is not None:
-            world, _ = next_steps.after(world, step)
+            world, _ = next_steps.apply_step(world, step)
         heights = [len(next_steps.transitions.office_states[one].ledger) for one in world.office_states]
         assert min(heights) >= 1, (model, heights)
 
 
 def test_a_search_ends_by_itself_when_no_world_is_left():
-    found = build_exploration("hub", allowed=Allowed(rings=2, entries=1)).run(1, 100_000)
-    assert found.whole
+    found = build_exploration("hub", allowed=ExplorationLimits(rings=2, entries=1)).run(1, 100_000)
+    assert found.is_exhaustive
     assert found.progress.surprises == 1
 
 
@@ -49,20 +49,21 @@ def test_an_answer_from_an_old_copy_is_found_with_reads(monkeypatch):
         return (Observe(CopyConfirmed("AA", reference, self._replica.commit)),)
 
     for model in ("raft", "pbft"):
-        assert not build_exploration(model, allowed=Allowed(rings=2, reads=1)).run(1, 1_500).broken
+        assert not build_exploration(model, allowed=ExplorationLimits(rings=2, reads=1)).run(1, 1_500).violation
     monkeypatch.setattr(RaftCore, "confirm", at_once)
-    explored = build_exploration("raft", allowed=Allowed(rings=2, reads=1))
+    explored = build_exploration("raft", allowed=ExplorationLimits(rings=2, reads=1))
     found = explored.run(1, 5_000)
 
-    assert found.broken.startswith("old-answer")
+    assert found.violation.startswith("old-answer")
     assert (
-        "is asked for the latest" in list(format_story_diagram(explored.next_steps, explored.offices, found.story))[-1]
+        "is asked for the latest"
+        in list(format_story_diagram(explored.next_steps, explored.offices, found.counterexample))[-1]
     )
 
 
 def test_a_model_without_reads_refuses_them():
     with pytest.raises(UsageError, match="hub has no linearizable reads"):
-        build_exploration("hub", allowed=Allowed(reads=1))
+        build_exploration("hub", allowed=ExplorationLimits(reads=1))
 
 
 @pytest.mark.slow
@@ -76,8 +77,8 @@ def test_an_office_that_votes_as_often_as_it_is_asked_is_found(monkeypatch):
     """R04 and R05 of the list of known mistakes."""
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
     found = build_exploration("raft").run(2, 50_000)
-    assert "one-vote-per-term" in found.broken
-    assert len(found.story) <= 12, "two candidates of one term, and one who says yes to both"
+    assert "one-vote-per-term" in found.violation
+    assert len(found.counterexample) <= 12, "two candidates of one term, and one who says yes to both"
 
 
 @pytest.mark.slow
@@ -85,7 +86,7 @@ def test_a_log_cut_by_every_append_is_found(monkeypatch):
     """R07: a delayed message takes away what came after it."""
     monkeypatch.setattr(rules, "missing_from", lambda *_: 0)
     found = build_exploration("raft").run(2, 60_000)
-    assert found.broken
+    assert found.violation
 
 
 def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
@@ -93,9 +94,9 @@ def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: byzantine_quorum(members) - 1)
     explored = build_exploration("pbft")
     found = explored.run(1, 10_000)
-    assert found.broken.startswith("same-ledger")
-    assert explored.search.replay(found.story) == found.broken
-    picture = "\n".join(format_story_diagram(explored.next_steps, explored.offices, found.story))
+    assert found.violation.startswith("same-ledger")
+    assert explored.search.replay(found.counterexample) == found.violation
+    picture = "\n".join(format_story_diagram(explored.next_steps, explored.offices, found.counterexample))
     assert "are cut off from each other" in picture
     assert "o------>*" in picture
 
@@ -105,15 +106,15 @@ def test_a_shortened_story_needs_each_of_its_steps(monkeypatch):
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
     explored = build_exploration("raft")
     found = explored.run(2, 50_000)
-    for place in range(len(found.story)):
-        without = found.story[:place] + found.story[place + 1 :]
+    for place in range(len(found.counterexample)):
+        without = found.counterexample[:place] + found.counterexample[place + 1 :]
         try:
             assert not explored.search.replay(without)
-        except NoLongerApplies:
+        except StepNotEnabled:
             continue
 
 
 def test_a_story_that_cannot_happen_says_where():
-    with pytest.raises(NoLongerApplies) as told:
-        build_exploration("raft").search.replay([Step(0, -1), Step(1, CRASH)])
-    assert told.value.at == 1
+    with pytest.raises(StepNotEnabled) as told:
+        build_exploration("raft").search.replay([ExplorationStep(0, -1), ExplorationStep(1, CRASH)])
+    assert told.value.step_index == 1

@@ -262,7 +262,7 @@ def test_two_copies_that_differ_in_a_field_of_2027_02_have_different_digests(fie
     scenario, _ = parse(
         f"ipchain: 1\ntitle: One\noffices: [US]\nparties: {{ann: {{name: Ann, home: US}}}}\n{steps}", "one"
     )
-    right = RunFacts(run(scenario, measured=False)).law.rights["nova"]
+    right = RunFacts(run(scenario, measured=False)).legal_state.rights["nova"]
     assert to_plain_values(right.with_part(replace(right.parts[0], **field))) != to_plain_values(right)
 
 
@@ -287,11 +287,11 @@ steps:
     scenario, problems = parse(lines, "found")
     assert scenario is not None, problems
     facts = RunFacts(run(scenario, measured=False))
-    right = facts.law.rights["cup"]
-    french, british = (right.part(office, facts.day) for office in ("FR", "GB"))
-    decided_on, expired_on = british.stays[-1].since, right.end(french).day
+    right = facts.legal_state.rights["cup"]
+    french, british = (right.find_part(office, facts.end_date) for office in ("FR", "GB"))
+    decided_on, expired_on = british.status_history[-1].since, right.find_ending(french).day
     assert expired_on.year == decided_on.year + 5
-    now = compute_royalty_balance(right.items.duties[0], right, facts.day, facts.files["GB"].legal)
+    now = compute_royalty_balance(right.items.duties[0], right, facts.end_date, facts.all_profiles["GB"].legal)
     assert now.stopped_on == (decided_on if follows_the_decision else expired_on)
 
 

@@ -79,10 +79,10 @@ def test_a_variant_of_a_scenario_keeps_the_faults_of_its_file():
 
 def test_variants_are_drawn_of_the_schedules_that_reached_something_first():
     corpus = Corpus()
-    assert corpus.planned(range(3)) == [(0,), (1,), (2,)]
+    assert corpus.plan_schedules(range(3)) == [(0,), (1,), (2,)]
     for seed, pairs in enumerate(([("a", "b")], [("a", "b")], [("a", "b"), ("a", "c")])):
         corpus.add((seed,), pairs)
-    plan = corpus.planned(range(10, 110))
+    plan = corpus.plan_schedules(range(10, 110))
 
     assert [lineage[-1] for lineage in plan] == list(range(10, 110))
     assert {lineage[:-1] for lineage in plan} == {(), (0,), (2,)}
@@ -179,8 +179,8 @@ def test_a_slow_network_is_not_calm_enough_to_keep_a_leader():
 
 @pytest.mark.slow
 def test_an_entry_that_arrives_before_its_key_is_admitted_with_the_key(monkeypatch):
-    gained, honest = [], Mempool.admit_early
-    monkeypatch.setattr(Mempool, "admit_early", lambda *about: gained.append(honest(*about)) or gained[-1])
+    gained, honest = [], Mempool.retry_early_entries
+    monkeypatch.setattr(Mempool, "retry_early_entries", lambda *about: gained.append(honest(*about)) or gained[-1])
     schedules = (draw_schedule("authority", seed) for seed in range(200))
     for one in schedules:
         if any(step.verb == "rotate-key" for step in one.steps):

@@ -34,7 +34,7 @@ from ipchain.scenario.sections.expectations import Always
 from ipchain.scenario.sections.guarantee_words import (
     AGREE_AFTER_FAULTS,
     BUILT_IN_GUARANTEES,
-    GUARANTEE_BY_BREACH,
+    GUARANTEE_BY_VIOLATION,
     GUARANTEE_DESCRIPTIONS,
 )
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
@@ -109,10 +109,10 @@ def test_every_closed_list_has_its_chinese():
     assert chinese("word-decision") == set(KINDS)
     assert chinese("word-choice") == set(CHOICES)
     assert chinese("guarantees") == {*GUARANTEE_DESCRIPTIONS, *BUILT_IN_GUARANTEES}
-    assert chinese("breaches") == set(GUARANTEE_BY_BREACH)
+    assert chinese("breaches") == set(GUARANTEE_BY_VIOLATION)
     assert chinese("behaviours") == set(BYZANTINE_BEHAVIOURS)
     for model in MODELS:
-        assert describe_fault_tolerance(model, 7).stored().is_in("zh")
+        assert describe_fault_tolerance(model, 7).localize().is_in("zh")
         assert f"caution-{model}" in chinese("models")
 
 

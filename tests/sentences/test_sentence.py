@@ -20,8 +20,8 @@ def test_nested_sentences_and_stored_texts_follow_the_language():
     assert said == said.text() == "1 check and France"
     assert said.text("zh").startswith(wording("language.checks", "zh", count=1))
     assert said.text("zh").endswith("法国")
-    assert said.stored() == LocalizedText(en=str(said), zh=said.text("zh"))
-    assert pickle.loads(pickle.dumps(said)).stored() == said.stored()
+    assert said.localize() == LocalizedText(en=str(said), zh=said.text("zh"))
+    assert pickle.loads(pickle.dumps(said)).localize() == said.localize()
 
 
 @pytest.mark.parametrize("code", ["en", "zh"])

@@ -19,7 +19,7 @@ def judged(model, *faults, seconds=150, seed=1):
 
     played = SimulatedWorld(made.scenario, watchers=watchers)
     played.run()
-    verdicts = {one.id: one for checker in checkers for one in [checker.verdict(made.scenario.duration_us)]}
+    verdicts = {one.id: one for checker in checkers for one in [checker.evaluate(made.scenario.duration_us)]}
     return played, verdicts
 
 

@@ -66,10 +66,10 @@ def test_the_page_says_who_confirmed_the_text_and_why_another_office_had_nothing
 
 def test_a_vault_opens_for_the_named_confidants_alone_and_says_nothing_else():
     vault, again = IdealCiphers(1, ("EM", "RU", "AU")), IdealCiphers(1, ("EM", "RU", "AU"))
-    contents = vault.cipher("EM").seal(b"entry", ("RU",), "4 %")
+    contents = vault.create_cipher("EM").seal(b"entry", ("RU",), "4 %")
 
-    assert again.cipher("EM").seal(b"entry", ("RU",), "another text") == contents
-    assert vault.cipher("RU").open(b"entry", contents).text == "4 %"
-    assert vault.cipher("EM").open(b"entry", contents) == "not-named"
-    assert vault.cipher("RU").open(b"other", contents) == "unreadable"
-    assert IdealCiphers(2, ("EM", "RU")).cipher("EM").seal(b"entry", ("RU",), "4 %") != contents
+    assert again.create_cipher("EM").seal(b"entry", ("RU",), "another text") == contents
+    assert vault.create_cipher("RU").open(b"entry", contents).text == "4 %"
+    assert vault.create_cipher("EM").open(b"entry", contents) == "not-named"
+    assert vault.create_cipher("RU").open(b"other", contents) == "unreadable"
+    assert IdealCiphers(2, ("EM", "RU")).create_cipher("EM").seal(b"entry", ("RU",), "4 %") != contents

@@ -27,7 +27,7 @@ def test_an_office_whose_disk_is_full_stops_at_its_next_record_and_loses_nothing
     assert 10 <= down[0] < 15
     assert up == (25, "OfficeStarted", "X03")
     assert len({host.office.head for host in played.hosts.values()}) == 1
-    assert all(not host.office.waiting() for host in played.hosts.values())
+    assert all(not host.office.count_pending_entries() for host in played.hosts.values())
 
 
 def test_an_office_that_crashed_starts_again_only_when_there_is_room():
@@ -88,5 +88,5 @@ def test_an_office_uses_one_clock_for_requests_and_messages():
     played = world(settings=HubSettings(first_leader="X01"), faults=(ahead,))
     played.run()
 
-    assert all(not host.office.waiting() for host in played.hosts.values())
+    assert all(not host.office.count_pending_entries() for host in played.hosts.values())
     assert same_ledger(played)

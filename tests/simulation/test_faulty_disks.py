@@ -10,7 +10,7 @@ from ipchain.experiment.runner import run
 from ipchain.names import SECOND
 from ipchain.recovery import diagnosis as recovery
 from ipchain.recovery.diagnosis import RECOVERY, Diagnosis, StoreState
-from ipchain.recovery.restart import Restart
+from ipchain.recovery.restart import RestartProtocol
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import Crash, DiskFault, Partition
 from ipchain.simulation import faulty_disk
@@ -123,8 +123,8 @@ def test_a_rollback_is_found_although_all_peers_restart_with_the_office(model):
 
 
 def test_an_idle_network_does_not_poll(monkeypatch):
-    timeouts, honest = [], Restart.timeout
-    monkeypatch.setattr(Restart, "timeout", lambda machine: timeouts.append(machine) or honest(machine))
+    timeouts, honest = [], RestartProtocol.handle_timeout
+    monkeypatch.setattr(RestartProtocol, "handle_timeout", lambda machine: timeouts.append(machine) or honest(machine))
     text = "ipchain: 1\ntitle: Idle\nduration: 1 h\noffices: [EM, JP, AU]\nconsensus: hub\nfaults:\n"
     text += "  - {at: 10 s, for: 5 s, disk: {office: JP, what: slow}}\n  - {at: 20 s, for: 50 min, crash: EM}\n"
     run(parse(text, "idle.ipchain.yaml")[0])
@@ -151,12 +151,12 @@ def test_one_peer_alone_cannot_allow_an_office_to_vote(model):
 
 def believes_its_disk(monkeypatch):
     """Whatever is found, it starts as if nothing had happened."""
-    normal = next(row for row in RECOVERY if row.case is StoreState.NORMAL)
+    normal = next(row for row in RECOVERY if row.state is StoreState.NORMAL)
     monkeypatch.setattr(faulty_disk, "diagnose", lambda facts: Diagnosis(normal, facts))
 
 
 def asks_nobody(monkeypatch):
-    monkeypatch.setattr(Restart, "_loss", lambda *_: "")
+    monkeypatch.setattr(RestartProtocol, "_describe_loss", lambda *_: "")
 
 
 @pytest.mark.slow

@@ -28,7 +28,9 @@ def test_a_long_fault_acts_the_same_while_short_ones_come_and_go_on_another_link
         return played.trace.digest()
 
     of_some = digest()
-    links_of = Topology.links_of
-    monkeypatch.setattr(Topology, "links_of", lambda self, _pairs, severed: links_of(self, self.direct, severed))
+    links_of = Topology.build_links
+    monkeypatch.setattr(
+        Topology, "build_links", lambda self, _pairs, severed: links_of(self, self.direct_links, severed)
+    )
 
     assert digest() == of_some

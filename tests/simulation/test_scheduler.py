@@ -4,13 +4,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.simulation.scheduler import HeapScheduler, Scheduler, Stop
+from ipchain.simulation.scheduler import HeapScheduler, Scheduler, StopScheduler
 
 pytestmark = pytest.mark.parametrize("kind", [Scheduler, HeapScheduler])
 
 
 def stop(_now):
-    raise Stop
+    raise StopScheduler
 
 
 @pytest.mark.slow

@@ -29,7 +29,7 @@ def three_worlds(**shared):
 
 
 def play_together(worlds):
-    for step in (SimulatedWorld.begin, SimulatedWorld.play, SimulatedWorld.end):
+    for step in (SimulatedWorld.begin, SimulatedWorld.run_to_end, SimulatedWorld.end):
         for one in worlds:
             step(one)
 

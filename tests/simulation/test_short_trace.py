@@ -8,7 +8,7 @@ from msgspec import structs
 import ipchain
 from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.judge import show_events
-from ipchain.checkers.ledger.ledgers import NothingLost
+from ipchain.checkers.ledger.ledgers import DurabilityGuarantee
 from ipchain.experiment.runner import run
 from ipchain.metrics.replicas import measure_divergence, measure_staleness
 from ipchain.office.executed_block import BlockExecuted
@@ -60,16 +60,16 @@ def test_sharing_whole_blocks_leaves_the_trace_as_it_is(short):
 def test_a_stored_short_trace_is_read_back_whole_and_one_file_has_the_ledger(short, tmp_path):
     ipchain.run(ipchain.load_text(TEXT)).save(tmp_path)
     folder = next(tmp_path.glob("*/summary.json")).parent
-    assert read_run(folder).records == list(short.trace)
+    assert read_run(folder).timed_events == list(short.trace)
     assert sum(len(file.read_bytes().splitlines()) > 1 for file in folder.glob("ledger/*")) == 1
 
 
 def test_a_missing_copy_is_found(short):
     records = list(short.trace.compact)
     records.remove(short.trace.only(EntriesRepeated)[0])
-    checker = GuaranteeChecker(NothingLost())
+    checker = GuaranteeChecker(DurabilityGuarantee())
     show_events([checker], records)
-    assert checker.tally.breach is not None
+    assert checker.tally.first_violation is not None
 
 
 @pytest.mark.slow

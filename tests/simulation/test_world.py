@@ -109,7 +109,7 @@ def test_nothing_leaves_before_the_records_above_it_are_durable(model, monkeypat
 
     def watch_send(deliver, place):
         def watched(host, now, *rest):
-            watch.leaves(host.office_id, rest[place], host.disk.durable)
+            watch.leaves(host.office_id, rest[place], host.disk.durable_records)
             return deliver(host, now, *rest)
 
         return watched
@@ -260,9 +260,9 @@ def test_the_disk_holds_blocks_and_submissions_of_its_office():
     played = world("raft", 3)
     played.run()
     for office, host in played.hosts.items():
-        kinds = {type(record) for record in host.disk.durable}
+        kinds = {type(record) for record in host.disk.durable_records}
         assert {BlockRecord, SubmissionRecord} <= kinds
-        assert [block.header.height for block in played.ledgers()[office]] == list(range(1, host.office.height + 1))
+        assert [block.header.height for block in played.get_ledgers()[office]] == list(range(1, host.office.height + 1))
 
 
 @pytest.mark.slow

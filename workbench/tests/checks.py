@@ -11,7 +11,7 @@ from ipchain.answers.short import shorten_answer
 from ipchain.api.result import reading_of
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.files import list_shipped_scenarios
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 
 TALK_OF_YAML = re.compile(r"YAML|[{}\[\]]|'\w+: |\bkeys? '|\bline \d|\b[a-z]+_[a-z]+\b")
 
@@ -35,8 +35,10 @@ def single_scenarios():
 
 
 def acts_and_faults():
-    words = ((rows, word) for rows in ("steps", "faults") for word in TOP.field(rows).shape.of.words)
-    return [(rows, word.key) for rows, word in words if not word.unavailable]
+    words = (
+        (rows, word) for rows in ("steps", "faults") for word in TOP_LEVEL_KEYS.find_key(rows).shape.item_shape.keywords
+    )
+    return [(rows, word.name) for rows, word in words if not word.is_unavailable]
 
 
 def text_of(user):

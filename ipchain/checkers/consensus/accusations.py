@@ -10,7 +10,7 @@ The checker does not require that every Byzantine office is detected: some misbe
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckTally
 from ipchain.consensus.evidence import Evidence, proven
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
@@ -20,7 +20,7 @@ from ipchain.trace import BlockCommitted, Contradicted, Event, FaultBegan, Ledge
 from ipchain.trace.events import EvidenceHeld
 
 
-class OnlyByzantineAccused:
+class SoundAccusationsGuarantee:
     """Verifies every accusation that an honest office makes."""
 
     __slots__ = ("_byzantine", "_faulty", "_verifier", "tally")
@@ -28,7 +28,7 @@ class OnlyByzantineAccused:
     watches: Final[tuple[type[Event], ...]] = (Contradicted, EvidenceHeld, FaultBegan, LedgerShown)
 
     def __init__(self, byzantine: frozenset[OfficeId], verifier: Verifier) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._byzantine = byzantine
         self._faulty = byzantine
         self._verifier = verifier
@@ -39,9 +39,9 @@ class OnlyByzantineAccused:
             case FaultBegan(kind="disk"):
                 self._faulty |= frozenset(event.targets)
             case LedgerShown():
-                self.tally.checks += event.up and event.office not in self._byzantine
+                self.tally.evaluation_count += event.up and event.office not in self._byzantine
             case Contradicted() | EvidenceHeld() if event.office not in self._byzantine:
-                self.tally.checks += 1
+                self.tally.evaluation_count += 1
                 if event.against not in self._faulty:
                     self._report(now, "accused.honest", event)
                 elif isinstance(event, EvidenceHeld) and not self._is_valid_evidence(event):
@@ -80,7 +80,7 @@ _INVALID_MESSAGE_REASONS: Final = frozenset(
 _EQUIVOCATION_REASONS: Final = frozenset(("second-proposal", "second-block"))
 
 
-class HonestProofsHold:
+class HonestProofsGuarantee:
     """Checks that no honest office rejects a message of another honest office as forged or invalid.
 
     This catches an office that forwards a Byzantine office's message without verifying it: only the next receiver
@@ -95,14 +95,14 @@ class HonestProofsHold:
     watches: Final[tuple[type[Event], ...]] = (Rejected, Contradicted, BlockCommitted)
 
     def __init__(self, byzantine: frozenset[OfficeId]) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._byzantine = byzantine
         self._accusers: set[OfficeId] = set()
         """The offices that have accused a Byzantine office since they last rejected a message."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Check a rejected message. A committed block counts as a successful check."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if type(event) is Contradicted and event.against in self._byzantine:
             self._accusers.add(event.office)
         if type(event) is not Rejected:

@@ -2,13 +2,13 @@
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, OfficeHalted
 from ipchain.trace.events import AuditBegan, RuleBroken
 
 
-class MessagesKeepRules:
+class ProtocolAuditGuarantee:
     """Checks that no audited office breaks a protocol rule, or halts because it was about to.
 
     Each block that an audited office commits counts as one check.
@@ -19,15 +19,15 @@ class MessagesKeepRules:
     watches: Final[tuple[type[Event], ...]] = (AuditBegan, RuleBroken, OfficeHalted, BlockCommitted)
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("audit.none")
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("audit.none")
         self._audited: set[OfficeId] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle the start of an audit, a block, or a finding."""
         match event:
             case BlockCommitted():
-                self.tally.checks += event.office in self._audited
+                self.tally.evaluation_count += event.office in self._audited
             case AuditBegan():
                 self._audited.add(event.office)
             case RuleBroken(office, rule, cause):

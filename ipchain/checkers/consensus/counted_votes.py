@@ -38,27 +38,29 @@ class VoteRecord:
         """Record an event of a type in `watches`."""
         raise NotImplementedError
 
-    def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterable[set[OfficeId]]:
+    def list_supporter_groups(
+        self, height: Height, batch: str, round_: int, *, exactly: bool
+    ) -> Iterable[set[OfficeId]]:
         """Return the groups of voters that may be counted together for this decision.
 
         With `exactly`, the votes must be for `round_`; otherwise any round will do.
         """
         raise NotImplementedError
 
-    def missing(
+    def find_missing_voters(
         self, counted: Iterable[OfficeId], height: Height, batch: str, round_: int, *, exactly: bool
     ) -> frozenset[OfficeId]:
         """Return the counted offices that did not vote for the decision, judged by the best-matching group."""
         counted_offices = frozenset(counted)
         fewest_missing = counted_offices
-        for group in self.supporters(height, batch, round_, exactly=exactly):
+        for group in self.list_supporter_groups(height, batch, round_, exactly=exactly):
             if counted_offices <= group:
                 return _NOBODY
             fewest_missing = min(fewest_missing, counted_offices - group, key=len)
         return fewest_missing
 
 
-class CommitVotes(VoteRecord):
+class CommitVoteRecord(VoteRecord):
     """PBFT and Tendermint: the votes of the last phase."""
 
     __slots__ = ("_phase", "_voters")
@@ -74,13 +76,15 @@ class CommitVotes(VoteRecord):
         if type(event) is VoteCast and event.phase == self._phase:
             self._voters[event.sequence, event.choice][event.round].add(event.office)
 
-    def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterable[set[OfficeId]]:
+    def list_supporter_groups(
+        self, height: Height, batch: str, round_: int, *, exactly: bool
+    ) -> Iterable[set[OfficeId]]:
         """Return the voters of this round or, without `exactly`, those of each round."""
         voters_by_round = self._voters[height, batch]
         return (voters_by_round[round_],) if exactly else voters_by_round.values()
 
 
-class ChainVotes(VoteRecord):
+class HotStuffVoteRecord(VoteRecord):
     """HotStuff: the votes for the last of `chain_length` consecutive nodes make a block final."""
 
     __slots__ = ("_chain_length", "_nodes", "_views", "_voters")
@@ -102,7 +106,9 @@ class ChainVotes(VoteRecord):
                 self._voters[event.round] = defaultdict(set)
             self._voters[event.round][event.choice].add(event.office)
 
-    def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterator[set[OfficeId]]:
+    def list_supporter_groups(
+        self, height: Height, batch: str, round_: int, *, exactly: bool
+    ) -> Iterator[set[OfficeId]]:
         """Yield the voters of each node that can make this block final, earliest view first."""
         earliest_view = round_ + self._chain_length - 1
         for index in range(bisect_left(self._views, earliest_view), len(self._views)):
@@ -121,7 +127,7 @@ class ChainVotes(VoteRecord):
         return node is None or (node.height, node.batch) == (height, batch)
 
 
-class LapSignatures(VoteRecord):
+class AuthorityVoteRecord(VoteRecord):
     """Authority rotation: each office's last signed turn in each lap."""
 
     __slots__ = ("_laps", "_last_led_turn", "_signed_turns")
@@ -149,13 +155,15 @@ class LapSignatures(VoteRecord):
         turns = self._signed_turns.setdefault(lap, {})
         turns[office] = max(turn, turns.get(office, 0))
 
-    def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterator[set[OfficeId]]:
+    def list_supporter_groups(
+        self, height: Height, batch: str, round_: int, *, exactly: bool
+    ) -> Iterator[set[OfficeId]]:
         """Yield the signers of each lap, from the block's turn on."""
         for index in range(bisect_left(self._laps, lap_of(round_)), len(self._laps)):
             yield {office for office, turn in self._signed_turns[self._laps[index]].items() if turn >= round_}
 
 
-class RaftTerms(VoteRecord):
+class RaftVoteRecord(VoteRecord):
     """Raft: an office acknowledges entries only in the term of their leader."""
 
     __slots__ = ("_last_term", "_offices_by_term", "_restarted", "_untraced_terms")
@@ -180,7 +188,9 @@ class RaftTerms(VoteRecord):
             self._last_term[event.office] = event.round
             self._offices_by_term.setdefault(event.round, set()).add(event.office)
 
-    def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterator[set[OfficeId]]:
+    def list_supporter_groups(
+        self, height: Height, batch: str, round_: int, *, exactly: bool
+    ) -> Iterator[set[OfficeId]]:
         """Yield the offices that entered this term, then those together with the offices that may have."""
         entered = self._offices_by_term.get(round_, set())
         yield entered
@@ -190,7 +200,7 @@ class RaftTerms(VoteRecord):
         yield entered | restarted | untraced
 
 
-class HubVotes(VoteRecord):
+class HubVoteRecord(VoteRecord):
     """The hub decides alone."""
 
     __slots__ = ("_hub",)
@@ -204,7 +214,9 @@ class HubVotes(VoteRecord):
         if type(event) is LeaderChosen and not self._hub:
             self._hub.add(event.office)
 
-    def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterable[set[OfficeId]]:
+    def list_supporter_groups(
+        self, height: Height, batch: str, round_: int, *, exactly: bool
+    ) -> Iterable[set[OfficeId]]:
         """Return the hub as the only group."""
         return (self._hub,)
 
@@ -212,11 +224,11 @@ class HubVotes(VoteRecord):
 def build_vote_record(consensus: Consensus) -> VoteRecord | None:
     """Build an empty record of votes for this consensus model. Return None for a plugin."""
     if isinstance(consensus.settings, HotStuffSettings):
-        return ChainVotes(RULES[consensus.settings.variant].chain)
+        return HotStuffVoteRecord(RULES[consensus.settings.variant].chain)
     return {
-        "pbft": CommitVotes("commit"),
-        "tendermint": CommitVotes("precommit"),
-        "authority": LapSignatures(),
-        "raft": RaftTerms(),
-        "hub": HubVotes(),
+        "pbft": CommitVoteRecord("commit"),
+        "tendermint": CommitVoteRecord("precommit"),
+        "authority": AuthorityVoteRecord(),
+        "raft": RaftVoteRecord(),
+        "hub": HubVoteRecord(),
     }.get(consensus.model)

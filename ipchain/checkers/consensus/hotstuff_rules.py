@@ -18,15 +18,15 @@ Source: HotStuff paper, algorithms 1 and 4; Jolteon, figure 2.
 from collections import defaultdict
 from typing import Final
 
-from ipchain.checkers.consensus.voters import Voters
-from ipchain.checkers.verdict import CheckCount, Handlers
+from ipchain.checkers.consensus.voters import VoterHistory
+from ipchain.checkers.verdict import CheckTally, Handlers
 from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import DecisionEnacted, Event, NodeProposed, QuorumReached, VoteCast
 
 
-class HotStuffOrder:
+class HotStuffVoteOrderRules:
     """In runs with Byzantine offices, checks that honest votes rise in view and never follow a timeout (H-I1, H-I8).
 
     The trace lacks a Byzantine leader's proposals, so the tree cannot be rebuilt. `ledgers` still checks agreement.
@@ -39,7 +39,7 @@ class HotStuffOrder:
     watches: Final[tuple[type[Event], ...]] = (VoteCast,)
 
     def __init__(self, byzantine: frozenset[OfficeId], *, tolerated: bool = False) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._is_within_fault_bound = tolerated
         self._active_views = {0}
         self._byzantine = byzantine
@@ -58,7 +58,7 @@ class HotStuffOrder:
             self._timed_out[office] = max(view, self._timed_out.get(office, 0))
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if self._is_within_fault_bound and self._active_views.isdisjoint((view - 1, view - 1 - EPOCH_STRIDE)):
             self.tally.record_violation(
                 now, "hotstuff.view-skipped", (office,), ((now, event),), office=office, view=view, at=now
@@ -80,11 +80,21 @@ class HotStuffOrder:
 class _Node:
     """A proposal in the tree. `voters` are those seen so far, or None once the node is certified.
 
-    `members` vote in its epoch, and `quorum` of them certify it. `certified_parent` is the view of its parent's
-    certificate. An office that votes for the node becomes locked on the ancestor `locks` (H-I3).
+    `members` vote in its epoch, and `quorum_size` of them certify it. `parent_qc_view` is the view of its parent's
+    certificate. An office that votes for the node becomes locked on the ancestor `lock_target` (H-I3).
     """
 
-    __slots__ = ("batch", "certified_parent", "height", "locks", "members", "parent", "quorum", "view", "voters")
+    __slots__ = (
+        "batch",
+        "height",
+        "lock_target",
+        "members",
+        "parent",
+        "parent_qc_view",
+        "quorum_size",
+        "view",
+        "voters",
+    )
 
     def __init__(
         self,
@@ -92,18 +102,18 @@ class _Node:
         height: Height,
         batch: str,
         parent: "_Node | None",
-        certified_parent: int,
+        parent_qc_view: int,
         members: frozenset[OfficeId],
     ) -> None:
         self.members = members
-        self.quorum = byzantine_quorum(len(members))
+        self.quorum_size = byzantine_quorum(len(members))
         self.view = view
         self.height = height
         self.batch = batch
         self.parent = parent
-        self.certified_parent = certified_parent
+        self.parent_qc_view = parent_qc_view
         self.voters: set[OfficeId] | None = set()
-        self.locks: _Node | None = None
+        self.lock_target: _Node | None = None
 
     def extends(self, other: "_Node") -> bool:
         """Return whether `other` is this node or an ancestor of it, or precedes the root of its epoch."""
@@ -113,13 +123,13 @@ class _Node:
         return ancestor is None or ancestor is other
 
 
-class _Voter:
+class _VoterState:
     """One office's votes and lock so far."""
 
-    __slots__ = ("latest", "lock", "voted_for")
+    __slots__ = ("latest_view", "lock", "voted_for")
 
     def __init__(self) -> None:
-        self.latest = 0
+        self.latest_view = 0
         """The last view in which it voted or timed out."""
         self.voted_for: _Node | None = None
         self.lock: _Node | None = None
@@ -144,14 +154,14 @@ class HotStuffRules:
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (NodeProposed, VoteCast, QuorumReached, DecisionEnacted)
 
-    def __init__(self, chain_length: int, membership: Voters) -> None:
-        self.tally = CheckCount()
+    def __init__(self, chain_length: int, membership: VoterHistory) -> None:
+        self.tally = CheckTally()
         self._chain_length = chain_length
         self._membership = membership
         self._nodes: dict[tuple[str, int], _Node] = {}
         """By name and view, because the node on which an epoch begins has a position in both epochs."""
         self._proposal_by_view: dict[int, str] = {}
-        self._voters: defaultdict[OfficeId, _Voter] = defaultdict(_Voter)
+        self._voters: defaultdict[OfficeId, _VoterState] = defaultdict(_VoterState)
         self._timed_out: dict[int, dict[OfficeId, int]] = {}
         """By view: the offices that timed out, each with the view of its highest certificate."""
         self._epoch_start_view = 0
@@ -162,7 +172,7 @@ class HotStuffRules:
             NodeProposed: self._on_proposal,
             VoteCast: self._on_vote,
             QuorumReached: self._on_commit,
-            DecisionEnacted: lambda _now, event: membership.enact(event),
+            DecisionEnacted: lambda _now, event: membership.apply_decision(event),
         }
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -173,14 +183,14 @@ class HotStuffRules:
         """Do nothing: there is no final check."""
 
     def _on_commit(self, now: Micros, event: QuorumReached) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if self._decided.get(event.height) != event.batch:
             self._report(now, "hotstuff.not-final", event, height=event.height, chain=self._chain_length)
 
     # ---- proposals -------------------------------------------------------------------------------
 
     def _on_proposal(self, now: Micros, event: NodeProposed) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         view = event.round
         first_proposal = self._proposal_by_view.setdefault(view, event.node)
         if (event.node, view) in self._nodes:
@@ -192,11 +202,11 @@ class HotStuffRules:
         if parent is None:
             self._report(now, "hotstuff.parent-not-certified", event, view=view)
             return
-        if not self._is_view_justified(view, event, parent.quorum):
+        if not self._is_view_justified(view, event, parent.quorum_size):
             self._report(now, "hotstuff.view-not-proven", event, view=view)
         node = _Node(view, event.height, event.batch, parent, event.certified, parent.members)
         if self._chain_length == 3:
-            node.locks = parent.parent
+            node.lock_target = parent.parent
         self._nodes[event.node, view] = node
 
     def _find_certified_parent(self, event: NodeProposed) -> _Node | None:
@@ -218,7 +228,7 @@ class HotStuffRules:
             if decided is None or self._decided.get(decided.height) != decided.batch:
                 return None
             height, batch = decided.height, decided.batch
-        root = _Node(event.certified, height, batch, None, 0, self._membership.at(height + 1))
+        root = _Node(event.certified, height, batch, None, 0, self._membership.get_voters_at(height + 1))
         root.voters = None
         self._nodes[event.parent, event.certified] = self._last_final = root
         self._epoch_start_view = event.certified
@@ -243,33 +253,33 @@ class HotStuffRules:
         view = event.round
         voter = self._voters[event.office]
         if event.phase == "timeout":
-            voter.latest = max(voter.latest, view)
+            voter.latest_view = max(voter.latest_view, view)
             self._timed_out.setdefault(view, {})[event.office] = int(event.choice)
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         node = self._nodes.get((event.choice, view))
         if node is None:
             self._report(now, "hotstuff.unknown-node", event, view=view)
             return
-        if view <= voter.latest:
+        if view <= voter.latest_view:
             if node is not voter.voted_for:  # the same vote may be resent after a crash
-                self._report(now, "hotstuff.vote-goes-back", event, view=view, later=voter.latest)
+                self._report(now, "hotstuff.vote-goes-back", event, view=view, later=voter.latest_view)
             return
-        voter.latest = view
+        voter.latest_view = view
         voter.voted_for = node
 
         lock = voter.lock
-        if lock is not None and node.certified_parent <= lock.view and not node.extends(lock):
+        if lock is not None and node.parent_qc_view <= lock.view and not node.extends(lock):
             self._report(now, "hotstuff.against-the-lock", event, view=view, lock=lock.view)
-        new_lock = node.locks
+        new_lock = node.lock_target
         if new_lock is not None and (lock is None or new_lock.view > lock.view):
             voter.lock = new_lock
 
         voters = node.voters
         if voters is not None and event.office in node.members:
             voters.add(event.office)
-            if len(voters) >= node.quorum:
+            if len(voters) >= node.quorum_size:
                 node.voters = None
                 self._on_certified(now, event, node)
 

@@ -6,12 +6,12 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import asdict, replace
 
-from ipchain.checkers.timeline import RECOVERY_ACTIONS, Quarantine
+from ipchain.checkers.timeline import RECOVERY_ACTIONS, QuarantineTracker
 from ipchain.checkers.verdict import TimedEvent, observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
-from ipchain.recovery.diagnosis import Action
+from ipchain.recovery.diagnosis import RecoveryAction
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, LeaderChosen, OfficeStarted, StoreOpened, Trace
@@ -36,7 +36,7 @@ class LostVote(Struct, frozen=True):
 
 def find_lost_votes(records: Iterable[TimedEvent]) -> tuple[LostVote, ...]:
     """List the periods in which an office could not vote, by office and time. Omit a store that repaired itself."""
-    quarantine = Quarantine()
+    quarantine = QuarantineTracker()
     ongoing: dict[OfficeId, LostVote] = {}
     ended: list[LostVote] = []
     known_keys = {""}
@@ -54,7 +54,7 @@ def find_lost_votes(records: Iterable[TimedEvent]) -> tuple[LostVote, ...]:
                 if lost_vote and type(event) is StoreOpened and event.row == NEW_STORE:
                     ended.append(replace(lost_vote, until_us=now))
             elif type(event) is StoreOpened and (lost_vote is None or lost_vote.found != event.row):
-                is_repairable = RECOVERY_ACTIONS.get(event.row) is Action.REPAIR
+                is_repairable = RECOVERY_ACTIONS.get(event.row) is RecoveryAction.REPAIR
                 since = lost_vote.since_us if lost_vote else now
                 ongoing[office] = LostVote(
                     office, since, None, event.row, "records" if is_repairable else "key-and-store"

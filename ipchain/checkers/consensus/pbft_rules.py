@@ -17,8 +17,8 @@ Checked elsewhere: P-I10 and P-I11 (`ledgers`), P-I15 (`signatures`), memory bou
 
 from typing import Final
 
-from ipchain.checkers.consensus.voters import Voters
-from ipchain.checkers.verdict import CheckCount, Handlers
+from ipchain.checkers.consensus.voters import VoterHistory
+from ipchain.checkers.verdict import CheckTally, Handlers
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import (
@@ -33,7 +33,7 @@ from ipchain.trace import (
 )
 
 
-class NullRequests:
+class NullRequestRule:
     """Checks that an empty block changes no state (P-I13; section 4.4: a null request is a no-op).
 
     A new primary fills gaps with null requests, and the last primary of an epoch fills the rest of it. Only governance
@@ -41,36 +41,36 @@ class NullRequests:
     the blocks after them, restarts and decisions.
     """
 
-    __slots__ = ("_tally", "changed", "states")
+    __slots__ = ("_tally", "state_roots", "unexplained_changes")
 
-    def __init__(self, tally: CheckCount) -> None:
+    def __init__(self, tally: CheckTally) -> None:
         self._tally = tally
-        self.states: dict[Height, str] = {}
+        self.state_roots: dict[Height, str] = {}
         """The state root after each block, as first reported by any office. The caller fills it in.
 
-        `ledgers.SameLedger` checks that all offices agree.
+        `ledgers.AgreementGuarantee` checks that all offices agree.
         """
-        self.changed: dict[OfficeId, tuple[Micros, BlockCommitted]] = {}
+        self.unexplained_changes: dict[OfficeId, tuple[Micros, BlockCommitted]] = {}
         """Each office's newest block, if it is empty but changed the state root. A decision may still explain that."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle a block, or an event that explains the state after the last one."""
         if type(event) is not BlockCommitted:
-            self.changed.pop(getattr(event, "office", OfficeId("")), None)
+            self.unexplained_changes.pop(getattr(event, "office", OfficeId("")), None)
             return
-        if self.changed:
+        if self.unexplained_changes:
             self._report_unexplained(event.office)
-        previous_root = self.states.get(event.height - 1)
+        previous_root = self.state_roots.get(event.height - 1)
         if not event.entries and previous_root not in {None, event.state_root}:
-            self.changed[event.office] = (now, event)
+            self.unexplained_changes[event.office] = (now, event)
 
     def close(self) -> None:
         """Report the state changes that are still unexplained."""
-        for office in sorted(self.changed):
+        for office in sorted(self.unexplained_changes):
             self._report_unexplained(office)
 
     def _report_unexplained(self, office: OfficeId) -> None:
-        record = self.changed.pop(office, None)
+        record = self.unexplained_changes.pop(office, None)
         if record is not None:
             at, block = record
             self._tally.record_violation(
@@ -86,18 +86,18 @@ COMMIT: Final = "commit"
 class SlotVotes:
     """The votes for one view and sequence number.
 
-    `first` is the first vote, cast at time `at`; all others must share its `choice`. `agreed` are the offices that have
-    pre-prepared or prepared. `quorum` of them must have done so before any office commits.
+    All votes must share the `choice` of the first. `prepared_offices` have pre-prepared or prepared. `quorum_size` of
+    them must have done so before any office commits.
     """
 
-    __slots__ = ("agreed", "at", "choice", "first", "quorum")
+    __slots__ = ("choice", "first_vote", "first_vote_at_us", "prepared_offices", "quorum_size")
 
-    def __init__(self, at: Micros, first: VoteCast, quorum: int) -> None:
-        self.quorum = quorum
-        self.at = at
-        self.first = first
-        self.choice = first.choice
-        self.agreed: set[OfficeId] = set()
+    def __init__(self, first_vote_at_us: Micros, first_vote: VoteCast, quorum_size: int) -> None:
+        self.quorum_size = quorum_size
+        self.first_vote_at_us = first_vote_at_us
+        self.first_vote = first_vote
+        self.choice = first_vote.choice
+        self.prepared_offices: set[OfficeId] = set()
 
 
 class PbftRules:
@@ -122,9 +122,9 @@ class PbftRules:
         MotionDecided,
     )
 
-    def __init__(self, interval: int, membership: Voters, byzantine: frozenset[OfficeId] = frozenset()) -> None:
-        self.tally = CheckCount()
-        self._null_requests = NullRequests(self.tally)
+    def __init__(self, interval: int, membership: VoterHistory, byzantine: frozenset[OfficeId] = frozenset()) -> None:
+        self.tally = CheckTally()
+        self._null_requests = NullRequestRule(self.tally)
         self._interval = interval
         self._membership = membership
         self._byzantine = byzantine
@@ -168,8 +168,8 @@ class PbftRules:
         self._heights[event.office] = event.height
         if event.height > self._max_height:
             self._max_height = event.height
-            self._null_requests.states[event.height] = event.state_root
-        if not event.entries or self._null_requests.changed:
+            self._null_requests.state_roots[event.height] = event.state_root
+        if not event.entries or self._null_requests.unexplained_changes:
             self._null_requests.observe(now, event)
 
     def _on_start(self, now: Micros, event: OfficeStarted) -> None:
@@ -179,12 +179,12 @@ class PbftRules:
 
     def _on_enacted(self, now: Micros, event: DecisionEnacted) -> None:
         self._null_requests.observe(now, event)
-        self._membership.enact(event)
+        self._membership.apply_decision(event)
 
     # ---- votes -----------------------------------------------------------------------------------
 
     def _on_vote(self, now: Micros, vote: VoteCast) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         office, view, sequence, phase = vote.office, vote.round, vote.sequence, vote.phase
         if (phase == VIEW_CHANGE or self._view_changes) and self._check_view_change(now, vote):
             return
@@ -199,12 +199,12 @@ class PbftRules:
             slot = self._slots[slot_key] = SlotVotes(now, vote, self._count_honest_quorum(sequence))
             self._check_first_vote(now, vote)
         elif vote.choice != slot.choice:
-            self._report(now, "pbft.two-choices", vote, slot.at, slot.first)
+            self._report(now, "pbft.two-choices", vote, slot.first_vote_at_us, slot.first_vote)
 
         if phase != COMMIT:
-            slot.agreed.add(office)
-        elif len(slot.agreed) < slot.quorum:
-            self._report(now, "pbft.unsupported", vote, slot.at, slot.first)
+            slot.prepared_offices.add(office)
+        elif len(slot.prepared_offices) < slot.quorum_size:
+            self._report(now, "pbft.unsupported", vote, slot.first_vote_at_us, slot.first_vote)
 
         # Pre-prepares are exempt: a NEW-VIEW may begin below the new primary's own checkpoint.
         may_be_below_window = sequence <= self._max_low_watermark and phase != PRE_PREPARE
@@ -259,10 +259,10 @@ class PbftRules:
         if self._highest_views.get(sequence, 0) > view:
             for (slot_view, slot_sequence, _), slot in self._slots.items():
                 if slot_sequence == sequence and slot_view > view and slot.choice != event.batch:
-                    self._report(now, "pbft.decision-dropped", slot.first, now, event)
+                    self._report(now, "pbft.decision-dropped", slot.first_vote, now, event)
 
     def _on_checkpoint(self, now: Micros, event: CheckpointStable) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         sequence = event.sequence
         first_at, first_checkpoint = self._first_checkpoints.setdefault(sequence, (now, event))
         if first_checkpoint.state_root != event.state_root:
@@ -275,7 +275,7 @@ class PbftRules:
 
     def _count_honest_quorum(self, sequence: int) -> int:
         """Return the minimum number of honest offices in any quorum at this sequence."""
-        members = self._membership.at(sequence)
+        members = self._membership.get_voters_at(sequence)
         return byzantine_quorum(len(members)) - len(members & self._byzantine)
 
     def _report(

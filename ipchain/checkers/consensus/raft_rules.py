@@ -11,7 +11,7 @@ Source: Raft paper, sections 5.2, 5.4.3 and 6.
 from typing import Final
 
 from ipchain.checkers.consensus.voters import VoterGroups
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckTally
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, LeaderChosen, OfficeStarted, QuorumReached, VoteCast, VotersChanged
 
@@ -24,7 +24,7 @@ class RaftRules:
     watches: Final[tuple[type[Event], ...]] = (VoteCast, LeaderChosen, QuorumReached, VotersChanged, OfficeStarted)
 
     def __init__(self, members: tuple[OfficeId, ...]) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._initial_groups: VoterGroups = (frozenset(members),)
         self._voter_groups: dict[OfficeId, VoterGroups] = {}
         """The voters that each office reports for itself."""
@@ -45,7 +45,7 @@ class RaftRules:
             case VoteCast(phase="election"):
                 self._votes.setdefault((event.round, event.choice), set()).add(event.office)
             case LeaderChosen():
-                self.tally.checks += 1
+                self.tally.evaluation_count += 1
                 self._on_elected(now, event)
             case VotersChanged():
                 self._voter_groups[event.office] = tuple(

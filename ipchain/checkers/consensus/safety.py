@@ -1,11 +1,11 @@
 """Checks the invariants that all protocols share: one vote, one leader, no decision without a quorum.
 
-`VotesOnce`: an office never changes a vote, even after a crash (R-I2, P-I1, P-I2).
-`OneLeader`: at most one office leads a round (R-I1; in PBFT the view determines the primary), and terms only grow.
-`NoFinalWithoutQuorum`: enough distinct members acknowledge a block before it is committed (R-I8, R-I10, P-I4). Under
-Raft the counted entry is of the leader's term (R-I9). A membership decision applies from the next epoch. A Raft office
-reports its own voters, but they must be admitted members (R-I12, R-I19).
-The counted members must really have voted for the block (`counted_votes`).
+`SingleVoteGuarantee`: an office never changes a vote, even after a crash (R-I2, P-I1, P-I2).
+`SingleLeaderGuarantee`: at most one office leads a round (R-I1; in PBFT the view determines the primary), and terms
+only grow. `QuorumCommitGuarantee`: enough distinct members acknowledge a block before it is committed (R-I8, R-I10,
+P-I4). Under Raft the counted entry is of the leader's term (R-I9). A membership decision applies from the next epoch. A
+Raft office reports its own voters, but they must be admitted members (R-I12, R-I19). The counted members must really
+have voted for the block (`counted_votes`).
 
 A quorum of Byzantine offices is not detected: Raft trusts its members, and PBFT assumes a bound on their number.
 """
@@ -14,8 +14,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from ipchain.checkers.consensus.counted_votes import VoteRecord
-from ipchain.checkers.consensus.voters import VoterGroups, Voters, find_groups_in_force
-from ipchain.checkers.verdict import CheckCount, Handlers
+from ipchain.checkers.consensus.voters import VoterGroups, VoterHistory, find_groups_in_force
+from ipchain.checkers.verdict import CheckTally, Handlers
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.quorum import byzantine_quorum, majority
 from ipchain.consensus.tendermint.validators import quorum_power
@@ -62,7 +62,7 @@ _MAX_CACHED_QUORUMS: Final = 1024
 """Many offices report the same quorum for one decision, so valid quorums are cached and each is checked once."""
 
 
-class VotesOnce:
+class SingleVoteGuarantee:
     """Checks that an office makes only one choice per phase, round and sequence.
 
     An office with a new store has a new key, so its earlier votes no longer bind it.
@@ -73,7 +73,7 @@ class VotesOnce:
     watches: Final[tuple[type[Event], ...]] = (VoteCast, StoreOpened)
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._first_votes: dict[tuple[str, int, int], dict[OfficeId, tuple[Micros, VoteCast]]] = {}
         """By phase, round and sequence, then by office, so that all voters share one key."""
 
@@ -86,7 +86,7 @@ class VotesOnce:
             return
 
         assert isinstance(event, VoteCast)
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         slot = (event.phase, event.round, event.sequence)
         votes = self._first_votes.get(slot)
         if votes is None:
@@ -111,7 +111,7 @@ class VotesOnce:
         """Do nothing: there is no final check."""
 
 
-class OneLeader:
+class SingleLeaderGuarantee:
     """Checks that at most one office leads a round.
 
     With `terms` (Raft), an office's terms only grow, even across crashes, and a leader steps down before it enters
@@ -123,7 +123,7 @@ class OneLeader:
     watches: Final[tuple[type[Event], ...]] = (LeaderChosen, RoundEntered, SteppedDown, OfficeStarted, StoreOpened)
 
     def __init__(self, *, terms: bool = False) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._has_terms = terms
         self._leaders: dict[int, tuple[Micros, LeaderChosen]] = {}
         self._entered: dict[OfficeId, tuple[Micros, RoundEntered]] = {}
@@ -133,13 +133,13 @@ class OneLeader:
         """Handle an office that becomes leader, stops leading, or enters a round."""
         match event:
             case LeaderChosen():
-                self.tally.checks += 1
+                self.tally.evaluation_count += 1
                 earlier_at, first_leader = self._leaders.setdefault(event.round, (now, event))
                 if first_leader.office != event.office:
                     self._report(now, event, "one-leader.two", earlier_at, first_leader)
                 self._leading[event.office] = (now, event)
             case RoundEntered() if self._has_terms:
-                self.tally.checks += 1
+                self.tally.evaluation_count += 1
                 earlier_at, last_entered = self._entered.get(event.office, (now, None))
                 if last_entered is not None and last_entered.round >= event.round:
                     self._report(now, event, "one-leader.term-fell", earlier_at, last_entered)
@@ -177,17 +177,20 @@ class OneLeader:
         )
 
 
-class OneLeaderOfPlugin:
-    """`OneLeader` for a plugin's protocol. If its rounds restart at each height, each height is checked separately."""
+class PluginSingleLeaderGuarantee:
+    """`SingleLeaderGuarantee` for a plugin's protocol.
+
+    If its rounds restart at each height, each height is checked separately.
+    """
 
     name: Final = "one-leader"
     watches: Final[tuple[type[Event], ...]] = (LeaderChosen, RoundEntered, BlockCommitted, OfficeStarted)
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._rounds_restart = False
         self._heights: dict[OfficeId, Height] = {}
-        self._by_height: dict[Height, OneLeader] = {}
+        self._by_height: dict[Height, SingleLeaderGuarantee] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle an office that becomes leader, enters a round, or reaches a height."""
@@ -198,7 +201,7 @@ class OneLeaderOfPlugin:
             self._by_height.clear()
         elif isinstance(event, LeaderChosen):
             height = self._heights.get(event.office, 0) if self._rounds_restart else 0
-            height_checker = self._by_height.setdefault(height, OneLeader())
+            height_checker = self._by_height.setdefault(height, SingleLeaderGuarantee())
             height_checker.tally = self.tally
             height_checker.observe(now, event)
 
@@ -206,7 +209,7 @@ class OneLeaderOfPlugin:
         """Do nothing: there is no final check."""
 
 
-class NoFinalWithoutQuorum:
+class QuorumCommitGuarantee:
     """Checks that a quorum of members acknowledged every batch for its height before it was committed.
 
     `model` and `membership` determine the size of a quorum. If the model's blocks carry a certificate (PBFT, for
@@ -224,17 +227,17 @@ class NoFinalWithoutQuorum:
     def __init__(
         self,
         model: str,
-        membership: Voters,
+        membership: VoterHistory,
         votes: VoteRecord | None = None,
         byzantine: frozenset[OfficeId] = frozenset(),
     ) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self.handlers: Handlers = {
             **({} if votes is None else dict.fromkeys(votes.watches, votes.observe)),
             QuorumReached: self._on_quorum,
             BlockCommitted: self._on_block,
             VotersChanged: self._on_voters_changed,
-            DecisionEnacted: lambda _now, event: membership.enact(event),
+            DecisionEnacted: lambda _now, event: membership.apply_decision(event),
             OfficeStarted: self._on_start,
         }
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
@@ -272,7 +275,7 @@ class NoFinalWithoutQuorum:
             self._report(now, event, "quorum.not-one", event.members)
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         round_ = self._decision_rounds.get((event.height, event.batch))
         if round_ is None:
             self._report(now, event, "quorum.missing", ())
@@ -292,14 +295,16 @@ class NoFinalWithoutQuorum:
         self, now: Micros, event: QuorumReached | BlockCommitted, counted: tuple[OfficeId, ...], round_: int
     ) -> None:
         """Check that the counted members voted for this decision. A block's certificate may be from any round."""
-        if self._votes is None or self.tally.breach is not None:
+        if self._votes is None or self.tally.first_violation is not None:
             return
         honest_offices: Sequence[OfficeId] = counted
         if self._byzantine:
             honest_offices = [office for office in counted if office not in self._byzantine]
 
         is_round_exact = type(event) is QuorumReached
-        if missing := self._votes.missing(honest_offices, event.height, event.batch, round_, exactly=is_round_exact):
+        if missing := self._votes.find_missing_voters(
+            honest_offices, event.height, event.batch, round_, exactly=is_round_exact
+        ):
             self._report(now, event, "quorum.not-voted", counted, wrong=tuple(sorted(missing)))
         elif is_round_exact:
             if len(self._verified_votes) >= _MAX_CACHED_QUORUMS:
@@ -309,7 +314,7 @@ class NoFinalWithoutQuorum:
     def _on_voters_changed(self, now: Micros, event: VotersChanged) -> None:
         groups = tuple(frozenset(group) for group in (event.voters, event.outgoing) if group)
         self._reported_voters.setdefault(event.office, []).append((event.from_height, groups))
-        non_members = tuple(office for office in event.voters if office not in self._membership.admitted)
+        non_members = tuple(office for office in event.voters if office not in self._membership.all_time_members)
         if non_members:
             self.tally.record_violation(
                 now,
@@ -327,13 +332,13 @@ class NoFinalWithoutQuorum:
         if self._offices_report_voters:
             # Until it reports a change, it counts the initial members.
             return find_groups_in_force(
-                self._reported_voters.get(event.office) or self._membership.by_height[:1], event.height
+                self._reported_voters.get(event.office) or self._membership.groups_by_height[:1], event.height
             )
-        return find_groups_in_force(self._membership.by_height, event.height)
+        return find_groups_in_force(self._membership.groups_by_height, event.height)
 
     def _is_quorum(self, offices: tuple[OfficeId, ...], event: QuorumReached | BlockCommitted) -> bool:
         """Return whether the offices are distinct, are all voters, and hold enough power in each group."""
-        from_height, groups = self._membership.by_height[-1]
+        from_height, groups = self._membership.groups_by_height[-1]
         if self._offices_report_voters or event.height < from_height:
             groups = self._find_voter_groups(event)
         if self._valid_quorums.get(offices) is groups:
@@ -346,10 +351,10 @@ class NoFinalWithoutQuorum:
             (group,) = groups
             if not distinct_offices <= group:
                 return False
-            is_quorum = self._membership.power_of(distinct_offices) >= self._get_required_power(group)
+            is_quorum = self._membership.sum_power(distinct_offices) >= self._get_required_power(group)
         else:
             is_quorum = distinct_offices <= frozenset().union(*groups) and all(
-                self._membership.power_of(distinct_offices & group) >= self._get_required_power(group)
+                self._membership.sum_power(distinct_offices & group) >= self._get_required_power(group)
                 for group in groups
             )
         if is_quorum:
@@ -361,7 +366,7 @@ class NoFinalWithoutQuorum:
     def _get_required_power(self, group: frozenset[OfficeId]) -> int:
         required_power = self._required_power.get(group)
         if required_power is None:
-            required_power = self._required_power[group] = self._quorum_size(self._membership.power_of(group))
+            required_power = self._required_power[group] = self._quorum_size(self._membership.sum_power(group))
         return required_power
 
     def _report(
@@ -406,6 +411,6 @@ class NoFinalWithoutQuorum:
         short_group = next(
             group
             for group in groups
-            if self._membership.power_of(group & set(counted)) < self._get_required_power(group)
+            if self._membership.sum_power(group & set(counted)) < self._get_required_power(group)
         )
         return "quorum.one-group", tuple(sorted(short_group)), self._get_required_power(short_group)

@@ -11,7 +11,7 @@ The guarantee presumes links that are fast compared with the timeouts, so it is 
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount
+from ipchain.checkers.verdict import CheckTally
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
@@ -37,12 +37,22 @@ _GIVE_UP_PHASES: Final = frozenset(("view-change", "timeout", "give-up"))
 """The phases of votes against a leader: PBFT, HotStuff, authority."""
 
 
-class SteadyLeader:
+class SteadyLeaderGuarantee:
     """Checks that leaders change only after a disturbance. Every block of a calm period counts as one check."""
 
     __slots__ = (
-        "_active_faults", "_chosen_at", "_disturbed_until", "_height", "_is_raft", "_local_faults", "_offices",
-        "_rotates", "_timeout_us", "_tolerated", "_view_heights", "tally",
+        "_active_faults",
+        "_disturbed_until",
+        "_height",
+        "_is_raft",
+        "_leader_chosen_at",
+        "_local_faults",
+        "_offices",
+        "_rotates_leaders",
+        "_timeout_us",
+        "_tolerated_fault_count",
+        "_view_heights",
+        "tally",
     )  # fmt: skip
     name: Final = "steady-leader"
     watches: Final[tuple[type[Event], ...]] = (
@@ -51,15 +61,15 @@ class SteadyLeader:
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         settings = scenario.consensus.settings
         model = MODELS[scenario.consensus.model]
         self._offices = tuple(office.code for office in scenario.offices)
         self._timeout_us = model.message_table.leader_timeout_us(settings)
         self._is_raft = isinstance(settings, RaftSettings)
-        self._rotates = isinstance(settings, PbftSettings) and settings.rotate_after is not None
+        self._rotates_leaders = isinstance(settings, PbftSettings) and settings.rotate_after is not None
         resists_disruption = isinstance(settings, RaftSettings) and settings.pre_vote and settings.check_quorum
-        self._tolerated = model.tolerated(len(scenario.consensus.members)) if resists_disruption else 0
+        self._tolerated_fault_count = model.tolerated(len(scenario.consensus.members)) if resists_disruption else 0
         self._local_faults = {
             fault.id
             for fault in scenario.faults
@@ -69,7 +79,7 @@ class SteadyLeader:
         self._active_faults: dict[str, tuple[OfficeId, ...]] = {}
         """The offices that each ongoing fault disturbs."""
         self._disturbed_until: dict[OfficeId, Micros] = {}
-        self._chosen_at: Micros = 0
+        self._leader_chosen_at: Micros = 0
         self._height: Height = 0
         self._view_heights: dict[int, Height] = {}
         """PBFT: the height of the ledger when each view was first requested."""
@@ -82,19 +92,19 @@ class SteadyLeader:
             case RoundEntered(why="no decision"):
                 self._report_if_calm(now, event)
             # A leader that has only just won may still meet a later candidate.
-            case SteppedDown() if self._is_raft and now - self._chosen_at > self._timeout_us:
+            case SteppedDown() if self._is_raft and now - self._leader_chosen_at > self._timeout_us:
                 self._report_if_calm(now, event)
             case LeaderChosen():
-                self._chosen_at = now
+                self._leader_chosen_at = now
             case BlockCommitted():
                 self._height = max(self._height, event.height)
-                self.tally.checks += self._is_calm(now, event.office)
+                self.tally.evaluation_count += self._is_calm(now, event.office)
             case FaultBegan():
                 self._active_faults[event.fault] = event.targets if event.fault in self._local_faults else self._offices
             case FaultEnded():
                 self._mark_disturbed(now, self._active_faults.pop(event.fault, ()))
             case DecisionEnacted(kind="admit-office" | "expel-office"):
-                self._tolerated = 0
+                self._tolerated_fault_count = 0
                 self._mark_disturbed(now, self._offices)
             case KeyChanged(role="consensus"):
                 self._mark_disturbed(now, self._offices)
@@ -106,7 +116,7 @@ class SteadyLeader:
 
     def _is_rotation(self, vote: VoteCast) -> bool:
         """Return whether the vote is a regular rotation: primaries take turns, and the last one has added a block."""
-        if not self._rotates:
+        if not self._rotates_leaders:
             return False
         height_at_request = self._view_heights.setdefault(vote.round, self._height)
         return height_at_request > self._view_heights.get(vote.round - 1, 0)
@@ -117,7 +127,7 @@ class SteadyLeader:
     def _is_calm(self, now: Micros, office: OfficeId) -> bool:
         recovering = {code for code, until in self._disturbed_until.items() if now < until}
         disturbed = recovering.union(*self._active_faults.values())
-        return office not in disturbed and len(disturbed) <= self._tolerated
+        return office not in disturbed and len(disturbed) <= self._tolerated_fault_count
 
     def _report_if_calm(self, now: Micros, event: VoteCast | RoundEntered | SteppedDown) -> None:
         if self._is_calm(now, event.office):

@@ -17,8 +17,8 @@ Only honest offices are checked. A Byzantine office may have proposed anything, 
 from collections import defaultdict
 from typing import Final
 
-from ipchain.checkers.consensus.voters import Voters
-from ipchain.checkers.verdict import CheckCount, Handlers
+from ipchain.checkers.consensus.voters import VoterHistory
+from ipchain.checkers.verdict import CheckTally, Handlers
 from ipchain.consensus.tendermint.validators import quorum_power
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import DecisionEnacted, Event, VoteCast
@@ -31,18 +31,18 @@ NIL: Final = "nil"
 class HeightVotes:
     """The proposals and prevotes of honest offices at one height.
 
-    `proposed` and `prevotes` (voting power) are keyed by round and value. `quorum` is the honest power in any quorum.
+    `proposals` and `prevote_power` are keyed by round and value. `quorum_power` is the honest power in any quorum.
     """
 
-    __slots__ = ("answered", "prevotes", "proposed", "quorum", "voted")
+    __slots__ = ("counted_messages", "prevote_power", "prevote_power_by_round", "proposals", "quorum_power")
 
     def __init__(self, total_power: int, byzantine_power: int) -> None:
-        self.quorum = quorum_power(total_power) - byzantine_power
-        self.answered: set[tuple[OfficeId, str, int]] = set()
+        self.quorum_power = quorum_power(total_power) - byzantine_power
+        self.counted_messages: set[tuple[OfficeId, str, int]] = set()
         """The messages already counted: office, phase and round."""
-        self.proposed: set[tuple[int, str]] = set()
-        self.prevotes: defaultdict[tuple[int, str], int] = defaultdict(int)
-        self.voted: defaultdict[int, int] = defaultdict(int)
+        self.proposals: set[tuple[int, str]] = set()
+        self.prevote_power: defaultdict[tuple[int, str], int] = defaultdict(int)
+        self.prevote_power_by_round: defaultdict[int, int] = defaultdict(int)
         """The power that prevoted for any value or nil, by round."""
 
 
@@ -53,8 +53,8 @@ class TendermintRules:
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (VoteCast, DecisionEnacted)
 
-    def __init__(self, membership: Voters, byzantine: frozenset[OfficeId] = frozenset()) -> None:
-        self.tally = CheckCount()
+    def __init__(self, membership: VoterHistory, byzantine: frozenset[OfficeId] = frozenset()) -> None:
+        self.tally = CheckTally()
         self._byzantine = byzantine
         self._membership = membership
         self._votes_by_height: dict[Height, HeightVotes] = {}
@@ -64,7 +64,7 @@ class TendermintRules:
         """Each office's latest precommit for a value."""
         self.handlers: Handlers = {
             VoteCast: self._on_vote,
-            DecisionEnacted: lambda _now, event: membership.enact(event),
+            DecisionEnacted: lambda _now, event: membership.apply_decision(event),
         }
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -78,18 +78,18 @@ class TendermintRules:
         office, height, round_, phase = event.office, event.sequence, event.round, event.phase
         if office in self._byzantine:
             return
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         votes = self._votes_by_height.get(height)
         if votes is None:
-            members = self._membership.at(height)
+            members = self._membership.get_voters_at(height)
             votes = self._votes_by_height[height] = HeightVotes(
-                self._membership.power_of(members), self._membership.power_of(members & self._byzantine)
+                self._membership.sum_power(members), self._membership.sum_power(members & self._byzantine)
             )
 
         message_key = (office, phase, round_)
-        if message_key in votes.answered:
+        if message_key in votes.counted_messages:
             return  # resent after a crash
-        votes.answered.add(message_key)
+        votes.counted_messages.add(message_key)
 
         last_position = self._last_position[office]
         position = (height, round_, STEPS.index(phase))
@@ -103,31 +103,35 @@ class TendermintRules:
         elif phase == "precommit":
             self._check_precommit(now, event, votes)
         else:
-            votes.proposed.add((round_, event.choice))
+            votes.proposals.add((round_, event.choice))
 
     def _check_prevote(self, now: Micros, event: VoteCast, votes: HeightVotes) -> None:
-        power = self._membership.power_of((event.office,))
+        power = self._membership.sum_power((event.office,))
         vote = (event.round, event.choice)
-        votes.voted[event.round] += power
-        votes.prevotes[vote] += power
+        votes.prevote_power_by_round[event.round] += power
+        votes.prevote_power[vote] += power
         if event.choice == NIL:
             return
-        if vote not in votes.proposed and not (self._byzantine and self._may_have_byzantine_proposer(event, votes)):
+        if vote not in votes.proposals and not (self._byzantine and self._may_have_byzantine_proposer(event, votes)):
             self._report(now, event, "tendermint.not-proposed")
 
         locked_at, lock = self._locks.get(event.office, (now, event))
         if lock.sequence == event.sequence and lock.choice != event.choice:
             rounds_since_lock = range(lock.round, event.round)
-            if all(votes.prevotes[round_, event.choice] < votes.quorum for round_ in rounds_since_lock):
+            if all(votes.prevote_power[round_, event.choice] < votes.quorum_power for round_ in rounds_since_lock):
                 self._report(now, event, "tendermint.locked", (locked_at, lock))
 
     def _may_have_byzantine_proposer(self, event: VoteCast, votes: HeightVotes) -> bool:
         """Return whether no honest office proposed in this round, so that any proposal was a Byzantine office's."""
-        return all(round_ != event.round for round_, _ in votes.proposed)
+        return all(round_ != event.round for round_, _ in votes.proposals)
 
     def _check_precommit(self, now: Micros, event: VoteCast, votes: HeightVotes) -> None:
-        prevoted_power = votes.voted[event.round] if event.choice == NIL else votes.prevotes[event.round, event.choice]
-        if prevoted_power < votes.quorum:
+        prevoted_power = (
+            votes.prevote_power_by_round[event.round]
+            if event.choice == NIL
+            else votes.prevote_power[event.round, event.choice]
+        )
+        if prevoted_power < votes.quorum_power:
             self._report(now, event, "tendermint.no-quorum")
         if event.choice != NIL:
             self._locks[event.office] = (now, event)

@@ -17,7 +17,7 @@ VoterGroups = tuple[frozenset[OfficeId], ...]
 """The sets of voters that must each reach a quorum: the members and, during Raft's joint consensus, the old ones."""
 
 
-class Voters:
+class VoterHistory:
     """The voting members at each height.
 
     `members` are the initial ones. `next_epoch` maps the height of a membership decision to the first block that the
@@ -25,7 +25,7 @@ class Voters:
     there. The default power is 1.
     """
 
-    __slots__ = ("_enacted", "_has_equal_power", "_next_epoch", "_power", "admitted", "by_height")
+    __slots__ = ("_enacted", "_has_equal_power", "_next_epoch", "_power", "all_time_members", "groups_by_height")
 
     def __init__(
         self,
@@ -37,12 +37,12 @@ class Voters:
         self._power = dict.fromkeys(members, 1) | dict(offices)
         self._has_equal_power = set(self._power.values()) <= {1}
         self._enacted: set[tuple[Height, str]] = set()
-        self.by_height: list[tuple[Height, VoterGroups]] = [(0, (frozenset(members),))]
+        self.groups_by_height: list[tuple[Height, VoterGroups]] = [(0, (frozenset(members),))]
         """Each set of voters with its first height; newest last."""
-        self.admitted = frozenset(members)
+        self.all_time_members = frozenset(members)
         """Present and former members."""
 
-    def enact(self, event: DecisionEnacted) -> None:
+    def apply_decision(self, event: DecisionEnacted) -> None:
         """Apply a decision once, although every office reports it."""
         if self._next_epoch is None or event.obstacle or event.kind not in {"admit-office", "expel-office"}:
             return
@@ -50,32 +50,32 @@ class Voters:
             return
         self._enacted.add((event.height, event.motion))
 
-        _, current_groups = self.by_height[-1]
+        _, current_groups = self.groups_by_height[-1]
         (members,) = current_groups
         affected_offices = {OfficeId(event.concerns)} & self._power.keys()
-        self.admitted |= affected_offices
+        self.all_time_members |= affected_offices
         members = members | affected_offices if event.kind == "admit-office" else members - affected_offices
-        self.by_height.append((self._next_epoch(event.height - 1), (members,)))
+        self.groups_by_height.append((self._next_epoch(event.height - 1), (members,)))
 
-    def at(self, height: Height) -> frozenset[OfficeId]:
+    def get_voters_at(self, height: Height) -> frozenset[OfficeId]:
         """Return the voters for the block at this height."""
-        return find_groups_in_force(self.by_height, height)[0]
+        return find_groups_in_force(self.groups_by_height, height)[0]
 
-    def power_of(self, offices: Collection[OfficeId]) -> int:
+    def sum_power(self, offices: Collection[OfficeId]) -> int:
         """Return the total voting power of these distinct offices."""
         if self._has_equal_power:
             return len(offices)
         return sum(self._power.get(office, 1) for office in offices)
 
 
-def build_voters(scenario: Scenario) -> Voters:
+def build_voters(scenario: Scenario) -> VoterHistory:
     """Build the voters at the start of the scenario."""
     consensus = scenario.consensus
     non_validators = scenario.governance.constitution.non_validators
     powers = {
         office.code: consensus.power_of(office) for office in scenario.offices if office.code not in non_validators
     }
-    return Voters(consensus.members, next_epoch_of(consensus.settings), powers)
+    return VoterHistory(consensus.members, next_epoch_of(consensus.settings), powers)
 
 
 def find_groups_in_force(history: list[tuple[Height, VoterGroups]], height: Height) -> VoterGroups:

@@ -9,8 +9,8 @@ from fractions import Fraction
 from typing import Final, cast
 
 from ipchain.checkers.verdict import (
-    CheckCount,
     CheckResult,
+    CheckTally,
     Finding,
     Verdict,
     build_untested_result,
@@ -20,7 +20,7 @@ from ipchain.checkers.verdict import (
 from ipchain.governance.constitution import KINDS, DecisionKind
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.fit import compute_fit
-from ipchain.metrics.following import Constitutions, find_following_tests
+from ipchain.metrics.following import ConstitutionTracker, find_following_tests
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.describing.fit_forecast import format_fit
 from ipchain.scenario.model import Scenario
@@ -40,17 +40,17 @@ from ipchain.trace import (
 _MEMBERSHIP_KINDS: Final = frozenset({"admit-office", "expel-office", "suspend-office", "readmit-office"})
 
 
-class FollowsByItsTest:
+class FollowedDecisionsGuarantee:
     """A ledger follows exactly the decisions that took effect at the sender and pass its test, once and in order."""
 
     name: Final = "follows-by-its-test"
     watches: Final[tuple[type[Event], ...]] = (OnLedger,)
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("follows.none")
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("follows.none")
         self._scenario = scenario
-        self._constitutions = Constitutions(scenario)
+        self._constitutions = ConstitutionTracker(scenario)
         self._opened: dict[str, tuple[str, MotionOpened, int]] = {}
         """By motion: its ledger, the opening event, and the number of members at that time."""
         self._ballots: dict[str, dict[OfficeId, str]] = {}
@@ -69,7 +69,11 @@ class FollowsByItsTest:
         ledger_event = event.seen
         ledger = event.ledger
         if type(ledger_event) is MotionOpened:
-            self._opened[ledger_event.motion] = (ledger, ledger_event, len(self._constitutions.of[ledger].members))
+            self._opened[ledger_event.motion] = (
+                ledger,
+                ledger_event,
+                len(self._constitutions.by_ledger[ledger].members),
+            )
         elif type(ledger_event) is BallotTaken:
             self._ballots.setdefault(ledger_event.motion, {})[ledger_event.voter] = ledger_event.choice
         elif type(ledger_event) is DecisionEnacted:
@@ -94,12 +98,12 @@ class FollowsByItsTest:
             if not decision.obstacle:
                 self._enactment_order.setdefault(decision.motion, len(self._enactment_order))
         elif self._awaiting_effect.pop((event.ledger, decision.motion), None) is None:
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             self._report(now, "follows.not-taken", event, decision.motion)
 
     def _on_packet_taken(self, now: Micros, event: OnLedger, receipt: PacketTaken) -> None:
         """Check that the receiver accepted or refused the decision as its test requires, and in order."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         motion = receipt.right  # a decision's packet names the motion in this field
         ballots = self._sent.get(receipt.packet)
         if ballots is None:
@@ -134,7 +138,7 @@ class FollowsByItsTest:
         if test != "own-quota":
             return test == "adopted" or yes_votes == member_count
 
-        rule = self._constitutions.of[receiver].rule_for(kind)
+        rule = self._constitutions.by_ledger[receiver].rule_for(kind)
         votes_cast = yes_votes + ballots.count("no")
         if votes_cast < rule.present * member_count:
             return False
@@ -148,7 +152,7 @@ class FollowsByItsTest:
         )
 
 
-class FitsChecker:
+class GovernanceFitChecker:
     """Checks the fit of two ledgers' decision rules (`ipchain.governance.fit`) under their final constitutions."""
 
     watches: Final[tuple[type[Event], ...]] = (OnLedger, RunEnded)
@@ -158,7 +162,7 @@ class FitsChecker:
         self.id = expectation.id
         self._expectation = expectation
         self._check = check = expectation.check
-        self._constitutions = Constitutions(scenario)
+        self._constitutions = ConstitutionTracker(scenario)
         self._tests = find_following_tests(scenario, check.decisions_of, check.at)
         self._end_reason = ""
 
@@ -168,7 +172,7 @@ class FitsChecker:
             self._end_reason = event.why
         self._constitutions.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the fit for each kind of decision with the expected bounds."""
         return build_verdict(self._expectation, self._evaluate(end))
 
@@ -179,7 +183,7 @@ class FitsChecker:
             )
 
         check = self._check
-        constitutions = self._constitutions.of
+        constitutions = self._constitutions.by_ledger
         kinds = (check.decision,) if check.decision else tuple(self._tests or KINDS)
         fits = {}
         try:
@@ -192,7 +196,12 @@ class FitsChecker:
         failing_kinds = [kind for kind in kinds if not check.allows(fits[kind].share)]
         worst_kind = min(failing_kinds or kinds, key=lambda kind: fits[kind].share)
         fit = fits[worst_kind]
-        facts = {"fit": format_fit(fit.share), "needed": fit.needed, "members": fit.members, "fewest": fit.fewest}
+        facts = {
+            "fit": format_fit(fit.share),
+            "needed": fit.required_yes_count,
+            "members": fit.member_count,
+            "fewest": fit.smallest_winning_size,
+        }
         observed = observation_sentence("fits.found", kind=worst_kind, **facts)
         if failing_kinds:
             return CheckResult(Finding.DOES_NOT_HOLD, observed, len(kinds), end)

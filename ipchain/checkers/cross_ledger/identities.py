@@ -9,17 +9,17 @@ from typing import Final
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.checkers.expectations.limit import LimitChecker
-from ipchain.checkers.verdict import CheckCount, Finding, Verdict, observation_sentence
+from ipchain.checkers.verdict import CheckTally, Finding, Verdict, observation_sentence
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, decode_transaction
-from ipchain.metrics.identities import Identities
+from ipchain.metrics.identities import IdentityMetrics
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.trace import EntryExecuted, Event, HolderNamed, KeyChanged, OnLedger, PacketSent, PacketTaken
 
 
-class RevokedEverywhere:
+class KeyRevocationGuarantee:
     """Checks that a key revocation is sent to every ledger of its office, and takes effect there on arrival.
 
     The revoked key must sign nothing more on that ledger. No other ledger may change an event key of the registry's
@@ -30,12 +30,12 @@ class RevokedEverywhere:
     watches: Final[tuple[type[Event], ...]] = (OnLedger,)
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("revoked.none")
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("revoked.none")
         self._registry = scenario.registry
         self._links = {link.id: link for link in scenario.links}
         self._offices_by_ledger = {ledger.name: ledger.offices for ledger in scenario.ledgers}
-        self._identities = Identities(scenario)
+        self._identities = IdentityMetrics(scenario)
         self._first_key: dict[OfficeId, str] = {}
         self._issued: set[str] = {""}
         self._retired_keys: set[str] = set()
@@ -65,14 +65,14 @@ class RevokedEverywhere:
                 self._unsent.pop((receiver, change.old), None)
         elif type(ledger_event) is PacketTaken:
             if revocation := self._revocation_by_packet.get(ledger_event.packet):
-                self.tally.checks += 1
+                self.tally.evaluation_count += 1
                 self._revoked_at_height.setdefault((ledger, revocation.old), ledger_event.height)
                 self._unapplied[ledger, revocation.old] = (now, event)
         elif type(ledger_event) is EntryExecuted and ledger_event.outcome in EFFECTIVE_OUTCOMES:
             signer = ledger_event.signer
             if signer not in self._first_key:
                 return
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             transaction = decode_transaction(ledger_event.body)
             key = transaction.key.hex() if isinstance(transaction, KeyedTransaction) else self._first_key[signer]
             if ledger_event.height > self._revoked_at_height.get((ledger, key), ledger_event.height):
@@ -89,7 +89,7 @@ class RevokedEverywhere:
                 if change.revoked and ledger != self._registry and change.owner in offices:
                     self._unsent[ledger, change.old] = (now, event)
         elif change.owner in self._offices_by_ledger.get(self._registry, ()):
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             if change.revoked:
                 self._unapplied.pop((event.ledger, change.old), None)
             matches_registry = change.old in self._retired_keys and change.new in self._issued
@@ -101,41 +101,44 @@ class RevokedEverywhere:
         for sentence_key, revocations in (("revoked.not-sent", self._unsent), ("revoked.not-ended", self._unapplied)):
             for (ledger, public_key), (at, event) in revocations.items():
                 self._report(at, sentence_key, event, ledger, self._identities.revocations[public_key].office)
-        self.tally.missed = _describe_pending_revocation(self._identities)
+        self.tally.coverage_gap = _describe_pending_revocation(self._identities)
 
     def _report(self, now: Micros, key: str, event: OnLedger, ledger: str, owner: OfficeId) -> None:
         self.tally.record_violation(now, key, (event.seen.office,), ((now, event),), ledger=ledger, owner=owner, at=now)
 
 
-def _describe_pending_revocation(identities: Identities) -> str:
+def _describe_pending_revocation(identities: IdentityMetrics) -> str:
     """Describe the first revoked key that some ledger still accepts. Return an empty string if there is none."""
     for revocation in identities.revocations.values():
-        if revocation.counts_on:
+        if revocation.accepting_ledgers:
             return observation_sentence(
-                "revoked.on-the-way", owner=revocation.office, at=revocation.at, ledgers=revocation.counts_on
+                "revoked.on-the-way",
+                owner=revocation.office,
+                at=revocation.revoked_at,
+                ledgers=revocation.accepting_ledgers,
             )
     return ""
 
 
-class RegistryLimit:
+class RegistryLimitChecker:
     """Checks a limit on one of the registry's metrics."""
 
     def __init__(self, expectation: Expectation, scenario: Scenario) -> None:
         assert isinstance(expectation.check, Limit)
         self._check = expectation.check
-        self._identities = Identities(scenario)
-        self._limit = LimitChecker(expectation, self._identities.gauge(self._check.metric))
+        self._identities = IdentityMetrics(scenario)
+        self._limit = LimitChecker(expectation, self._identities.build_metric_fold(self._check.metric))
         self.id = self._limit.id
         self.watches = self._limit.watches
         self.observe = self._limit.observe
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the metric with its bounds.
 
         While some ledger still accepts a revoked key, the measured `revocation_time` is only a lower bound. An upper
         limit that it meets is then not tested.
         """
-        verdict = self._limit.verdict(end)
+        verdict = self._limit.evaluate(end)
         pending_revocation = _describe_pending_revocation(self._identities)
         limits_revocation_time = self._check.metric == "revocation_time" and self._check.high is not None
         if pending_revocation and limits_revocation_time and verdict.finding is Finding.HOLDS:
@@ -143,7 +146,7 @@ class RegistryLimit:
         return verdict
 
 
-class OneIdentifier:
+class SingleIdentifierGuarantee:
     """Checks that other ledgers give a holder only identifiers that the registry issued, and end with its latest.
 
     The registry may merge or split holders only at the request of two offices.
@@ -153,8 +156,8 @@ class OneIdentifier:
     watches: Final[tuple[type[Event], ...]] = (OnLedger,)
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("identifier.none")
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("identifier.none")
         self._registry = scenario.registry
         self._links = {link.id: link for link in scenario.links}
         self._steps = {step.id: step for step in scenario.steps}
@@ -190,7 +193,7 @@ class OneIdentifier:
                 self._requesters_by_entry[ledger_event.entry] = self._requesters.pop(correction)
 
     def _on_named(self, now: Micros, event: OnLedger, naming: HolderNamed) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         previous = self._namings[event.ledger].get(naming.record)
         self._namings[event.ledger][naming.record] = (now, event, naming)
         identifier = (naming.record, naming.version, naming.holder)
@@ -212,9 +215,11 @@ class OneIdentifier:
                 if copy is None or copy[2].holder != registry_naming.holder:
                     self._report(end, "identifier.behind", event, ledger, record)
 
-        self.tally.missed = ""
+        self.tally.coverage_gap = ""
         if waiting_ledgers:
-            self.tally.missed = observation_sentence("identifier.on-the-way", ledgers=tuple(sorted(waiting_ledgers)))
+            self.tally.coverage_gap = observation_sentence(
+                "identifier.on-the-way", ledgers=tuple(sorted(waiting_ledgers))
+            )
 
     def _report(self, now: Micros, key: str, event: OnLedger, ledger: str, record: str) -> None:
         self.tally.record_violation(

@@ -9,11 +9,11 @@ Source of the rules for expiry and acknowledgements: Cosmos IBC, ICS-004 (a time
 from collections.abc import Callable, Mapping
 from typing import Final
 
-from ipchain.checkers.cross_ledger.following import FollowsByItsTest
-from ipchain.checkers.cross_ledger.identities import OneIdentifier, RevokedEverywhere
-from ipchain.checkers.cross_ledger.one_title import OneTitle
-from ipchain.checkers.cross_ledger.same_record import SameRecord
-from ipchain.checkers.verdict import CheckCount, Guarantee, TimedEvent, observation_sentence
+from ipchain.checkers.cross_ledger.following import FollowedDecisionsGuarantee
+from ipchain.checkers.cross_ledger.identities import KeyRevocationGuarantee, SingleIdentifierGuarantee
+from ipchain.checkers.cross_ledger.one_title import SingleTitleGuarantee
+from ipchain.checkers.cross_ledger.same_record import SameRecordGuarantee
+from ipchain.checkers.verdict import CheckTally, Guarantee, TimedEvent, observation_sentence
 from ipchain.governance.link_changes import parse_link_change
 from ipchain.interop.packets import AUTOMATIC_PACKET_KINDS, NEVER_EXPIRES
 from ipchain.names import MINUTE, Micros, OfficeId
@@ -49,15 +49,15 @@ class _LinkGuarantee:
     watches: tuple[type[Event], ...] = (OnLedger,)
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._links = {link.id: link for link in scenario.links}
         self._ledgers_under_2027_law = {
-            ledger.name for ledger in scenario.ledgers if clauses.SHARED_RECORDS.is_in(scenario.law)
+            ledger.name for ledger in scenario.ledgers if clauses.SHARED_RECORDS.is_in_version(scenario.law)
         }
         """The ledgers whose law has shared records, which came with the edition 2027-01."""
 
     def _track_law(self, ledger: str, decision: DecisionEnacted) -> None:
-        if not decision.obstacle and clauses.SHARED_RECORDS.is_in(parse_law_version(decision.concerns)):
+        if not decision.obstacle and clauses.SHARED_RECORDS.is_in_version(parse_law_version(decision.concerns)):
             self._ledgers_under_2027_law.add(ledger)
 
     def close(self, end: Micros) -> None:
@@ -72,7 +72,7 @@ class _LinkGuarantee:
         self.tally.record_violation(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, **facts)
 
 
-class NothingLostBetween(_LinkGuarantee):
+class PacketDeliveryGuarantee(_LinkGuarantee):
     """Checks that a packet arrives as sent, is settled with its true acknowledgement, and does not get stuck.
 
     A packet is stuck if it waits for a minute plus ten blocks while its link is quiet. A link is quiet while neither
@@ -150,7 +150,7 @@ class NothingLostBetween(_LinkGuarantee):
 
     def _on_taken(self, now: Micros, event: OnLedger, receipt: PacketTaken) -> None:
         """Check that the packet arrived as it was sent."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if receipt.packet in self._in_review:
             self._unsettled[receipt.packet] = (now, self._in_review.pop(receipt.packet))
         self._receipts.setdefault(receipt.packet, receipt)
@@ -163,7 +163,7 @@ class NothingLostBetween(_LinkGuarantee):
 
     def _on_settled(self, now: Micros, event: OnLedger, settlement: PacketSettled) -> None:
         """Check that the packet was settled in time, and with the receiver's real acknowledgement."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if unsettled := self._unsettled.pop(settlement.packet, None):
             self._check_wait(now, *unsettled)
         if settlement.reason == RELEASED or (settlement.reason and self._is_hash_locked(settlement)):
@@ -182,7 +182,7 @@ class NothingLostBetween(_LinkGuarantee):
         """Check the packets that are unsettled at the end. Only one that has waited too long is a violation."""
         self._check_unsettled(end)
         if self._unsettled:
-            self.tally.held = self.tally.untested = observation_sentence(
+            self.tally.success_description = self.tally.untested_reason = observation_sentence(
                 "nothing-lost-between.on-the-way", count=len(self._unsettled)
             )
 
@@ -220,7 +220,7 @@ class NothingLostBetween(_LinkGuarantee):
         last_contact = min(self._last_contact[link.id, ledger] for ledger in link.between)
         may_be_dormant = 0 < link.heard_within_us < deadline - last_contact
         if deadline < now and not may_be_dormant:
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             facts = {"right": packet.right, "ledger": event.ledger, "sent": sent_at, "allowed": allowed_us}
             evidence = ((sent_at, event),)
             self.tally.record_violation(
@@ -228,8 +228,8 @@ class NothingLostBetween(_LinkGuarantee):
             )
 
 
-class TakenOnce(_LinkGuarantee):
-    """Checks that a packet is taken at most once and settled at most once, on any ledger and link."""
+class AtMostOnceDeliveryGuarantee(_LinkGuarantee):
+    """Checks that a packet is received at most once and settled at most once, on any ledger and link."""
 
     name: Final = "taken-once"
 
@@ -244,7 +244,7 @@ class TakenOnce(_LinkGuarantee):
         if not isinstance(packet_event, PacketTaken | PacketSettled):
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         first_record = self._first_events.setdefault((type(packet_event), packet_event.packet), (now, event))
         first_at, first_event = first_record
         if first_event is not event:
@@ -252,7 +252,7 @@ class TakenOnce(_LinkGuarantee):
             self._report(now, key, event, first_record, right=packet_event.right or packet_event.kind, first=first_at)
 
 
-class ExpiryKept(_LinkGuarantee):
+class PacketExpiryGuarantee(_LinkGuarantee):
     """Checks that a packet is refused as too late exactly from its expiry on, by the receiver's ledger time.
 
     The sender may treat it as too late only on that acknowledgement, and may not release it by motion before its
@@ -290,7 +290,7 @@ class ExpiryKept(_LinkGuarantee):
         if expires_at is None:
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if review.ledger_time >= expires_at:
             self._report(now, "expiry-kept.late", event, right=review.right, time=review.ledger_time, expiry=expires_at)
 
@@ -299,7 +299,7 @@ class ExpiryKept(_LinkGuarantee):
         if expires_at is None:
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         is_refused_as_late = receipt.reason == TOO_LATE
         if is_refused_as_late:
             self._expired_packets.add(receipt.packet)
@@ -312,24 +312,24 @@ class ExpiryKept(_LinkGuarantee):
     def _check_settled(self, now: Micros, event: OnLedger, settlement: PacketSettled) -> None:
         subject = settlement.right or settlement.kind
         if self._is_hash_locked(settlement):
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             lapses_at = self._expires_at[settlement.packet] + self._links[settlement.link].expires_us
             has_lapsed = settlement.ledger_time >= lapses_at
             if bool(settlement.reason) != has_lapsed:
                 key = "expiry-kept.early" if settlement.reason else "expiry-kept.late"
                 self._report(now, key, event, right=subject, time=settlement.ledger_time, expiry=lapses_at)
         elif settlement.reason == RELEASED and event.ledger in self._ledgers_under_2027_law:
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             expires_at = self._expires_at[settlement.packet]
             if settlement.ledger_time < expires_at:
                 self._report(now, "expiry-kept.released", event, right=settlement.right, expiry=expires_at)
         elif settlement.reason == TOO_LATE:
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             if settlement.packet not in self._expired_packets:
                 self._report(now, "expiry-kept.unanswered", event, right=subject)
 
 
-class MembersVouch(_LinkGuarantee):
+class ProofSignersGuarantee(_LinkGuarantee):
     """Checks that an accepted proof is not forged, and has enough signers from the newest members the receiver knows.
 
     The members of each epoch come from the sender's events. The number of signatures needed comes from the scenario or
@@ -424,7 +424,7 @@ class MembersVouch(_LinkGuarantee):
         self, now: Micros, event: OnLedger, link_id: str, epoch: int, signers: tuple[OfficeId, ...]
     ) -> bool:
         """Check the signers of an accepted proof. Return whether the guarantee is still unviolated."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         link = self._links[link_id]
         sender = link.get_peer(event.ledger)
         members = self._members.get((link_id, sender, epoch), ())
@@ -450,18 +450,18 @@ class MembersVouch(_LinkGuarantee):
             self._report(now, "members-vouch.expelled", event, sender=sender, signers=expelled_members)
         elif signer_count < needed:
             self._report(now, "members-vouch.few", event, sender=sender, count=signer_count, needed=needed)
-        return self.tally.breach is None
+        return self.tally.first_violation is None
 
 
 CROSS_LEDGER_GUARANTEES: Final[Mapping[str, Callable[[Scenario], Guarantee]]] = {
-    SameRecord.name: lambda scenario: SameRecord(scenario, NothingLostBetween(scenario)),
-    OneTitle.name: OneTitle,
-    NothingLostBetween.name: NothingLostBetween,
-    TakenOnce.name: TakenOnce,
-    ExpiryKept.name: ExpiryKept,
-    MembersVouch.name: MembersVouch,
-    FollowsByItsTest.name: FollowsByItsTest,
-    RevokedEverywhere.name: RevokedEverywhere,
-    OneIdentifier.name: OneIdentifier,
+    SameRecordGuarantee.name: lambda scenario: SameRecordGuarantee(scenario, PacketDeliveryGuarantee(scenario)),
+    SingleTitleGuarantee.name: SingleTitleGuarantee,
+    PacketDeliveryGuarantee.name: PacketDeliveryGuarantee,
+    AtMostOnceDeliveryGuarantee.name: AtMostOnceDeliveryGuarantee,
+    PacketExpiryGuarantee.name: PacketExpiryGuarantee,
+    ProofSignersGuarantee.name: ProofSignersGuarantee,
+    FollowedDecisionsGuarantee.name: FollowedDecisionsGuarantee,
+    KeyRevocationGuarantee.name: KeyRevocationGuarantee,
+    SingleIdentifierGuarantee.name: SingleIdentifierGuarantee,
 }
 """The factory of each cross-ledger guarantee by name, in the order of reports."""

@@ -9,7 +9,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
-from ipchain.checkers.verdict import CheckCount, TimedEvent
+from ipchain.checkers.verdict import CheckTally, TimedEvent
 from ipchain.names import Height, Micros
 from ipchain.scenario.model import Scenario
 from ipchain.trace import EntryExecuted, Event, ItemsKept, OnLedger, PacketSent, PacketSettled, PacketTaken, TitleShown
@@ -17,24 +17,24 @@ from ipchain.trace import EntryExecuted, Event, ItemsKept, OnLedger, PacketSent,
 _DEALINGS: Final = frozenset({"assign", "license", "surrender", "extend"})
 
 
-class _Title(Struct):
-    """The location of one title: either `holder` names a ledger, or `packet` is in transit.
+class _TitleLocation(Struct):
+    """The location of one title: either it is on `holding_ledger`, or `transit_packet` carries it.
 
-    `filed_on` is the ledger of the original filing, `since` the last move, and `sent` every packet that has carried it.
+    `filing_ledger` is the ledger of the original filing. `sent_packets` are all packets that have carried it.
     """
 
-    filed_on: str
-    holder: str
-    since: TimedEvent
-    packet: str = ""
-    awaited: dict[str, str] = {}
+    filing_ledger: str
+    holding_ledger: str
+    last_move: TimedEvent
+    transit_packet: str = ""
+    unsettled_packets: dict[str, str] = {}
     """By ledger: the packet with which the title last left it, until that is settled or the title is back."""
-    sent: set[str] = set()
-    heights: dict[str, Height] = {}
+    sent_packets: set[str] = set()
+    last_move_heights: dict[str, Height] = {}
     """By ledger: the height at which the title last arrived or left."""
 
 
-class OneTitle:
+class SingleTitleGuarantee:
     """Checks that only the ledger with the title records an assignment or sends the title on.
 
     While the title is in transit, its sender must not record any dealing.
@@ -44,9 +44,9 @@ class OneTitle:
     watches: tuple[type[Event], ...] = (OnLedger, TitleShown)
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._hash_lock_links = {link.id for link in scenario.links if link.proof == "hash-lock"}
-        self._titles: dict[str, _Title] = {}
+        self._titles: dict[str, _TitleLocation] = {}
         self._imported_on: dict[str, str] = {
             right: holding.ledger for holding in scenario.holdings for right in holding.named
         }
@@ -66,65 +66,71 @@ class OneTitle:
             self._check_entry(now, event, ledger_event)
         elif type(ledger_event) is ItemsKept and "/" in ledger_event.right:
             # A division, named "parent/...". Only the ledger that divided the right writes its first items.
-            self._titles.setdefault(ledger_event.right, _Title(event.ledger, event.ledger, (now, event)))
+            self._titles.setdefault(ledger_event.right, _TitleLocation(event.ledger, event.ledger, (now, event)))
         elif isinstance(ledger_event, PacketSent | PacketTaken | PacketSettled) and ledger_event.kind == "title":
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             title = self._get_or_add_title(ledger_event.right, now, event)
-            title.heights[event.ledger] = ledger_event.height
-            previous_location = (title.holder, title.packet)
+            title.last_move_heights[event.ledger] = ledger_event.height
+            previous_location = (title.holding_ledger, title.transit_packet)
             if violation_key := self._move_title(title, event.ledger, ledger_event):
                 self._report(now, violation_key, event, ledger_event.right, title)
-            if previous_location != (title.holder, title.packet):
-                title.since = (now, event)
+            if previous_location != (title.holding_ledger, title.transit_packet):
+                title.last_move = (now, event)
 
-    def _get_or_add_title(self, right: str, now: Micros, event: OnLedger) -> _Title:
+    def _get_or_add_title(self, right: str, now: Micros, event: OnLedger) -> _TitleLocation:
         """Return the right's title. That of a division starts on the ledger where its parent was filed."""
         parent_right = right.partition("/")[0]
         parent_title = self._titles.get(parent_right)
-        ledger = self._imported_on.get(parent_right, event.ledger) if parent_title is None else parent_title.filed_on
-        return self._titles.setdefault(right, _Title(ledger, ledger, (now, event)))
+        ledger = (
+            self._imported_on.get(parent_right, event.ledger) if parent_title is None else parent_title.filing_ledger
+        )
+        return self._titles.setdefault(right, _TitleLocation(ledger, ledger, (now, event)))
 
     def _check_entry(self, now: Micros, event: OnLedger, entry: EntryExecuted) -> None:
         if entry.verb != "register" and entry.verb not in _DEALINGS:
             return
         title = self._get_or_add_title(entry.right, now, event)
-        is_leaving_this_ledger = bool(title.packet) and title.awaited.get(event.ledger) == title.packet
+        is_leaving_this_ledger = (
+            bool(title.transit_packet) and title.unsettled_packets.get(event.ledger) == title.transit_packet
+        )
         if is_leaving_this_ledger or entry.verb in {"register", "assign"}:
-            self.tally.checks += 1
-            if title.holder != event.ledger:
-                self._report(now, "two" if title.holder else "dealt", event, entry.right, title)
+            self.tally.evaluation_count += 1
+            if title.holding_ledger != event.ledger:
+                self._report(now, "two" if title.holding_ledger else "dealt", event, entry.right, title)
 
-    def _move_title(self, title: _Title, ledger: str, packet_event: PacketSent | PacketTaken | PacketSettled) -> str:
+    def _move_title(
+        self, title: _TitleLocation, ledger: str, packet_event: PacketSent | PacketTaken | PacketSettled
+    ) -> str:
         """Move the title as the event says. Return the key of the violation, or an empty string if there is none."""
         packet = packet_event.packet
         if isinstance(packet_event, PacketSent):
-            if title.holder != ledger:
+            if title.holding_ledger != ledger:
                 return _classify_duplicate(title)
-            title.holder = ""
-            title.packet = packet
-            title.awaited[ledger] = packet
-            title.sent.add(packet)
+            title.holding_ledger = ""
+            title.transit_packet = packet
+            title.unsettled_packets[ledger] = packet
+            title.sent_packets.add(packet)
             return ""
 
-        is_in_transit = title.packet == packet
+        is_in_transit = title.transit_packet == packet
         is_refused = bool(packet_event.reason)
         if isinstance(packet_event, PacketTaken):
             if is_refused:
                 return ""
-            title.awaited.pop(ledger, None)
-        elif title.awaited.get(ledger) != packet:
+            title.unsettled_packets.pop(ledger, None)
+        elif title.unsettled_packets.get(ledger) != packet:
             return ""  # the title has come back before this acknowledgement
         else:
-            del title.awaited[ledger]
+            del title.unsettled_packets[ledger]
             if not is_refused:
                 return "none" if is_in_transit else ""
 
         # This ledger now claims the title: as the receiver that accepted it, or as the sender that takes it back.
         if is_in_transit:
-            title.holder = ledger
-            title.packet = ""
+            title.holding_ledger = ledger
+            title.transit_packet = ""
             return ""
-        if packet not in title.sent:
+        if packet not in title.sent_packets:
             return "false"
         if packet_event.link in self._hash_lock_links:
             return "lock"
@@ -134,22 +140,26 @@ class OneTitle:
 
     def _check_final_location(self, now: Micros, event: TitleShown) -> None:
         title = self._titles.get(event.right)
-        if title is None or event.height < title.heights.get(event.ledger, 0):
+        if title is None or event.height < title.last_move_heights.get(event.ledger, 0):
             return  # the offices that have seen the title's last move are down
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         claims_title = event.title == "here"
-        has_title = event.ledger == title.holder
+        has_title = event.ledger == title.holding_ledger
         if claims_title != has_title:
             key = "none" if has_title else _classify_duplicate(title)
-            facts = {"right": event.right, "ledger": event.ledger, "holder": title.holder, "at": now}
-            self.tally.record_violation(now, f"one-title.{key}", (event.office,), (title.since, (now, event)), **facts)
+            facts = {"right": event.right, "ledger": event.ledger, "holder": title.holding_ledger, "at": now}
+            self.tally.record_violation(
+                now, f"one-title.{key}", (event.office,), (title.last_move, (now, event)), **facts
+            )
 
-    def _report(self, now: Micros, key: str, event: OnLedger, right: str, title: _Title) -> None:
-        facts = {"right": right, "ledger": event.ledger, "holder": title.holder, "at": now}
-        self.tally.record_violation(now, f"one-title.{key}", (event.seen.office,), (title.since, (now, event)), **facts)
+    def _report(self, now: Micros, key: str, event: OnLedger, right: str, title: _TitleLocation) -> None:
+        facts = {"right": right, "ledger": event.ledger, "holder": title.holding_ledger, "at": now}
+        self.tally.record_violation(
+            now, f"one-title.{key}", (event.seen.office,), (title.last_move, (now, event)), **facts
+        )
 
 
-def _classify_duplicate(title: _Title) -> str:
+def _classify_duplicate(title: _TitleLocation) -> str:
     """Return the violation's key when a ledger claims a title that is on another ledger, or else in transit."""
-    return "two" if title.holder else "second"
+    return "two" if title.holding_ledger else "second"

@@ -10,7 +10,7 @@ A right with two titles violates `one-title`, and is not compared here.
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, Guarantee, observation_sentence
+from ipchain.checkers.verdict import CheckTally, Guarantee, observation_sentence
 from ipchain.metrics.news import ChangePropagation
 from ipchain.names import Height, Micros
 from ipchain.rights.record_items import get_share_group
@@ -19,16 +19,16 @@ from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.trace import Event, FaultBegan, FaultEnded, ItemsCopied, ItemsKept, MembersBelieved, OnLedger, RecordShown
 
 
-class SameRecord:
+class SameRecordGuarantee:
     """Checks `same-record`. `delivery` is a private `nothing-lost-between`, which says whether a packet is overdue."""
 
     name: Final = "same-record"
     watches: tuple[type[Event], ...] = (OnLedger, FaultBegan, FaultEnded, RecordShown)
 
     def __init__(self, scenario: Scenario, delivery: Guarantee) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._links = {link.id: link for link in scenario.links}
-        self._spread = ChangePropagation(scenario)
+        self._propagation = ChangePropagation(scenario)
         self._delivery = delivery
         self._final_records: dict[tuple[str, str], RecordShown] = {}
         self._heights: dict[tuple[str, str], Height] = {}
@@ -47,7 +47,7 @@ class SameRecord:
             self._check_order(now, event, event.seen)
         elif type(event) is OnLedger and type(event.seen) is MembersBelieved and not event.seen.signers:
             self._reopened_links.add(event.seen.link)
-        self._spread.observe(now, event)
+        self._propagation.observe(now, event)
         self._delivery.observe(now, event)
         if type(event) is OnLedger and isinstance(event.seen, ItemsKept | ItemsCopied):
             self._heights[event.ledger, event.seen.right] = event.seen.height
@@ -56,7 +56,7 @@ class SameRecord:
         """Check that an update is not older than what the ledger has. Only a reopened link may lower versions."""
         stream = (event.ledger, update.link, update.right.partition("/")[0])
         is_out_of_order = update.number < self._last_update.get(stream, 0)
-        versions = self._spread.held.get((event.ledger, update.right), {})
+        versions = self._propagation.item_versions.get((event.ledger, update.right), {})
         is_stale = any(version < versions.get(key, 0) for key, version in update.newer)
         if is_out_of_order or (is_stale and update.link not in self._reopened_links):
             facts = {"right": update.right, "ledger": event.ledger, "at": now}
@@ -65,8 +65,10 @@ class SameRecord:
 
     def _list_published(self) -> list[tuple[str, str]]:
         """List the pairs of a right and a link on which the right, or its parent, is published."""
-        crossed = self._spread.crossed_links
-        divisions = [(right, link) for _, right in self._spread.held for link in self._links if "/" in right]
+        crossed = self._propagation.published_links
+        divisions = [
+            (right, link) for _, right in self._propagation.item_versions for link in self._links if "/" in right
+        ]
         inherited = [(right, link) for right, link in divisions if (right.rpartition("/")[0], link) in crossed]
         return list(dict.fromkeys((*crossed, *inherited)))
 
@@ -78,12 +80,12 @@ class SameRecord:
             records = [
                 self._final_records[ledger, right] for ledger in link.between if (ledger, right) in self._final_records
             ]
-            if self._spread.is_on_its_way(right) and self._delivery.tally.breach is None:
+            if self._propagation.is_in_transit(right) and self._delivery.tally.first_violation is None:
                 continue
             if len({record.filing for record in records}) > 1:
                 continue  # two ledgers have filed different rights under one name
 
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             if categories := self._find_differences(right, link, records):
                 differences = tuple(observation_sentence(f"same-record.{category}") for category in categories)
                 facts = {"right": right, "first": link.between[0], "second": link.between[1], "what": differences}
@@ -93,7 +95,9 @@ class SameRecord:
 
     def _find_differences(self, right: str, link: LedgerLink, records: list[RecordShown]) -> list[str]:
         """List the categories of items, among those that the link shares, in which the two ledgers differ."""
-        first_versions, second_versions = (self._spread.held.get((ledger, right), {}) for ledger in link.between)
+        first_versions, second_versions = (
+            self._propagation.item_versions.get((ledger, right), {}) for ledger in link.between
+        )
         differing_versions = first_versions.items() ^ second_versions.items()
         categories = {get_share_group(key[0]) for key, _ in differing_versions if key[0] != "filing"}
 

@@ -4,10 +4,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Literal
 
-from ipchain.checkers.cross_ledger.following import FitsChecker
-from ipchain.checkers.cross_ledger.identities import RegistryLimit
+from ipchain.checkers.cross_ledger.following import GovernanceFitChecker
+from ipchain.checkers.cross_ledger.identities import RegistryLimitChecker
 from ipchain.checkers.cross_ledger.links import CROSS_LEDGER_GUARANTEES
-from ipchain.checkers.expectations.law_expectations import ConfidentialChecker
+from ipchain.checkers.expectations.law_expectations import ConfidentialityChecker
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
 from ipchain.checkers.guarantees import GuaranteeChecker, build_window
@@ -54,11 +54,11 @@ def build_cross_ledger_checker(expectation: Expectation, scenario: Scenario) -> 
     if isinstance(check, Always):
         return GuaranteeChecker(CROSS_LEDGER_GUARANTEES[check.guarantee](scenario), expectation)
     if isinstance(check, ReadBy):
-        return ConfidentialChecker(expectation)
+        return ConfidentialityChecker(expectation)
     if isinstance(check, Fits):
-        return FitsChecker(expectation, scenario)
+        return GovernanceFitChecker(expectation, scenario)
     if isinstance(check, Limit) and check.metric in REGISTRY_METRICS:
-        return RegistryLimit(expectation, scenario)
+        return RegistryLimitChecker(expectation, scenario)
     if isinstance(check, Limit):
         return LimitChecker(expectation, build_link_metric_fold(check.metric, scenario))
     return OutcomeChecker(expectation)

@@ -70,7 +70,7 @@ class AtEndChecker:
         else:
             self._timeline.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the final state with the expected one."""
         result = self._check_office_state(end) if self._check.office is not None else self._check_right(end)
         return build_verdict(self._expectation, result)
@@ -79,7 +79,7 @@ class AtEndChecker:
         office = self._check.office
         assert office is not None
         record = self._ledgers.get(office)
-        if record is None or not self._timeline.completed:
+        if record is None or not self._timeline.is_run_completed:
             return self._report_cut_short(end)
 
         _, ledger = record
@@ -91,7 +91,7 @@ class AtEndChecker:
 
     def _check_right(self, end: Micros) -> CheckResult:
         check = self._check
-        if not self._timeline.completed or not self._ledgers:
+        if not self._timeline.is_run_completed or not self._ledgers:
             return self._report_cut_short(end)
         stopped = tuple(office for office in check.at_offices if self._is_stopped(office))
         if len(stopped) == len(check.at_offices):
@@ -255,5 +255,5 @@ class AtEndChecker:
 
     def _report_cut_short(self, end: Micros) -> CheckResult:
         return build_untested_result(
-            observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+            observation_sentence("run.cut-short", why=self._timeline.end_reason or "interrupted", end=end)
         )

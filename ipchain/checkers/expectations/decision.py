@@ -51,7 +51,7 @@ class DecisionChecker:
         if type(event) is MotionDecided:
             if event.motion == self._check.proposal and self._decided is None:
                 has_window = self._window.during is not None or self._window.outside_faults
-                self._is_in_window = not has_window or self._timeline.is_open(self._window, now)
+                self._is_in_window = not has_window or self._timeline.is_check_active(self._window, now)
                 self._decided = (now, event)
             return
         if type(event) is MotionOpened:
@@ -62,15 +62,15 @@ class DecisionChecker:
             self._refused = (now, event)
         self._timeline.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the motion's result with the expected one."""
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         timeline = self._timeline
         proposal = self._check.proposal
-        missing = timeline.missing(self._window)
-        due_at = timeline.began(proposal)
+        missing = timeline.find_missing_reference(self._window)
+        due_at = timeline.get_start_time(proposal)
         if missing or due_at is None:
             return build_untested_result(observation_sentence("never-happened", name=missing or proposal))
         if self._refused is not None:
@@ -79,7 +79,7 @@ class DecisionChecker:
             observed = observation_sentence("observed:decision.refused", reason=refusal.reason, at=refused_at)
             return CheckResult(Finding.DOES_NOT_HOLD, observed, first_bad_at=refused_at, evidence=(self._refused,))
 
-        anchor = timeline.anchor(self._window)
+        anchor = timeline.find_anchor_time(self._window)
         start = due_at if anchor is None else anchor
         within = self._expectation.within_us
         deadline = None if within is None else start + within
@@ -104,9 +104,9 @@ class DecisionChecker:
         return CheckResult(Finding.DOES_NOT_HOLD, observed, first_bad_at=failed_at, evidence=(self._decided,))
 
     def _evaluate_undecided(self, end: Micros, deadline: Micros | None, closes_at: Micros) -> CheckResult:
-        if deadline is None and not self._timeline.completed:
+        if deadline is None and not self._timeline.is_run_completed:
             return build_untested_result(
-                observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+                observation_sentence("run.cut-short", why=self._timeline.end_reason or "interrupted", end=end)
             )
         if deadline is not None and end < deadline:
             return build_untested_result(observation_sentence("too-early", end=end))

@@ -20,9 +20,9 @@ from typing import Final
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.checkers.guarantees import build_window
-from ipchain.checkers.ledger.ledgers import SameLedger
+from ipchain.checkers.ledger.ledgers import AgreementGuarantee
 from ipchain.checkers.ledger.liveness import RECOVERY_BOUND_US
-from ipchain.checkers.timeline import Heights, Timeline
+from ipchain.checkers.timeline import HeightTracker, Timeline
 from ipchain.checkers.verdict import (
     CheckResult,
     Finding,
@@ -49,36 +49,36 @@ Attainment = tuple[Micros | None, tuple[OfficeId, ...]]
 class DisturbanceTimeline(Timeline):
     """A timeline that also records when a fault began or an office got a new store, and when a fault ended."""
 
-    __slots__ = ("disturbed_at", "healed_at", "targets")
+    __slots__ = ("disturbance_times_us", "fault_end_times_us", "targets_by_fault")
     watches = (*Timeline.watches, StoreOpened)
 
     def __init__(self) -> None:
         super().__init__()
-        self.disturbed_at: list[Micros] = []
-        self.healed_at: list[Micros] = []
-        self.targets: dict[str | None, tuple[OfficeId, ...]] = {}
+        self.disturbance_times_us: list[Micros] = []
+        self.fault_end_times_us: list[Micros] = []
+        self.targets_by_fault: dict[str | None, tuple[OfficeId, ...]] = {}
         """The offices that each fault targets."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the start or end of a fault or step, or a new store."""
         super().observe(now, event)
         if type(event) is FaultBegan:
-            self.disturbed_at.append(now)
-            self.targets[event.fault] = event.targets
+            self.disturbance_times_us.append(now)
+            self.targets_by_fault[event.fault] = event.targets
         elif type(event) is FaultEnded:
-            self.healed_at.append(now)
+            self.fault_end_times_us.append(now)
         elif type(event) is StoreOpened and event.row == NEW_STORE:
-            self.disturbed_at.append(now)
+            self.disturbance_times_us.append(now)
 
 
 class LedgerHistory(BulkFold):
     """The heights and blocks of all offices."""
 
     __slots__ = ("_forks", "_records", "heights")
-    watches: Final = Heights.watches
+    watches: Final = HeightTracker.watches
 
     def __init__(self) -> None:
-        self.heights = Heights()
+        self.heights = HeightTracker()
         self._records: list[TimedEvent] = []
         self._forks: dict[frozenset[OfficeId], FirstViolation | None] = {}
 
@@ -90,15 +90,15 @@ class LedgerHistory(BulkFold):
             assert type(event) is BlockCommitted or type(event) is OfficeStarted
             self.heights.observe(now, event)
 
-    def fork(self, offices: Collection[OfficeId]) -> FirstViolation | None:
+    def find_fork(self, offices: Collection[OfficeId]) -> FirstViolation | None:
         """Find the first two blocks of these offices that differ at one height. Return None if there is no fork."""
         office_set = frozenset(offices)
         if office_set not in self._forks:
-            same_ledger = SameLedger()
+            same_ledger = AgreementGuarantee()
             for now, event in self._records:
                 if type(event) is BlockCommitted and event.office in office_set:
                     same_ledger.observe(now, event)
-            self._forks[office_set] = same_ledger.tally.breach
+            self._forks[office_set] = same_ledger.tally.first_violation
         return self._forks[office_set]
 
 
@@ -109,7 +109,7 @@ class EventuallyChecker:
     """
 
     __slots__ = (
-        "_check", "_entry", "_evidence_since", "_expectation", "_heights", "_leadership", "_ledgers", "_refused",
+        "_check", "_entry", "_evidence_since", "_expectation", "_heights", "_leadership", "_ledgers", "_refusal",
         "_timeline", "_window", "handlers", "id", "watches",
     )  # fmt: skip
 
@@ -123,13 +123,13 @@ class EventuallyChecker:
         condition = self._check.what
         private_folds = Folds()
         folds = folds or private_folds
-        self._timeline = folds.of(DisturbanceTimeline)
-        self._ledgers = folds.of(LedgerHistory) if condition in {"same_ledger", "entry"} else LedgerHistory()
+        self._timeline = folds.get_or_create(DisturbanceTimeline)
+        self._ledgers = folds.get_or_create(LedgerHistory) if condition in {"same_ledger", "entry"} else LedgerHistory()
         self._heights = self._ledgers.heights
-        self._leadership = folds.of(Leadership) if condition == "leader" else Leadership()
+        self._leadership = folds.get_or_create(Leadership) if condition == "leader" else Leadership()
         self._evidence_since: dict[OfficeId, Micros] = {}
         self._entry: TimedEvent | None = None
-        self._refused: TimedEvent | None = None
+        self._refusal: TimedEvent | None = None
 
         handlers_by_condition: dict[str, Handlers] = {
             "entry": {EntryExecuted: self._on_entry},
@@ -153,26 +153,26 @@ class EventuallyChecker:
         if event.reference == self._check.entry and self._entry is None:
             if event.outcome in EFFECTIVE_OUTCOMES:
                 self._entry = (now, event)
-            elif self._refused is None and event.outcome != "repeated":
-                self._refused = (now, event)
+            elif self._refusal is None and event.outcome != "repeated":
+                self._refusal = (now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the time at which the condition became true with the deadline."""
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check = self._check
-        missing = self._timeline.missing(self._window)
+        missing = self._timeline.find_missing_reference(self._window)
         start = None if missing else self._find_start()
         if start is None:
             return build_untested_result(observation_sentence("never-happened", name=missing or check.entry))
-        if fork := self._ledgers.fork(check.offices):
+        if fork := self._ledgers.find_fork(check.offices):
             return CheckResult(Finding.DOES_NOT_HOLD, fork.observed, 1, fork.at, fork.offices, fork.evidence)
-        if check.what == "entry" and self._entry is None and self._refused is not None:
-            refused_at, refusal = self._refused
+        if check.what == "entry" and self._entry is None and self._refusal is not None:
+            refused_at, refusal = self._refusal
             assert isinstance(refusal, EntryExecuted)
             observed = observation_sentence("observed:eventually.refused", reason=refusal.reason, at=refused_at)
-            return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, refused_at, (refusal.office,), (self._refused,))
+            return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, refused_at, (refusal.office,), (self._refusal,))
         if check.what == "same_ledger" and not self._heights.find_max_height(end):
             return build_untested_result(observation_sentence("never-committed"))
 
@@ -184,8 +184,8 @@ class EventuallyChecker:
             return self._check_keeps_up(start, reached_at, end) or success
         if deadline is not None and end < deadline:
             return build_untested_result(observation_sentence("too-early", end=end))
-        if deadline is None and not self._timeline.completed:
-            reason = self._timeline.ended_why or "interrupted"
+        if deadline is None and not self._timeline.is_run_completed:
+            reason = self._timeline.end_reason or "interrupted"
             return build_untested_result(observation_sentence("run.cut-short", why=reason, end=end))
 
         if reached_at is not None:
@@ -199,11 +199,11 @@ class EventuallyChecker:
 
     def _find_start(self) -> Micros | None:
         """Return when the check starts, or None if it never does."""
-        anchor = self._timeline.anchor(self._window)
+        anchor = self._timeline.find_anchor_time(self._window)
         if anchor is not None:
             return anchor
         if self._check.what == "entry":
-            return self._timeline.began(self._check.entry)
+            return self._timeline.get_start_time(self._check.entry)
         if self._check.what == "same_ledger":
             return self._timeline.find_last_fault_end() or 0
         return 0
@@ -236,8 +236,8 @@ class EventuallyChecker:
         After the deadline, the end of a fault counts as a disturbance too, because it may restart an office.
         """
         deadline = max(reached_at, start + (self._expectation.within_us or 0))
-        disturbances = [time for time in self._timeline.disturbed_at if time > reached_at]
-        disturbances += [time for time in self._timeline.healed_at if time > deadline]
+        disturbances = [time for time in self._timeline.disturbance_times_us if time > reached_at]
+        disturbances += [time for time in self._timeline.fault_end_times_us if time > deadline]
         return min(disturbances, default=end + 1) - 1
 
     def _check_keeps_up(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
@@ -284,15 +284,15 @@ class EventuallyChecker:
         deadline = start + (self._expectation.within_us or 0)
         fault_targets: tuple[OfficeId, ...] = ()
         if self._window.after_edge == "starts":
-            fault_targets = self._timeline.targets.get(self._window.after, ())
+            fault_targets = self._timeline.targets_by_fault.get(self._window.after, ())
 
-        for reign in self._leadership.reigns:
+        for reign in self._leadership.tenures:
             if reign.until is not None and reign.until <= start:
                 continue
-            lasts_long_enough = reign.until is None or reign.until > deadline or reign.is_over
+            lasts_long_enough = reign.until is None or reign.until > deadline or reign.ended_by_rotation
             if reign.since > start:
                 outlasts_calm = reign.until is None or reign.until > self._find_calm_end(start, reign.since, end)
-                qualifies = outlasts_calm or reign.is_over or (lasts_long_enough and deadline > start)
+                qualifies = outlasts_calm or reign.ended_by_rotation or (lasts_long_enough and deadline > start)
             else:
                 qualifies = lasts_long_enough and reign.office not in fault_targets
             if qualifies and reign.office in self._check.offices:

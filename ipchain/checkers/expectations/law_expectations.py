@@ -23,8 +23,8 @@ from ipchain.checkers.verdict import (
     build_verdict,
     observation_sentence,
 )
-from ipchain.metrics.deals import Deals, DealStatus
-from ipchain.metrics.flaws import Flaws
+from ipchain.metrics.deals import DealStatus, DealTracker
+from ipchain.metrics.flaws import FlawedEntries
 from ipchain.metrics.legal_effect import LegalEffects, ReportedEffect
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.legal_effect import build_flawed_effect, choose_decisive_flaw
@@ -48,7 +48,7 @@ from ipchain.trace import (
 )
 
 
-class ConfidentialChecker:
+class ConfidentialityChecker:
     """Checks who can read a confidential text. Every office tries at the end; only the named ones may succeed."""
 
     __slots__ = ("_attempts", "_check", "_ending", "_expectation", "_is_deposit", "_possible_readers", "id")
@@ -78,7 +78,7 @@ class ConfidentialChecker:
         else:
             self._ending.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the actual readers with the expected ones."""
         return build_verdict(self._expectation, self._evaluate(end))
 
@@ -91,7 +91,7 @@ class ConfidentialChecker:
             evidence = tuple(self._attempts[office][1] for office in mismatches if office in self._attempts)[:3]
             sentence = observation_sentence("observed:confidential.otherwise", what=tuple(mismatches.values()))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, checks, end, tuple(mismatches), evidence)
-        if stopped := tuple(sorted(self._possible_readers.intersection(self._ending.stopped))):
+        if stopped := tuple(sorted(self._possible_readers.intersection(self._ending.stopped_offices))):
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
 
         if non_readers := tuple(office for office in self._attempts if office not in self._check.readers):
@@ -112,7 +112,7 @@ class ConfidentialChecker:
                 outcome, _ = self._attempts[office]
                 if outcome != "read":
                     yield office, observation_sentence(f"confidential.{outcome}", office=office)
-            elif office not in self._ending.stopped:
+            elif office not in self._ending.stopped_offices:
                 yield office, observation_sentence("confidential.has-nothing", office=office)
 
 
@@ -120,14 +120,14 @@ class DealChecker:
     """Checks that a deal of several steps is completed, fails as a whole, or ends half-done."""
 
     __slots__ = ("_check", "_deals", "_expectation", "_timeline", "id")
-    watches: Final[tuple[type[Event], ...]] = (*Deals.watches, RunEnded)
+    watches: Final[tuple[type[Event], ...]] = (*DealTracker.watches, RunEnded)
 
     def __init__(self, expectation: Expectation) -> None:
         assert isinstance(expectation.check, DealEnds)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._deals = Deals()
+        self._deals = DealTracker()
         self._timeline = Timeline()
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -137,18 +137,18 @@ class DealChecker:
         else:
             self._deals.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the deal's ending with the expected one."""
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        deal = self._deals.seen(self._check.deal)
+        deal = self._deals.get_status(self._check.deal)
         if deal is None:
             return build_untested_result(observation_sentence("never-happened", name=self._check.deal))
         if deal.ending == "open":
-            if not self._timeline.completed:
+            if not self._timeline.is_run_completed:
                 return build_untested_result(
-                    observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+                    observation_sentence("run.cut-short", why=self._timeline.end_reason or "interrupted", end=end)
                 )
             undecided_steps = tuple(step for step, outcome, _ in deal.steps if not outcome)
             return CheckResult(
@@ -185,12 +185,12 @@ class LegalEffectChecker:
 
     __slots__ = ("_check", "_effects", "_ending", "_expectation", "_flaws", "_records", "id")
     watches: Final[tuple[type[Event], ...]] = tuple(
-        dict.fromkeys((*LegalEffects.watches, *Flaws.watches, *RunEnding.watches))
+        dict.fromkeys((*LegalEffects.watches, *FlawedEntries.watches, *RunEnding.watches))
     )
 
     def __init__(self, expectation: Expectation, steps: Iterable[Step] = (), law: str = "") -> None:
         """Build the checker. If one of `steps` is forged or revoked, that flaw overrides what the offices report."""
-        self._flaws = Flaws(steps, law)
+        self._flaws = FlawedEntries(steps, law)
         assert isinstance(expectation.check, LegalEffect)
         self.id = expectation.id
         self._expectation = expectation
@@ -207,19 +207,19 @@ class LegalEffectChecker:
 
         if type(event) is EffectShown and event.act == self._check.step:
             self._records[event.office] = (now, event)
-            if flaw := choose_decisive_flaw(self._flaws.by_step().get(event.act, ""), event.reason):
+            if flaw := choose_decisive_flaw(self._flaws.find_flaws_by_step().get(event.act, ""), event.reason):
                 event = replace(event, has_effect=build_flawed_effect(flaw).has_effect, since="", reason=flaw)
         self._flaws.observe(now, event)
         self._effects.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the reported effects with the expected ones."""
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         if cut_short := self._ending.check_completed(end):
             return cut_short
-        effects = {effect.shown.office: effect for effect in self._effects.of(self._check.step)}
+        effects = {effect.report.office: effect for effect in self._effects.list_reports(self._check.step)}
         if not effects:
             return build_untested_result(observation_sentence("legal_effect.nobody-spoke", step=self._check.step))
 
@@ -233,19 +233,23 @@ class LegalEffectChecker:
             sentence = observation_sentence("observed:legal_effect.otherwise", what=tuple(failures))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, len(effects), end, tuple(mismatches), evidence)
 
-        stopped = tuple(self._ending.stopped)
+        stopped = tuple(self._ending.stopped_offices)
         if stopped and (self._check.coverage is not None or set(stopped) & set(self._list_named_offices())):
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
         return CheckResult(Finding.HOLDS, self._describe_effects(effects), len(effects))
 
     def _describe_effects(self, effects: dict[OfficeId, ReportedEffect]) -> Sentence:
-        coverage = self._effects.coverage(self._check.step)
+        coverage = self._effects.compute_coverage(self._check.step)
         assert coverage is not None, self._check
-        groups = (("has", coverage.has), ("has-not", coverage.has_not), ("unknown", coverage.unknown))
+        groups = (
+            ("has", coverage.effective_offices),
+            ("has-not", coverage.ineffective_offices),
+            ("unknown", coverage.unknown_offices),
+        )
         details = [observation_sentence(f"legal_effect.{key}", offices=offices) for key, offices in groups if offices]
         for office, _ in self._check.gap_days:
             details.append(observation_sentence("legal_effect.gap", office=office, days=effects[office].gap_days))
-        return observation_sentence("observed:legal_effect", of=coverage.addressed, what=tuple(details))
+        return observation_sentence("observed:legal_effect", of=coverage.office_count, what=tuple(details))
 
     def _list_named_offices(self) -> tuple[OfficeId, ...]:
         check = self._check
@@ -262,15 +266,15 @@ class LegalEffectChecker:
         for office, expected_answer in expected_answers.items():
             effect = effects.get(office)
             if effect is None:
-                if office not in self._ending.stopped:
+                if office not in self._ending.stopped_offices:
                     yield office, observation_sentence("legal_effect.not-addressed", office=office)
-            elif effect.shown.has_effect != expected_answer:
+            elif effect.report.has_effect != expected_answer:
                 yield office, _describe_answer(office, effect)
 
         for office, expected_days in check.gap_days:
             effect = effects.get(office)
             if effect is None:
-                if office not in self._ending.stopped:
+                if office not in self._ending.stopped_offices:
                     yield office, observation_sentence("legal_effect.not-addressed", office=office)
             elif effect.gap_days is None:
                 yield office, _describe_answer(office, effect)
@@ -280,19 +284,24 @@ class LegalEffectChecker:
     def _describe_wrong_coverage(self) -> Sentence | None:
         """Describe the actual coverage if it differs from the expected one and no office is stopped; otherwise None."""
         expected_share = self._check.coverage
-        coverage = self._effects.coverage(self._check.step)
-        if expected_share is None or coverage is None or self._ending.stopped or coverage.share == expected_share:
+        coverage = self._effects.compute_coverage(self._check.step)
+        if (
+            expected_share is None
+            or coverage is None
+            or self._ending.stopped_offices
+            or coverage.share == expected_share
+        ):
             return None
         return observation_sentence(
             "legal_effect.coverage",
             share=format_exact_share(coverage.share),
-            has=len(coverage.has),
-            of=coverage.addressed,
+            has=len(coverage.effective_offices),
+            of=coverage.office_count,
         )
 
 
 def _describe_answer(office: OfficeId, effect: ReportedEffect) -> Sentence:
-    report = effect.shown
+    report = effect.report
     return observation_sentence("legal_effect.answer", office=office, answer=report.has_effect, why=report.reason)
 
 
@@ -322,7 +331,7 @@ class RankChecker:
         else:
             self._ending.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the day with the expected one."""
         return build_verdict(self._expectation, self._evaluate(end))
 
@@ -330,7 +339,7 @@ class RankChecker:
         if cut_short := self._ending.check_completed(end):
             return cut_short
         office = self._office or next(iter(self._reports), None)  # an imported right has no filing
-        if office in self._ending.stopped:
+        if office in self._ending.stopped_offices:
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=(office,)))
         if office is None or office not in self._reports:
             return CheckResult(Finding.DOES_NOT_HOLD, observation_sentence("observed:ranks_from.nowhere"), 1, end)
@@ -345,7 +354,7 @@ class RankChecker:
         return CheckResult(Finding.DOES_NOT_HOLD, sentence, 1, end, (office,), (record,))
 
 
-class OwedChecker:
+class AmountOwedChecker:
     """Checks what one party owes another party or an office, summed over the registers (`DutyShown`)."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_registers", "_reports", "id")
@@ -371,14 +380,14 @@ class OwedChecker:
         if is_between_parties and check.right in {None, event.right} and check.duty in {"", event.duty}:
             self._reports.append((now, event))
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the sum with the expected amount."""
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         if cut_short := self._ending.check_completed(end):
             return cut_short
-        if stopped := tuple(office for office in self._ending.stopped if office in self._registers):
+        if stopped := tuple(office for office in self._ending.stopped_offices if office in self._registers):
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
 
         expected = self._check.exactly
@@ -399,7 +408,7 @@ class OwedChecker:
         return CheckResult(Finding.DOES_NOT_HOLD, sentence, checks, end, evidence=evidence)
 
 
-class SettlesChecker:
+class StatusSettlementChecker:
     """Checks after how many days a right's status is settled at each office, or that it is open (`LifeShown`)."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_histories", "id")
@@ -421,7 +430,7 @@ class SettlesChecker:
         else:
             self._ending.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the days until settlement with the expected ones."""
         return build_verdict(self._expectation, self._evaluate(end))
 
@@ -436,7 +445,7 @@ class SettlesChecker:
             sentence = observation_sentence("observed:settles.otherwise", what=tuple(mismatches.values()))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, len(offices), end, tuple(mismatches), evidence)
 
-        stopped = tuple(office for office in offices if office in self._ending.stopped)
+        stopped = tuple(office for office in offices if office in self._ending.stopped_offices)
         if stopped:
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
         return CheckResult(Finding.HOLDS, observation_sentence("observed:settles", checks=len(offices)), len(offices))
@@ -447,7 +456,7 @@ class SettlesChecker:
             **dict.fromkeys(self._check.open_at),
         }
         for office, expected_days in expected_days_by_office.items():
-            if office in self._ending.stopped:
+            if office in self._ending.stopped_offices:
                 continue
             record = self._histories.get(office)
             if record is None:
@@ -489,7 +498,7 @@ class UnknownLawChecker:
     def observe(self, now: Micros, event: Event) -> None:
         """Ignore the event."""
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Report the expectation as not tested."""
         return build_verdict(
             self._expectation, build_untested_result(observation_sentence("law-unknown", offices=self._offices))

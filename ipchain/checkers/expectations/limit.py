@@ -9,7 +9,7 @@ from fractions import Fraction
 from functools import partial
 
 from ipchain.checkers.guarantees import build_window
-from ipchain.checkers.timeline import Timeline, When, Window
+from ipchain.checkers.timeline import CheckTiming, Timeline, Window
 from ipchain.checkers.verdict import (
     CheckResult,
     Finding,
@@ -60,28 +60,30 @@ class LimitChecker:
         if type(event) in self._gauge.watches:
             self._gauge.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the statistic with its bounds."""
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check, timeline = self._check, self._timeline
-        missing = timeline.missing(self._window)
+        missing = timeline.find_missing_reference(self._window)
         if missing:
             return build_untested_result(observation_sentence("never-happened", name=missing))
-        if not timeline.completed:
+        if not timeline.is_run_completed:
             return build_untested_result(
-                observation_sentence("run.cut-short", why=timeline.ended_why or "interrupted", end=end)
+                observation_sentence("run.cut-short", why=timeline.end_reason or "interrupted", end=end)
             )
 
-        windows = timeline.windows(self._window, end)
+        windows = timeline.list_check_periods(self._window, end)
         if not windows:
             return build_untested_result(observation_sentence("limit.no-window"))
         value, samples = self._measure(windows, end)
         if value is None and samples:
             return build_untested_result(observation_sentence("limit.too-few", samples=samples, stat=check.stat))
         if value is None:
-            return build_untested_result(observation_sentence(f"limit.{ALL_METRICS[check.metric].without_sample}"))
+            return build_untested_result(
+                observation_sentence(f"limit.{ALL_METRICS[check.metric].no_sample_sentence_key}")
+            )
 
         low, high = check.low, check.high
         if check.of_before:  # the bounds are multiples of the value before the window
@@ -106,7 +108,7 @@ class LimitChecker:
             failing_offices.append(check.at_office)
         elif check.stat in {"max", "min"}:
             for payer in self._payers:
-                amount, _ = self._gauge.figure("max", windows, end=end, office=payer)
+                amount, _ = self._gauge.compute_statistic("max", windows, end=end, office=payer)
                 if amount is not None and not is_allowed(amount):
                     failing_offices.append(payer)
         return CheckResult(Finding.DOES_NOT_HOLD, observed, samples, None, tuple(failing_offices))
@@ -114,14 +116,16 @@ class LimitChecker:
     def _measure(self, windows: Sequence[Window], end: Micros) -> tuple[Fraction | None, int]:
         """Return the statistic over these windows (None if there are too few samples), and the number of samples."""
         check = self._check
-        return self._gauge.figure(
+        return self._gauge.compute_statistic(
             check.stat, windows, end=end, verb=check.of, office=check.at_office, whole=self._window.outside_faults
         )
 
     def _measure_baseline(self, end: Micros) -> Fraction | None:
         """Measure the same statistic from the start of the run until the window begins. Return None if impossible."""
         during = self._window.during
-        window_start = self._timeline.anchor(self._window) if during is None else self._timeline.began(during)
+        window_start = (
+            self._timeline.find_anchor_time(self._window) if during is None else self._timeline.get_start_time(during)
+        )
         if not window_start:
             return None
 
@@ -133,7 +137,7 @@ class LimitChecker:
 
     def _list_baseline_windows(self, end: Micros) -> tuple[Window, ...]:
         """List the whole run as one window or, under `outside_faults`, its periods without a fault."""
-        return self._timeline.windows(When(outside_faults=self._window.outside_faults), end)
+        return self._timeline.list_check_periods(CheckTiming(outside_faults=self._window.outside_faults), end)
 
     def _describe_bounds(self, low: Fraction | None, high: Fraction | None) -> str:
         check = self._check

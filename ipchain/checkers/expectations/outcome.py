@@ -48,23 +48,23 @@ class OutcomeChecker:
         if type(event) is StepDecided and event.step == self._check.step and self._decided is None:
             # Ask before updating the timeline: a step is still in progress at the moment of its decision.
             has_window = self._window.during is not None or self._window.outside_faults
-            self._is_in_window = not has_window or self._timeline.is_open(self._window, now)
+            self._is_in_window = not has_window or self._timeline.is_check_active(self._window, now)
             self._decided = (now, event)
         self._timeline.observe(now, event)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the step's outcome with the expected one."""
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check = self._check
         timeline = self._timeline
-        missing = timeline.missing(self._window)
-        due_at = timeline.began(check.step)
+        missing = timeline.find_missing_reference(self._window)
+        due_at = timeline.get_start_time(check.step)
         if missing or due_at is None:
             return build_untested_result(observation_sentence("never-happened", name=missing or check.step))
 
-        anchor = timeline.anchor(self._window)
+        anchor = timeline.find_anchor_time(self._window)
         start = due_at if anchor is None else anchor
         within = self._expectation.within_us
         deadline = None if within is None else start + within
@@ -88,8 +88,8 @@ class OutcomeChecker:
         return CheckResult(Finding.DOES_NOT_HOLD, observed, first_bad_at=failed_at, evidence=(self._decided,))
 
     def _evaluate_undecided(self, end: Micros, deadline: Micros | None) -> CheckResult:
-        if deadline is None and not self._timeline.completed:
-            reason = self._timeline.ended_why or "interrupted"
+        if deadline is None and not self._timeline.is_run_completed:
+            reason = self._timeline.end_reason or "interrupted"
             return build_untested_result(observation_sentence("run.cut-short", why=reason, end=end))
         if deadline is not None and end < deadline:
             return build_untested_result(observation_sentence("too-early", end=end))

@@ -25,10 +25,10 @@ from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.motions import Content
 from ipchain.names import Micros
 from ipchain.scenario.describing.vote_forecast import (
-    PowerFacts,
-    compute_least_filing_share,
-    compute_power_facts,
+    VotingPowerSummary,
+    compute_min_filing_share,
     group_kinds_by_rule,
+    summarise_voting_power,
 )
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation, Power
@@ -68,7 +68,7 @@ class PowerChecker:
             if content := self._motions.get(event.motion):  # the motions of a load change nothing
                 self._constitution = amend_constitution(self._constitution, content)
 
-    def verdict(self, end: Micros) -> Verdict:
+    def evaluate(self, end: Micros) -> Verdict:
         """Compare the final voting power with the expectation."""
         return build_verdict(self._expectation, self._evaluate(end))
 
@@ -103,15 +103,15 @@ class PowerChecker:
     def _evaluate_rule(self, kinds: tuple[DecisionKind, ...], kind: DecisionKind) -> tuple[str, bool]:
         """Describe the voting power under one rule, and say whether it meets the expectation."""
         check = self._check
-        facts = compute_power_facts(self._constitution, kind)
+        facts = summarise_voting_power(self._constitution, kind)
         description = _describe_power(facts)
         is_met = _meets_conditions(facts, check)
 
         if check.min_share is not None:
-            least_share = Amount(facts.least_share, "share")
+            least_share = Amount(facts.smallest_share, "share")
             description = observation_sentence("power.least", facts=description, share=least_share)
         if check.min_behind is not None:
-            backing_share = compute_least_filing_share(self._constitution, kind, dict(check.filings))
+            backing_share = compute_min_filing_share(self._constitution, kind, dict(check.filings))
             description = observation_sentence("power.behind", facts=description, share=Amount(backing_share, "share"))
             is_met &= backing_share >= check.min_behind
         if kinds:
@@ -128,25 +128,25 @@ class PowerChecker:
         yield description, tolerated >= self._check.min_liars
 
 
-def _meets_conditions(facts: PowerFacts, check: Power) -> bool:
+def _meets_conditions(facts: VotingPowerSummary, check: Power) -> bool:
     """Return whether the facts meet every condition that the check states."""
     if check.veto_players is not None and set(check.veto_players) != set(facts.veto_players):
         return False
     if check.max_share is not None and facts.largest_share > check.max_share:
         return False
-    if check.min_share is not None and facts.least_share < check.min_share:
+    if check.min_share is not None and facts.smallest_share < check.min_share:
         return False
-    if check.min_to_block is not None and facts.fewest_to_block < check.min_to_block:
+    if check.min_to_block is not None and facts.min_to_block < check.min_to_block:
         return False
-    return check.min_to_decide is None or facts.fewest_to_decide >= check.min_to_decide
+    return check.min_to_decide is None or facts.min_to_decide >= check.min_to_decide
 
 
-def _describe_power(facts: PowerFacts) -> str:
+def _describe_power(facts: VotingPowerSummary) -> str:
     return observation_sentence(
         "power.facts",
         who=facts.veto_players,
-        block=facts.fewest_to_block,
-        decide=facts.fewest_to_decide,
+        block=facts.min_to_block,
+        decide=facts.min_to_decide,
         share=Amount(facts.largest_share, "share"),
-        strongest=facts.strongest,
+        strongest=facts.strongest_offices,
     )

@@ -1,9 +1,9 @@
 """Recounts all motions and ballots from the ledger entries, and compares every office with the result.
 
-`Recount` reads the governance entries in ledger order and derives the events that every office must report: motions
-opened, ballots accepted, results, decisions in force. It shares `governance.constitution` and `governance.amendment`
-with the ledger. It computes eligibility, counts, results and heights independently, because a checker that used the
-code under test would find nothing.
+`BallotRecount` reads the governance entries in ledger order and derives the events that every office must report:
+motions opened, ballots accepted, results, decisions in force. It shares `governance.constitution` and
+`governance.amendment` with the ledger. It computes eligibility, counts, results and heights independently, because a
+checker that used the code under test would find nothing.
 
 Source of the rules: docs/governance.md.
 Not checked: ballot signatures (see `signatures`), and whether a refused motion should have been accepted.
@@ -18,7 +18,7 @@ from msgspec import Struct
 from msgspec.structs import astuple
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, POSITION_SHIFT
-from ipchain.checkers.verdict import CheckCount, Handlers, observation_sentence
+from ipchain.checkers.verdict import CheckTally, Handlers, observation_sentence
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.governance.amendment import amend_constitution, refound_constitution
@@ -28,15 +28,15 @@ from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
     KIND_OF,
     VERBS,
-    Act,
     AdmitOffice,
     Ballot,
     Content,
     ExpelOffice,
+    GovernanceAct,
     Motion,
     ReadmitOffice,
     SuspendOffice,
-    decode_act,
+    decode_governance_act,
 )
 from ipchain.identity.key_changes import VERBS as KEY_VERBS
 from ipchain.interop.packets import Decision
@@ -70,7 +70,7 @@ def count_result(electorate: Electorate, ballots: Ballots) -> str:
     rule = electorate.rule
     if any(ballots.get(office) == "no" for office in rule.veto):
         return "rejected"
-    if rule.present and len(ballots) < rule.present * len(electorate.entitled):
+    if rule.present and len(ballots) < rule.present * len(electorate.eligible_voters):
         return "lapsed"
 
     chamber_results = [evaluate_chamber(electorate, chamber, ballots) for chamber in electorate.chambers]
@@ -83,7 +83,7 @@ def count_result(electorate: Electorate, ballots: Ballots) -> str:
 
 def find_certain_result(electorate: Electorate, ballots: Ballots) -> str:
     """Return the result if no further ballot can change it, and otherwise an empty string."""
-    yet_to_vote = [office for office in electorate.entitled if office not in ballots]
+    yet_to_vote = [office for office in electorate.eligible_voters if office not in ballots]
     possible_results = {
         count_result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "yes")}),
         count_result(electorate, {**ballots, **dict.fromkeys(yet_to_vote, "no")}),
@@ -136,40 +136,40 @@ ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used", *KEY_FAULT
 
 
 class OpenMotion(Struct):
-    """A motion that was opened for voting. `cast` has the ballots so far, and `result` is empty until it is decided."""
+    """A motion that was opened for voting, with its ballots so far. `result` is empty until it is decided."""
 
     content: Content
     electorate: Electorate
-    closes_at: Micros
-    cast: dict[OfficeId, str] = {}
+    closes_at_us: Micros
+    ballots: dict[OfficeId, str] = {}
     result: str = ""
 
 
-class Recount:
+class BallotRecount:
     """Derives the consortium's decisions from the entries of a ledger, in their order."""
 
-    __slots__ = ("_adopted", "_constitution", "_motions", "_undecided", "facts", "suspended")
+    __slots__ = ("_adopted", "_constitution", "_motions", "_undecided", "expected_events", "suspensions")
 
     def __init__(self, constitution: Constitution) -> None:
         self._constitution = constitution
         self._motions: dict[str, OpenMotion] = {}
         self._undecided: dict[str, None] = {}
         self._adopted: list[tuple[str, Content]] = []
-        self.suspended: dict[OfficeId, list[tuple[Height, Height | None]]] = {
+        self.suspensions: dict[OfficeId, list[tuple[Height, Height | None]]] = {
             office: [(0, None)] for office in constitution.observers
         }
         """The ranges of heights in which an office may not write; None is an open end. Observers are included."""
-        self.facts: list[tuple[Height, ExpectedEvent]] = []
+        self.expected_events: list[tuple[Height, ExpectedEvent]] = []
         """The events that the blocks so far imply, each with the height of its block."""
 
-    def suspended_since(self, office: OfficeId, height: Height) -> Height | None:
+    def find_suspension_start(self, office: OfficeId, height: Height) -> Height | None:
         """Return the height at which the office's suspension began, or None if it may write at this height."""
-        for since, until in self.suspended.get(office, ()):
+        for since, until in self.suspensions.get(office, ()):
             if since <= height and (until is None or height < until):
                 return since
         return None
 
-    def enter(self, event: EntryExecuted, at: Micros) -> Sentence | None:
+    def apply_entry(self, event: EntryExecuted, at: Micros) -> Sentence | None:
         """Apply the next entry at this ledger time. Return the error if it was wrongly accepted or refused."""
         if event.outcome == "repeated" or event.reason in ENVELOPE_REASONS:
             return None
@@ -227,7 +227,7 @@ class Recount:
 
         weights = [dict(chamber.weights) for chamber in electorate.chambers]
         votes = []
-        for office in electorate.entitled:
+        for office in electorate.eligible_voters:
             total_weight = sum(chamber_weights.get(office, 0) for chamber_weights in weights)
             votes.append((office, total_weight))
 
@@ -252,29 +252,29 @@ class Recount:
             return observation_sentence("ballot.no-motion")
         if voter not in self._constitution.members:
             return observation_sentence("ballot.no-member")
-        if voter not in motion.electorate.entitled:
+        if voter not in motion.electorate.eligible_voters:
             return observation_sentence("ballot.no-vote")
         if ballot.choice not in {"yes", "no", "abstain"}:
             return observation_sentence("ballot.no-choice")
-        if at >= motion.closes_at:
-            return observation_sentence("ballot.late", closes_at=motion.closes_at, cast_at=at)
-        return observation_sentence("ballot.second") if voter in motion.cast else None
+        if at >= motion.closes_at_us:
+            return observation_sentence("ballot.late", closes_at=motion.closes_at_us, cast_at=at)
+        return observation_sentence("ballot.second") if voter in motion.ballots else None
 
     def _record_ballot(self, ballot: Ballot, event: EntryExecuted, at: Micros) -> None:
         motion = self._motions[ballot.motion]
-        motion.cast[event.signer] = ballot.choice
+        motion.ballots[event.signer] = ballot.choice
         self._expect_event(event.height, "BallotTaken", event.height, ballot.motion, event.signer, ballot.choice)
         if motion.result:
             return
-        if certain_result := find_certain_result(motion.electorate, motion.cast):
+        if certain_result := find_certain_result(motion.electorate, motion.ballots):
             self._decide(ballot.motion, certain_result, event.height, at, "ballots")
 
     # ---- results ---------------------------------------------------------------------------------
 
     def _close_if_expired(self, name: str, height: Height, at: Micros) -> None:
         motion = self._motions.get(name)
-        if motion is not None and not motion.result and at >= motion.closes_at:
-            self._decide(name, count_result(motion.electorate, motion.cast), height, motion.closes_at, "time")
+        if motion is not None and not motion.result and at >= motion.closes_at_us:
+            self._decide(name, count_result(motion.electorate, motion.ballots), height, motion.closes_at_us, "time")
 
     def _decide(self, name: str, outcome: str, height: Height, decided_at: Micros, ended_by: str) -> None:
         motion = self._motions[name]
@@ -287,7 +287,7 @@ class Recount:
             name,
             outcome,
             decided_at,
-            decided_at < motion.closes_at,
+            decided_at < motion.closes_at_us,
             ended_by,
             height + NEXT_BLOCK,
         )
@@ -325,23 +325,23 @@ class Recount:
             self._suspend(office, since)
 
     def _suspend(self, office: OfficeId, since: Height) -> None:
-        suspensions = self.suspended.setdefault(office, [])
+        suspensions = self.suspensions.setdefault(office, [])
         if not suspensions or suspensions[-1][1] is not None:
             suspensions.append((since, None))
 
     def _readmit(self, office: OfficeId, since: Height) -> None:
-        suspensions = self.suspended.get(office)
+        suspensions = self.suspensions.get(office)
         if suspensions and suspensions[-1][1] is None:
             suspensions[-1] = (suspensions[-1][0], since)
 
     def _expect_event(self, block: Height, *fact: object) -> None:
-        self.facts.append((block, fact))
+        self.expected_events.append((block, fact))
 
 
-def _try_decode_act(body: bytes) -> Act | None:
+def _try_decode_act(body: bytes) -> GovernanceAct | None:
     try:
         transaction = decode_transaction(body)
-        return decode_act(transaction.kind, transaction.payload)
+        return decode_governance_act(transaction.kind, transaction.payload)
     except EncodingError:
         return None
 
@@ -351,7 +351,7 @@ def _get_kind_and_subject(content: Content) -> tuple[str, object]:
     return KIND_OF[type(content)], getattr(content, content.__struct_fields__[0])
 
 
-class DecisionsFollowFromBallots:
+class BallotRecountGuarantee:
     """Compares each office, block by block, with the recount from the initial constitution.
 
     - An office has one ballot. Late ballots and those of offices without a vote do not count.
@@ -368,8 +368,8 @@ class DecisionsFollowFromBallots:
     name: Final = "decisions-follow-from-ballots"
 
     def __init__(self, constitution: Constitution) -> None:
-        self.tally = CheckCount()
-        self._recount = Recount(constitution)
+        self.tally = CheckTally()
+        self._recount = BallotRecount(constitution)
         self._height: Height = 0
         """The greatest height that any office has reported; `_ledger_time` is the time of that block."""
         self._ledger_time: Micros = 0
@@ -399,10 +399,10 @@ class DecisionsFollowFromBallots:
         for office, height in sorted(self._office_heights.items()):
             self._check_none_missing(end, office, height)
         if self._first_unreported_block is not None:
-            self.tally.checks = 0
-            self.tally.untested = observation_sentence("decisions.unseen", height=self._first_unreported_block)
+            self.tally.evaluation_count = 0
+            self.tally.untested_reason = observation_sentence("decisions.unseen", height=self._first_unreported_block)
         else:
-            self.tally.untested = observation_sentence("decisions.none")
+            self.tally.untested_reason = observation_sentence("decisions.none")
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
@@ -427,7 +427,7 @@ class DecisionsFollowFromBallots:
         elif event.verb == "take" and event.outcome == "final" and not event.right:
             self._on_governance_entry(now, event)
             self._check_may_write(now, event)
-        elif self._recount.suspended and event.verb not in KEY_VERBS and event.outcome in EFFECTIVE_OUTCOMES:
+        elif self._recount.suspensions and event.verb not in KEY_VERBS and event.outcome in EFFECTIVE_OUTCOMES:
             self._check_may_write(now, event)
 
     def _on_governance_entry(self, now: Micros, event: EntryExecuted) -> None:
@@ -436,8 +436,8 @@ class DecisionsFollowFromBallots:
         if position <= self._last_position:
             return
         self._last_position = position
-        self.tally.checks += 1
-        error = self._recount.enter(event, self._ledger_time)
+        self.tally.evaluation_count += 1
+        error = self._recount.apply_entry(event, self._ledger_time)
         if error is not None:
             self.tally.record_violation(
                 now,
@@ -452,8 +452,8 @@ class DecisionsFollowFromBallots:
             )
 
     def _check_may_write(self, now: Micros, event: EntryExecuted) -> None:
-        self.tally.checks += 1
-        since = self._recount.suspended_since(event.signer, event.height)
+        self.tally.evaluation_count += 1
+        since = self._recount.find_suspension_start(event.signer, event.height)
         if since is not None:
             self.tally.record_violation(
                 now,
@@ -474,11 +474,11 @@ class DecisionsFollowFromBallots:
         office = event.office
         block = self._office_heights.get(office, 0)
         self._end_block_by(block)
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
 
         index = self._reported_counts.get(office, 0)
         self._reported_counts[office] = index + 1
-        expected_events = self._recount.facts
+        expected_events = self._recount.expected_events
         expected = expected_events[index] if index < len(expected_events) else None
         reported: ExpectedEvent = (type(event).__name__, *astuple(event)[1:])
         if expected == (block, reported):
@@ -490,7 +490,7 @@ class DecisionsFollowFromBallots:
     def _check_none_missing(self, now: Micros, office: OfficeId, height: Height) -> None:
         """Check that the office reported all expected events up to this block."""
         index = self._reported_counts.get(office, 0)
-        expected_events = self._recount.facts
+        expected_events = self._recount.expected_events
         if index < len(expected_events) and index < self._count_expected_events(height):
             block, (event_name, _, motion, *_) = expected_events[index]
             self.tally.record_violation(
@@ -507,7 +507,7 @@ class DecisionsFollowFromBallots:
 
     def _count_expected_events(self, height: Height) -> int:
         """Count the events that follow from the blocks up to this height."""
-        expected_events = self._recount.facts
+        expected_events = self._recount.expected_events
         if not expected_events or expected_events[-1][0] <= height:
             return len(expected_events)
         return bisect_right(expected_events, height, key=itemgetter(0))

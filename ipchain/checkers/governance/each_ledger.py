@@ -12,8 +12,8 @@ from typing import Final, Literal
 
 from msgspec.structs import replace
 
-from ipchain.checkers.governance.held_blocks import HeldBlocks
-from ipchain.checkers.verdict import CheckCount, Guarantee, TimedEvent
+from ipchain.checkers.governance.held_blocks import BlockTree
+from ipchain.checkers.verdict import CheckTally, Guarantee, TimedEvent
 from ipchain.consensus.renumbered import renumbered
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
@@ -41,7 +41,7 @@ class _EntryView:
     """Filters a run down to the events of one ledger. `path` are the refoundings that led to it, the oldest first."""
 
     def __init__(self, path: Sequence[Refounded]) -> None:
-        self._upcoming = list(path)
+        self._upcoming_refoundings = list(path)
         self._ledger = ""
         self._absent_offices: set[OfficeId] = set()
         self._heads: dict[OfficeId, LedgerShown] = {}
@@ -55,7 +55,7 @@ class _EntryView:
             if type(event) is LedgerShown and office in self._heads:
                 yield self._heads[office]
         elif isinstance(event, BlockCommitted | OfficeStarted):
-            if self._upcoming and event.height > self._upcoming[0].last_block:
+            if self._upcoming_refoundings and event.height > self._upcoming_refoundings[0].last_block:
                 yield from self._leave(event.office)
                 return
             if isinstance(event, OfficeStarted):
@@ -68,8 +68,8 @@ class _EntryView:
             yield event
 
     def _on_refounded(self, event: Refounded) -> Iterator[Event]:
-        if self._upcoming and self._upcoming[0].step == event.step:
-            self._ledger = self._upcoming.pop(0).step
+        if self._upcoming_refoundings and self._upcoming_refoundings[0].step == event.step:
+            self._ledger = self._upcoming_refoundings.pop(0).step
             for office in self._heads:
                 yield from self._leave(office)
         if event.step == self._ledger:
@@ -99,7 +99,7 @@ class _ProtocolView:
 
     def __init__(self, refounding: Refounded) -> None:
         self._step = refounding.step
-        self._base: Height = refounding.last_block + 1
+        self._base_height: Height = refounding.last_block + 1
         self._offices: set[OfficeId] = set()
 
     def translate(self, event: Event) -> Iterator[Event]:
@@ -113,25 +113,25 @@ class _ProtocolView:
         elif office is not None and office not in self._offices:
             return
         elif isinstance(event, OfficeStarted | LedgerShown):
-            yield replace(event, height=max(0, event.height - self._base))
+            yield replace(event, height=max(0, event.height - self._base_height))
         elif isinstance(event, BlockCommitted | EntryExecuted | DecisionEnacted):
             # A decision carries the height from which it applies, which is one above its block.
             block_height = event.height - 1 if isinstance(event, DecisionEnacted) else event.height
-            if block_height > self._base:
-                yield replace(event, height=event.height - self._base)
+            if block_height > self._base_height:
+                yield replace(event, height=event.height - self._base_height)
         else:
-            yield renumbered(event, -self._base)
+            yield renumbered(event, -self._base_height)
 
 
-class OnEachLedger:
+class PerLedgerGuarantee:
     """One instance of a guarantee for each ledger, with a common tally. `build` makes one from a ledger's scenario."""
 
     def __init__(self, scenario: Scenario, build: Callable[[Scenario], Guarantee], subject: Subject) -> None:
         first_guarantee = build(scenario)
         self.name: Final = first_guarantee.name
-        event_types: tuple[type[Event], ...] = (*first_guarantee.watches, *HeldBlocks.watches)
+        event_types: tuple[type[Event], ...] = (*first_guarantee.watches, *BlockTree.watches)
         self.watches: Final = tuple(dict.fromkeys(event_types))
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._scenario = scenario
         self._build = build
         self._subject = subject
@@ -145,7 +145,7 @@ class OnEachLedger:
             self._begin_ledger(event)
         self._records.append((now, event))
         for view, guarantee in self._ledgers.values():
-            checks, breach = guarantee.tally.checks, guarantee.tally.breach
+            checks, breach = guarantee.tally.evaluation_count, guarantee.tally.first_violation
             _feed(view, guarantee, now, event)
             self._add_to_tally(guarantee.tally, checks, is_new=breach is None)
 
@@ -154,17 +154,17 @@ class OnEachLedger:
         tally = self.tally
         for _, guarantee in self._ledgers.values():
             ledger_tally = guarantee.tally
-            checks, breach = ledger_tally.checks, ledger_tally.breach
+            checks, breach = ledger_tally.evaluation_count, ledger_tally.first_violation
             guarantee.close(end)
             self._add_to_tally(ledger_tally, checks, is_new=breach is None)
-            if ledger_tally.missed:
-                tally.is_excused = ledger_tally.is_excused and (tally.is_excused or not tally.missed)
-            tally.untested = ledger_tally.untested or tally.untested
-            tally.missed = ledger_tally.missed or tally.missed
+            if ledger_tally.coverage_gap:
+                tally.is_gap_excused = ledger_tally.is_gap_excused and (tally.is_gap_excused or not tally.coverage_gap)
+            tally.untested_reason = ledger_tally.untested_reason or tally.untested_reason
+            tally.coverage_gap = ledger_tally.coverage_gap or tally.coverage_gap
 
         if self._subject != "losses":
             return
-        if lost := HeldBlocks(self._records).gone():
+        if lost := BlockTree(self._records).list_stranded_entries():
             tally.record_violation(end, "nothing-lost.refounded", (), (), count=len(lost), reference=lost[0].reference)
 
     def _begin_ledger(self, event: Refounded) -> None:
@@ -183,11 +183,11 @@ class OnEachLedger:
         if self._subject == "progress":
             self._ledgers.pop(event.continues, None)
 
-    def _add_to_tally(self, ledger_tally: CheckCount, checks_before: int, *, is_new: bool) -> None:
+    def _add_to_tally(self, ledger_tally: CheckTally, checks_before: int, *, is_new: bool) -> None:
         """Add a ledger's new checks to the common tally, and its violation if that `is_new`."""
-        self.tally.checks += ledger_tally.checks - checks_before
+        self.tally.evaluation_count += ledger_tally.evaluation_count - checks_before
         if is_new:
-            self.tally.breach = self.tally.breach or ledger_tally.breach
+            self.tally.first_violation = self.tally.first_violation or ledger_tally.first_violation
 
 
 def _feed(view: _EntryView | _ProtocolView, guarantee: Guarantee, now: Micros, event: Event) -> None:

@@ -8,20 +8,20 @@ from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
-from ipchain.checkers.verdict import CheckCount, TimedEvent
+from ipchain.checkers.verdict import CheckTally, TimedEvent
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, LedgerShown, OfficeStarted, OfficeStopped, Refounded
 
 
 class Fork(NamedTuple):
-    """From `at` on, two offices held these different blocks."""
+    """From `at_us` on, two offices held these different blocks."""
 
-    at: Micros
+    at_us: Micros
     offices: tuple[OfficeId, OfficeId]
     blocks: tuple[BlockCommitted, BlockCommitted]
 
 
-class HeldBlocks:
+class BlockTree:
     """The blocks of all offices. Feed it the events in `watches`, and treat its attributes as read-only."""
 
     watches: Final[tuple[type[Event], ...]] = (
@@ -37,9 +37,9 @@ class HeldBlocks:
         """The first fork, if there was any."""
         self.refoundings: dict[str, tuple[Micros, Refounded]] = {}
         self._effective_entries: dict[str, dict[int, EntryExecuted]] = {}
-        self._dropped: dict[str, list[str]] = {}
+        self._dropped_blocks: dict[str, list[str]] = {}
         """By refounding: the blocks of its old ledger that were final then, and that it did not keep."""
-        self._stopped: set[OfficeId] = set()
+        self._stopped_offices: set[OfficeId] = set()
         self._first_holders: dict[Height, tuple[OfficeId, BlockCommitted]] = {}
         """By height: the first office that has held a block there since the last refounding, and that block."""
         for now, event in records:
@@ -53,23 +53,23 @@ class HeldBlocks:
         elif type(event) is EntryExecuted and event.outcome in EFFECTIVE_OUTCOMES:
             self._effective_entries.setdefault(self.heads[event.office], {}).setdefault(event.index, event)
         elif type(event) is OfficeStarted:
-            self._stopped.discard(event.office)
+            self._stopped_offices.discard(event.office)
             self._set_head(now, event.office, event.head)
-        elif type(event) is LedgerShown and event.up and event.office in self._stopped:
+        elif type(event) is LedgerShown and event.up and event.office in self._stopped_offices:
             self._set_head(now, event.office, event.head)  # it has started again, and still waits for its peers
         elif type(event) is OfficeStopped:
-            self._stopped.add(event.office)
+            self._stopped_offices.add(event.office)
         elif type(event) is Refounded:
             self._on_refounded(now, event)
 
-    def lost(self, step: str) -> list[EntryExecuted]:
+    def list_lost_entries(self, step: str) -> list[EntryExecuted]:
         """List the entries that had taken effect before this refounding, but have not on the new ledger."""
         _, refounding = self.refoundings[step]
-        return self._list_entries_only_in(self._dropped[step], self._list_descendants(refounding.block))
+        return self._list_entries_only_in(self._dropped_blocks[step], self._list_descendants(refounding.block))
 
-    def gone(self) -> list[EntryExecuted]:
+    def list_stranded_entries(self) -> list[EntryExecuted]:
         """List the lost entries that are held only by offices that were left behind."""
-        dropped_blocks = (block for blocks in self._dropped.values() for block in blocks)
+        dropped_blocks = (block for blocks in self._dropped_blocks.values() for block in blocks)
         live_blocks = (block.block for head in set(self.heads.values()) for block in self._walk_back(head))
         return self._list_entries_only_in(dropped_blocks, live_blocks)
 
@@ -91,10 +91,10 @@ class HeldBlocks:
         if event.step in self.refoundings:
             return
         self.refoundings[event.step] = (now, event)
-        self._dropped[event.step] = self._list_descendants(event.head)
+        self._dropped_blocks[event.step] = self._list_descendants(event.head)
 
         self._first_holders.clear()
-        self.heads = {office: head for office, head in self.heads.items() if office not in self._stopped}
+        self.heads = {office: head for office, head in self.heads.items() if office not in self._stopped_offices}
         for office, head in self.heads.items():
             self._set_head(now, office, head)
 
@@ -127,21 +127,21 @@ class HeldBlocks:
         return list(subtree)[1:]
 
 
-class SameLedgerAfterRefounding:
+class RefoundedAgreementGuarantee:
     """Checks `same-ledger` in a run with refoundings."""
 
     name: Final = "same-ledger"
-    watches: Final = HeldBlocks.watches
+    watches: Final = BlockTree.watches
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
-        self._blocks = HeldBlocks()
+        self.tally = CheckTally()
+        self._blocks = BlockTree()
 
     def observe(self, now: Micros, event: Event) -> None:
         """Compare the blocks of an office with those of the others."""
         had_fork = self._blocks.fork is not None
         self._blocks.observe(now, event)
-        self.tally.checks += type(event) is BlockCommitted
+        self.tally.evaluation_count += type(event) is BlockCommitted
         fork = self._blocks.fork
         if had_fork or fork is None:
             return

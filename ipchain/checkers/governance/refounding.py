@@ -15,7 +15,7 @@ from typing import Final
 from ipchain.checkers.consensus.safety import QUORUM_SIZE_BY_MODEL
 from ipchain.checkers.consensus.voters import build_voters
 from ipchain.checkers.governance.settings import find_valid_signers
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import decode
 from ipchain.identity.keys import Verifier
@@ -40,7 +40,7 @@ from ipchain.trace import (
 )
 
 
-class RefoundedByClause:
+class LawfulRefoundingGuarantee:
     """Checks each refounding when its first member switches to it, and its signatures when an office executes it."""
 
     name: Final = REFOUNDED_BY_CLAUSE
@@ -50,7 +50,7 @@ class RefoundedByClause:
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario, verifier: Verifier) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._scenario = scenario
         self._verifier = verifier
         self._clause = scenario.governance.settings.emergency
@@ -92,7 +92,7 @@ class RefoundedByClause:
 
     def close(self, end: Micros) -> None:
         """Set the reason for "not tested", which applies if there was no refounding."""
-        self.tally.untested = observation_sentence("refounded.none")
+        self.tally.untested_reason = observation_sentence("refounded.none")
 
     def _is_quorum_running(self) -> bool:
         consensus = self._scenario.consensus
@@ -101,12 +101,12 @@ class RefoundedByClause:
             return hub in self._running
 
         quorum_size = QUORUM_SIZE_BY_MODEL.get(consensus.model) or MODELS[consensus.model].quorum
-        running_power = self._voters.power_of(self._running.intersection(consensus.members))
-        return running_power >= quorum_size(self._voters.power_of(consensus.members))
+        running_power = self._voters.sum_power(self._running.intersection(consensus.members))
+        return running_power >= quorum_size(self._voters.sum_power(consensus.members))
 
     def _check_timing(self, now: Micros, event: Refounded) -> None:
         """Check that the old ledger had stalled long enough, and that the new one starts from its last known block."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         period_start = now - (self._clause.after_us if self._clause else 0)
         offices = (*event.signers, *event.members)
         blocks = [self._last_blocks[office] for office in offices if office in self._last_blocks]
@@ -126,7 +126,7 @@ class RefoundedByClause:
         if event.verb != REFOUND or event.outcome != "final":
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         transaction = decode_transaction(event.body)
         act = decode(transaction.payload, Refounding)
         signers = find_valid_signers(transaction, self._verifier, format_simulated_network(self._scenario), self._keys)

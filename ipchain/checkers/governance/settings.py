@@ -1,7 +1,7 @@
 """Checks that each block is executed under the settings in force at its height: its schema and endorsement rules.
 
-`SchemaUnderstood`: no office executes a block whose schema it cannot read, and one that stops reports the true reason.
-`EndorsedAsRequired`: an act is refused for lack of endorsements exactly if too few members have signed it.
+`SchemaSupportGuarantee`: no office executes a block whose schema it cannot read, and one that stops reports the true
+reason. `EndorsementGuarantee`: an act is refused for lack of endorsements exactly if too few members have signed it.
 
 Both derive the settings of a block from the decisions in the trace, and share with the offices only the format of a
 motion and of the signed statement. Source of the rules: docs/governance.md.
@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping
 from typing import Final
 
 from ipchain.checkers.entries import POSITION_SHIFT
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.governance.settings import SettingsChange, parse_settings_change
@@ -59,7 +59,7 @@ class SettingsByBlock:
         initial_settings = scenario.governance.settings
         self.changes = [SettingsChange(initial_settings.schema, initial_settings.endorse)]
         """The changes, each with the block from which it really applies, in that order."""
-        self._has_settings = clauses.SETTINGS.is_in(scenario.law)
+        self._has_settings = clauses.SETTINGS.is_in_version(scenario.law)
         self._proposed_here: set[str] = set()
         self._enacted: set[str] = set()
         self._offices = {office.code for office in scenario.offices}
@@ -78,16 +78,18 @@ class SettingsByBlock:
             return
 
         if law := parse_law_version(event.concerns):
-            self._has_settings = clauses.SETTINGS.is_in(law)
+            self._has_settings = clauses.SETTINGS.is_in_version(law)
             return
         if not self._has_settings:
             return
         if change := parse_settings_change(event.concerns):
             requested_block = change.from_block if event.motion in self._proposed_here else 0
-            self.changes.append(SettingsChange(change.schema, change.endorse, max(requested_block, event.height)))
+            self.changes.append(
+                SettingsChange(change.schema, change.endorsement_policy, max(requested_block, event.height))
+            )
             self.changes.sort(key=lambda change: change.from_block)
 
-    def refound(self, members: Collection[OfficeId]) -> None:
+    def apply_refounding(self, members: Collection[OfficeId]) -> None:
         """Note the members after a refounding."""
         self._apply_membership("admit-office", set(members))
         self._members = set(members)
@@ -104,24 +106,24 @@ class SettingsByBlock:
             self._suspended -= offices
 
     @property
-    def may_sign(self) -> set[OfficeId]:
+    def eligible_endorsers(self) -> set[OfficeId]:
         """The offices whose endorsements count after the decisions so far."""
         return self._members - self._suspended
 
-    def schema(self, height: Height) -> int:
+    def get_schema_version(self, height: Height) -> int:
         """Return the schema version of the block at this height."""
         return next(change.schema for change in reversed(self.changes) if change.schema and change.from_block <= height)
 
-    def signatures(self, act: str, height: Height) -> tuple[int, Height]:
+    def get_required_signatures(self, act: str, height: Height) -> tuple[int, Height]:
         """Return how many offices must sign the act at this height, and from which block (0: from the start)."""
         for change in reversed(self.changes):
-            count = dict(change.endorse).get(act)
+            count = dict(change.endorsement_policy).get(act)
             if count and change.from_block <= height:
                 return count, change.from_block
         return 1, 0
 
 
-class SchemaUnderstood:
+class SchemaSupportGuarantee:
     """Checks the offices that the scenario upgrades. The others can read every schema."""
 
     name: Final = SCHEMA_UNDERSTOOD
@@ -134,7 +136,7 @@ class SchemaUnderstood:
     )
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._settings = SettingsByBlock(scenario)
         self._max_schemas = find_initial_schemas(scenario)
         self._reported_stops: set[tuple[OfficeId, Height]] = set()
@@ -149,7 +151,9 @@ class SchemaUnderstood:
                 self._require(now, event, height, "schema.guessed", is_right=self._can_read(office, height))
             case SchemaUnread(office, height, version):
                 self._reported_stops.add((office, height))
-                is_justified = version == self._settings.schema(height) and not self._can_read(office, height)
+                is_justified = version == self._settings.get_schema_version(height) and not self._can_read(
+                    office, height
+                )
                 self._require(now, event, height, "schema.stopped", is_right=is_justified)
             case LedgerShown(office, True, height) if not self._can_read(office, height + 1):
                 self._require(
@@ -162,7 +166,7 @@ class SchemaUnderstood:
         """Do nothing: there is no final check."""
 
     def _can_read(self, office: OfficeId, height: Height) -> bool:
-        return office not in self._max_schemas or self._settings.schema(height) <= self._max_schemas[office]
+        return office not in self._max_schemas or self._settings.get_schema_version(height) <= self._max_schemas[office]
 
     def _require(
         self,
@@ -173,9 +177,14 @@ class SchemaUnderstood:
         *,
         is_right: bool,
     ) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if not is_right:
-            facts = {"office": event.office, "height": height, "version": self._settings.schema(height), "at": now}
+            facts = {
+                "office": event.office,
+                "height": height,
+                "version": self._settings.get_schema_version(height),
+                "at": now,
+            }
             self.tally.record_violation(now, key, (event.office,), ((now, event),), **facts)
 
 
@@ -203,14 +212,14 @@ def find_valid_signers(
     return signers
 
 
-class EndorsedAsRequired:
+class EndorsementGuarantee:
     """Recounts the signatures on each entry when the first office executes it."""
 
     name: Final = ENDORSED_AS_REQUIRED
     watches: Final[tuple[type[Event], ...]] = (*SettingsByBlock.watches, EntryExecuted, KeyChanged)
 
     def __init__(self, scenario: Scenario, verifier: Verifier) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._verifier = verifier
         self._network = format_simulated_network(scenario)
         self._settings = SettingsByBlock(scenario)
@@ -235,7 +244,7 @@ class EndorsedAsRequired:
 
     def close(self, end: Micros) -> None:
         """Set the reason for "not tested", which applies if no act needed endorsements."""
-        self.tally.untested = observation_sentence("endorsed.no-act")
+        self.tally.untested_reason = observation_sentence("endorsed.no-act")
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         position = event.height << POSITION_SHIFT | event.index
@@ -247,14 +256,14 @@ class EndorsedAsRequired:
         except EncodingError:
             return
         if event.verb == REFOUND and event.outcome == "final":
-            self._settings.refound(decode(transaction.payload, Refounding).members)
+            self._settings.apply_refounding(decode(transaction.payload, Refounding).members)
         act = find_endorsable_act(transaction.kind, transaction.payload)
         needs_endorsements = act in self._acts and event.reason not in {*KEY_FAULTS, "reference-used"}
         if needs_endorsements or event.reason == NOT_ENDORSED:
             self._check_signatures(now, event, transaction, act)
 
     def _check_signatures(self, now: Micros, event: EntryExecuted, transaction: Transaction, act: str) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         message = encode_endorsed_statement(event.signer, event.reference, event.verb, transaction.payload)
         if message in self._used_statements:  # endorsements count only once
             signers = {event.signer}
@@ -263,9 +272,9 @@ class EndorsedAsRequired:
         if get_endorsements(transaction) and event.reason != "number-used":
             self._used_statements.add(message)
 
-        eligible_offices = self._settings.may_sign
+        eligible_offices = self._settings.eligible_endorsers
         signed = len(signers & eligible_offices)
-        needed, _ = self._settings.signatures(act, event.height)
+        needed, _ = self._settings.get_required_signatures(act, event.height)
         has_too_few = signed < needed
         was_refused = event.reason == NOT_ENDORSED
         if event.signer in eligible_offices and has_too_few != was_refused:

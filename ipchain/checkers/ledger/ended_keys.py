@@ -13,7 +13,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.identity.key_changes import VERBS, KeyRotation, decode_key_act
 from ipchain.identity.purposes import KeyRole
@@ -30,20 +30,20 @@ _TOOK_EFFECT: Final = frozenset({"final", "pending"})
 class _KeyHistory(Struct):
     """The keys of all offices, each with the height from which it applies, according to one office's ledger."""
 
-    keys: dict[OfficeId, list[tuple[Height, bytes | None]]] = {}
+    signing_keys: dict[OfficeId, list[tuple[Height, bytes | None]]] = {}
     """The keys that sign entries. None is the initial key, and empty bytes mean that the key was revoked."""
-    seats: dict[OfficeId, list[tuple[Height, str]]] = {}
+    voting_keys: dict[OfficeId, list[tuple[Height, str]]] = {}
     """The consensus keys that sign votes, in hexadecimal; empty while no key is valid."""
-    versions: dict[OfficeId, int] = {}
+    notice_versions: dict[OfficeId, int] = {}
     """The version of the registry's newest notice about each office's key."""
 
     def find_signing_key(self, signer: OfficeId, height: Height) -> bytes | None:
-        """Find the key that signs this office's entries at this height, in the form that `keys` has."""
-        return next((key for since, key in reversed(self.keys.get(signer, [])) if since <= height), None)
+        """Find the key that signs this office's entries at this height, in the form that `signing_keys` has."""
+        return next((key for since, key in reversed(self.signing_keys.get(signer, [])) if since <= height), None)
 
     def change_voting_key(self, event: KeyChanged) -> None:
         """Change or revoke an office's consensus key after this height."""
-        history = self.seats.setdefault(event.owner, [(0, event.old)])
+        history = self.voting_keys.setdefault(event.owner, [(0, event.old)])
         if (event.height + 1, event.new) in history:
             return  # an office that lost blocks executes them again
         if event.new or history[-1][1] == event.old:
@@ -51,10 +51,10 @@ class _KeyHistory(Struct):
 
     def find_voting_key(self, voter: OfficeId, height: Height) -> str:
         """Find the key that signs this office's votes at this height."""
-        return next(key for since, key in reversed(self.seats[voter]) if since <= height)
+        return next(key for since, key in reversed(self.voting_keys[voter]) if since <= height)
 
 
-class KeysEndInTime:
+class KeyValidityGuarantee:
     """Checks the entries and votes of offices whose key has changed."""
 
     __slots__ = ("_histories", "tally")
@@ -62,8 +62,8 @@ class KeysEndInTime:
     watches: Final[tuple[type[Event], ...]] = (EntryExecuted, KeyChanged, VotesCounted)
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("keys.none-ended")
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("keys.none-ended")
         self._histories: defaultdict[OfficeId, _KeyHistory] = defaultdict(_KeyHistory)
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -88,10 +88,10 @@ class KeysEndInTime:
             return
         if event.verb == "take" and event.outcome == "final" and not event.right:
             _apply_registry_notice(key_history, transaction, event.height)
-        if event.signer not in key_history.keys:
+        if event.signer not in key_history.signing_keys:
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         used_key = transaction.key if isinstance(transaction, KeyedTransaction) else None
         is_key_valid = used_key == key_history.find_signing_key(event.signer, event.height)
         takes_effect = event.outcome in _TOOK_EFFECT
@@ -114,9 +114,9 @@ class KeysEndInTime:
     def _check_votes(self, now: Micros, event: VotesCounted) -> None:
         key_history = self._histories[event.office]
         for voter, key in event.keys:
-            if voter not in key_history.seats:
+            if voter not in key_history.voting_keys:
                 continue
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             if key != key_history.find_voting_key(voter, event.height):
                 self.tally.record_violation(
                     now,
@@ -136,16 +136,16 @@ class KeysEndInTime:
 def _apply_registry_notice(key_history: _KeyHistory, transaction: Transaction, height: Height) -> None:
     """Record the key that the registry ledger announces, unless a newer notice arrived first."""
     notice = extract_notice(transaction.payload)
-    if isinstance(notice, KeyNotice) and notice.version > key_history.versions.get(notice.office, 0):
-        key_history.versions[notice.office] = notice.version
-        key_history.keys.setdefault(notice.office, [(0, None)]).append((height + 1, notice.valid))
+    if isinstance(notice, KeyNotice) and notice.version > key_history.notice_versions.get(notice.office, 0):
+        key_history.notice_versions[notice.office] = notice.version
+        key_history.signing_keys.setdefault(notice.office, [(0, None)]).append((height + 1, notice.valid))
 
 
 def _apply_key_act(key_history: _KeyHistory, transaction: Transaction, height: Height) -> None:
     """Record a key change, which applies from the next block."""
     act = decode_key_act(transaction.kind, transaction.payload)
     if act.role == KeyRole.EVENT.value:
-        history = key_history.keys.setdefault(act.office, [(0, None)])
+        history = key_history.signing_keys.setdefault(act.office, [(0, None)])
         if isinstance(act, KeyRotation):
             history.append((height + 1, act.new))
         elif history[-1][1] in {None, act.old}:

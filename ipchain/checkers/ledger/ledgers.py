@@ -1,8 +1,8 @@
 """Checks agreement, durability and exactly-once execution.
 
-`SameLedger`: there are never two blocks at one height, or two states after one block (R-I7, P-I5).
-`NothingLost`: a ledger grows only by the block that follows its last. Entries are executed in order and take effect
-once. A restart restores all committed blocks, and they are still there at the end.
+`AgreementGuarantee`: there are never two blocks at one height, or two states after one block (R-I7, P-I5).
+`DurabilityGuarantee`: a ledger grows only by the block that follows its last. Entries are executed in order and take
+effect once. A restart restores all committed blocks, and they are still there at the end.
 
 `liveness` checks how soon an office catches up.
 """
@@ -12,8 +12,8 @@ from typing import Final
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, POSITION_SHIFT
 from ipchain.checkers.first_shown import FirstReports
-from ipchain.checkers.timeline import Quarantine
-from ipchain.checkers.verdict import CheckCount, Handlers, TimedEvent
+from ipchain.checkers.timeline import QuarantineTracker
+from ipchain.checkers.verdict import CheckTally, Handlers, TimedEvent
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import (
     LOST_UNHEARD,
@@ -30,7 +30,7 @@ from ipchain.trace.copies import Copies
 from ipchain.trace.events import NEW_STORE
 
 
-class SameLedger:
+class AgreementGuarantee:
     """Checks that no two offices report different blocks, or different state roots, at one height."""
 
     __slots__ = ("_first_blocks", "tally")
@@ -38,14 +38,14 @@ class SameLedger:
     watches: Final[tuple[type[Event], ...]] = (BlockCommitted, OfficeStarted, LedgerShown)
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._first_blocks: FirstReports[BlockCommitted] = FirstReports()
 
     def observe(self, now: Micros, event: Event) -> None:
         """Check a committed block, or the head that an office reports when it starts and at the end."""
         if type(event) is BlockCommitted:
             first_report = self._first_blocks[event.height]
-            self.tally.checks += 1
+            self.tally.evaluation_count += 1
             if first_report is None:
                 self._first_blocks.add(event.height, now, event)
             elif first_report[1].block != event.block or first_report[1].state_root != event.state_root:
@@ -53,7 +53,7 @@ class SameLedger:
         elif isinstance(event, OfficeStarted | LedgerShown):
             first_report = self._first_blocks[event.height]
             if first_report is not None:
-                self.tally.checks += 1
+                self.tally.evaluation_count += 1
                 if first_report[1].block != event.head:
                     self._report_mismatch(now, first_report, event.head, event)
 
@@ -85,18 +85,18 @@ class SameLedger:
 class _LedgerState:
     """What one office has reported of its ledger."""
 
-    __slots__ = ("executed", "head", "height", "waiting")
+    __slots__ = ("head", "height", "last_executed_position", "unexecuted_entries")
 
     def __init__(self) -> None:
         self.height: Height = 0
         self.head: str | None = None
-        self.executed = -1
+        self.last_executed_position = -1
         """The position of the last entry that it executed."""
-        self.waiting: list[str] | None = None
+        self.unexecuted_entries: list[str] | None = None
         """Entries of its newest block that it has not executed yet, the next one last."""
 
 
-class NothingLost:
+class DurabilityGuarantee:
     """Checks that committed blocks survive crashes until the end of the run, and that each entry takes effect once.
 
     An office whose disk lost data may restart with fewer blocks if it enters quarantine; the others then hold them. It
@@ -120,7 +120,7 @@ class NothingLost:
     name: Final = "nothing-lost"
 
     def __init__(self) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._final_height_at_query: dict[tuple[OfficeId, str], Height] = {}
         """By query: the greatest height that was final anywhere when it was made."""
         self._ledgers: defaultdict[OfficeId, _LedgerState] = defaultdict(_LedgerState)
@@ -129,7 +129,7 @@ class NothingLost:
         self._final_height: Height = 0
         """The greatest height that was made final anywhere."""
         self._final_reports: list[tuple[Micros, LedgerShown]] = []
-        self._quarantine = Quarantine()
+        self._quarantine = QuarantineTracker()
         self._before_quarantine: dict[OfficeId, tuple[Height, str]] = {}
         """The height and head that each quarantined office had before it lost data."""
         self._may_restart_lower: set[OfficeId] = set()
@@ -173,7 +173,7 @@ class NothingLost:
         self._final_height_at_query[event.office, event.reference] = self._final_height
 
     def _on_read(self, now: Micros, event: CopyConfirmed) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         office = event.office
         required_height = self._final_height_at_query.get((office, event.reference), 0)
         height = self._ledgers[office].height
@@ -191,14 +191,14 @@ class NothingLost:
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         ledger = self._ledgers[office]
         key = ""
         if height != ledger.height + 1:
             key = "nothing-lost.not-next"
         elif event.previous != ledger.head and ledger.head is not None:
             key = "nothing-lost.not-following"
-        elif ledger.waiting:
+        elif ledger.unexecuted_entries:
             key = "nothing-lost.not-executed"
         if key:
             last_height = ledger.height
@@ -208,19 +208,19 @@ class NothingLost:
 
         ledger.height = height
         ledger.head = event.block
-        ledger.waiting = [*event.entries[::-1]]
+        ledger.unexecuted_entries = [*event.entries[::-1]]
         self._final_height = max(self._final_height, height)
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         position = event.height << POSITION_SHIFT | event.index
         ledger = self._ledgers[event.office]
-        if position <= ledger.executed:
+        if position <= ledger.last_executed_position:
             self._report_entry(now, event, "nothing-lost.executed-again")
-        waiting = ledger.waiting
+        waiting = ledger.unexecuted_entries
         if waiting is not None and (event.height != ledger.height or not waiting or waiting.pop() != event.entry):
             self._report_entry(now, event, "nothing-lost.not-in-block")
-        ledger.executed = position
+        ledger.last_executed_position = position
         if event.outcome in EFFECTIVE_OUTCOMES and self._effect_positions.setdefault(event.entry, position) != position:
             self._report_entry(now, event, "nothing-lost.effect-twice")
 
@@ -230,14 +230,18 @@ class NothingLost:
         first_entry = event.originals[0]
         count = len(event.originals)
         position = first_entry.height << POSITION_SHIFT | first_entry.index
-        waiting = ledger.waiting or []
+        waiting = ledger.unexecuted_entries or []
         entry_ids = [original.entry for original in reversed(event.originals)]
-        if position > ledger.executed and first_entry.height == ledger.height and waiting[-count:] == entry_ids:
+        if (
+            position > ledger.last_executed_position
+            and first_entry.height == ledger.height
+            and waiting[-count:] == entry_ids
+        ):
             del waiting[-count:]
-            ledger.executed = position + count - 1
-            self.tally.checks += count
+            ledger.last_executed_position = position + count - 1
+            self.tally.evaluation_count += count
         else:
-            for _, copy in event.one_by_one(now):
+            for _, copy in event.expand(now):
                 self.observe(now, copy)
 
     def _on_restart(self, now: Micros, event: OfficeStarted) -> None:
@@ -245,18 +249,18 @@ class NothingLost:
         ledger = self._ledgers[office]
         expected_height = ledger.height
         expected_head = ledger.head or ""
-        self.tally.checks += expected_height > 0
+        self.tally.evaluation_count += expected_height > 0
         self._quarantine.observe(event)
 
         if office in self._quarantine or office in self._before_quarantine:
             # It receives the lost blocks again without storing them, so it is checked against its earlier height.
-            ledger.executed = -1
+            ledger.last_executed_position = -1
             expected_height, expected_head = self._before_quarantine.setdefault(
                 office, (expected_height, expected_head)
             )
         if office in self._may_restart_lower:
             self._may_restart_lower.discard(office)
-            ledger.executed = -1
+            ledger.last_executed_position = -1
             if event.height < expected_height:
                 expected_height, expected_head = event.height, event.head
 
@@ -277,13 +281,13 @@ class NothingLost:
 
         ledger.height = event.height
         ledger.head = event.head
-        ledger.waiting = []
+        ledger.unexecuted_entries = []
 
     def _on_final_ledger(self, now: Micros, event: LedgerShown) -> None:
         self._final_reports.append((now, event))
         office = event.office
         expected_height = self._ledgers[office].height
-        self.tally.checks += expected_height > 0
+        self.tally.evaluation_count += expected_height > 0
         if office in self._quarantine:
             return
         if event.height < expected_height or (

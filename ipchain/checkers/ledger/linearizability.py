@@ -6,7 +6,7 @@ operation after another, and never revisit a set of placed operations with the s
 it fits, without backtracking: if an order has it later, one also has it here.
 
 An operation that never returned may have happened at any later time, or never. After `most_states` states the search
-stops with `Undecided`.
+stops with `SearchLimitReached`.
 
 The caller's `step` defines the operations; `one_order` applies the search to rights.
 """
@@ -32,38 +32,37 @@ Step = Callable[[State, Action], State | None]
 
 @dataclass(frozen=True, slots=True)
 class Operation(Generic[Action]):
-    """A call and its result: `asked` is the time of the call, `answered` that of the return, and `did` what it did.
+    """A call and its result, which `action` describes.
 
-    If `answered` is None, the operation may or may not have happened. `changes` is False for a read. Reads cost the
-    search almost nothing.
+    If `returned_at_us` is None, the operation may or may not have happened. Reads cost the search almost nothing.
     """
 
-    asked: Micros
-    answered: Micros | None
-    did: Action
-    changes: bool = True
+    called_at_us: Micros
+    returned_at_us: Micros | None
+    action: Action
+    is_write: bool = True
 
 
-class InOrder(Struct, frozen=True):
+class Linearizable(Struct, frozen=True):
     """The history is linearizable. `order` lists the indices of its operations in a valid order."""
 
     order: tuple[int, ...]
 
 
-class OutOfOrder(Struct, frozen=True):
-    """No order fits. `placed` is the longest valid prefix, `stuck` the operation that could not follow it."""
+class NotLinearizable(Struct, frozen=True):
+    """No order fits. `stuck_index` is the operation that could not follow the longest valid prefix."""
 
-    placed: tuple[int, ...]
-    stuck: int
-
-
-class Undecided(Struct, frozen=True):
-    """The search reached its limit after `states` states."""
-
-    states: int
+    longest_prefix: tuple[int, ...]
+    stuck_index: int
 
 
-Finding = InOrder | OutOfOrder | Undecided
+class SearchLimitReached(Struct, frozen=True):
+    """The search gave up after `state_count` states, so it is unknown whether the history is linearizable."""
+
+    state_count: int
+
+
+Finding = Linearizable | NotLinearizable | SearchLimitReached
 
 
 def linearize(
@@ -87,23 +86,23 @@ def linearize(
     while not search.is_complete(prefix):
         if not candidates:
             if not backtrack_stack:
-                return OutOfOrder(longest_order, stuck)
+                return NotLinearizable(longest_order, stuck)
             prefix, state, candidates = backtrack_stack.pop()
             order.pop()
             continue
 
         index = candidates.pop()
-        next_state = step(state, history[index].did)
+        next_state = step(state, history[index].action)
         if next_state is None:
             continue
-        placed_bits = prefix.done | 1 << index
+        placed_bits = prefix.placed_bits | 1 << index
         if (placed_bits, next_state) in visited:
             continue
         if len(visited) >= most_states:
-            return Undecided(len(visited))
+            return SearchLimitReached(len(visited))
         visited.add((placed_bits, next_state))
 
-        if not history[index].changes:
+        if not history[index].is_write:
             candidates = []  # a read that fits needs no alternatives
         backtrack_stack.append((prefix, state, candidates))
         order.append(index)
@@ -111,20 +110,20 @@ def linearize(
         state = next_state
         if len(order) > len(longest_order) and not search.is_complete(prefix):
             longest_order = tuple(order)
-            stuck = search.find_next_to_return(prefix.answered)
+            stuck = search.find_next_to_return(prefix.return_count)
         candidates = search.list_candidates(prefix)
-    return InOrder(tuple(order))
+    return Linearizable(tuple(order))
 
 
 class _Prefix(Struct, frozen=True):
-    """A prefix of an order: `done` has a bit for each operation in it.
+    """A prefix of an order: `placed_bits` has a bit for each operation in it.
 
-    It includes the first `asked` operations by call time and the first `answered` by return time.
+    It includes the first `call_count` operations by call time and the first `return_count` by return time.
     """
 
-    done: int = 0
-    asked: int = 0
-    answered: int = 0
+    placed_bits: int = 0
+    call_count: int = 0
+    return_count: int = 0
 
 
 class _Search(Generic[Action]):
@@ -132,18 +131,21 @@ class _Search(Generic[Action]):
 
     def __init__(self, history: Sequence[Operation[Action]]) -> None:
         self._history = history
-        self._by_call_time = sorted(range(len(history)), key=lambda index: (history[index].asked, index))
+        self._by_call_time = sorted(range(len(history)), key=lambda index: (history[index].called_at_us, index))
         self._by_return_time = sorted(
-            (operation.answered, index) for index, operation in enumerate(history) if operation.answered is not None
+            (operation.returned_at_us, index)
+            for index, operation in enumerate(history)
+            if operation.returned_at_us is not None
         )
         self._attempt_order = [
-            (operation.changes, operation.answered is None, operation.answered or 0) for operation in history
+            (operation.is_write, operation.returned_at_us is None, operation.returned_at_us or 0)
+            for operation in history
         ]
         """Sort keys: reads first, and operations without a return last, since most of those never happened."""
 
     def is_complete(self, prefix: _Prefix) -> bool:
         """Return whether the prefix has every operation that returned."""
-        return prefix.answered == len(self._by_return_time)
+        return prefix.return_count == len(self._by_return_time)
 
     def find_next_to_return(self, placed_returns: int) -> int:
         """Return the index of the unplaced operation that returns first, or -1 if no operation returned."""
@@ -151,10 +153,10 @@ class _Search(Generic[Action]):
 
     def extend(self, prefix: _Prefix, placed_bits: int) -> _Prefix:
         """Extend the prefix by the one operation that `placed_bits` adds."""
-        calls = prefix.asked
+        calls = prefix.call_count
         while calls < len(self._by_call_time) and placed_bits >> self._by_call_time[calls] & 1:
             calls += 1
-        returns = prefix.answered
+        returns = prefix.return_count
         while returns < len(self._by_return_time) and placed_bits >> self._by_return_time[returns][1] & 1:
             returns += 1
         return _Prefix(placed_bits, calls, returns)
@@ -165,12 +167,12 @@ class _Search(Generic[Action]):
             return []
 
         history = self._history
-        first_return_time = self._by_return_time[prefix.answered][0]
+        first_return_time = self._by_return_time[prefix.return_count][0]
         candidates = []
-        for index in islice(self._by_call_time, prefix.asked, None):
-            if history[index].asked > first_return_time:
+        for index in islice(self._by_call_time, prefix.call_count, None):
+            if history[index].called_at_us > first_return_time:
                 break
-            if not prefix.done >> index & 1:
+            if not prefix.placed_bits >> index & 1:
                 candidates.append(index)
         candidates.sort(key=self._attempt_order.__getitem__, reverse=True)
         return candidates

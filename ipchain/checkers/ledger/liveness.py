@@ -21,8 +21,8 @@ from collections.abc import Collection, Iterator
 from fractions import Fraction
 from typing import Final
 
-from ipchain.checkers.timeline import Heights, Quarantine
-from ipchain.checkers.verdict import CheckCount, Handlers, TimedEvent, observation_sentence
+from ipchain.checkers.timeline import HeightTracker, QuarantineTracker
+from ipchain.checkers.verdict import CheckTally, Handlers, TimedEvent, observation_sentence
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import MINUTE, SECOND, Height, Micros, OfficeId
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
@@ -52,7 +52,7 @@ RequestKey = tuple[OfficeId, str]
 """A request: the office that received it, and its reference."""
 
 
-class RegistersAgreeAfterFaults:
+class LivenessGuarantee:
     """Checks that every running office catches up with the committed blocks, and executes its requests, in time.
 
     `entry_us` is the time that blocks need per entry while there is a backlog (`scenario.capacity`). `forged` are the
@@ -60,8 +60,10 @@ class RegistersAgreeAfterFaults:
     """
 
     __slots__ = (
-        "_blocks", "_bound_us", "_decided_at", "_entry_heights", "_entry_us", "_executed_at", "_faults", "_forged",
-        "_fork", "_halted", "_heights", "_quarantine", "_quiet_since", "_refused", "_requests", "_stopped", "tally",
+        "_blocks", "_bound_us", "_decided_at", "_entry_heights", "_entry_us", "_executed_at", "_faults",
+        "_forged_steps",
+        "_fork", "_halted", "_heights", "_quarantine", "_quiet_since", "_refused_at", "_requests", "_stopped_at",
+        "tally",
     )  # fmt: skip
     name: Final = "registers-agree-after-faults"
     watches: Final[tuple[type[Event], ...]] = (
@@ -84,28 +86,28 @@ class RegistersAgreeAfterFaults:
     def __init__(
         self, bound_us: Micros = RECOVERY_BOUND_US, entry_us: Fraction = Fraction(0), forged: Collection[str] = ()
     ) -> None:
-        self._forged = forged
-        self.tally = CheckCount()
+        self._forged_steps = forged
+        self.tally = CheckTally()
         self._bound_us = bound_us
         self._entry_us = entry_us
         self._decided_at: list[Micros] = []
         """When each entry was first executed, in order."""
         self._faults: dict[str, Micros] = {}
         self._quiet_since: Micros | None = None
-        self._heights = Heights()
+        self._heights = HeightTracker()
         self._blocks: dict[Height, BlockCommitted] = {}
         """The first block reported at each height."""
         self._fork: tuple[BlockCommitted, BlockCommitted] | None = None
         """The first two blocks that differ at one height."""
-        self._quarantine = Quarantine()
-        self._stopped: dict[OfficeId, Micros] = {}
+        self._quarantine = QuarantineTracker()
+        self._stopped_at: dict[OfficeId, Micros] = {}
         self._halted: dict[OfficeId, TimedEvent] = {}
         self._requests: dict[RequestKey, TimedEvent] = {}
         self._executed_at: defaultdict[OfficeId, dict[str, Micros]] = defaultdict(dict)
         """When the office that received a request executed it: by that office, then by reference."""
         self._entry_heights: defaultdict[OfficeId, dict[str, Height]] = defaultdict(dict)
         """The height of each request's entry, keyed like `_executed_at`."""
-        self._refused: dict[str, Micros] = {}
+        self._refused_at: dict[str, Micros] = {}
         """Refused steps. A thief's refused step need not reach the ledger."""
 
     @property
@@ -128,7 +130,7 @@ class RegistersAgreeAfterFaults:
                 self._requests[event.office, event.request] = (now, event)
         elif type(event) is StepDecided:
             if event.outcome == "refused":
-                self._refused[event.step] = now
+                self._refused_at[event.step] = now
         elif type(event) is FaultBegan:
             self._faults[event.fault] = now
         elif type(event) is FaultEnded:
@@ -142,10 +144,10 @@ class RegistersAgreeAfterFaults:
                 self._quiet_since = now  # the loss of a store lasts until it is replaced
         elif type(event) is OfficeStarted:
             self._quarantine.observe(event)
-            self._stopped.pop(event.office, None)
+            self._stopped_at.pop(event.office, None)
             self._heights.observe(now, event)
         elif type(event) is OfficeStopped:
-            self._stopped[event.office] = now
+            self._stopped_at[event.office] = now
         elif type(event) is OfficeHalted:
             self._halted.setdefault(event.office, (now, event))
 
@@ -178,10 +180,12 @@ class RegistersAgreeAfterFaults:
         tally = self.tally
         since = end - self._bound_us if self._quiet_since is None else self._quiet_since
         if self._faults:
-            tally.untested = observation_sentence("agree.fault-in-force", faults=tuple(self._faults))
+            tally.untested_reason = observation_sentence("agree.fault-in-force", faults=tuple(self._faults))
             return
         if since < 0 or since + self._bound_us > end:
-            tally.untested = observation_sentence("agree.too-short", since=max(since, 0), end=end, bound=self._bound_us)
+            tally.untested_reason = observation_sentence(
+                "agree.too-short", since=max(since, 0), end=end, bound=self._bound_us
+            )
             return
 
         request_count = 0
@@ -194,13 +198,13 @@ class RegistersAgreeAfterFaults:
         target_height = self._heights.find_max_height(since)
         running_offices = [office for office in self._heights.offices if self._is_serving(office)]
         height_checks = len(running_offices) if target_height > 0 else 0
-        tally.checks = height_checks + request_count
-        if not tally.checks:
-            tally.untested = observation_sentence("agree.nothing-asked")
+        tally.evaluation_count = height_checks + request_count
+        if not tally.evaluation_count:
+            tally.untested_reason = observation_sentence("agree.nothing-asked")
             return
 
         key = "agree.without-fault" if self._quiet_since is None else "agree.held"
-        tally.held = observation_sentence(key, checks=tally.checks, bound=self._bound_us)
+        tally.success_description = observation_sentence(key, checks=tally.evaluation_count, bound=self._bound_us)
         self._check_ledgers(running_offices, target_height, since)
         for request, start, deadline in late_requests:
             self._report_late(request, start, deadline, since)
@@ -289,10 +293,10 @@ class RegistersAgreeAfterFaults:
         height = self._entry_heights[office].get(reference)
         if height is not None:
             return self._heights.find_office_height(office, deadline) < height
-        if reference in self._forged:
+        if reference in self._forged_steps:
             return False
-        refused_at = self._refused.get(reference)
+        refused_at = self._refused_at.get(reference)
         return refused_at is None or refused_at > deadline
 
     def _is_serving(self, office: OfficeId) -> bool:
-        return office not in self._stopped and office not in self._quarantine
+        return office not in self._stopped_at and office not in self._quarantine

@@ -13,8 +13,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES, list_imported_holdings
-from ipchain.checkers.ledger.linearizability import InOrder, Operation, OutOfOrder, linearize
-from ipchain.checkers.verdict import CheckCount, TimedEvent, observation_sentence
+from ipchain.checkers.ledger.linearizability import Linearizable, NotLinearizable, Operation, linearize
+from ipchain.checkers.verdict import CheckTally, TimedEvent, observation_sentence
 from ipchain.names import Micros
 from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, Requested, RightRead
@@ -32,26 +32,26 @@ _STATE_TEST_BY_REFUSAL: Final[dict[str, Callable[[str], bool]]] = {
 class _Write(Struct):
     """One entry on the ledger.
 
-    `shown` is its first execution, `asked` the time of its request, and `answered` the time at which its own office
-    executed it (None: never). `imports` are the queried rights that it imported.
+    `executed_at_us` is the time at which its own office executed it (None: never). `imported_rights` are the queried
+    rights that it imported.
     """
 
-    shown: TimedEvent
-    asked: Micros
-    answered: Micros | None = None
-    imports: frozenset[str] = frozenset()
+    first_execution: TimedEvent
+    requested_at_us: Micros
+    executed_at_us: Micros | None = None
+    imported_rights: frozenset[str] = frozenset()
 
 
 class _Reply(Struct, frozen=True):
     """A response to a client: the entry that took effect, the reason for a refusal, or the newest entry read."""
 
     record: TimedEvent
-    takes_effect: str = ""
-    refused: str = ""
-    read: str | None = None
+    effective_entry: str = ""
+    refusal_reason: str = ""
+    newest_entry_read: str | None = None
 
 
-class OneOrder:
+class LinearizabilityGuarantee:
     """Checks linearizability for `rights`, those that the scenario queries. It keeps no history for others."""
 
     __slots__ = ("_reads", "_requested_at", "_rights", "_writes", "tally")
@@ -59,7 +59,7 @@ class OneOrder:
     watches: Final[tuple[type[Event], ...]] = (Requested, EntryExecuted, RightRead)
 
     def __init__(self, rights: Iterable[str]) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         # A division is named after its parent right: `mark/2`.
         self._rights = frozenset(right.partition("/")[0] for right in rights)
         self._requested_at: dict[str, Micros] = {}
@@ -70,8 +70,8 @@ class OneOrder:
         """Record a request, an executed entry or a read."""
         if type(event) is RightRead:
             requested_at = self._requested_at[event.step]
-            reply = _Reply((now, event), read=event.newest_entry)
-            self._reads.setdefault(event.right, []).append(Operation(requested_at, now, reply, changes=False))
+            reply = _Reply((now, event), newest_entry_read=event.newest_entry)
+            self._reads.setdefault(event.right, []).append(Operation(requested_at, now, reply, is_write=False))
             return
 
         assert type(event) is EntryExecuted or type(event) is Requested
@@ -86,44 +86,48 @@ class OneOrder:
 
     def close(self, end: Micros) -> None:
         """Search for a valid order of each right's history."""
-        self.tally.checks = 0
-        self.tally.untested = observation_sentence("one-order.nobody-asked")
+        self.tally.evaluation_count = 0
+        self.tally.untested_reason = observation_sentence("one-order.nobody-asked")
         for right, reads in self._reads.items():
-            entries_read = {read.did.read for read in reads}
+            entries_read = {read.action.newest_entry_read for read in reads}
             writes = [
                 _build_operation(write)
                 for entry, write in self._writes.items()
-                if entry in entries_read or _get_right(write.shown) == right or right in write.imports
+                if entry in entries_read or _get_right(write.first_execution) == right or right in write.imported_rights
             ]
             history = [*writes, *reads]
             result = linearize(history, _apply_reply, NO_RIGHT)
-            if isinstance(result, OutOfOrder):
+            if isinstance(result, NotLinearizable):
                 self._report(right, history, result)
-            elif not isinstance(result, InOrder):
-                self.tally.checks = 0
-                self.tally.untested = observation_sentence("one-order.too-much", right=right, states=result.states)
+            elif not isinstance(result, Linearizable):
+                self.tally.evaluation_count = 0
+                self.tally.untested_reason = observation_sentence(
+                    "one-order.too-much", right=right, states=result.state_count
+                )
                 return
-            self.tally.checks += len(reads)
+            self.tally.evaluation_count += len(reads)
 
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         write = self._writes.get(event.entry)
         if write is None:
             # Offices answer extensions without a request, so the call time is unknown.
             write = self._writes[event.entry] = _Write((now, event), self._requested_at.get(event.reference, 0))
-            write.imports = self._rights.intersection(holding.right for holding in list_imported_holdings(event))
-        if event.office == event.signer and write.answered is None:
-            write.answered = now
+            write.imported_rights = self._rights.intersection(
+                holding.right for holding in list_imported_holdings(event)
+            )
+        if event.office == event.signer and write.executed_at_us is None:
+            write.executed_at_us = now
 
-    def _report(self, right: str, history: list[Operation[_Reply]], result: OutOfOrder) -> None:
-        stuck = history[result.stuck]
-        _, event = stuck.did.record
+    def _report(self, right: str, history: list[Operation[_Reply]], result: NotLinearizable) -> None:
+        stuck = history[result.stuck_index]
+        _, event = stuck.action.record
         assert isinstance(event, RightRead | EntryExecuted)
-        at = stuck.answered or 0
+        at = stuck.returned_at_us or 0
         self.tally.record_violation(
             at,
             "one-order.none",
             (event.office,),
-            (stuck.did.record,),
+            (stuck.action.record,),
             office=event.office,
             right=right,
             others=len(history) - 1,
@@ -138,26 +142,26 @@ def _get_right(record: TimedEvent) -> str:
 
 
 def _build_operation(write: _Write) -> Operation[_Reply]:
-    reply = _build_reply(write.shown)
-    return Operation(write.asked, write.answered, reply, changes=not reply.refused)
+    reply = _build_reply(write.first_execution)
+    return Operation(write.requested_at_us, write.executed_at_us, reply, is_write=not reply.refusal_reason)
 
 
 def _build_reply(record: TimedEvent) -> _Reply:
     _, event = record
     assert isinstance(event, EntryExecuted)
     if event.outcome in EFFECTIVE_OUTCOMES:
-        return _Reply(record, takes_effect=event.entry)
-    return _Reply(record, refused=event.reason)
+        return _Reply(record, effective_entry=event.entry)
+    return _Reply(record, refusal_reason=event.reason)
 
 
 def _apply_reply(newest_entry: str, reply: _Reply) -> str | None:
     """Return the right's newest entry after this reply, or None if the reply is impossible in this state."""
-    if reply.read is not None:
-        return newest_entry if reply.read == newest_entry else None
-    if reply.refused:
-        is_possible = _STATE_TEST_BY_REFUSAL.get(reply.refused, _is_always_possible)
+    if reply.newest_entry_read is not None:
+        return newest_entry if reply.newest_entry_read == newest_entry else None
+    if reply.refusal_reason:
+        is_possible = _STATE_TEST_BY_REFUSAL.get(reply.refusal_reason, _is_always_possible)
         return newest_entry if is_possible(newest_entry) else None
-    return reply.takes_effect
+    return reply.effective_entry
 
 
 def _is_always_possible(_newest: str) -> bool:

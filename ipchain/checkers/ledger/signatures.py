@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.checkers.entries import try_decode_action
 from ipchain.checkers.second_reading.arrivals import find_packet
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
@@ -38,7 +38,7 @@ from ipchain.trace import (
 )
 
 
-class SignedByItsOffice:
+class EntrySignatureGuarantee:
     """Checks that an entry's id is its body's digest, and that its office signed it and wrote only its own register.
 
     A court writes the register that `courts` binds it to: to freeze and unfreeze or, with `orders_any` (the edition
@@ -54,7 +54,7 @@ class SignedByItsOffice:
     def __init__(
         self, verifier: Verifier, courts: Mapping[OfficeId, OfficeId] | None = None, *, orders_any: bool = False
     ) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._courts = courts or {}
         self._orders_any = orders_any
         self._verifier = verifier
@@ -63,7 +63,7 @@ class SignedByItsOffice:
     def observe(self, now: Micros, event: Event) -> None:
         """Check one entry that one office executed."""
         assert isinstance(event, EntryExecuted)
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         verified_entry = self._verified.get(event.entry)
         is_already_verified = (
             verified_entry is not None
@@ -137,7 +137,7 @@ class SignedByItsOffice:
         return ""
 
 
-class CertificatesVerify:
+class CertificateValidityGuarantee:
     """Checks that an issued certificate verifies at every office that checks it, and that no other certificate does.
 
     `certificate_of` maps each verifying step to the issuing step. `byzantine_steps` are the steps in which a Byzantine
@@ -179,7 +179,7 @@ class CertificatesVerify:
     def __init__(
         self, certificate_of: Mapping[str, str], byzantine_steps: Collection[str] = (), observers: Collection[str] = ()
     ) -> None:
-        self.tally = CheckCount()
+        self.tally = CheckTally()
         self._certificate_of = certificate_of
         self._issued: dict[str, tuple[Micros, CertificateIssued]] = {}
         self._ledgers: dict[OfficeId, str] = {}
@@ -225,7 +225,7 @@ class CertificatesVerify:
 
     def close(self, end: Micros) -> None:
         """Report the guarantee as not tested if no certificate was checked."""
-        self.tally.untested = observation_sentence(
+        self.tally.untested_reason = observation_sentence(
             "certificates.none-checked" if self._issued else "certificates.none-issued"
         )
 
@@ -255,7 +255,7 @@ class CertificatesVerify:
         if self._is_either_result_allowed(issuing_step, event):
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         issued = self._issued.get(issuing_step)
         if event.valid == (issued is not None):
             return

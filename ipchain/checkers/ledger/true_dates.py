@@ -7,7 +7,7 @@ compares the ledger with the run's own clock. It excludes offices that a fault m
 from datetime import date
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.rights.calendar import compute_latest_legal_date
@@ -29,15 +29,15 @@ def describe_skipped_time(skipped_us: Micros | None, end_us: Micros) -> tuple[Se
     return (observation_sentence("quiet.skipped", share=f"{percentage:g}"),)
 
 
-class TrueDates:
+class TrueDatesGuarantee:
     """Checks the date and time of each request's entry when the requesting office executes it."""
 
     name: Final = TRUE_DATES
     watches: Final[tuple[type[Event], ...]] = (Requested, BlockCommitted, EntryExecuted, FaultBegan)
 
     def __init__(self, scenario: Scenario) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("true-dates.no-entry")
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("true-dates.no-entry")
         self._start = find_latest_start_date(scenario)
         self._excluding_faults = {fault.id for fault in scenario.faults if isinstance(fault.what, Skew | Byzantine)}
         self._excluded_offices: set[OfficeId] = set()
@@ -67,7 +67,7 @@ class TrueDates:
         if block is None or block.height != entry.height or {block.proposer, entry.signer} & self._excluded_offices:
             return
 
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         requested_at, _ = request
         filed_on = decode_transaction(entry.body).legal_date
         dated_on = (

@@ -5,14 +5,14 @@ The witness stores that block's hash, so it detects a rewritten history. `ipchai
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.metrics.witness import LedgerHistory
 from ipchain.names import Micros
 from ipchain.scenario.sections.witness import WITNESS_AGREES, Witness
 from ipchain.trace import Event
 
 
-class WitnessAgrees:
+class WitnessAgreementGuarantee:
     """Reports the first poll that misses the stored block.
 
     It also reads the ledgers of Byzantine offices, because the witness cannot tell who is honest.
@@ -22,8 +22,8 @@ class WitnessAgrees:
     watches: Final = LedgerHistory.watches
 
     def __init__(self, witness: Witness | None) -> None:
-        self.tally = CheckCount()
-        self.tally.untested = observation_sentence("witness.no-look" if witness else "witness.none")
+        self.tally = CheckTally()
+        self.tally.untested_reason = observation_sentence("witness.no-look" if witness else "witness.none")
         self._history = LedgerHistory(witness)
         self._seen_comparisons = 0
         self._seen_misses = 0
@@ -40,13 +40,18 @@ class WitnessAgrees:
 
     def _check_new_polls(self, now: Micros) -> None:
         history = self._history
-        self.tally.checks += history.comparisons - self._seen_comparisons
-        self._seen_comparisons = history.comparisons
+        self.tally.evaluation_count += history.comparison_count - self._seen_comparisons
+        self._seen_comparisons = history.comparison_count
 
         first_new_miss = self._seen_misses
-        self._seen_misses = len(history.missed)
-        if self._seen_misses > first_new_miss and self.tally.breach is None:
-            polled_at, office, stored = list(history.missed.values())[first_new_miss]
-            facts = {"at": polled_at, "office": office, "height": stored.height, "seen": history.seen[stored.block]}
+        self._seen_misses = len(history.alarm_by_block)
+        if self._seen_misses > first_new_miss and self.tally.first_violation is None:
+            polled_at, office, stored = list(history.alarm_by_block.values())[first_new_miss]
+            facts = {
+                "at": polled_at,
+                "office": office,
+                "height": stored.height,
+                "seen": history.witnessed_at[stored.block],
+            }
             evidence = (history.blocks[stored.block],)
             self.tally.record_violation(min(polled_at, now), "witness.missed", (office,), evidence, **facts)

@@ -1,4 +1,4 @@
-"""The second reading of the law: it knows the entries of the trace and the facts of the office files.
+"""An independent implementation of the law, which checks the registers from the trace and the legal profiles.
 
 Read `tracker` first.
 

@@ -29,21 +29,21 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
     record = case.record
     event = case.event
 
-    family = case.family
+    family = case.original_record
     if isinstance(act, acts.Pay):
         family.has_duties |= act.duty != "royalty"
     else:
         family.has_duties |= bool(getattr(act, "duties", ()))
-    family.is_renewed |= isinstance(as_renewal(act), acts.Renew) and bool(family.designated)
-    family.is_restored |= isinstance(act, acts.Restore) and case.state not in LIVE_STATES
-    family.has_stated_days |= bool(getattr(act, "awaits", ()))
+    family.is_renewed |= isinstance(as_renewal(act), acts.Renew) and bool(family.designated_offices)
+    family.is_restored |= isinstance(act, acts.Restore) and case.state_before not in LIVE_STATES
+    family.has_awaited_entries |= bool(getattr(act, "awaits", ()))
 
     if part := record.parts.get(case.office):
-        is_grant = isinstance(act, acts.Decide) and not act.upheld and case.decided is None
-        part.awaits -= {"grant" if is_grant else event.verb}
-    if not record.contents_gap:
+        is_grant = isinstance(act, acts.Decide) and not act.upheld and case.decision_subject is None
+        part.awaited_verbs -= {"grant" if is_grant else event.verb}
+    if not record.contents_untracked_reason:
         record.entries.append((event.entry, event.signer))
-    if not record.periods_gap:
+    if not record.periods_untracked_reason:
         periods.update_periods(act, case)
     proceedings.update_proceedings(case)
 
@@ -51,37 +51,39 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
         designations.apply_extension(act, case)
     elif isinstance(act, acts.Answer):
         _apply_answer(act, case)
-    elif isinstance(act, acts.License | acts.EndLicence) and record.has_parts:
+    elif isinstance(act, acts.License | acts.EndLicence) and record.is_tracked_in_detail:
         _apply_licence(act, case)
-    elif isinstance(act, acts.Restore) and record.has_parts:
+    elif isinstance(act, acts.Restore) and record.is_tracked_in_detail:
         restoration.apply_restoration(case)
-    elif case.variants and not record.contents_gap:
+    elif case.variants and not record.contents_untracked_reason:
         _update_contents(act, case)
     else:
         _infer_division(act, case)
     if isinstance(act, acts.Assign):
-        record.sold_at |= set(act.territory)
+        record.assigned_territories |= set(act.territory)
 
     # An end by the passage of time is not stored, because a renewal that was received in time may still undo it.
-    updates_state = event.status_after in LIVE_STATES or case.state in LIVE_STATES or isinstance(act, acts.Answer)
+    updates_state = (
+        event.status_after in LIVE_STATES or case.state_before in LIVE_STATES or isinstance(act, acts.Answer)
+    )
     part = record.parts.get(case.office)
     if part and event.status_after and updates_state:
-        if case.state in LIVE_STATES and event.status_after not in LIVE_STATES and not case.is_signed_by_court:
-            part.ended_by = len(record.entries)
+        if case.state_before in LIVE_STATES and event.status_after not in LIVE_STATES and not case.is_signed_by_court:
+            part.ending_entry_number = len(record.entries)
         part.state = event.status_after
-        part.lives_until = max(part.lives_until, case.day)
+        part.known_live_until_day = max(part.known_live_until_day, case.day)
 
-    if not record.periods_gap:
+    if not record.periods_untracked_reason:
         periods.update_fees(act, case)
 
 
 def _apply_answer(act: acts.Answer, case: EntryContext) -> None:
     """Apply an office's answer to its designation, and check the outcome against the earlier marks there."""
-    is_tracked = not case.record.contents_gap and case.office in case.record.asked
+    is_tracked = not case.record.contents_untracked_reason and case.office in case.record.pending_designations
     conflicting_classes = filing_refusals.find_conflicting_classes(case) if is_tracked else None
     designation = designations.apply_answer(act, case)
     if designation and is_tracked:
-        case.wrong_effect = effects.apply_answer(act, case, designation, conflicting_classes)
+        case.effect_violation = effects.apply_answer(act, case, designation, conflicting_classes)
 
 
 def _apply_licence(act: acts.License | acts.EndLicence, case: EntryContext) -> None:
@@ -91,27 +93,27 @@ def _apply_licence(act: acts.License | acts.EndLicence, case: EntryContext) -> N
         return
 
     # A licence that names every class is a licence of the whole right.
-    goods = () if record.scope == set(act.part_of) else tuple(sorted(set(act.part_of)))
+    goods = () if record.nice_classes == set(act.part_of) else tuple(sorted(set(act.part_of)))
     act = replace(act, part_of=goods)
     licence = licences.build_licence(
-        record.licences, act, case.office, case.day, by_owner=act.licensor in record.parties
+        record.licences, act, case.office, case.day, by_owner=act.licensor in record.owner_names
     )
     if licence:
         record.licences.append(licence)
-        if not record.contents_gap:
+        if not record.contents_untracked_reason:
             payments.note_royalty(act, case)
 
 
 def _update_contents(act: acts.Action, case: EntryContext) -> None:
     """Apply the entry to the contents, assuming that the right is live wherever it may be."""
     record = case.record
-    uncertain_offices = case.variants[0].live - case.variants[-1].live
-    previously_unrecorded = dict(record.unrecorded)
-    case.wrong_effect = effects.apply_to_contents(act, case.variants[0])
+    uncertain_offices = case.variants[0].live_offices - case.variants[-1].live_offices
+    previously_unrecorded = dict(record.pending_recordals)
+    case.effect_violation = effects.apply_to_contents(act, case.variants[0])
 
     # Where the right may or may not be live, it is unknown (None) whether the office must record an assignment.
-    for office in uncertain_offices & record.unrecorded.keys():
-        record.unrecorded[office] = previously_unrecorded.get(office)
+    for office in uncertain_offices & record.pending_recordals.keys():
+        record.pending_recordals[office] = previously_unrecorded.get(office)
 
 
 def _infer_division(act: acts.Action, case: EntryContext) -> None:
@@ -120,24 +122,24 @@ def _infer_division(act: acts.Action, case: EntryContext) -> None:
     The right was divided if the entry gave some of it to new owners, but the event does not show them as its owners.
     """
     record = case.record
-    subject = case.decided
+    subject = case.decision_subject
     new_owners = None
     if isinstance(act, acts.Assign) and (act.part_of or act.territory):
         new_owners = find_owners_after_sale(record.owners, act)
     elif isinstance(act, acts.Decide) and act.upheld and subject and subject.first.ground == "title":
-        new_owners = ((subject.first.by, 1, 1),)
+        new_owners = ((subject.first.challenger, 1, 1),)
     if new_owners is None or are_same_owners(case.event.owners, new_owners):
         return
 
-    child = case.book.record(case.book.free_name(record.name))
+    child = case.book.get_or_create_record(case.book.find_division_name(record.name))
     child.owners = new_owners
-    child.parent = record.name
-    child.attacks = deepcopy(record.attacks)
+    child.parent_name = record.name
+    child.challenges = deepcopy(record.challenges)
     child.uses = list(record.uses)
-    child.leave("basis", contents=record.contents_gap != UNSEEN)
+    child.stop_tracking("basis", contents=record.contents_untracked_reason != UNSEEN)
 
     record.is_divided = True
     for office in getattr(act, "territory", ()):
         moved_part = record.parts.pop(office, None)
-        if moved_part and office == record.basis:
-            record.leave("basis")
+        if moved_part and office == record.basis_office:
+            record.stop_tracking("basis")

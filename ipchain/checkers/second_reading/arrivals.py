@@ -10,7 +10,16 @@ from ipchain.checkers.second_reading.record import EntryContext, ForeignRecord
 from ipchain.checkers.second_reading.shares import Owners
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
-from ipchain.interop.packets import Item, Open, Packet, Settle, SharingPacket, Take, decode_border_act, get_news
+from ipchain.interop.packets import (
+    Item,
+    OpenLock,
+    Packet,
+    SettlePacket,
+    SharingPacket,
+    TakePacket,
+    decode_border_act,
+    get_record_update,
+)
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.rights import clauses
@@ -19,16 +28,16 @@ from ipchain.rights.record_items import RecordItem, decode_items
 from ipchain.trace import EntryExecuted
 
 
-class Arrival(Struct, frozen=True):
-    """The published items of a right. `again`: they were resent after a link reopened, and may have lower versions."""
+class PublishedItems(Struct, frozen=True):
+    """The published items of a right. Items that are resent after a link reopened may have lower versions."""
 
     right: str = ""
     items: tuple[RecordItem, ...] = ()
-    again: bool = False
+    is_resent: bool = False
 
 
-class Arrivals:
-    """Reassembles items that arrive in several pieces. Call `follow` once for each entry, in ledger order."""
+class ItemAssembler:
+    """Reassembles items that arrive in several pieces. Call `add_entry` once for each entry, in ledger order."""
 
     __slots__ = ("_pieces",)
 
@@ -36,7 +45,7 @@ class Arrivals:
         self._pieces: dict[tuple[str, str], dict[int, bytes]] = {}
         """For each link and right, the pieces received so far by their index."""
 
-    def follow(self, event: EntryExecuted) -> Arrival | None:
+    def add_entry(self, event: EntryExecuted) -> PublishedItems | None:
         """Return the items if this entry is a packet or reply with their last piece, else None."""
         if event.verb not in {"take", "settle"} or event.outcome != "final":
             return None
@@ -44,7 +53,7 @@ class Arrivals:
         if submission is None:
             return None
         link, item = submission
-        news = get_news(item)
+        news = get_record_update(item)
         if news is None:
             return None
 
@@ -56,66 +65,66 @@ class Arrivals:
         del self._pieces[link, news.right]
         encoded_items = b"".join(pieces[index] for index in sorted(pieces))
         try:
-            return Arrival(news.right, decode_items(encoded_items), news.again)
+            return PublishedItems(news.right, decode_items(encoded_items), news.again)
         except EncodingError:
             return None
 
 
-def apply_arrival(case: EntryContext, arrival: Arrival) -> None:
-    """Apply a packet or reply to the right's record, and list the titles that it names in `case.titles`."""
+def apply_arrival(case: EntryContext, arrival: PublishedItems) -> None:
+    """Apply a packet or reply to the right's record, and list the titles that it names in `case.published_owners`."""
     record = case.record
     event = case.event
     packet = find_packet(event.body)
     if packet and packet.dossier and (packet.kind == "title" or not isinstance(packet, SharingPacket)):
-        case.titles.append(_list_owners(packet.dossier.tokens))
+        case.published_owners.append(_list_owners(packet.dossier.tokens))
     for item in arrival.items:
         _apply_item(case, item, arrival)
-    if record.abroad and any(item.sort == "part" for item in arrival.items):
-        record.abroad.unheard |= case.family.designated
+    if record.foreign_record and any(item.item_type == "part" for item in arrival.items):
+        record.foreign_record.offices_without_entry |= case.original_record.designated_offices
     if packet is None:
         return
 
     if event.status_before != event.status_after:
-        case.opens_part = packet.kind in {"extension", "title"} and case.book.has(clauses.SHARED_RECORDS)
+        case.opens_part = packet.kind in {"extension", "title"} and case.book.has_clause(clauses.SHARED_RECORDS)
         if case.opens_part and packet.kind == "title" and event.kind in {"trade-mark", "design"}:
-            case.family.designated |= {case.office}
+            case.original_record.designated_offices |= {case.office}
         record.parts.pop(case.office, None)  # its periods began on another ledger, so they are unknown here
-    elif record.has_parts and event.outcome == "final" and not event.reason:
+    elif record.is_tracked_in_detail and event.outcome == "final" and not event.reason:
         licence = packet.dossier.licence if packet.dossier else None
         if licence:
             licences.note_recognised_licence(record.licences, licence, packet.to_office, case.day)
 
 
-def _apply_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
+def _apply_item(case: EntryContext, item: RecordItem, arrival: PublishedItems) -> None:
     """Apply one published item. An item without content has been withdrawn."""
-    record = case.book.record(arrival.right)
-    family = case.family
+    record = case.book.get_or_create_record(arrival.right)
+    family = case.original_record
     content = item.content
-    abroad = record.abroad = record.abroad or ForeignRecord()
-    family.has_duties |= item.sort == "duties"
-    family.is_renewed |= item.sort == "international" and item.version > 1
+    abroad = record.foreign_record = record.foreign_record or ForeignRecord()
+    family.has_duties |= item.item_type == "duties"
+    family.is_renewed |= item.item_type == "international" and item.version > 1
 
     if content is None:
-        if designated_office := abroad.asked.get(item.key):
-            abroad.withdrawn.add(designated_office)
+        if designated_office := abroad.designated_offices.get(item.key):
+            abroad.withdrawn_designations.add(designated_office)
         return
 
-    match item.sort:
-        case "title" if arrival.again or item.version > abroad.title_version:
+    match item.item_type:
+        case "title" if arrival.is_resent or item.version > abroad.title_version:
             abroad.title_version = item.version
-            case.titles.append(_list_owners(content.tokens))
+            case.published_owners.append(_list_owners(content.tokens))
         case "designation":
-            abroad.asked[item.key] = content.designation.office
-            family.has_stated_days |= bool(content.designation.awaits)
+            abroad.designated_offices[item.key] = content.designation.office
+            family.has_awaited_entries |= bool(content.designation.awaits)
             if content.designation.route in {"madrid", "hague"}:
-                family.designated |= {content.designation.office}
+                family.designated_offices |= {content.designation.office}
         case "filing":
-            record.parent = content.divided_from or record.parent
-        case "licences" if record.has_parts:
+            record.parent_name = content.divided_from or record.parent_name
+        case "licences" if record.is_tracked_in_detail:
             licences.note_published_licence(record.licences, content.licence, content.parent)
-        case "international" if record.international or record.dates(content.basis):
-            international = periods.ensure_international_registration(case, content.basis, content.route)
-            while international.term.expires < content.expires_on.toordinal():
+        case "international" if record.international_registration or record.get_dates(content.basic_mark_office):
+            international = periods.ensure_international_registration(case, content.basic_mark_office, content.route)
+            while international.term_dates.expiry_day < content.expires_on.toordinal():
                 international.renew()
         case _:
             pass
@@ -139,8 +148,8 @@ def _decode_submission(body: bytes) -> tuple[str, Item] | None:
     try:
         transaction = decode_transaction(body)
         act = decode_border_act(transaction.kind, transaction.payload)
-        if isinstance(act, Take | Settle):
+        if isinstance(act, TakePacket | SettlePacket):
             return act.link, decode(act.proof, Proof).item
     except EncodingError:
         return None
-    return (act.link, act.packet) if isinstance(act, Open) else None
+    return (act.link, act.packet) if isinstance(act, OpenLock) else None

@@ -39,39 +39,45 @@ def check_challenge(act: acts.Challenge | acts.Oppose, case: EntryContext) -> Re
     is_offered = ground in _GROUNDS_FOR_ALL_KINDS or (ground == "non-use" and record.kind is Kind.TRADE_MARK)
     yield "ground-not-offered", not is_offered
     if ground == "title":  # a co-owner may claim the whole title
-        yield "own-right", record.parties == {act.by}
+        yield "own-right", record.owner_names == {act.by}
     else:
-        yield "own-right", act.by in record.parties
-    yield "goods-outside-right", not case.classes.issuperset(act.part_of)
-    duplicates = (challenge for challenge in case.pending if challenge.by == act.by and challenge.ground == ground)
+        yield "own-right", act.by in record.owner_names
+    yield "goods-outside-right", not case.remaining_classes.issuperset(act.part_of)
+    duplicates = (
+        challenge
+        for challenge in case.pending_challenges
+        if challenge.challenger == act.by and challenge.ground == ground
+    )
     yield "already-challenged", any(classes_overlap(challenge.goods, act.part_of) for challenge in duplicates)
 
-    if case.state not in LIVE_STATES:
-        is_open = ground == "invalidity" and is_open_to_challenge(ground, case.state, case.part)
-        yield "life-cycle", not is_open or case.fact("challenges.invalidity.after_end") is False
+    if case.state_before not in LIVE_STATES:
+        is_open = ground == "invalidity" and is_open_to_challenge(ground, case.state_before, case.part)
+        yield "life-cycle", not is_open or case.get_fact("challenges.invalidity.after_end") is False
         yield "not-registered", None if case.dates is None else case.dates.has_ended_unprotected(case.day)
-    elif ground == "invalidity" and case.fact("challenges.invalidity.after_opposition"):
-        yield "challenge-too-early", case.state in CONTESTED_STATES or _is_opposition_period_open(case)
+    elif ground == "invalidity" and case.get_fact("challenges.invalidity.after_opposition"):
+        yield "challenge-too-early", case.state_before in CONTESTED_STATES or _is_opposition_period_open(case)
 
     # An office without opposition law for this kind of right can only have declined the right.
     if ground == "opposition" and record.kind in case.law.opposition:
         mode = case.law.opposition[record.kind].mode.value
         yield "opposition-not-offered", mode is OppositionMode.NONE
-        if "advertise" in case.part.awaits and case.state in PENDING_STATES:
+        if "advertise" in case.part.awaited_verbs and case.state_before in PENDING_STATES:
             yield "not-advertised", True if mode is OppositionMode.PRE else None
         else:
             yield "not-advertised", False
-        is_premature = case.state == "filed" or (mode is OppositionMode.POST and case.state in PENDING_STATES)
+        is_premature = case.state_before == "filed" or (
+            mode is OppositionMode.POST and case.state_before in PENDING_STATES
+        )
         yield "life-cycle", None if is_premature and case.dates is None else is_premature
     elif ground == "opposition" and not case.law.is_known:
-        yield "life-cycle", case.state == "in-grace"
-    elif case.state in PENDING_STATES:
+        yield "life-cycle", case.state_before == "in-grace"
+    elif case.state_before in PENDING_STATES:
         yield "not-registered", ground != "title"
     elif case.dates is None:
         reason = "challenge-too-early" if ground == "non-use" else "challenge-too-late"
         yield reason, None
     elif ground == "non-use":
-        non_use_period = case.fact("challenges.non-use.after")
+        non_use_period = case.get_fact("challenges.non-use.after")
         is_too_early = non_use_period is not None and case.day <= add_term(find_non_use_start(case), non_use_period)
         yield "challenge-too-early", is_too_early
     else:
@@ -79,53 +85,55 @@ def check_challenge(act: acts.Challenge | acts.Oppose, case: EntryContext) -> Re
         if isinstance(time_limit, Term):
             yield (
                 "challenge-too-late",
-                case.day >= find_day_after_period(case.dates.protected, time_limit, case.closing),
+                case.day >= find_day_after_period(case.dates.registration_day, time_limit, case.closing_days),
             )
 
 
 def _find_time_limit(act: acts.Challenge | acts.Oppose, ground: str, case: EntryContext) -> object:
     """Return the legal fact that limits the time for this challenge. Absolute grounds may have their own limit."""
-    absolute_limit = case.fact(f"challenges.{ground}.absolute_within") if getattr(act, "absolute", False) else None
-    return absolute_limit or case.fact(f"challenges.{ground}.within")
+    absolute_limit = case.get_fact(f"challenges.{ground}.absolute_within") if getattr(act, "absolute", False) else None
+    return absolute_limit or case.get_fact(f"challenges.{ground}.within")
 
 
 def _is_opposition_period_open(case: EntryContext) -> bool | None:
     """Return whether the opposition period has begun and is not over, or None if the periods are unknown."""
-    return None if case.dates is None else case.day < case.dates.window_ends < NEVER
+    return None if case.dates is None else case.day < case.dates.opposition_end_day < NEVER
 
 
 def find_non_use_start(case: EntryContext) -> int:
     """Return the day from which the initial period of non-use runs (Germany: MarkenG s. 26(5), 49(1))."""
     dates = case.dates
     assert dates is not None, case.record.name
-    if case.fact("challenges.non-use.runs_from") != "opposition-end":
-        return dates.protected
+    if case.get_fact("challenges.non-use.runs_from") != "opposition-end":
+        return dates.registration_day
 
-    last_day_to_oppose = dates.window_ends - 1 if dates.window_ends < NEVER else 0
+    last_day_to_oppose = dates.opposition_end_day - 1 if dates.opposition_end_day < NEVER else 0
     opposition_ends = (
-        challenge.decided or case.day
-        for challenge in case.record.attacks
+        challenge.decision_day or case.day
+        for challenge in case.record.challenges
         if challenge.office == case.office and challenge.ground == "opposition"
     )
-    return max(dates.protected, last_day_to_oppose, *opposition_ends)
+    return max(dates.registration_day, last_day_to_oppose, *opposition_ends)
 
 
 def check_use(act: acts.Use, case: EntryContext) -> Reasons:
     """Check the recordal of a use, which must be by an owner or by a licensee of those classes."""
     record = case.record
-    is_premature = case.state == "filed" and case.law.is_known
+    is_premature = case.state_before == "filed" and case.law.is_known
     yield "life-cycle", record.kind in _KINDS_WITHOUT_USE or is_premature
     yield "day-later", act.day > case.day
-    yield "goods-outside-right", not case.classes.issuperset(act.part_of)
+    yield "goods-outside-right", not case.remaining_classes.issuperset(act.part_of)
 
     licensed_classes = find_licensed_classes(act, case)
-    is_by_owner = act.by in {"", *record.parties}
+    is_by_owner = act.by in {"", *record.owner_names}
     yield "not-owner", not is_by_owner and (licensed_classes is None or not licensed_classes.issuperset(act.part_of))
 
 
 def find_challenged_classes(challenges: Collection[TrackedChallenge], case: EntryContext) -> frozenset[int]:
     """Return the classes that these challenges are directed against and that the part still has."""
-    return case.classes & {nice_class for challenge in challenges for nice_class in challenge.goods or case.classes}
+    return case.remaining_classes & {
+        nice_class for challenge in challenges for nice_class in challenge.goods or case.remaining_classes
+    }
 
 
 def list_recent_uses(challenge: TrackedChallenge, case: EntryContext) -> list[tuple[int, ...]]:
@@ -135,18 +143,18 @@ def list_recent_uses(challenge: TrackedChallenge, case: EntryContext) -> list[tu
     """
     if challenge.ground != "non-use":
         return []
-    non_use_period = case.fact("challenges.non-use.after")
+    non_use_period = case.get_fact("challenges.non-use.after")
     return [
         goods
         for office, _, goods, used_on in case.record.uses
-        if office == case.office and used_on < challenge.day <= add_term(used_on, non_use_period)
+        if office == case.office and used_on < challenge.filing_day <= add_term(used_on, non_use_period)
     ]
 
 
 def check_decision(act: acts.Decide, case: EntryContext) -> Reasons:
     """Check a decision on a challenge. With no challenge pending or named, it refuses or grants the application."""
     challenges = find_decided_challenges(act, case)
-    yield "life-cycle", case.state not in LIVE_STATES and not challenges
+    yield "life-cycle", case.state_before not in LIVE_STATES and not challenges
     if not challenges and not act.challenge:
         check = check_refusal if act.upheld else check_grant
         yield from check(act, case)
@@ -157,7 +165,7 @@ def check_decision(act: acts.Decide, case: EntryContext) -> Reasons:
 
     ground = challenges[0].ground
     yield "challenge-not-named", len(challenges) > 1 and ground != "opposition"
-    is_for_court = ground != "opposition" and case.fact(f"challenges.{ground}.decider") == "court"
+    is_for_court = ground != "opposition" and case.get_fact(f"challenges.{ground}.decider") == "court"
     yield "court-decides", is_for_court and case.office in case.book.courts.values() and not case.is_signed_by_court
 
     challenged_classes = find_challenged_classes(challenges, case)
@@ -166,12 +174,12 @@ def check_decision(act: acts.Decide, case: EntryContext) -> Reasons:
     yield "goods-outside-right", not goods <= challenged_classes
     is_each_class_used = (any(classes_overlap(use, (nice_class,)) for use in uses) for nice_class in goods)
     is_fully_used = bool(uses) and all(is_each_class_used)
-    yield "use-on-record", act.upheld and is_fully_used and bool(goods or not case.record.scope)
+    yield "use-on-record", act.upheld and is_fully_used and bool(goods or not case.record.nice_classes)
 
-    transfers_title = ground == "title" and act.upheld and (goods or not case.classes)
+    transfers_title = ground == "title" and act.upheld and (goods or not case.remaining_classes)
     if transfers_title:
-        yield "frozen", any(case.record.parts[office].frozen_by for office in case.live - {case.office})
-        if goods < case.classes and goods < find_live_classes(case, case.live):
+        yield "frozen", any(case.record.parts[office].frozen_by for office in case.live_offices - {case.office})
+        if goods < case.remaining_classes and goods < find_live_classes(case, case.live_offices):
             allows_division = get_fact_value(case.law.fact("transfer.partial_goods", case.record.kind))
             yield "partial-not-allowed", not allows_division
         else:
@@ -180,26 +188,28 @@ def check_decision(act: acts.Decide, case: EntryContext) -> Reasons:
 
 def check_grant(act: acts.Grant | acts.Decide, case: EntryContext) -> Reasons:
     """Check a grant, which must wait for any publication, opposition period and opposition that come before it."""
-    yield "nothing-to-decide", case.state not in PENDING_STATES
-    yield "challenge-pending", isinstance(act, acts.Grant) and case.state in CONTESTED_STATES
-    yield "window-open", case.state == "published" and _is_opposition_period_open(case)
-    is_unpublished = case.state == "filed" and "advertise" in case.part.awaits
-    yield "not-advertised", is_unpublished and case.fact("opposition.mode") is OppositionMode.PRE
+    yield "nothing-to-decide", case.state_before not in PENDING_STATES
+    yield "challenge-pending", isinstance(act, acts.Grant) and case.state_before in CONTESTED_STATES
+    yield "window-open", case.state_before == "published" and _is_opposition_period_open(case)
+    is_unpublished = case.state_before == "filed" and "advertise" in case.part.awaited_verbs
+    yield "not-advertised", is_unpublished and case.get_fact("opposition.mode") is OppositionMode.PRE
 
 
 def check_publication(_act: acts.Advertise, case: EntryContext) -> Reasons:
     """Check that the right is waiting to be published for opposition."""
-    yield "nothing-to-advertise", "advertise" not in case.part.awaits
+    yield "nothing-to-advertise", "advertise" not in case.part.awaited_verbs
 
 
 def check_refusal(act: acts.Refuse | acts.Decide, case: EntryContext) -> Reasons:
     """Check an office's refusal of an application, or of a designation within its treaty's refusal period."""
-    yield "goods-outside-right", not case.classes.issuperset(act.part_of)
-    too_late_from = find_refusal_period_end(case.book, case.office, case.record.kind, case.part.route, case.part.filed)
-    if case.state in PENDING_STATES:
+    yield "goods-outside-right", not case.remaining_classes.issuperset(act.part_of)
+    too_late_from = find_refusal_period_end(
+        case.book, case.office, case.record.kind, case.part.route, case.part.filing_day
+    )
+    if case.state_before in PENDING_STATES:
         yield (
             "refusal-too-late",
-            bool(case.part.awaits) and case.state not in CONTESTED_STATES and case.day >= too_late_from,
+            bool(case.part.awaited_verbs) and case.state_before not in CONTESTED_STATES and case.day >= too_late_from,
         )
     else:
         yield "nothing-to-decide", isinstance(act, acts.Decide) or too_late_from == NEVER

@@ -32,28 +32,28 @@ def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
         return
 
     share = Fraction(act.share_numerator, act.share_denominator)
-    yield "not-owner", record.share(act.assignor) < share
+    yield "not-owner", record.get_share(act.assignor) < share
     if share.denominator > 10**12:
         yield "share-too-fine", True
     else:
         yield "share-too-fine", None if share < 1 else False
-    yield "territory-outside-right", not set(act.territory) <= case.live - {WIPO}
+    yield "territory-outside-right", not set(act.territory) <= case.live_offices - {WIPO}
 
     # There is only one title, so the law of every register in which the right is assigned applies.
-    offices = case.live.intersection(act.territory or case.live)
+    offices = case.live_offices.intersection(act.territory or case.live_offices)
     yield "goods-outside-right", not goods <= find_live_classes(case, offices)
     routes = {record.parts[office].route for office in offices}
     if not act.territory:
-        routes |= {designation.route for designation in record.asked.values()}
+        routes |= {designation.route for designation in record.pending_designations.values()}
     yield "not-entitled", any(is_route_closed_to(route, act.homes, {act.assignee}, case) for route in routes)
     yield from _check_orders_and_consents(act, case, "assign", (act.assignor, act.assignee), offices)
 
     dividing_offices: tuple[OfficeId, ...] = ()  # those that must divide their part by classes
     if is_territorial_assignment(act, case):
-        if goods and any(record.classes(office) - goods for office in offices):
+        if goods and any(record.find_remaining_classes(office) - goods for office in offices):
             dividing_offices = tuple(offices)
-        yield "goods-outside-right", any(goods - record.classes(office) for office in dividing_offices)
-    elif goods and find_live_classes(case, case.live) - goods:
+        yield "goods-outside-right", any(goods - record.find_remaining_classes(office) for office in dividing_offices)
+    elif goods and find_live_classes(case, case.live_offices) - goods:
         dividing_offices = (case.office,)
     permissions = (
         case.book.profiles[office].fact("transfer.partial_goods", record.kind) for office in dividing_offices
@@ -62,34 +62,34 @@ def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
 
     if not act.ordered and case.office in offices:
         yield from _check_identical_marks(
-            case, goods, is_left_behind=lambda mark: act.assignor in mark.parties and mark.name not in act.together
+            case, goods, is_left_behind=lambda mark: act.assignor in mark.owner_names and mark.name not in act.together
         )
 
 
 def find_live_classes(case: EntryContext, offices: Collection[OfficeId]) -> frozenset[int]:
     """Return the classes that are live at any of these offices. While a designation is unanswered, all may be."""
     record = case.record
-    if record.asked:
-        return record.scope
-    return frozenset[int]().union(*map(record.classes, offices))
+    if record.pending_designations:
+        return record.nice_classes
+    return frozenset[int]().union(*map(record.find_remaining_classes, offices))
 
 
 def is_territorial_assignment(act: acts.Assign, case: EntryContext) -> bool:
     """Return whether the assignment is limited to a territory, so that the assignor keeps the right elsewhere."""
     if not act.territory:
         return False
-    remaining_offices = case.live - {WIPO, *act.territory}
-    return bool(remaining_offices or case.record.asked)
+    remaining_offices = case.live_offices - {WIPO, *act.territory}
+    return bool(remaining_offices or case.record.pending_designations)
 
 
 def _check_identical_marks(
     case: EntryContext, goods: set[int], is_left_behind: Callable[[RightState], bool]
 ) -> Reasons:
     """Check that identical marks for the same classes are assigned together (China: Trademark Law Art. 42)."""
-    assigned_classes = case.classes.intersection(goods or case.classes)
-    if not case.fact("rank.move_together"):
+    assigned_classes = case.remaining_classes.intersection(goods or case.remaining_classes)
+    if not case.get_fact("rank.move_together"):
         return
-    for identical_mark in case.book.like_marks(case.record, case.office):
+    for identical_mark in case.book.find_identical_marks(case.record, case.office):
         if identical_mark is None:
             yield "must-move-together", None
         else:
@@ -99,10 +99,12 @@ def _check_identical_marks(
 
 def check_recordal(_act: acts.Record, case: EntryContext) -> Reasons:
     """Check this office's recordal of a change of owner that another office has entered."""
-    is_unrecorded = case.record.unrecorded.get(case.office, False)
+    is_unrecorded = case.record.pending_recordals.get(case.office, False)
     yield "frozen", bool(case.part.frozen_by)
     yield "nothing-to-record", None if is_unrecorded is None else not is_unrecorded
-    yield from _check_identical_marks(case, set(), is_left_behind=lambda mark: mark.parties != case.record.parties)
+    yield from _check_identical_marks(
+        case, set(), is_left_behind=lambda mark: mark.owner_names != case.record.owner_names
+    )
 
 
 # ---- licences -----------------------------------------------------------------------------------
@@ -130,20 +132,20 @@ def check_licence(act: acts.License, case: EntryContext) -> Reasons:
             yield "term-impossible", None if max(lengths) > 100 else False
         yield "amount-impossible", not 0 < royalty.amount <= 10**12 or not royalty.currency
 
-    yield "territory-outside-right", not set(act.territory) <= case.live
-    offices = case.live.intersection(act.territory)
+    yield "territory-outside-right", not set(act.territory) <= case.live_offices
+    offices = case.live_offices.intersection(act.territory)
     goods = set(act.part_of)
-    class_sets = (record.scope, *map(record.classes, offices))
-    yield "goods-outside-right", any(goods - classes or (record.scope and not classes) for classes in class_sets)
-    is_partial = bool(goods) and goods < record.scope
+    class_sets = (record.nice_classes, *map(record.find_remaining_classes, offices))
+    yield "goods-outside-right", any(goods - classes or (record.nice_classes and not classes) for classes in class_sets)
+    is_partial = bool(goods) and goods < record.nice_classes
     yield "partial-not-allowed", is_partial and get_fact_value(law.fact("licence.partial_goods", record.kind)) is False
     yield "frozen", _is_frozen(act, case, {case.office, *offices})
 
-    if act.licensor in record.parties:
+    if act.licensor in record.owner_names:
         yield from _check_orders_and_consents(act, case, "license", (act.licensor, act.licensee), offices)
         return
 
-    parent_licences = [licence for licence in case.licences if licence.act.licensee == act.licensor]
+    parent_licences = [licence for licence in case.licences_in_force if licence.act.licensee == act.licensor]
     yield "not-owner", not parent_licences
     yield "sublicence-not-recordable", get_fact_value(law.fact("licence.sublicence", record.kind)) is False
     yield "no-power-to-sublicense", not any(licence.act.sublicence for licence in parent_licences)
@@ -152,7 +154,9 @@ def check_licence(act: acts.License, case: EntryContext) -> Reasons:
 
 def check_licence_end(act: acts.EndLicence, case: EntryContext) -> Reasons:
     """Check that the licensee has a licence in force in this register."""
-    exists = any(licence.office == case.office and licence.act.licensee == act.licensee for licence in case.licences)
+    exists = any(
+        licence.office == case.office and licence.act.licensee == act.licensee for licence in case.licences_in_force
+    )
     yield "no-such-licence", not exists
 
 
@@ -161,24 +165,24 @@ def check_licence_end(act: acts.EndLicence, case: EntryContext) -> Reasons:
 
 def check_pledge(act: acts.Pledge, case: EntryContext) -> Reasons:
     """Check a pledge of the right in this register."""
-    yield "not-owner", act.by not in case.record.parties
-    yield "goods-outside-right", not case.classes.issuperset(act.part_of)
+    yield "not-owner", act.by not in case.record.owner_names
+    yield "goods-outside-right", not case.remaining_classes.issuperset(act.part_of)
     yield from _check_orders_and_consents(act, case, "pledge", (act.by, act.to), (case.office,))
     yield "already-entered", _is_already_entered(case, "pledge", holder=act.to, debtor=act.by, goods=act.part_of)
 
 
 def check_surrender(act: acts.Surrender, case: EntryContext) -> Reasons:
     """Check a surrender in this register. One that names no party is a joint request of all owners."""
-    owners = case.record.parties
+    owners = case.record.owner_names
     lacks_co_owners = bool(act.by) and not act.ordered and not owners <= {act.by, *act.consent}
     reason = "consent-missing" if act.consent else "not-owner"
     yield reason, lacks_co_owners
     yield "not-owner", bool(act.by) and act.by not in owners
-    yield "goods-outside-right", not case.classes.issuperset(act.part_of)
+    yield "goods-outside-right", not case.remaining_classes.issuperset(act.part_of)
     yield from _check_orders_and_consents(act, case, "surrender", (), (case.office,))
 
-    goods = act.part_of or case.record.scope
-    stayed_classes = [challenge.surrendered for challenge in list_staying_challenges(act, case)]
+    goods = act.part_of or case.record.nice_classes
+    stayed_classes = [challenge.stayed_surrender_classes for challenge in list_staying_challenges(act, case)]
     is_already_stayed = stayed_classes and all(
         classes is not None and classes.issuperset(goods) for classes in stayed_classes
     )
@@ -187,7 +191,7 @@ def check_surrender(act: acts.Surrender, case: EntryContext) -> Reasons:
 
 def list_staying_challenges(act: acts.Surrender, case: EntryContext) -> list[TrackedChallenge]:
     """List the pending requests for revocation that stay this surrender (EUTMR Art. 57(2))."""
-    return list_non_use_challenges(act, case) if case.fact("challenges.non-use.stays_surrender") else []
+    return list_non_use_challenges(act, case) if case.get_fact("challenges.non-use.stays_surrender") else []
 
 
 # ---- what blocks any disposal -------------------------------------------------------------------
@@ -209,11 +213,11 @@ def _check_orders_and_consents(
     `parties` are the parties to the act, the disposing owner first. If it is empty, all owners act together.
     """
     record = case.record
-    owners = record.parties
+    owners = record.owner_names
     yield "frozen", _is_frozen(act, case, offices)
 
-    licensees = (licence.act.licensee for licence in case.licences)
-    interest_holders = (interest.holder for interest in case.interests)
+    licensees = (licence.act.licensee for licence in case.licences_in_force)
+    interest_holders = (interest.holder for interest in case.standing_interests)
     entitled_to_consent = {*owners, *parties, *licensees, *interest_holders}
     yield "consent-by-stranger", not entitled_to_consent.issuperset(act.consent)
 
@@ -224,10 +228,12 @@ def _check_orders_and_consents(
         if act.ordered and office == case.office:
             continue
         interests = [
-            interest for interest in case.interests if interest.office == office and interest.holder not in consenting
+            interest
+            for interest in case.standing_interests
+            if interest.office == office and interest.holder not in consenting
         ]
-        yield "seized", any(interest.sort == "seizure" for interest in interests)
-        debtors = (interest.debtor for interest in interests if interest.sort == "insolvency")
+        yield "seized", any(interest.kind == "seizure" for interest in interests)
+        debtors = (interest.debtor for interest in interests if interest.kind == "insolvency")
         yield "insolvent", not acting_owners.isdisjoint(debtors)
 
         groups_without_consent = []
@@ -240,19 +246,19 @@ def _check_orders_and_consents(
         pledges = (
             interest
             for interest in interests
-            if interest.sort == "pledge" and classes_overlap(interest.goods, act.part_of)
+            if interest.kind == "pledge" and classes_overlap(interest.goods, act.part_of)
         )
         if any(pledge.debtor not in owners - acting_owners for pledge in pledges):
             groups_without_consent.append("pledgees")
 
-        licences = (licence.act for licence in case.licences if office in licence.act.territory)
+        licences = (licence.act for licence in case.licences_in_force if office in licence.act.territory)
         if any(
             licence.licensee not in consenting and classes_overlap(licence.part_of, act.part_of) for licence in licences
         ):
             groups_without_consent.append("licensees")
 
         fact_paths = (f"consent.{rule}.{group}" for rule in consent_rules for group in groups_without_consent)
-        yield "consent-missing", any(case.fact(path, office) for path in fact_paths)
+        yield "consent-missing", any(case.get_fact(path, office) for path in fact_paths)
 
 
 # ---- seizures, insolvencies, hand-overs and freezes ---------------------------------------------
@@ -260,13 +266,13 @@ def _check_orders_and_consents(
 
 def check_seizure(act: acts.Seize, case: EntryContext) -> Reasons:
     """Check a seizure. A sole owner cannot seize their own right."""
-    yield "same-party", case.record.parties == {act.by}
+    yield "same-party", case.record.owner_names == {act.by}
     yield "already-entered", _is_already_entered(case, "seizure", holder=act.by, debtor="", goods=())
 
 
 def check_insolvency(act: acts.Insolvency, case: EntryContext) -> Reasons:
     """Check the recordal of an owner's insolvency."""
-    yield "not-owner", act.of not in case.record.parties
+    yield "not-owner", act.of not in case.record.owner_names
     yield "already-entered", _is_already_entered(case, "insolvency", holder=act.administrator, debtor=act.of, goods=())
 
 
@@ -274,7 +280,7 @@ def _is_already_entered(case: EntryContext, sort: str, holder: str, debtor: str,
     """Return whether this register already has an interest with the same terms."""
     terms = (case.office, sort, holder, debtor, tuple(sorted(set(goods))))
     return any(
-        (interest.office, interest.sort, interest.holder, interest.debtor, interest.goods) == terms
+        (interest.office, interest.kind, interest.holder, interest.debtor, interest.goods) == terms
         for interest in case.record.interests
     )
 
@@ -287,11 +293,11 @@ def check_discharge(act: acts.Discharge, case: EntryContext) -> Reasons:
 
 def check_hand_over(act: acts.HandOver, case: EntryContext) -> Reasons:
     """Check that a batch of goods is handed over by its current holder, or for the first time by an owner."""
-    holder, _ = case.record.batches.get(act.goods, ("", ""))
+    holder, _ = case.record.goods_batches.get(act.goods, ("", ""))
     if holder:
         yield "not-holder", act.by not in {"", holder}
     else:
-        yield "not-owner", act.by not in {"", *case.record.parties}
+        yield "not-owner", act.by not in {"", *case.record.owner_names}
     yield "same-party", bool(holder) and act.to == holder
 
 

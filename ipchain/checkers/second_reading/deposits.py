@@ -14,7 +14,7 @@ from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_day
 from ipchain.checkers.second_reading.office_facts import get_fact_value, read_closing_days
 from ipchain.checkers.second_reading.record import LIVE_STATES, RecordBook
 from ipchain.checkers.second_reading.shown import format_iso_day
-from ipchain.identity.confidential import Fingerprint
+from ipchain.identity.confidential import DepositFingerprint
 from ipchain.names import Height, OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights.legal_profile import Term
@@ -31,23 +31,23 @@ JUDGED_REASONS: Final = frozenset(
 
 
 class DepositState(Struct):
-    """One deposit, made by the party `by` on `day`. A deposit whose entry was refused has no holders.
+    """One deposit. A deposit whose entry was refused has no holders.
 
     `height` is that of its newest entry. `readers` are the offices that it names, and `holders` those that have been
-    given its contents. `release` is the day from which it is due for publication.
+    given its contents. From `release_day` it is due for publication.
     """
 
     height: Height
     right: str = ""
-    by: str = ""
-    day: int = 0
+    depositor: str = ""
+    deposit_day: int = 0
     readers: frozenset[OfficeId] = frozenset()
     holders: set[OfficeId] = set()
-    has_code: bool = False
+    has_access_code: bool = False
     """True if the contents are protected by an access code."""
-    release: int = NEVER
-    published: int = NEVER
-    erased: int = NEVER
+    release_day: int = NEVER
+    publication_day: int = NEVER
+    erasure_day: int = NEVER
 
 
 class DepositRules:
@@ -61,7 +61,7 @@ class DepositRules:
         self._foreign_reads: set[tuple[OfficeId, OfficeId, str]] = set()
         """(reading office, depositing office, reference) for each deposit of another ledger that was read here."""
 
-    def executed(self, act: acts.Action, event: EntryExecuted) -> Violations:
+    def check_entry(self, act: acts.Action, event: EntryExecuted) -> Violations:
         """Apply an entry that concerns a deposit, and yield a violation if it was wrongly accepted or refused."""
         is_accepted = event.outcome in EFFECTIVE_OUTCOMES
         if isinstance(act, acts.HandOut | acts.Publish | acts.Erase):
@@ -81,7 +81,7 @@ class DepositRules:
             yield "deposit-refused", {"step": event.reference, "reason": event.reason}
 
     def _check_new_deposit(
-        self, act: acts.Action, fingerprint: Fingerprint, event: EntryExecuted
+        self, act: acts.Action, fingerprint: DepositFingerprint, event: EntryExecuted
     ) -> Iterator[tuple[str, bool]]:
         """Yield each reason to refuse an entry with confidential contents, and whether it applies."""
         today = self._book.today
@@ -91,10 +91,10 @@ class DepositRules:
             yield "deferment-too-long", add_term(today, Term(*deferment)) > add_term(today, max_deferment)
 
         if isinstance(act, acts.Deposit) and act.right:
-            record = self._book.known(act.right)
+            record = self._book.find_with_contents(act.right)
             yield "no-part-here", not event.status_before
             yield "not-owner", event.kind == "secret" and all(party != act.by for party, _, _ in event.owners)
-            was_filed_elsewhere = record is not None and record.origin != event.signer
+            was_filed_elsewhere = record is not None and record.office_of_origin != event.signer
             yield "not-office-of-origin", act.kind == "priority-document" and was_filed_elsewhere
 
     def _check_change(
@@ -107,24 +107,24 @@ class DepositRules:
             yield "unknown-deposit", True
             return
 
-        is_secret = deposit.published == NEVER
+        is_secret = deposit.publication_day == NEVER
         is_other_office = event.signer != act.office
-        yield "erased", deposit.erased <= book.ledger_day
+        yield "erased", deposit.erasure_day <= book.ledger_day
         if isinstance(act, acts.Erase):
             yield "not-depositor", is_other_office and book.courts.get(event.signer) != act.office
         elif isinstance(act, acts.HandOut):
-            is_locked = is_secret and deposit.has_code
+            is_locked = is_secret and deposit.has_access_code
             yield "not-a-reader", is_secret and event.signer not in deposit.holders
             yield "not-a-reader", is_locked and len(deposit.readers) > 1 and not deposit.readers.issuperset(act.to)
             yield "not-depositor", is_locked and is_other_office
         else:
             is_release_by_office = is_secret and not act.by
             yield "not-depositor", is_other_office
-            yield "not-owner", act.by not in {"", deposit.by, *(party for party, _, _ in event.owners)}
-            yield "not-due-for-release", is_release_by_office and book.today < deposit.release
+            yield "not-owner", act.by not in {"", deposit.depositor, *(party for party, _, _ in event.owners)}
+            yield "not-due-for-release", is_release_by_office and book.today < deposit.release_day
             yield "life-cycle", is_release_by_office and event.status_before not in {"", *LIVE_STATES}
 
-    def _build_deposit(self, act: acts.Action, fingerprint: Fingerprint, event: EntryExecuted) -> DepositState:
+    def _build_deposit(self, act: acts.Action, fingerprint: DepositFingerprint, event: EntryExecuted) -> DepositState:
         today = self._book.today
         terms = fingerprint.terms
         readers = frozenset((event.signer, *fingerprint.readers))
@@ -134,25 +134,25 @@ class DepositRules:
 
         if terms.release:
             register = event.changed[0] if event.changed else event.signer
-            deposit.release = find_day_after_period(
+            deposit.release_day = find_day_after_period(
                 today, Term(*terms.release), read_closing_days(self._book.profiles[register])
             )
         if terms.erase_after:
-            deposit.erased = min(NEVER, add_term(today, Term(*terms.erase_after)) + 1)
+            deposit.erasure_day = min(NEVER, add_term(today, Term(*terms.erase_after)) + 1)
         return deposit
 
     def _apply_change(self, act: acts.HandOut | acts.Publish | acts.Erase, event: EntryExecuted) -> None:
         deposit = self._deposits[act.office, act.reference]
         deposit.height = event.height
-        is_secret = deposit.published == NEVER
+        is_secret = deposit.publication_day == NEVER
         if isinstance(act, acts.Erase):
-            deposit.erased = self._book.today
+            deposit.erasure_day = self._book.today
         elif is_secret and isinstance(act, acts.HandOut):
             deposit.holders.update(act.to)
         elif is_secret:
-            deposit.published = self._book.today
+            deposit.publication_day = self._book.today
 
-    def tried(self, event: ContentsTried, height: Height, day: int) -> Violations:
+    def check_read_attempt(self, event: ContentsTried, height: Height, day: int) -> Violations:
         """Check that an office whose ledger has this height cannot read erased contents, or any not meant for it."""
         if event.came_of_it != "read":
             return
@@ -163,12 +163,12 @@ class DepositRules:
         if height < deposit.height:
             return
 
-        if deposit.erased <= day:
+        if deposit.erasure_day <= day:
             yield "deposit-not-erased", {"office": event.office, "step": event.act}
-        elif event.office not in deposit.holders and deposit.published == NEVER:
+        elif event.office not in deposit.holders and deposit.publication_day == NEVER:
             yield "deposit-leaked", {"office": event.office, "step": event.act}
 
-    def shown(self, event: DepositShown, height: Height, day: int) -> Violations:
+    def check_report(self, event: DepositShown, height: Height, day: int) -> Violations:
         """Check the holders and dates that an office reports for a deposit, if it has all entries on that deposit.
 
         An office may hold the contents of another ledger's deposit only as far as its own copy of the deposit allows.
@@ -183,7 +183,7 @@ class DepositRules:
         deposit = self._deposits.get((event.entered_by, event.act))
         if deposit is None or height < deposit.height:
             return
-        ordinals = (deposit.day, deposit.release, deposit.published, deposit.erased)
+        ordinals = (deposit.deposit_day, deposit.release_day, deposit.publication_day, deposit.erasure_day)
         expected_dates = (format_iso_day(ordinal) if ordinal < NEVER else "" for ordinal in ordinals)
         reported_dates = (event.day, event.release_on, event.published_on, event.erased_on)
         expected = ", ".join(field or "-" for field in (*sorted(deposit.holders), *expected_dates))
@@ -191,7 +191,7 @@ class DepositRules:
         if reported != expected:
             yield "deposit-shown", {"office": event.office, "step": event.act, "said": reported, "due": expected}
 
-    def decided(self, event: StepDecided) -> Violations:
+    def check_step(self, event: StepDecided) -> Violations:
         """Check a step that discloses or proves contents: it must detect exactly altered texts and wrong codes."""
         step = self._steps.get(event.step)
         act = step.act if step else None
@@ -207,7 +207,7 @@ class DepositRules:
 
         has_wrong_code = isinstance(act, Disclose) and bool(contents.code) and act.code != contents.code
         if event.outcome == "valid":
-            is_violation = act.altered or (has_wrong_code and deposit.published == NEVER)
+            is_violation = act.altered or (has_wrong_code and deposit.publication_day == NEVER)
         elif event.reason == "another-text":
             is_violation = not act.altered
         else:

@@ -18,9 +18,9 @@ from ipchain.checkers.second_reading.record import (
     WIPO,
     Asked,
     EntryContext,
-    Part,
     RecordBook,
     RightState,
+    TrackedPart,
     find_awaited_verbs,
 )
 from ipchain.names import OfficeId
@@ -61,7 +61,7 @@ def resolve_route(act: acts.Extend, case: EntryContext) -> acts.Extend:
     if act.route:
         return act
     is_treaty_closed = (
-        is_route_closed_to(get_route(act, case), act.homes, case.record.parties, case) and WIPO not in act.to
+        is_route_closed_to(get_route(act, case), act.homes, case.record.owner_names, case) and WIPO not in act.to
     )
     if is_treaty_closed or not case.book.laws[case.event.signer].profile.is_known:
         return replace(act, route="direct")
@@ -72,45 +72,45 @@ def apply_extension(act: acts.Extend, case: EntryContext) -> None:
     """Apply an accepted extension. The first Madrid or Hague designation creates the international registration."""
     book = case.book
     record = case.record
-    if book.has(clauses.ROUTES) and act.route != "direct" and case.event.kind in {"trade-mark", "design"}:
-        case.family.designated |= set(act.to)
-    if not record.has_parts:
-        record.asked |= dict.fromkeys(act.to, Asked(case.day))
+    if book.has_clause(clauses.ROUTES) and act.route != "direct" and case.event.kind in {"trade-mark", "design"}:
+        case.original_record.designated_offices |= set(act.to)
+    if not record.is_tracked_in_detail:
+        record.pending_designations |= dict.fromkeys(act.to, Asked(case.day))
         return
 
     for office in act.to:
         route = find_route_to(office, act, case)
         refusal_period_end = periods.find_refusal_period_end(book, office, record.kind, route, case.day)
         designation = Asked(
-            case.day, route, refusal_over=refusal_period_end, awaits=find_awaited_verbs(office, act.awaits)
+            case.day, route, refusal_end_day=refusal_period_end, awaited_verbs=find_awaited_verbs(office, act.awaits)
         )
-        record.asked[office] = priority.add_designation_priority(act, designation, case)
-        if route not in periods.TREATY_TERMS or record.treaty:
+        record.pending_designations[office] = priority.add_designation_priority(act, designation, case)
+        if route not in periods.TREATY_TERMS or record.treaty_route:
             continue
 
-        record.treaty = route
-        record.basis = case.office
+        record.treaty_route = route
+        record.basis_office = case.office
         if case.office != WIPO:
-            record.independent = periods.find_independence_day(route, case)
+            record.independence_day = periods.find_independence_day(route, case)
         if case.dates is None:
-            record.leave("periods-unknown", contents=False)
+            record.stop_tracking("periods-unknown", contents=False)
         else:
             periods.ensure_international_registration(case, case.office, route)
 
 
 def accept_tacitly(record: RightState, book: RecordBook) -> None:
     """Protect the right wherever the refusal period has ended in silence (Madrid Protocol Art. 4(1)(a), 5(5))."""
-    for office, designation in record.asked.items():
-        accepted_on = designation.refusal_over
-        if accepted_on > book.today or record.is_protected_by_silence(office):
+    for office, designation in record.pending_designations.items():
+        accepted_on = designation.refusal_end_day
+        if accepted_on > book.today or record.is_tacitly_accepted(office):
             continue
 
-        part = designation.part("registered")
-        record.parts[office] = replace(part, protected_by_silence=accepted_on, awaits=frozenset())
-        if not record.periods_gap:
+        part = designation.build_part("registered")
+        record.parts[office] = replace(part, tacit_acceptance_day=accepted_on, awaited_verbs=frozenset())
+        if not record.periods_untracked_reason:
             dates = periods.begin_periods(book, record, office, designation, accepted_on)
             dates.stage = "protected"
-            dates.window_ends = dates.protected = accepted_on
+            dates.opposition_end_day = dates.registration_day = accepted_on
             periods.update_lapse_day(book, record, office)
 
 
@@ -122,38 +122,38 @@ def apply_answer(act: acts.Answer, case: EntryContext) -> Asked | None:
     record = case.record
     office = case.office
     state_after = case.event.status_after
-    was_tacitly_accepted = record.is_protected_by_silence(office)
-    designation = record.asked.pop(office, None)
+    was_tacitly_accepted = record.is_tacitly_accepted(office)
+    designation = record.pending_designations.pop(office, None)
 
-    opens_part = record.has_parts and not was_tacitly_accepted
-    is_new_designation = designation is not None and not designation.inherits
+    opens_part = record.is_tracked_in_detail and not was_tacitly_accepted
+    is_new_designation = designation is not None and not designation.is_inherited
     starts_afresh = opens_part and is_new_designation and case.law.has(clauses.FRESH_PART)
-    replaces_part = case.state and (opens_part or case.state != state_after)
+    replaces_part = case.state_before and (opens_part or case.state_before != state_after)
     if starts_afresh or replaces_part:
         proceedings.lapse_challenges(case)
     if designation is None or not opens_part:
         return None
 
-    if case.state or starts_afresh:
+    if case.state_before or starts_afresh:
         record.interests = [interest for interest in record.interests if interest.office != office]
-        if case.state and office in record.unrecorded:
-            record.unrecorded[office] = None
+        if case.state_before and office in record.pending_recordals:
+            record.pending_recordals[office] = None
 
-    record.parts[office] = designation.part() if act.accept else Part("", case.day)
-    if act.accept and designation.inherits:
+    record.parts[office] = designation.build_part() if act.accept else TrackedPart("", case.day)
+    if act.accept and designation.is_inherited:
         _inherit_parent_part(record, office, case.book)
-    elif not record.periods_gap and state_after in {*STAGE_BY_STATE, *PENDING_STATES}:
+    elif not record.periods_untracked_reason and state_after in {*STAGE_BY_STATE, *PENDING_STATES}:
         periods.begin_periods(case.book, record, office, designation, case.day)
     return designation
 
 
 def _inherit_parent_part(record: RightState, office: OfficeId, book: RecordBook) -> None:
     """Give a split-off right a copy of its parent's part at this office, or stop tracking it if that is unknown."""
-    parent = book.known(record.parent)
+    parent = book.find_with_contents(record.parent_name)
     if parent is None or office not in parent.parts:
-        record.leave("basis")
+        record.stop_tracking("basis")
         return
     record.parts[office] = deepcopy(parent.parts[office])
     periods.relink_international_registration(record)
-    if parent.periods_gap:
-        record.leave("basis", contents=False)
+    if parent.periods_untracked_reason:
+        record.stop_tracking("basis", contents=False)

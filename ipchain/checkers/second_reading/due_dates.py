@@ -27,7 +27,7 @@ from ipchain.checkers.second_reading.record import (
     EntryContext,
 )
 from ipchain.checkers.second_reading.refusals import has_rule
-from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, TrackedGuarantee, Tracker
+from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, RightsTracker, TrackedGuarantee
 from ipchain.names import Micros, OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
@@ -36,19 +36,19 @@ from ipchain.trace import BlockCommitted, DecisionEnacted
 
 
 class PeriodCheck(NamedTuple):
-    """A period that applies to an entry: the `reason` for refusal if it is missed, and whether it was met (`is_kept`).
+    """A period that applies to an entry: the `reason` for refusal if it is missed, and whether it was met.
 
     `may_refuse` allows that refusal even though the period was met, for a cause that is not checked here. With
-    `is_claim`, missing the period costs a filing only its claim of priority.
+    `is_priority_period`, missing the period costs a filing only its claim of priority.
     """
 
     reason: str
-    is_kept: bool
+    is_met: bool
     may_refuse: bool = False
-    is_claim: bool = False
+    is_priority_period: bool = False
 
 
-class DueDates(TrackedGuarantee):
+class DueDatesGuarantee(TrackedGuarantee):
     """Checks each entry, and the states before and after it, against the legal periods of its right.
 
     `start`, if given, is the legal date that bounds the dates of entries (`scenario.times.find_latest_start_date`).
@@ -65,41 +65,48 @@ class DueDates(TrackedGuarantee):
         abroad: Mapping[OfficeId, LegalProfile] | None = None,
         courts: Mapping[OfficeId, OfficeId] | None = None,
     ) -> None:
-        super().__init__(Tracker(profiles, start, abroad, courts), BlockCommitted, DecisionEnacted)
+        super().__init__(RightsTracker(profiles, start, abroad, courts), BlockCommitted, DecisionEnacted)
 
-    def before(self, now: Micros, case: EntryContext) -> None:
+    def check_before_entry(self, now: Micros, case: EntryContext) -> None:
         """Check the state that an entry finds, and whether the entry is in time."""
         event = case.event
         record = case.record
         act = case.act
-        if act is None or not case.is_read:
+        if act is None or not case.has_passed_formalities:
             return
         if not record.owners and not isinstance(act, acts.Register):
             return  # there is no such right
         if self.tracker.has_law_changed(event.height):
-            self.miss(record.name, "law-changed")
+            self.report_untested(record.name, "law-changed")
             return
 
         if not (has_rule(act) or event.verb in acts.DEPOSIT_VERBS):
-            self.miss(record.name, UNKNOWN_ACT)
-        elif record.owners and (record.periods_gap or (case.state in LIVE_STATES and case.dates is None)):
-            self.miss(record.name, "periods-unknown" if record.periods_gap in {"", UNSEEN} else record.periods_gap)
-        if record.periods_gap and not isinstance(act, acts.Register):
+            self.report_untested(record.name, UNKNOWN_ACT)
+        elif record.owners and (
+            record.periods_untracked_reason or (case.state_before in LIVE_STATES and case.dates is None)
+        ):
+            self.report_untested(
+                record.name,
+                "periods-unknown"
+                if record.periods_untracked_reason in {"", UNSEEN}
+                else record.periods_untracked_reason,
+            )
+        if record.periods_untracked_reason and not isinstance(act, acts.Register):
             return
 
-        self.tally.checks += 1
-        self._check_state(now, case, case.state)
+        self.tally.evaluation_count += 1
+        self._check_state(now, case, case.state_before)
         for period in _list_periods(as_renewal(act), case):
             # Since the edition 2027-01, a filing is entered even if its claim fails, and its receipt gives the reason.
-            is_excused = event.reason and period.is_claim
-            if case.is_taken and not period.is_kept and not is_excused:
+            is_excused = event.reason and period.is_priority_period
+            if case.is_accepted and not period.is_met and not is_excused:
                 self._report_violation(now, case, "due-dates.taken", reason=period.reason)
-            elif event.reason == period.reason and period.is_kept and not period.may_refuse:
+            elif event.reason == period.reason and period.is_met and not period.may_refuse:
                 self._report_violation(now, case, "due-dates.refused", reason=period.reason)
 
-    def after(self, now: Micros, case: EntryContext) -> None:
+    def check_after_entry(self, now: Micros, case: EntryContext) -> None:
         """Check the state that an accepted entry leaves."""
-        if case.is_read and case.is_taken:
+        if case.has_passed_formalities and case.is_accepted:
             self._check_state(now, case, case.event.status_after)
 
     def _check_state(self, now: Micros, case: EntryContext, state: str) -> None:
@@ -117,20 +124,22 @@ def _fits_periods(state: str, case: EntryContext) -> bool:
     dates = case.dates
     if dates is None:
         return True
-    if state and dates.lapses <= case.day:
+    if state and dates.lapse_day <= case.day:
         return state in TERMINAL_STATES
-    if dates.held and state not in {dates.held, "", *TERMINAL_STATES}:
+    if dates.waiting_state and state not in {dates.waiting_state, "", *TERMINAL_STATES}:
         return False
 
     if not dates.stage:
         # Only a missed duty ends a part that awaits a decision, and this part has not missed one.
         has_duties = any(office == case.office for office, _ in case.record.fees)
         has_ended_by_itself = state in TERMINAL_STATES and case.part.state not in TERMINAL_STATES
-        return not (has_duties and has_ended_by_itself and dates.follows is None)
-    if not state and dates.follows and case.day < case.book.ledger_day:
+        return not (has_duties and has_ended_by_itself and dates.international_registration is None)
+    if not state and dates.international_registration and case.day < case.book.ledger_day:
         return True  # the entry may be backdated to before a tacit acceptance
 
-    shown_stage = "fallen" if dates.follows and state in ENDED_BY_ENTRY_STATES else STAGE_BY_STATE.get(state)
+    shown_stage = (
+        "fallen" if dates.international_registration and state in ENDED_BY_ENTRY_STATES else STAGE_BY_STATE.get(state)
+    )
     return dates.find_stage(case.day) == shown_stage
 
 
@@ -140,8 +149,8 @@ def _list_periods(act: acts.Action, case: EntryContext) -> Iterator[PeriodCheck]
         yield PeriodCheck("receipt-too-old", case.is_receipt_recent)
     if not case.law.is_known and isinstance(act, acts.Register | acts.Oppose | acts.Challenge | acts.Renew | acts.Pay):
         # An office whose law is unknown has no such periods, so it must not refuse an entry for them.
-        yield PeriodCheck("priority-too-late", is_kept=True)
-        yield PeriodCheck("window-closed", is_kept=True)
+        yield PeriodCheck("priority-too-late", is_met=True)
+        yield PeriodCheck("window-closed", is_met=True)
         return
     if isinstance(act, acts.Assign | acts.License | acts.Pledge):
         yield PeriodCheck("contract-later", act.signed_on <= case.day)
@@ -167,18 +176,18 @@ def _list_periods(act: acts.Action, case: EntryContext) -> Iterator[PeriodCheck]
 
 def _check_filing(act: acts.Register, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check the time for priority (Paris Convention Art. 4C) and transformation (Madrid Protocol Art. 9quinquies)."""
-    closing_days = case.book.laws[case.office].closing
+    closing_days = case.book.laws[case.office].closing_days
     if first_filing := case.book.find_with_periods(act.priority_of):
-        is_in_time = case.day < find_day_after_priority_period(first_filing.filed, act.kind, closing_days)
-        yield PeriodCheck("priority-too-late", is_in_time, is_claim=case.law.has(clauses.ROUTES))
+        is_in_time = case.day < find_day_after_priority_period(first_filing.filing_day, act.kind, closing_days)
+        yield PeriodCheck("priority-too-late", is_in_time, is_priority_period=case.law.has(clauses.ROUTES))
 
     transformed_right = case.book.find_with_periods(act.transforms)
-    international = transformed_right.international if transformed_right else None
+    international = transformed_right.international_registration if transformed_right else None
     if international:
         is_in_time = case.day < find_day_after_period(
-            international.find_fall_day(case.day), Term(months=3), closing_days
+            international.find_dependent_end_day(case.day), Term(months=3), closing_days
         )
-        yield PeriodCheck("route-closed", is_in_time, may_refuse=international.basis.may_lack_classes)
+        yield PeriodCheck("route-closed", is_in_time, may_refuse=international.basis_dates.may_lack_classes)
 
 
 def _check_extension(act: acts.Extend, case: EntryContext) -> Iterator[PeriodCheck]:
@@ -187,80 +196,82 @@ def _check_extension(act: acts.Extend, case: EntryContext) -> Iterator[PeriodChe
         offices = (office for office in act.to if office in case.book.laws)
         yield PeriodCheck("route-closed", any(case.day < _find_national_phase_end(case, office) for office in offices))
 
-    international = case.record.international
-    if international and case.state in {*ENDED_BY_ENTRY_STATES, "expired"}:
-        ends_on = min(international.find_fall_day(case.day), international.term.grace_ends)
+    international = case.record.international_registration
+    if international and case.state_before in {*ENDED_BY_ENTRY_STATES, "expired"}:
+        ends_on = min(international.find_dependent_end_day(case.day), international.term_dates.grace_end_day)
         yield PeriodCheck("life-cycle", case.day < ends_on, may_refuse=True)
 
 
 def _check_answer(act: acts.Answer, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check the refusal period (Madrid Protocol Art. 5(2)) and the entry into a national phase (PCT Art. 22)."""
-    designation = case.record.asked.get(case.office)
-    if designation is not None and not case.record.is_protected_by_silence(case.office):
-        yield PeriodCheck("refusal-too-late", is_kept=True)
+    designation = case.record.pending_designations.get(case.office)
+    if designation is not None and not case.record.is_tacitly_accepted(case.office):
+        yield PeriodCheck("refusal-too-late", is_met=True)
         if designation.route == "pct" and act.accept:
-            yield PeriodCheck("route-closed", designation.day < _find_national_phase_end(case, case.office))
+            yield PeriodCheck("route-closed", designation.designation_day < _find_national_phase_end(case, case.office))
 
 
 def _find_national_phase_end(case: EntryContext, office: OfficeId) -> int:
     """Return the first day that is too late to enter this office's national phase; `NEVER` if its law is unknown."""
     law = case.book.laws[office]
     period = (law.value("pct.national_phase") or Term(months=30)) if law.profile.is_known else None
-    return find_day_after_period(case.record.priority_day, period, law.closing)
+    return find_day_after_period(case.record.priority_day, period, law.closing_days)
 
 
 def _check_renewal(case: EntryContext) -> Iterator[PeriodCheck]:
     """Check that a renewal is due. The office that keeps an international registration may renew that or its part."""
     dates = case.dates
-    international = case.record.international
-    if international is not None and international.keeper == case.office:
-        is_part_due = dates is not None and not dates.shares_term and dates.is_due(case.day)
-        yield PeriodCheck("too-early", is_part_due or international.term.is_due(case.day), may_refuse=not is_part_due)
+    international = case.record.international_registration
+    if international is not None and international.renewing_office == case.office:
+        is_part_due = dates is not None and not dates.has_international_term and dates.is_renewal_open(case.day)
+        yield PeriodCheck(
+            "too-early", is_part_due or international.term_dates.is_renewal_open(case.day), may_refuse=not is_part_due
+        )
     elif dates is not None:
-        yield PeriodCheck("renewed-centrally", not dates.shares_term)
-        yield PeriodCheck("too-early", dates.is_due(case.day))
-        yield PeriodCheck("longest-term-reached", dates.expires < dates.longest)
+        yield PeriodCheck("renewed-centrally", not dates.has_international_term)
+        yield PeriodCheck("too-early", dates.is_renewal_open(case.day))
+        yield PeriodCheck("longest-term-reached", dates.expiry_day < dates.max_expiry_day)
 
 
 def _check_opposition(case: EntryContext) -> Iterator[PeriodCheck]:
     """Check the opposition period, which runs before or after registration depending on the office."""
     dates = case.dates
-    if dates is None or dates.held in {"filed", "examination"}:
+    if dates is None or dates.waiting_state in {"filed", "examination"}:
         return
 
-    if dates.law.mode is OppositionMode.POST:
+    if dates.rules.opposition_mode is OppositionMode.POST:
         is_protected = dates.find_stage(case.day) == "protected"
-        can_be_opposed = is_protected or (case.law.has(clauses.CHALLENGES) and case.state in CONTESTED_STATES)
+        can_be_opposed = is_protected or (case.law.has(clauses.CHALLENGES) and case.state_before in CONTESTED_STATES)
     else:
-        can_be_opposed = case.state in PENDING_STATES
-    yield PeriodCheck("window-closed", can_be_opposed and case.day < dates.window_ends)
+        can_be_opposed = case.state_before in PENDING_STATES
+    yield PeriodCheck("window-closed", can_be_opposed and case.day < dates.opposition_end_day)
 
 
 def _check_payment(act: acts.Pay, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check that an instalment of the fee is outstanding and already payable."""
     if case.dates is None:
         return
-    fee = case.book.fee(case.record, case.office, act.duty)
-    if fee.is_known:
-        instalment = fee.find_payable_instalment(case.part.life, case.day)
+    fee = case.book.get_or_create_fee(case.record, case.office, act.duty)
+    if fee.has_known_due_dates:
+        instalment = fee.find_payable_instalment(case.part.fee_timeline, case.day)
         yield PeriodCheck("nothing-owed", instalment is not None)
-        yield PeriodCheck("too-early", instalment is None or instalment.opens <= case.day)
+        yield PeriodCheck("too-early", instalment is None or instalment.payable_from_day <= case.day)
 
 
 def _check_licence(act: acts.License, case: EntryContext) -> Iterator[PeriodCheck]:
     """Check a licence's term against its parent licence, the right's maximum duration, and exclusive licences."""
     record = case.record
-    is_by_owner = act.licensor in record.parties
+    is_by_owner = act.licensor in record.owner_names
     new_licence = licences.build_licence(record.licences, act, case.office, case.day, by_owner=is_by_owner)
     if not is_by_owner:
-        yield PeriodCheck("not-owner", any(licence.act.licensee == act.licensor for licence in case.licences))
+        yield PeriodCheck("not-owner", any(licence.act.licensee == act.licensor for licence in case.licences_in_force))
         yield PeriodCheck("beyond-parent-licence", new_licence is not None)
     if new_licence is None:
         return
 
-    territory_dates = [record.dates(office) for office in act.territory]
-    right_ends = min((dates.longest for dates in territory_dates if dates is not None), default=NEVER)
-    is_within_right = new_licence.until <= right_ends or new_licence.until == NEVER
+    territory_dates = [record.get_dates(office) for office in act.territory]
+    right_ends = min((dates.max_expiry_day for dates in territory_dates if dates is not None), default=NEVER)
+    is_within_right = new_licence.end_day <= right_ends or new_licence.end_day == NEVER
     yield PeriodCheck("term-beyond-right", is_within_right, may_refuse=None in territory_dates)
 
     if get_fact_value(case.law.fact("licence.exclusivity_blocks", record.kind)):
@@ -269,9 +280,9 @@ def _check_licence(act: acts.License, case: EntryContext) -> Iterator[PeriodChec
             licence
             for licence in record.licences
             if licence.office == case.office and (licence.act.exclusive or act.exclusive)
-            if max(licence.begins, new_licence.begins) < min(licence.until, new_licence.until)
+            if max(licence.start_day, new_licence.start_day) < min(licence.end_day, new_licence.end_day)
         ]
-        has_conflict = new_licence.parent is None and any(_are_in_conflict(rival.act, act) for rival in rivals)
+        has_conflict = new_licence.parent_index is None and any(_are_in_conflict(rival.act, act) for rival in rivals)
         yield PeriodCheck("exclusive-conflict", not has_conflict, may_refuse=bool(rivals))
 
 

@@ -24,67 +24,68 @@ _Act = TypeVar("_Act", bound=Action | None)
 class PartTimeline(NamedTuple):
     """The days on which the fees of a right in one register depend.
 
-    `opened` is the day on which the office took the right in, and `longest` the end of its maximum duration. `granted`
-    is `NEVER` while no grant is in sight.
+    `opening_day` is the day on which the office took the right in, and `max_expiry_day` the end of its maximum
+    duration. `grant_day` is `NEVER` while no grant is in sight.
     """
 
-    filed: int
-    opened: int
-    granted: int
-    longest: int
+    filing_day: int
+    opening_day: int
+    grant_day: int
+    max_expiry_day: int
 
 
 class Instalment(NamedTuple):
-    """One instalment of a duty, which is due on `day` and payable from the day `opens`.
+    """One instalment of a duty.
 
-    `late` has each day from which a further surcharge is owed. `over` is the first day on which payment is too late.
+    `surcharge_days` has each day from which a further surcharge is owed. `too_late_day` is the first day on which
+    payment is too late.
     """
 
     number: int
-    day: int
-    opens: int
-    late: tuple[int, ...]
-    over: int
-    anniversary: int
+    due_day: int
+    payable_from_day: int
+    surcharge_days: tuple[int, ...]
+    too_late_day: int
+    anniversary_day: int
     """The due date before the office's law moved it, for example to the end of the month."""
-    grace_end: int
+    last_grace_day: int
     """The last day of the grace period, before any extension for closing days."""
 
-    def named(self, day_name: str | None) -> int | None:
+    def get_named_day(self, day_name: str | None) -> int | None:
         """Return the day that a legal profile refers to by this name, or None for an unknown name."""
         if day_name == "last-day":
-            return self.over - 1
-        days_by_name = {"due": self.day, "anniversary": self.anniversary, "grace-end": self.grace_end}
+            return self.too_late_day - 1
+        days_by_name = {"due": self.due_day, "anniversary": self.anniversary_day, "grace-end": self.last_grace_day}
         return days_by_name.get(day_name or "")
 
 
 class Fee(Struct):
-    """One duty of a right in one register, whose facts are under `path` in the office's legal profile.
+    """One duty of a right in one register, whose facts are under `fact_path` in the office's legal profile.
 
-    It is tracked from the day `since`. `paid` is the due date of the last instalment that was paid.
+    `last_paid_due_day` is the due date of the last instalment that was paid.
     """
 
-    law: OfficeFacts
-    path: str
-    since: int = NEVER
-    paid: int = 0
+    office_law: OfficeFacts
+    fact_path: str
+    tracked_since_day: int = NEVER
+    last_paid_due_day: int = 0
 
-    def fact(self, key: str) -> Any:
+    def get_fact(self, key: str) -> Any:
         """Return a legal fact about this duty, or None if it is unknown."""
-        return self.law.value(f"{self.path}.{key}")
+        return self.office_law.value(f"{self.fact_path}.{key}")
 
     @property
-    def is_known(self) -> bool:
+    def has_known_due_dates(self) -> bool:
         """Whether the legal profile gives enough facts to compute the due dates."""
-        return all(self.fact(key) is not None for key in ("due", "runs_from", "grace"))
+        return all(self.get_fact(key) is not None for key in ("due", "runs_from", "grace"))
 
-    def next(self, timeline: PartTimeline) -> Instalment | None:
+    def find_next_instalment(self, timeline: PartTimeline) -> Instalment | None:
         """Find the first instalment that is tracked and unpaid."""
-        earliest_day = max(self.since, timeline.opened, self.paid + 1)
+        earliest_day = max(self.tracked_since_day, timeline.opening_day, self.last_paid_due_day + 1)
         if earliest_day >= NEVER:
             return None
         for instalment in self._list_instalments(timeline):
-            if instalment.day >= earliest_day:
+            if instalment.due_day >= earliest_day:
                 return instalment
         return None
 
@@ -93,28 +94,28 @@ class Fee(Struct):
 
         The first payment of a duty that is not yet tracked prefers an instalment without a surcharge.
         """
-        if self.since < NEVER:
-            return self.next(timeline)
+        if self.tracked_since_day < NEVER:
+            return self.find_next_instalment(timeline)
 
         overdue: Instalment | None = None
         for instalment in self._list_instalments(timeline):
             if overdue is not None:
-                return instalment if instalment.opens <= today else overdue
-            if today < instalment.over:
-                if today < instalment.late[0]:
+                return instalment if instalment.payable_from_day <= today else overdue
+            if today < instalment.too_late_day:
+                if today < instalment.surcharge_days[0]:
                     return instalment
                 overdue = instalment
         return overdue
 
     def _list_instalments(self, timeline: PartTimeline) -> Iterator[Instalment]:
         """Yield the instalments in order: those that the profile lists, then one more after each interval."""
-        listed_terms = self.fact("due")
-        interval = self.fact("every")
-        owed_while = self.fact("while")
-        start = timeline.granted if self.fact("runs_from") == "registration" else timeline.filed
-        if not self.is_known or not listed_terms or start >= NEVER:
+        listed_terms = self.get_fact("due")
+        interval = self.get_fact("every")
+        owed_while = self.get_fact("while")
+        start = timeline.grant_day if self.get_fact("runs_from") == "registration" else timeline.filing_day
+        if not self.has_known_due_dates or not listed_terms or start >= NEVER:
             return
-        if owed_while == "protected" and timeline.granted >= NEVER:
+        if owed_while == "protected" and timeline.grant_day >= NEVER:
             return
 
         numbers = count() if interval else range(len(listed_terms))
@@ -124,16 +125,16 @@ class Fee(Struct):
             months = _count_months(listed_term) + intervals * _count_months(interval)
             days = listed_term.days + intervals * (interval.days if interval else 0)
             term = Term(months=months, days=days)
-            instalment = self.due(number, start, term)
+            instalment = self.build_instalment(number, start, term)
 
-            if owed_while == "pending" and instalment.day >= timeline.granted:
+            if owed_while == "pending" and instalment.due_day >= timeline.grant_day:
                 return
-            if add_term(start, term) + 1 >= min(timeline.longest, NEVER - 1):
+            if add_term(start, term) + 1 >= min(timeline.max_expiry_day, NEVER - 1):
                 return
-            if owed_while != "protected" or instalment.day >= timeline.granted:
+            if owed_while != "protected" or instalment.due_day >= timeline.grant_day:
                 yield instalment
 
-    def due(self, number: int, start: int, term: Term) -> Instalment:
+    def build_instalment(self, number: int, start: int, term: Term) -> Instalment:
         """Build the instalment that falls due `term` after the day `start`."""
 
         def shift_due_day(offset: Term | None, sign: int = 1, extra_months: int = 0) -> int:
@@ -143,7 +144,7 @@ class Fee(Struct):
             day = add_term(start, Term(months=months, days=days))
             calendar_date = date.fromordinal(day)
 
-            falls_on = self.fact("falls_on")
+            falls_on = self.get_fact("falls_on")
             if falls_on == "month-end":
                 return day + monthrange(calendar_date.year, calendar_date.month)[1] - calendar_date.day
             if falls_on == "day-before" and calendar_date.day == date.fromordinal(start).day:
@@ -151,44 +152,44 @@ class Fee(Struct):
             return day
 
         def find_first_late_day(last_day: int) -> int:
-            return find_day_after_period(last_day, Term(), self.law.closing)
+            return find_day_after_period(last_day, Term(), self.office_law.closing_days)
 
-        lead_times = self.fact("opens")
+        lead_times = self.get_fact("opens")
         opens = shift_due_day(lead_times[min(number, len(lead_times) - 1)], sign=-1) if lead_times else 0
 
-        surcharge_steps = _count_months(self.fact("grace")) if self.fact("surcharge_monthly") else 1
+        surcharge_steps = _count_months(self.get_fact("grace")) if self.get_fact("surcharge_monthly") else 1
         surcharge_days = tuple(
-            find_first_late_day(shift_due_day(self.fact("plain_for"), extra_months=months))
+            find_first_late_day(shift_due_day(self.get_fact("plain_for"), extra_months=months))
             for months in range(max(surcharge_steps, 1))
         )
-        grace_end = shift_due_day(self.fact("grace"))
+        grace_end = shift_due_day(self.get_fact("grace"))
         return Instalment(
             number=number,
-            day=shift_due_day(None),
-            opens=opens,
-            late=surcharge_days,
-            over=find_first_late_day(grace_end),
-            anniversary=add_term(start, term),
-            grace_end=grace_end,
+            due_day=shift_due_day(None),
+            payable_from_day=opens,
+            surcharge_days=surcharge_days,
+            too_late_day=find_first_late_day(grace_end),
+            anniversary_day=add_term(start, term),
+            last_grace_day=grace_end,
         )
 
     def compute_price(self, instalment: Instalment, class_count: int, today: int) -> tuple[int, bool]:
         """Return the least amount that must be paid today, and whether that is the exact price."""
-        amounts = self.fact("amount")
-        surcharge = self.fact("surcharge")
+        amounts = self.get_fact("amount")
+        surcharge = self.get_fact("surcharge")
         if not amounts or 1 < len(amounts) <= instalment.number:
             return 0, False
 
         base_amount = amounts[instalment.number] if len(amounts) > 1 else amounts[0]
-        amount = base_amount + _sum_class_fees(self.fact("per_class"), class_count)
-        surcharge_count = sum(day <= today for day in instalment.late)
+        amount = base_amount + _sum_class_fees(self.get_fact("per_class"), class_count)
+        surcharge_count = sum(day <= today for day in instalment.surcharge_days)
         if surcharge is None:
             # A late payment costs more, but the profile does not say how much.
             return (amount + 1, False) if surcharge_count else (amount, True)
 
         extra = amount * surcharge.numerator // surcharge.denominator if isinstance(surcharge, Fraction) else surcharge
-        extra += _sum_class_fees(self.fact("surcharge_per_class"), class_count)
-        capped_extra = min(extra, self.fact("surcharge_limit") or extra)
+        extra += _sum_class_fees(self.get_fact("surcharge_per_class"), class_count)
+        capped_extra = min(extra, self.get_fact("surcharge_limit") or extra)
         return amount + surcharge_count * capped_extra, True
 
 

@@ -30,10 +30,10 @@ from ipchain.checkers.second_reading.record import (
     Deal,
     EntryContext,
     Interest,
-    Part,
     PriorityClaim,
     RightState,
     TrackedChallenge,
+    TrackedPart,
     find_awaited_verbs,
 )
 from ipchain.checkers.second_reading.shares import Owners, are_same_owners, find_owners_after_sale
@@ -48,31 +48,40 @@ def build_filed_record(act: acts.Register, case: EntryContext) -> RightState:
     day = case.day
     office = case.event.signer
     scope = frozenset(act.nice_classes)
-    record = RightState(act.right, ((act.owner, 1, 1),), kind=Kind(act.kind), origin=office, filed=day, scope=scope)
+    record = RightState(
+        act.right,
+        ((act.owner, 1, 1),),
+        kind=Kind(act.kind),
+        office_of_origin=office,
+        filing_day=day,
+        nice_classes=scope,
+    )
     record.words = act.words
-    record.shown = case.record.shown
-    record.parts[office] = Part("", day, awaits=find_awaited_verbs(office, act.awaits))
+    record.reported_states = case.record.reported_states
+    record.parts[office] = TrackedPart("", day, awaited_verbs=find_awaited_verbs(office, act.awaits))
     if not book.profiles[office].is_known:
         return record
 
     earlier_name = act.transforms or act.priority_of
-    earlier_right = book.known(earlier_name) or book.find_with_periods(earlier_name)
+    earlier_right = book.find_with_contents(earlier_name) or book.find_with_periods(earlier_name)
     if earlier_right is None:
         return record
     if not act.transforms:
-        record.claim = priority.build_claim(act, earlier_right, case)
+        record.priority_claim = priority.build_claim(act, earlier_right, case)
         return record
 
     # A transformation keeps the rank of the fallen designation, and by default its words and classes.
     record.words = act.words or earlier_right.words
     if not scope:
-        record.scope = frozenset(book.find_fallen_classes(earlier_right, office) or ()) - {0}
-    designation = earlier_right.asked.get(office)
+        record.nice_classes = frozenset(book.find_fallen_classes(earlier_right, office) or ()) - {0}
+    designation = earlier_right.pending_designations.get(office)
     if designation is None:
         part = earlier_right.parts.get(office)
         designation = part.asked if part else Asked(day)
-    rank_days = (earlier_right.find_designation_rank(designation, nice_class) for nice_class in record.scope or (None,))
-    record.claim = PriorityClaim(max(rank_days), record.scope, is_transformation=True)
+    rank_days = (
+        earlier_right.find_designation_rank(designation, nice_class) for nice_class in record.nice_classes or (None,)
+    )
+    record.priority_claim = PriorityClaim(max(rank_days), record.nice_classes, is_transformation=True)
     return record
 
 
@@ -82,18 +91,20 @@ def apply_import(holding: acts.Holding, particulars: acts.Particulars, case: Ent
     event = case.event
     office = event.signer
     filed_on = holding.filed_on or case.day
-    record = book.record(holding.right)
+    record = book.get_or_create_record(holding.right)
 
-    is_first_import = bool(record.contents_gap)
+    is_first_import = bool(record.contents_untracked_reason)
     if is_first_import:
-        record.contents_gap = ""
+        record.contents_untracked_reason = ""
         record.kind = Kind(holding.kind)
         record.words = holding.words
-        record.origin = office
-        record.filed = filed_on
-        record.scope = frozenset(holding.nice_classes)
-        record.asked = dict.fromkeys(holding.territory, Asked(filed_on))
-        record.claim = PriorityClaim(particulars.ranks_from, record.scope) if particulars.ranks_from else None
+        record.office_of_origin = office
+        record.filing_day = filed_on
+        record.nice_classes = frozenset(holding.nice_classes)
+        record.pending_designations = dict.fromkeys(holding.territory, Asked(filed_on))
+        record.priority_claim = (
+            PriorityClaim(particulars.ranks_from, record.nice_classes) if particulars.ranks_from else None
+        )
 
         for number, pledge in enumerate(particulars.pledges, 1):
             reference = f"{event.reference}/{holding.right}/{number}"
@@ -111,8 +122,8 @@ def apply_import(holding: acts.Holding, particulars: acts.Particulars, case: Ent
             )
         book.add(record)
 
-    record.asked.pop(office, None)
-    record.parts[office] = Part(holding.state, filed_on, lives_until=holding.expires_on)
+    record.pending_designations.pop(office, None)
+    record.parts[office] = TrackedPart(holding.state, filed_on, known_live_until_day=holding.expires_on)
     record.entries.append((event.entry, office))
 
 
@@ -122,9 +133,9 @@ def apply_to_contents(act: acts.Action, case: EntryContext) -> str:
     match act:
         case acts.Register():
             if act.number:
-                case.book.numbers.add((case.office, act.kind, act.number))
+                case.book.used_numbers.add((case.office, act.kind, act.number))
             priority.apply_claim(case)
-            is_scope_known = record.scope or not act.transforms
+            is_scope_known = record.nice_classes or not act.transforms
             conflicting_classes = filing_refusals.find_conflicting_classes(case) if is_scope_known else None
             return _apply_examination(case, conflicting_classes)
         case acts.Assign():
@@ -133,7 +144,7 @@ def apply_to_contents(act: acts.Action, case: EntryContext) -> str:
         case acts.Surrender() if dealing_refusals.list_staying_challenges(act, case):
             return _remove_classes(case, None, case.day)
         case acts.Surrender() | acts.Refuse():
-            return _remove_classes(case, frozenset(act.part_of) or case.classes, case.day)
+            return _remove_classes(case, frozenset(act.part_of) or case.remaining_classes, case.day)
         case acts.Decide():
             return _apply_decision(act, case)
         case acts.Correct() if act.field == "words":
@@ -152,8 +163,8 @@ def _apply_recordal(act: acts.Action, case: EntryContext) -> None:
     reference = case.event.reference
     match act:
         case acts.Record():
-            record.unrecorded.pop(office, None)
-            record.is_owner_at_wipo |= office == WIPO
+            record.pending_recordals.pop(office, None)
+            record.is_owner_recorded_at_wipo |= office == WIPO
         case acts.Pay():
             payments.note_payment(act, case)
         case acts.Pledge():
@@ -173,8 +184,8 @@ def _apply_recordal(act: acts.Action, case: EntryContext) -> None:
         case acts.Unfreeze():
             case.part.frozen_by = ""
         case acts.HandOver():
-            record.batches[act.goods] = (act.to, case.event.entry)
-            record.hand_overs.add(case.event.entry)
+            record.goods_batches[act.goods] = (act.to, case.event.entry)
+            record.hand_over_entries.add(case.event.entry)
         case _:
             pass
 
@@ -188,7 +199,7 @@ def apply_answer(
     """Apply the answer that has opened a part. `conflicting_classes` are those of earlier marks, or None if unknown."""
     if not act.accept:
         return "register-rules.goes-on" if case.event.status_after in LIVE_STATES else ""
-    if designation.inherits:
+    if designation.is_inherited:
         return ""
     return _apply_examination(case, conflicting_classes)
 
@@ -196,13 +207,13 @@ def apply_answer(
 def _apply_examination(case: EntryContext, conflicting_classes: frozenset[int] | None) -> str:
     """Remove the classes of earlier marks from a new part. It must be refused exactly if that leaves none."""
     if conflicting_classes is None:
-        case.record.leave("like-mark", periods=False)
+        case.record.stop_tracking("like-mark", periods=False)
         return ""
-    if conflicting_classes and conflicting_classes == case.record.scope:
-        case.record.parts[case.office] = Part("", case.day)
+    if conflicting_classes and conflicting_classes == case.record.nice_classes:
+        case.record.parts[case.office] = TrackedPart("", case.day)
         return "register-rules.goes-on" if case.event.status_after in LIVE_STATES else ""
 
-    case.part.lost = dict.fromkeys(conflicting_classes, (case.day, case.day))
+    case.part.lost_classes = dict.fromkeys(conflicting_classes, (case.day, case.day))
     return "register-rules.ended" if case.event.status_after in {"refused", "rejected", "discontinued"} else ""
 
 
@@ -212,22 +223,22 @@ def _apply_examination(case: EntryContext, conflicting_classes: frozenset[int] |
 def _remove_classes(case: EntryContext, classes: frozenset[int] | None, proceedings_began: int) -> str:
     """Remove these classes from the part, which must end exactly if none remain. None means that it loses nothing."""
     state_after = case.event.status_after
-    if classes == case.classes:
+    if classes == case.remaining_classes:
         return "register-rules.goes-on" if state_after in LIVE_STATES else ""
 
-    case.part.lost |= dict.fromkeys(classes or (), (proceedings_began, case.day))
+    case.part.lost_classes |= dict.fromkeys(classes or (), (proceedings_began, case.day))
     # The term may have run out while the decision was pending.
     return "" if state_after in LIVE_STATES or state_after in {"expired", "ceased"} else "register-rules.ended"
 
 
 def _apply_decision(act: acts.Decide, case: EntryContext) -> str:
     """Apply a decision on challenges, or without a challenge the refusal or grant of the application."""
-    if case.decided is None:
-        refused_classes = (frozenset(act.part_of) or case.classes) if act.upheld else None
+    if case.decision_subject is None:
+        refused_classes = (frozenset(act.part_of) or case.remaining_classes) if act.upheld else None
         return _remove_classes(case, refused_classes, case.day)
 
     record = case.record
-    challenges = case.decided.attacks
+    challenges = case.decision_subject.challenges
     lead_challenge = challenges[0]
     lost_classes = frozenset[int]()
     if act.upheld:
@@ -237,46 +248,52 @@ def _apply_decision(act: acts.Decide, case: EntryContext) -> str:
 
     for challenge in challenges:
         challenged_classes = challenge_refusals.find_challenged_classes((challenge,), case)
-        challenge.lost = tuple(sorted(challenged_classes & lost_classes))
-        if not act.upheld or (record.scope and not challenge.lost):
-            challenge.result = "lapsed" if record.scope and not challenged_classes else "dismissed"
+        challenge.lost_classes = tuple(sorted(challenged_classes & lost_classes))
+        if not act.upheld or (record.nice_classes and not challenge.lost_classes):
+            challenge.result = "lapsed" if record.nice_classes and not challenged_classes else "dismissed"
         else:
             challenge.result = "upheld" if challenged_classes <= lost_classes else "partly-upheld"
-            challenge.counts_from = _find_effective_day(challenge, case)
+            challenge.effective_day = _find_effective_day(challenge, case)
 
     is_title_claim = lead_challenge.ground == "title"
-    if is_title_claim and act.upheld and (lost_classes or not case.classes):
-        transferred_classes = frozenset[int]() if lost_classes == case.classes else lost_classes
-        pledges = [deal for deal in record.deals if not deal.is_sale]
-        return _change_owners(case, transferred_classes, ((lead_challenge.by, 1, 1),), pledges)
+    if is_title_claim and act.upheld and (lost_classes or not case.remaining_classes):
+        transferred_classes = frozenset[int]() if lost_classes == case.remaining_classes else lost_classes
+        pledges = [deal for deal in record.deals if not deal.is_assignment]
+        return _change_owners(case, transferred_classes, ((lead_challenge.challenger, 1, 1),), pledges)
 
-    case.part.is_revoked |= act.upheld and lost_classes == case.classes
-    if case.state not in LIVE_STATES:
+    case.part.is_revoked |= act.upheld and lost_classes == case.remaining_classes
+    if case.state_before not in LIVE_STATES:
         return ""
 
     # A stayed surrender takes effect once no other pending challenge stays one, unless the part is revoked.
-    surrendered_classes = None if case.part.is_revoked else lead_challenge.surrendered
-    if surrendered_classes is None or any(challenge.surrendered is not None for challenge in case.pending):
+    surrendered_classes = None if case.part.is_revoked else lead_challenge.stayed_surrender_classes
+    if surrendered_classes is None or any(
+        challenge.stayed_surrender_classes is not None for challenge in case.pending_challenges
+    ):
         removed_classes = lost_classes if act.upheld and not is_title_claim else None
-        return _remove_classes(case, removed_classes, lead_challenge.day)
-    case.part.lost |= dict.fromkeys(lost_classes, (lead_challenge.day, case.day))
-    return _remove_classes(case, surrendered_classes & case.classes, case.day)
+        return _remove_classes(case, removed_classes, lead_challenge.filing_day)
+    case.part.lost_classes |= dict.fromkeys(lost_classes, (lead_challenge.filing_day, case.day))
+    return _remove_classes(case, surrendered_classes & case.remaining_classes, case.day)
 
 
 def _find_effective_day(challenge: TrackedChallenge, case: EntryContext) -> int | None:
     """Find the day from which an upheld challenge takes effect: 0 if the law does not say, None if it is unknown."""
-    if challenge.ground == "opposition" and case.state in PENDING_STATES:
-        return case.part.filed
-    rule = case.fact(f"challenges.{challenge.ground}.counts_from")
+    if challenge.ground == "opposition" and case.state_before in PENDING_STATES:
+        return case.part.filing_day
+    rule = case.get_fact(f"challenges.{challenge.ground}.counts_from")
     if rule != "period-end":
-        return {"start": case.part.filed, "request": challenge.day, "decision": case.day}.get(rule, 0)
+        return {"start": case.part.filing_day, "request": challenge.filing_day, "decision": case.day}.get(rule, 0)
 
-    non_use_period = case.fact("challenges.non-use.after")
+    non_use_period = case.get_fact("challenges.non-use.after")
     if non_use_period is None or case.dates is None:
         return None
     unused_since = challenge_refusals.find_non_use_start(case)
     for office, _, goods, used_on in case.record.uses:
-        if office == case.office and used_on < challenge.day and licences.classes_overlap(goods, challenge.lost):
+        if (
+            office == case.office
+            and used_on < challenge.filing_day
+            and licences.classes_overlap(goods, challenge.lost_classes)
+        ):
             unused_since = max(unused_since, used_on)
     return add_term(unused_since, non_use_period) + 1
 
@@ -298,12 +315,12 @@ def note_deal(act: acts.Assign | acts.Pledge, case: EntryContext) -> None:
         office=case.office,
         grantor=grantor,
         grantee=grantee,
-        signed=act.signed_on or case.day,
-        day=case.day,
-        knew_of=act.knew_of,
-        is_entered=case.event.outcome != "refused",
-        is_sale=isinstance(act, acts.Assign),
-        is_whole=is_whole,
+        contract_day=act.signed_on or case.day,
+        entry_day=case.day,
+        known_rival_reference=act.knew_of,
+        is_recorded=case.event.outcome != "refused",
+        is_assignment=isinstance(act, acts.Assign),
+        covers_entire_right=is_whole,
     )
     case.record.deals.append(deal)
 
@@ -315,29 +332,35 @@ def _apply_assignment(act: acts.Assign, case: EntryContext) -> str:
     if not dealing_refusals.is_territorial_assignment(act, case):
         return _change_owners(case, frozenset(act.part_of), new_owners, record.deals)
 
-    covers_all_classes = all(record.classes(office).issubset(act.part_of or record.scope) for office in act.territory)
-    goods = record.scope if covers_all_classes else frozenset(act.part_of)
+    covers_all_classes = all(
+        record.find_remaining_classes(office).issubset(act.part_of or record.nice_classes) for office in act.territory
+    )
+    goods = record.nice_classes if covers_all_classes else frozenset(act.part_of)
     child = _split_off(case, goods, new_owners, {*act.territory, WIPO})
-    child.asked = {}
-    child.batches = {}
-    child.unrecorded = {office: True for office in act.territory if office != case.office}
+    child.pending_designations = {}
+    child.goods_batches = {}
+    child.pending_recordals = {office: True for office in act.territory if office != case.office}
     for office in set(act.territory):
-        if record.classes(office) <= child.scope:
+        if record.find_remaining_classes(office) <= child.nice_classes:
             child.parts[office] = record.parts.pop(office)
-            record.unrecorded.pop(office, None)
+            record.pending_recordals.pop(office, None)
         else:
-            record.parts[office].lost |= dict.fromkeys(child.scope, (NEVER, NEVER))
+            record.parts[office].lost_classes |= dict.fromkeys(child.nice_classes, (NEVER, NEVER))
 
     for right, offices in ((child, act.territory), (record, record.parts)):
         right.interests = [interest for interest in right.interests if interest.office in offices]
-        right.attacks = [challenge for challenge in right.attacks if challenge.office in offices]
+        right.challenges = [challenge for challenge in right.challenges if challenge.office in offices]
 
     # The right that no longer has the basic part still depends on it.
     for right, sibling in ((child, record), (record, child)):
-        if right.basis is not None and right.basis not in right.parts:
-            right.sold_basis = right.sold_basis or sibling.parts.get(right.basis)
-            if right.sold_basis is None and right.basis in sibling.asked and sibling.asked[right.basis].inherits:
-                right.leave("basis")  # the office of origin has not divided the basic mark yet
+        if right.basis_office is not None and right.basis_office not in right.parts:
+            right.assigned_basic_part = right.assigned_basic_part or sibling.parts.get(right.basis_office)
+            if (
+                right.assigned_basic_part is None
+                and right.basis_office in sibling.pending_designations
+                and sibling.pending_designations[right.basis_office].is_inherited
+            ):
+                right.stop_tracking("basis")  # the office of origin has not divided the basic mark yet
         periods.relink_international_registration(right)
     return "" if are_same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
@@ -348,35 +371,45 @@ def _change_owners(case: EntryContext, goods: frozenset[int], new_owners: Owners
     `deals` are the deals that stay with what is transferred. Every other register has yet to record the change.
     """
     record = case.record
-    other_offices = case.live - {case.office}
-    record.unrecorded |= dict.fromkeys(other_offices, True)
+    other_offices = case.live_offices - {case.office}
+    record.pending_recordals |= dict.fromkeys(other_offices, True)
 
-    if not goods or goods >= dealing_refusals.find_live_classes(case, case.live):
+    if not goods or goods >= dealing_refusals.find_live_classes(case, case.live_offices):
         if not are_same_owners(new_owners, record.owners):
-            record.retitled = len(record.entries)
+            record.entry_count_at_owner_change = len(record.entries)
         record.owners = new_owners
-        record.is_owner_at_wipo = case.office == WIPO
+        record.is_owner_recorded_at_wipo = case.office == WIPO
         record.deals = deals
         return "" if are_same_owners(case.event.owners, new_owners) else "register-rules.divided"
 
     child = _split_off(case, goods, new_owners, (case.office,))
-    child.origin = case.office
-    child.unrecorded = {}
+    child.office_of_origin = case.office
+    child.pending_recordals = {}
     child.deals = list(deals)
-    child.asked = dict.fromkeys(other_offices, Asked(case.day, inherits=True)) | record.asked
-    record.scope -= goods
-    record.retitled = len(record.entries)
+    child.pending_designations = (
+        dict.fromkeys(other_offices, Asked(case.day, is_inherited=True)) | record.pending_designations
+    )
+    record.nice_classes -= goods
+    record.entry_count_at_owner_change = len(record.entries)
     return "" if are_same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
 
 def _split_off(case: EntryContext, goods: frozenset[int], owners: Owners, offices: Collection[OfficeId]) -> RightState:
     """Create a separate right for these classes and owners, as a copy of the record with only these offices' parts."""
     record = case.record
-    name = case.book.free_name(record.name)
+    name = case.book.find_division_name(record.name)
     record.is_divided = True
 
-    child = replace(deepcopy(record), name=name, parent=record.name, scope=goods, owners=owners, retitled=0, shown={})
-    child.sold_basis = record.sold_basis
+    child = replace(
+        deepcopy(record),
+        name=name,
+        parent_name=record.name,
+        nice_classes=goods,
+        owners=owners,
+        entry_count_at_owner_change=0,
+        reported_states={},
+    )
+    child.assigned_basic_part = record.assigned_basic_part
     child.parts = {office: part for office, part in child.parts.items() if office in offices}
     periods.relink_international_registration(child)
     case.book.add(child)

@@ -29,11 +29,11 @@ _NICE_CLASSES: Final = range(1, 46)
 def check_filing(act: acts.Register, case: EntryContext) -> Reasons:
     """Check a filing: its form, its claim of priority or transformation, and earlier marks."""
     book = case.book
-    yield "right-exists", book.known(act.right) is not None
+    yield "right-exists", book.find_with_contents(act.right) is not None
     yield from _check_kind(case)
     distinct_valid_classes = set(act.nice_classes).intersection(_NICE_CLASSES)
     yield "class-unknown", len(act.nice_classes) > len(distinct_valid_classes)
-    if (case.office, act.kind, act.number) in book.numbers:
+    if (case.office, act.kind, act.number) in book.used_numbers:
         yield "number-taken", True
     else:
         yield "number-taken", None if act.number else False  # an untracked right may have the number
@@ -42,7 +42,7 @@ def check_filing(act: acts.Register, case: EntryContext) -> Reasons:
 
     yield "route-not-offered", bool(act.priority_of and act.transforms)
     earlier_name = act.transforms or act.priority_of
-    earlier_right = book.known(earlier_name)
+    earlier_right = book.find_with_contents(earlier_name)
     if earlier_right is None:
         reason = "basis-unknown" if act.transforms else "priority-unknown"
         yield reason, bool(earlier_name)
@@ -57,7 +57,7 @@ def check_filing(act: acts.Register, case: EntryContext) -> Reasons:
     if conflicting_classes is None or is_rank_unknown:
         yield "earlier-mark", None
     else:
-        yield "earlier-mark", bool(conflicting_classes) and conflicting_classes == case.record.scope
+        yield "earlier-mark", bool(conflicting_classes) and conflicting_classes == case.record.nice_classes
 
 
 def _check_kind(case: EntryContext) -> Reasons:
@@ -74,17 +74,17 @@ def _check_transformation(act: acts.Register, case: EntryContext, international_
     Source: Madrid Protocol Art. 9quinquies.
     """
     yield "route-not-offered", {international_mark.kind, case.record.kind} != {Kind.TRADE_MARK}
-    yield "not-owner", act.owner not in international_mark.parties
+    yield "not-owner", act.owner not in international_mark.owner_names
     yield "other-mark", priority.has_different_words(act.words, international_mark)
 
     loss_days = case.book.find_fallen_classes(international_mark, case.office)
-    requested_classes = case.record.scope or {0}  # class 0 stands for a mark without classes
+    requested_classes = case.record.nice_classes or {0}  # class 0 stands for a mark without classes
     yield "nothing-to-transform", None if loss_days is None else not loss_days
     yield "goods-outside-right", None if loss_days is None else not requested_classes <= loss_days.keys()
 
     relevant_days = (day for nice_class, day in (loss_days or {}).items() if nice_class in requested_classes)
     first_loss_day = min(relevant_days, default=NEVER)
-    yield "route-closed", case.day >= find_day_after_period(first_loss_day, Term(months=3), case.closing)
+    yield "route-closed", case.day >= find_day_after_period(first_loss_day, Term(months=3), case.closing_days)
 
 
 def find_conflicting_classes(case: EntryContext) -> frozenset[int] | None:
@@ -94,26 +94,26 @@ def find_conflicting_classes(case: EntryContext) -> frozenset[int] | None:
 
     record = case.record
     office = case.office
-    designation = record.asked.get(office)
+    designation = record.pending_designations.get(office)
     conflicting_classes: set[int] = set()
-    for identical_mark in case.book.like_marks(record, office):
+    for identical_mark in case.book.find_identical_marks(record, office):
         if identical_mark is None:
             return None
         rival, rival_classes, is_rival_unanswered = identical_mark
         # Of two unanswered designations, the one that is answered first wins.
-        if rival.parties <= record.parties or (is_rival_unanswered and office in record.asked):
+        if rival.owner_names <= record.owner_names or (is_rival_unanswered and office in record.pending_designations):
             continue
 
-        for nice_class in rival_classes & record.scope:
+        for nice_class in rival_classes & record.nice_classes:
             own_rank = (
                 record.find_designation_rank(designation, nice_class)
                 if designation
-                else record.rank(office, nice_class)
+                else record.find_rank_day(office, nice_class)
             )
             if is_rival_unanswered:
-                rival_rank = rival.find_designation_rank(rival.asked[office], nice_class)
+                rival_rank = rival.find_designation_rank(rival.pending_designations[office], nice_class)
             else:
-                rival_rank = rival.rank(office, nice_class)
+                rival_rank = rival.find_rank_day(office, nice_class)
             if rival_rank <= own_rank:
                 conflicting_classes.add(nice_class)
     return frozenset(conflicting_classes)
@@ -122,12 +122,12 @@ def find_conflicting_classes(case: EntryContext) -> frozenset[int] | None:
 def check_extension(act: acts.Extend, case: EntryContext) -> Reasons:
     """Check a request to extend the right to further offices."""
     record = case.record
-    is_international_bureau = case.office == WIPO and record.treaty
-    yield "not-office-of-origin", case.office != record.origin and not is_international_bureau
+    is_international_bureau = case.office == WIPO and record.treaty_route
+    yield "not-office-of-origin", case.office != record.office_of_origin and not is_international_bureau
     yield "nothing-asked", not act.to
 
-    covered_offices = {record.origin, *case.live, *record.asked}
-    has_tacit_part = any(record.parts[office].protected_by_silence for office in act.to if office in record.parts)
+    covered_offices = {record.office_of_origin, *case.live_offices, *record.pending_designations}
+    has_tacit_part = any(record.parts[office].tacit_acceptance_day for office in act.to if office in record.parts)
     if len(set(act.to) - covered_offices) < len(act.to):
         yield "already-extended", None if has_tacit_part else True
     else:
@@ -135,22 +135,22 @@ def check_extension(act: acts.Extend, case: EntryContext) -> Reasons:
 
     names_treaty = act.route not in {"", "direct"}
     yield "route-not-offered", names_treaty and record.kind not in _KINDS_BY_ROUTE.get(act.route, ())
-    yield "not-entitled", is_route_closed_to(get_route(act, case), act.homes, record.parties, case)
+    yield "not-entitled", is_route_closed_to(get_route(act, case), act.homes, record.owner_names, case)
     profiles = (case.book.profiles[office] for office in act.to)
     yield "route-not-offered", any(get_fact_value(profile.fact(f"{act.route}.member")) is False for profile in profiles)
 
 
 def check_answer(act: acts.Answer, case: EntryContext) -> Reasons:
     """Check a designated office's acceptance or refusal of its designation."""
-    designation = case.record.asked.get(case.office)
+    designation = case.record.pending_designations.get(case.office)
     part = case.record.parts.get(case.office)
-    if part is not None and part.protected_by_silence:
+    if part is not None and part.tacit_acceptance_day:
         yield "not-designated", None
     elif designation is None:
         yield "not-designated", True
     elif act.accept:
         yield from _check_kind(case)
-        if designation.inherits:
+        if designation.is_inherited:
             allows_division = get_fact_value(case.law.fact("transfer.partial_goods", case.record.kind))
             yield "partial-not-allowed", not allows_division
         else:
@@ -160,14 +160,14 @@ def check_answer(act: acts.Answer, case: EntryContext) -> Reasons:
 def check_renewal(_act: acts.Renew, case: EntryContext) -> Reasons:
     """Check a renewal. No refusal is certain if it may renew an international registration instead of this part."""
     protection = case.law.protection.get(case.record.kind)
-    is_international = bool(case.record.treaty)
-    yield "life-cycle", None if is_international else case.state in PENDING_STATES
+    is_international = bool(case.record.treaty_route)
+    yield "life-cycle", None if is_international else case.state_before in PENDING_STATES
 
-    if case.state in CONTESTED_STATES:
+    if case.state_before in CONTESTED_STATES:
         if is_international or case.dates is None:
             yield "life-cycle", None
         else:
-            yield "life-cycle", case.day >= case.dates.grace_ends
+            yield "life-cycle", case.day >= case.dates.grace_end_day
 
     if protection is None or protection.renewable.value:
         yield "not-renewable", False
@@ -187,7 +187,7 @@ def check_death(act: acts.Death, case: EntryContext) -> Reasons:
     elif case.dates is None:
         yield "no-term-to-start", None
     else:
-        yield "no-term-to-start", case.dates.began < NEVER
+        yield "no-term-to-start", case.dates.term_start_day < NEVER
 
 
 def check_correction(act: acts.Correct, case: EntryContext) -> Reasons:

@@ -15,19 +15,19 @@ from ipchain.rights.licences import Licence
 
 
 class GrantedLicence(NamedTuple):
-    """A recorded licence. It is in force from the day `begins`, and no longer on the day `until`."""
+    """A recorded licence. It is in force from `start_day`, and no longer on `end_day`."""
 
     office: OfficeId
     act: License
-    begins: int
-    until: int
-    parent: int | None = None
+    start_day: int
+    end_day: int
+    parent_index: int | None = None
     """For a sub-licence, the index of its parent among the right's licences."""
 
 
 def list_licences_in_force(licences: Sequence[GrantedLicence], day: int) -> list[GrantedLicence]:
     """List the licences in force on this day."""
-    return [licence for licence in licences if licence.begins <= day < licence.until]
+    return [licence for licence in licences if licence.start_day <= day < licence.end_day]
 
 
 def build_licence(
@@ -41,8 +41,8 @@ def build_licence(
         return GrantedLicence(office, act, day, requested_until)
 
     for index, parent in enumerate(licences):
-        until = parent.until if requested_until == NEVER else requested_until
-        if parent.begins <= day < parent.until and until <= parent.until and _covers(parent.act, act):
+        until = parent.end_day if requested_until == NEVER else requested_until
+        if parent.start_day <= day < parent.end_day and until <= parent.end_day and _covers(parent.act, act):
             goods = act.part_of or parent.act.part_of
             return GrantedLicence(office, replace(act, part_of=goods), day, until, index)
     return None
@@ -53,10 +53,10 @@ def end_licences(licences: list[GrantedLicence], licensee: str, office: OfficeId
     ended_indices: set[int] = set()
     for index, licence in enumerate(licences):
         is_named = licence.office == office and licence.act.licensee == licensee
-        is_in_force = licence.begins <= day < licence.until
-        if (is_named and is_in_force) or licence.parent in ended_indices:
+        is_in_force = licence.start_day <= day < licence.end_day
+        if (is_named and is_in_force) or licence.parent_index in ended_indices:
             ended_indices.add(index)
-            licences[index] = licence._replace(until=min(licence.until, day))
+            licences[index] = licence._replace(end_day=min(licence.end_day, day))
 
 
 def note_published_licence(licences: list[GrantedLicence], foreign_licence: Licence, parent: object) -> None:
@@ -66,13 +66,13 @@ def note_published_licence(licences: list[GrantedLicence], foreign_licence: Lice
 
     updated_indices: set[int] = set()
     for index, licence in enumerate(licences):
-        if licence.act == act or licence.parent in updated_indices:
+        if licence.act == act or licence.parent_index in updated_indices:
             updated_indices.add(index)
-            licences[index] = licence._replace(until=min(licence.until, until))
+            licences[index] = licence._replace(end_day=min(licence.end_day, until))
     if updated_indices:
         return
 
-    begins = foreign_licence.begins.toordinal()
+    begins = foreign_licence.begins_on.toordinal()
     parent_index = _find_parent(licences, act, begins) if parent else None
     licences.append(GrantedLicence(foreign_licence.office, act, begins, until, parent_index))
 
@@ -98,7 +98,7 @@ def _build_act(terms: Licence | LicenceTerms, territory: tuple[OfficeId, ...]) -
 def _find_parent(licences: Sequence[GrantedLicence], act: License, day: int) -> int | None:
     """Find the index of the first licence that covers this sub-licence and has not ended."""
     for index, licence in enumerate(licences):
-        if day < licence.until and _covers(licence.act, act):
+        if day < licence.end_day and _covers(licence.act, act):
             return index
     return None
 

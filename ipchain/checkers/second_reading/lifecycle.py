@@ -27,7 +27,7 @@ from ipchain.checkers.second_reading.record import (
     WIPO,
     EntryContext,
 )
-from ipchain.checkers.second_reading.tracker import TrackedGuarantee, Tracker
+from ipchain.checkers.second_reading.tracker import RightsTracker, TrackedGuarantee
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.names import Micros, OfficeId
 from ipchain.office.state import NON_RIGHT_VERBS
@@ -100,7 +100,7 @@ class LifeCycleTables:
         self._tables_by_part: dict[tuple[str, OfficeId], LifeCycle] = {}
         """The tables of the parts that were imported, or opened after a change of law."""
 
-    def enact(self, event: DecisionEnacted) -> None:
+    def apply_decision(self, event: DecisionEnacted) -> None:
         """Add the tables of a new law, if this decision adopts one."""
         if event.kind != "upgrade":
             return
@@ -115,7 +115,7 @@ class LifeCycleTables:
             self._tables_by_part[holding.right, event.register] = get_import_table(filing_table)
         return self._tables_by_part.get((holding.right, event.register))
 
-    def of(self, event: EntryExecuted) -> LifeCycle | None:
+    def find_table(self, event: EntryExecuted) -> LifeCycle | None:
         """Return the entry's table, or None for an unknown register or kind. Call it in ledger order."""
         initial_table = self._tables_by_height[0].get((event.register, event.kind))
         has_only_initial_tables = len(self._tables_by_height) == 1 and not self._tables_by_part
@@ -132,37 +132,37 @@ class LifeCycleTables:
         return self._tables_by_part.get(part_key, initial_table)
 
 
-class LifeCycleRespected(TrackedGuarantee):
+class LifeCycleGuarantee(TrackedGuarantee):
     """Checks the states before and after each entry against the life-cycle tables of the offices' laws."""
 
     name: Final = "life-cycle"
     compares_offices = True
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
-        super().__init__(Tracker(profiles), DecisionEnacted)
+        super().__init__(RightsTracker(profiles), DecisionEnacted)
         self._tables = LifeCycleTables(profiles)
 
-    def enacted(self, event: DecisionEnacted) -> None:
+    def on_decision_enacted(self, event: DecisionEnacted) -> None:
         """Take note of a change of law."""
-        self._tables.enact(event)
+        self._tables.apply_decision(event)
 
-    def before(self, now: Micros, case: EntryContext) -> None:
+    def check_before_entry(self, now: Micros, case: EntryContext) -> None:
         """Check the states that an entry's event shows before and after it."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         event = case.event
         if event.verb in NON_RIGHT_VERBS:
             # Motions and keys have no life cycle, and a motion may share its name with a right.
-            violation = "life-cycle.no-table" if case.state or event.status_after else ""
+            violation = "life-cycle.no-table" if case.state_before or event.status_after else ""
         elif event.verb == IMPORT:
             violation = self._find_import_violation(case)
         else:
-            violation = _find_violation(case, self._tables.of(event))
+            violation = _find_violation(case, self._tables.find_table(event))
         if violation:
             self._report_violation(now, event, violation, _get_previous_state(case))
 
-    def compare(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
+    def compare_executions(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
         """Check that this office shows the same states and outcome as the first office to execute the entry."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         first_event = first[1]
         has_same_result = first_event.status_after == event.status_after and first_event.outcome == event.outcome
         if not has_same_result or first_event.status_before != event.status_before:
@@ -170,15 +170,15 @@ class LifeCycleRespected(TrackedGuarantee):
 
     def _find_import_violation(self, case: EntryContext) -> str:
         """Check that each imported right is new to the register, and is in a state that its table allows on import."""
-        if not isinstance(case.act, Import) or not case.is_taken:
+        if not isinstance(case.act, Import) or not case.is_accepted:
             return ""
 
         violation = ""
         for holding in case.act.holdings:
             table = self._tables.import_right(case.event, holding)
-            if case.book.record(holding.right).shown.get(case.office):
+            if case.book.get_or_create_record(holding.right).reported_states.get(case.office):
                 violation = "life-cycle.gap"
-            elif table is None or _STATES.get(holding.state) not in table.imported:
+            elif table is None or _STATES.get(holding.state) not in table.importable_states:
                 violation = "life-cycle.no-row"
         return violation
 
@@ -200,7 +200,7 @@ class LifeCycleRespected(TrackedGuarantee):
 
 def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
     """Return the sentence key of the violation, or an empty string if the table allows the entry."""
-    before = case.state
+    before = case.state_before
     after = case.event.status_after
     if case.opens_part:
         verb = "answer"
@@ -210,7 +210,7 @@ def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
         verb = case.event.verb
 
     # A right that waits for an explicit publication or grant follows the same table as an imported right.
-    awaits_office = case.family.has_stated_days or bool(getattr(case.act, "awaits", ()))
+    awaits_office = case.original_record.has_awaited_entries or bool(getattr(case.act, "awaits", ()))
     if table and awaits_office:
         table = get_import_table(table)
 
@@ -220,7 +220,7 @@ def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
     if not is_state_explained:
         return "life-cycle.gap"
 
-    if not case.is_taken:
+    if not case.is_accepted:
         is_unmoved = before == after or (table is not None and after in list_states_reached_by_time(table, before))
         return "" if is_unmoved else "life-cycle.moved-without-effect"
     if _needs_no_row(case, verb):
@@ -231,13 +231,13 @@ def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
         return "life-cycle.no-table"
 
     transitions = TRANSITIONS_BY_VERB.get(verb, ())
-    if verb != "register" and case.book.has(clauses.CHALLENGES):
+    if verb != "register" and case.book.has_clause(clauses.CHALLENGES):
         transitions = _refine_transitions(case, transitions)
         if verb == "answer" and before in TERMINAL_STATES:
             before = ""  # an office whose part has ended was designated again
 
     # After a division, another office's answer opens the new right's part in the state of the parent's part.
-    inherits_state = verb == "answer" and not before and after and case.record.parent
+    inherits_state = verb == "answer" and not before and after and case.record.parent_name
     if inherits_state or (before, after) in _list_allowed_moves(table, verb, transitions):
         return ""
     return "life-cycle.no-row"
@@ -248,11 +248,11 @@ def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
 
 def _get_previous_state(case: EntryContext) -> str:
     """Return the state that the previous entry left in this register, or an empty string if there was none."""
-    return case.record.shown.get(case.office, "")
+    return case.record.reported_states.get(case.office, "")
 
 
 def _is_designated(case: EntryContext) -> bool:
-    return case.office in case.family.designated
+    return case.office in case.original_record.designated_offices
 
 
 def _get_states_after_fall(case: EntryContext) -> frozenset[str]:
@@ -260,38 +260,42 @@ def _get_states_after_fall(case: EntryContext) -> frozenset[str]:
 
     If the basis is a filing at WIPO that awaits its grant, these include a refusal.
     """
-    return ENDED_BY_ENTRY_STATES if case.family.has_stated_days and WIPO in case.record.shown else FALLEN_STATES
+    return (
+        ENDED_BY_ENTRY_STATES
+        if case.original_record.has_awaited_entries and WIPO in case.record.reported_states
+        else FALLEN_STATES
+    )
 
 
 def _list_reachable_states(case: EntryContext, table: LifeCycle, state: str) -> tuple[str, ...]:
     """List this state and those that time alone leads to, including a lapse if the right has fees or other duties."""
-    return list_states_reached_by_time(table, state, may_lapse=case.family.has_duties)
+    return list_states_reached_by_time(table, state, may_lapse=case.original_record.has_duties)
 
 
 def _continues_previous_state(case: EntryContext, table: LifeCycle | None) -> bool:
     """Return whether the entry finds the previous state, or one that time led to."""
     record = case.record
     previous_state = _get_previous_state(case)
-    if previous_state == case.state:
+    if previous_state == case.state_before:
         return True
-    if not previous_state and record.parent:
+    if not previous_state and record.parent_name:
         return True  # the part was inherited in a division
-    if not case.state and case.office in record.sold_at:
+    if not case.state_before and case.office in record.assigned_territories:
         return True  # the part was assigned away
-    return table is not None and case.state in _list_reachable_states(case, table, previous_state)
+    return table is not None and case.state_before in _list_reachable_states(case, table, previous_state)
 
 
 def _is_explained_by_backdating(case: EntryContext, table: LifeCycle) -> bool:
     """Return whether the entry is backdated, and finds a state from which time leads to the previous entry's."""
-    if not (case.is_backdated and case.book.has(clauses.RECEIPT)):
+    if not (case.is_backdated and case.book.has_clause(clauses.RECEIPT)):
         return False
 
     previous_state = _get_previous_state(case)
     if _is_designated(case):
         has_fallen_since = previous_state in _get_states_after_fall(case)
-        if has_fallen_since or not case.state or case.office in case.record.asked:
+        if has_fallen_since or not case.state_before or case.office in case.record.pending_designations:
             return True
-    return previous_state in _list_reachable_states(case, table, case.state)
+    return previous_state in _list_reachable_states(case, table, case.state_before)
 
 
 def _is_explained_by_designation(case: EntryContext) -> bool:
@@ -300,27 +304,33 @@ def _is_explained_by_designation(case: EntryContext) -> bool:
         return False
 
     record = case.record
-    state = case.state
+    state = case.state_before
     previous_state = _get_previous_state(case)
-    if not previous_state or case.office in record.asked:
+    if not previous_state or case.office in record.pending_designations:
         return state in _POST_GRANT_STATES or state in _get_states_after_fall(case)
 
     # Another ledger may report late that the basis had ended, or was renewed, on a day that this ledger has passed.
     has_fallen_before_expiry = previous_state == "expired" and state in FALLEN_STATES
     is_retroactive = has_fallen_before_expiry or (previous_state == "cancelled" and bool(state))
-    if is_retroactive and record.abroad and case.office in record.abroad.unheard - record.fell_by_entry:
+    if (
+        is_retroactive
+        and record.foreign_record
+        and case.office in record.foreign_record.offices_without_entry - record.offices_ended_by_entry
+    ):
         return True
 
     if (
-        case.family.is_restored
+        case.original_record.is_restored
         and previous_state in {"expired", *FALLEN_STATES}
-        and case.office not in record.fell_by_entry
+        and case.office not in record.offices_ended_by_entry
     ):
         return True  # it was revived together with its basis
     if state in _get_states_after_fall(case):
         # A grant that comes after the end of the term backdates the end of the basis.
-        return previous_state not in TERMINAL_STATES or (previous_state == "expired" and case.family.has_stated_days)
-    return case.family.is_renewed and {previous_state, state} <= _POST_GRANT_STATES
+        return previous_state not in TERMINAL_STATES or (
+            previous_state == "expired" and case.original_record.has_awaited_entries
+        )
+    return case.original_record.is_renewed and {previous_state, state} <= _POST_GRANT_STATES
 
 
 # ---- the state after an entry -------------------------------------------------------------------
@@ -329,7 +339,7 @@ def _is_explained_by_designation(case: EntryContext) -> bool:
 def _needs_no_row(case: EntryContext, verb: str) -> bool:
     """Return whether this accepted entry is outside the life cycle of the part in its register."""
     act = case.act
-    before = case.state
+    before = case.state_before
     after = case.event.status_after
     if verb == "answer":
         if not _is_designated(case):
@@ -338,10 +348,12 @@ def _needs_no_row(case: EntryContext, verb: str) -> bool:
     if isinstance(act, Assign):
         return case.office in act.territory and bool(before) and not after  # the part was assigned away
     if isinstance(act, Extend):  # `due-dates` checks that the international registration is in force
-        is_subsequent = case.family.designated and act.route != "direct" and case.event.kind == "trade-mark"
+        is_subsequent = (
+            case.original_record.designated_offices and act.route != "direct" and case.event.kind == "trade-mark"
+        )
         return bool(is_subsequent) and before == after
     if verb == "renew":
-        return bool(case.family.designated) and before == after
+        return bool(case.original_record.designated_offices) and before == after
     if verb in {"restore", "advertise"}:
         return before == after and before in LIVE_STATES  # a priority is restored, or a registration is published
     if verb == "pay":
@@ -352,20 +364,20 @@ def _needs_no_row(case: EntryContext, verb: str) -> bool:
 def _refine_transitions(case: EntryContext, verb_transitions: tuple[Transition, ...]) -> tuple[Transition, ...]:
     """Return the transitions that this entry may cause since the edition 2027-01, where ground and scope matter."""
     act = case.act
-    subject = case.decided
+    subject = case.decision_subject
     ground = ""
     if isinstance(act, Challenge):
         ground = act.ground
     elif subject:
         ground = subject.first.ground
 
-    if case.state in RUN_OUT_STATES and ground in {"invalidity", "non-use"}:
+    if case.state_before in RUN_OUT_STATES and ground in {"invalidity", "non-use"}:
         return (Transition.CORRECT,)  # the state stays, although the end may be backdated
     if isinstance(act, Surrender) and case.event.outcome == "pending":
-        is_stayed = any(challenge.ground == "non-use" for challenge in case.pending)
+        is_stayed = any(challenge.ground == "non-use" for challenge in case.pending_challenges)
         return (Transition.LIMIT,) if is_stayed else ()
     if isinstance(act, Oppose) or (isinstance(act, Challenge) and ground == "opposition"):
-        return (Transition.CHALLENGE,) if case.state in CONTESTED_STATES else (Transition.OPPOSE,)
+        return (Transition.CHALLENGE,) if case.state_before in CONTESTED_STATES else (Transition.OPPOSE,)
 
     if subject is None or not isinstance(act, Decide):
         transitions = verb_transitions
@@ -385,7 +397,7 @@ def _refine_transitions(case: EntryContext, verb_transitions: tuple[Transition, 
         if_upheld = Transition.LIMIT if ground == "title" else Transition.CANCEL
 
     transitions = ()
-    if subject.first.surrendered is not None:  # a stayed surrender may now take effect
+    if subject.first.stayed_surrender_classes is not None:  # a stayed surrender may now take effect
         transitions += (Transition.SURRENDER,)
     if act.upheld:
         transitions += (if_upheld,)
@@ -411,9 +423,9 @@ def list_states_reached_by_time(table: LifeCycle, state_name: str, *, may_lapse:
     transitions = (*DATE_DRIVEN_EVENTS, Transition.DUTY_MISSED) if may_lapse else DATE_DRIVEN_EVENTS
     for state in states:  # a breadth-first search: the list grows during the loop
         for transition in transitions:
-            row = table.row(state, transition)
-            if row is not None and row.to not in states:
-                states.append(row.to)
+            row = table.find_row(state, transition)
+            if row is not None and row.next_state not in states:
+                states.append(row.next_state)
     return tuple(state.value for state in states)
 
 
@@ -428,33 +440,35 @@ def _collect_tables(profiles: Mapping[OfficeId, LegalProfile]) -> dict[tuple[Off
 
 def _get_table(office_law: OfficeLaw, kind: Kind) -> LifeCycle:
     kind_law = office_law.kinds.get(kind)
-    return kind_law.cycle if kind_law is not None else LIFE_CYCLE_TABLES[kind][_MODE_FOR_UNSUPPORTED_KIND]
+    return kind_law.life_cycle if kind_law is not None else LIFE_CYCLE_TABLES[kind][_MODE_FOR_UNSUPPORTED_KIND]
 
 
 @lru_cache(maxsize=256)
 def _list_allowed_moves(table: LifeCycle, verb: str, transitions: tuple[Transition, ...]) -> frozenset[tuple[str, str]]:
     """Return every pair of states (before, after) that an entry with this verb may show, allowing for time to pass."""
     if verb in {"register", "answer", "take", "open"}:
-        initial_states = {table.opened.value}
+        initial_states = {table.initial_state.value}
         if verb != "register":
             # The term of an extension runs from the request, so it may be over by the time of a late answer.
-            initial_states.update(list_states_reached_by_time(table, table.opened.value))
-        decline_row = table.row(State.NONE, Transition.DECLINE)
+            initial_states.update(list_states_reached_by_time(table, table.initial_state.value))
+        decline_row = table.find_row(State.NONE, Transition.DECLINE)
         if verb == "answer" and decline_row is not None:
-            initial_states.add(decline_row.to.value)
+            initial_states.add(decline_row.next_state.value)
         return frozenset((State.NONE.value, after) for after in initial_states)
 
     # The term keeps running during an examination or a challenge, and may be over when that ends.
     may_find_term_over = verb in {"decide", "grant", "death", "restore", "advertise"}
     moves: set[tuple[str, str]] = set()
-    for before in table.states():
+    for before in table.list_states():
         for state_at_entry in list_states_reached_by_time(table, before.value):
             for transition in transitions:
-                row = table.row(State(state_at_entry), transition)
+                row = table.find_row(State(state_at_entry), transition)
                 if row is None:
                     continue
                 if may_find_term_over:
-                    moves.update((before.value, after) for after in list_states_reached_by_time(table, row.to.value))
+                    moves.update(
+                        (before.value, after) for after in list_states_reached_by_time(table, row.next_state.value)
+                    )
                 else:
-                    moves.add((before.value, row.to.value))
+                    moves.add((before.value, row.next_state.value))
     return frozenset(moves)

@@ -18,17 +18,15 @@ from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMod
 class PeriodRules(Struct, frozen=True):
     """One office's rules on periods for one kind of right.
 
-    - `mode`, `window`: when oppositions are heard, and the length of the opposition period.
-    - `term_from`: the event that starts the term. None where the law is unknown, so that no term begins.
-    - `ends`: the last day of a term, such as `anniversary` or `month-end`.
-    - `renewal_opens`: how long before expiry a renewal is accepted.
-    - `most`: the maximum duration of protection.
-    - `at_least`: the minimum duration of protection after registration.
-    - `closing`: the days on which the office is closed. None before the edition 2027-01 of the law.
+    The fields on protection are named after the profile's keys, by which transitional law overrides them. `term_from`
+    is the event that starts the term; None where the law is unknown, so that no term begins. `ends` gives the last day
+    of a term, such as `anniversary` or `month-end`. `renewal_opens` is how long before expiry a renewal is accepted.
+    `most` is the maximum duration of protection, and `at_least` the minimum duration after registration.
+    `closing_days` is None before the edition 2027-01 of the law.
     """
 
-    mode: OppositionMode
-    window: Term | None
+    opposition_mode: OppositionMode
+    opposition_period: Term | None
     term: Term
     term_from: TermStart | None
     ends: str
@@ -36,14 +34,14 @@ class PeriodRules(Struct, frozen=True):
     renewal_opens: Term | None
     grace: Term | None
     most: Term | None
-    closing: ClosingDays | None
+    closing_days: ClosingDays | None
     is_examined: bool
     at_least: Term | None = None
 
     @property
     def counts_last_day(self) -> bool:
         """Whether periods include their last day."""
-        return self.closing is not None
+        return self.closing_days is not None
 
     def __deepcopy__(self, _memo: object) -> "PeriodRules":
         return self
@@ -53,12 +51,12 @@ class OfficeFacts(NamedTuple):
     """One office's law, with the period rules for each kind of right that it registers."""
 
     profile: LegalProfile
-    kinds: Mapping[Kind, PeriodRules]
-    closing: ClosingDays | None
-    older: Mapping[str, Any] = MappingProxyType({})
+    rules_by_kind: Mapping[Kind, PeriodRules]
+    closing_days: ClosingDays | None
+    transitional_values: Mapping[str, Any] = MappingProxyType({})
     """The values of transitional law that override the current ones, by their path in the profile."""
 
-    def for_right(self, kind: Kind, filed: int, registered: int) -> "OfficeFacts":
+    def apply_transitional_law(self, kind: Kind, filed: int, registered: int) -> "OfficeFacts":
         """Return the law for a right filed and registered on these days.
 
         If two transitional rules set the same fact, the older rule applies.
@@ -72,15 +70,19 @@ class OfficeFacts(NamedTuple):
         if not overrides:
             return self
 
-        periods = self.kinds[kind]
+        periods = self.rules_by_kind[kind]
         changes = {path.partition(".")[2]: value for path, value in overrides.items() if path.startswith("protection.")}
         changes["renewal_opens"] = periods.renewal_opens or periods.term
         values_by_path = {f"registers.{kind.value}.{path}": value for path, value in overrides.items()}
-        return self._replace(kinds={kind: replace(periods, **changes)}, older=values_by_path)
+        return self._replace(rules_by_kind={kind: replace(periods, **changes)}, transitional_values=values_by_path)
 
     def value(self, path: str) -> Any:
         """Return the value of a legal fact, or None if it is unknown."""
-        return self.older[path] if path in self.older else get_fact_value(self.profile.fact(path))
+        return (
+            self.transitional_values[path]
+            if path in self.transitional_values
+            else get_fact_value(self.profile.fact(path))
+        )
 
     def __deepcopy__(self, _memo: object) -> "OfficeFacts":
         return self
@@ -92,7 +94,7 @@ def read_office_facts(profile: LegalProfile) -> OfficeFacts:
     if not profile.is_known:
         unknown_periods = PeriodRules(
             OppositionMode.POST, None, Term(), None, "", renewable=True,
-            renewal_opens=None, grace=None, most=None, closing=closing, is_examined=True,
+            renewal_opens=None, grace=None, most=None, closing_days=closing, is_examined=True,
         )  # fmt: skip
         return OfficeFacts(profile, dict.fromkeys(profile.kinds, unknown_periods), closing)
 
@@ -103,8 +105,8 @@ def read_office_facts(profile: LegalProfile) -> OfficeFacts:
         if not opposition or not protection:
             continue
         kinds[kind] = PeriodRules(
-            mode=opposition.mode.value,
-            window=get_fact_value(opposition.window),
+            opposition_mode=opposition.mode.value,
+            opposition_period=get_fact_value(opposition.window),
             term=protection.term.value,
             term_from=get_fact_value(protection.term_from) or TermStart.FILING,
             ends=get_fact_value(profile.fact("registers.KIND.protection.ends", kind)) or "anniversary",
@@ -112,7 +114,7 @@ def read_office_facts(profile: LegalProfile) -> OfficeFacts:
             renewal_opens=get_fact_value(profile.fact("registers.KIND.protection.renewal_opens", kind)),
             grace=get_fact_value(protection.grace),
             most=get_fact_value(protection.most),
-            closing=closing,
+            closing_days=closing,
             is_examined=kind in {Kind.PATENT, Kind.UTILITY_MODEL},
             at_least=get_fact_value(profile.fact("registers.KIND.protection.at_least", kind)),
         )

@@ -36,9 +36,9 @@ def check_payment(act: Pay, case: EntryContext) -> Reasons:
         yield from _check_royalty_payment(act, case)
         return
 
-    fee = case.book.fee(case.record, case.office, act.duty)
+    fee = case.book.get_or_create_fee(case.record, case.office, act.duty)
     is_renewal = act.duty == "renewal-fee"
-    due_terms = fee.fact("due")
+    due_terms = fee.get_fact("due")
     if due_terms is None:  # the profile is silent, so the duty exists if it suits this kind of right
         kind = case.record.kind
         protection = case.law.protection.get(kind)
@@ -51,20 +51,26 @@ def check_payment(act: Pay, case: EntryContext) -> Reasons:
     else:
         duty_exists = due_terms != ()
     yield "no-such-duty", not is_renewal and not duty_exists and case.law.is_known
-    if act.duty == "extension-fee" and fee.is_known and fee.since == NEVER:  # the design's publication was not deferred
+    if (
+        act.duty == "extension-fee" and fee.has_known_due_dates and fee.tracked_since_day == NEVER
+    ):  # the design's publication was not deferred
         yield "no-such-duty", None if case.dates is None else True
 
-    yield "other-currency", bool(act.currency) and fee.law.value("fees.currency") not in {None, act.currency}
-    yield "not-owner", act.duty == "declaration-of-use" and act.by not in {"", *case.record.parties}
+    yield "other-currency", bool(act.currency) and fee.office_law.value("fees.currency") not in {None, act.currency}
+    yield "not-owner", act.duty == "declaration-of-use" and act.by not in {"", *case.record.owner_names}
     yield "nothing-owed", None  # `due_dates` checks this reason
 
     dates = case.dates
-    if dates is None or (is_renewal and case.record.treaty):
+    if dates is None or (is_renewal and case.record.treaty_route):
         yield "amount-short", None if act.amount else False
         return
-    instalment = dates.renewal(fee) if is_renewal else fee.find_payable_instalment(case.part.life, case.day)
+    instalment = (
+        dates.find_renewal_instalment(fee)
+        if is_renewal
+        else fee.find_payable_instalment(case.part.fee_timeline, case.day)
+    )
     if instalment:
-        yield "amount-short", 0 < act.amount < fee.compute_price(instalment, len(case.classes), case.day)[0]
+        yield "amount-short", 0 < act.amount < fee.compute_price(instalment, len(case.remaining_classes), case.day)[0]
 
 
 def _check_royalty_payment(act: Pay, case: EntryContext) -> Reasons:
@@ -90,7 +96,7 @@ def _find_royalties(act: Pay, case: EntryContext) -> list[Royalty]:
     """List the royalties in this register that match the payment. An empty currency, payer or payee matches any."""
     royalties = []
     for royalty in case.record.royalties:
-        licence = case.record.licences[royalty.place]
+        licence = case.record.licences[royalty.licence_index]
         if licence.office != case.office or act.currency not in {"", royalty.terms.currency}:
             continue
         if act.by in {"", licence.act.licensee} and act.to in {"", licence.act.licensor}:
@@ -106,11 +112,11 @@ def note_royalty(act: License, case: EntryContext) -> None:
 
     record = case.record
     offices = set(act.territory) - {WIPO} or {case.office}
-    is_shared_by_law = all(case.fact("royalties.shared", office) for office in offices)
+    is_shared_by_law = all(case.get_fact("royalties.shared", office) for office in offices)
     is_shared = is_shared_by_law if terms.shared is None else terms.shared
-    creditors = record.owners if is_shared and act.licensor in record.parties else ((act.licensor, 1, 1),)
+    creditors = record.owners if is_shared and act.licensor in record.owner_names else ((act.licensor, 1, 1),)
 
-    may_outlast_right = all(case.fact("royalties.after_end", office) for office in offices)
+    may_outlast_right = all(case.get_fact("royalties.after_end", office) for office in offices)
     if not may_outlast_right:
         terms = replace(terms, beyond=(0, 0, 0))
     record.royalties.append(Royalty(case.event.reference, len(record.licences) - 1, terms, creditors))
@@ -121,7 +127,7 @@ def note_payment(act: Pay, case: EntryContext) -> None:
     if act.duty != "royalty":
         # From its first fee on, the part may lapse before the end of its term.
         if case.office in case.record.parts:
-            case.part.lives_until = case.day
+            case.part.known_live_until_day = case.day
         return
 
     royalties = _find_royalties(act, case)
@@ -132,11 +138,11 @@ def note_payment(act: Pay, case: EntryContext) -> None:
             candidates.append((royalty, balance))
     if not candidates or len(candidates) < len(royalties):
         for royalty in royalties:
-            royalty.paid = None  # it is unknown which of them was paid
+            royalty.paid_amount = None  # it is unknown which of them was paid
         return
 
     royalty, (owed, _) = min(candidates, key=_rank_for_payment)
-    royalty.paid = (royalty.paid or 0) + (act.amount or owed)
+    royalty.paid_amount = (royalty.paid_amount or 0) + (act.amount or owed)
 
 
 def _rank_for_payment(candidate: tuple[Royalty, tuple[int, bool]]) -> tuple[bool, bool]:
@@ -151,25 +157,25 @@ def compare_duty(report: DutyShown, record: RightState, book: RecordBook, day: i
         yield from _compare_royalty(report, record, day)
         return
 
-    dates = record.dates(report.office)
+    dates = record.get_dates(report.office)
     part = record.parts.get(report.office)
-    if dates is None or part is None or report.office in record.asked:
+    if dates is None or part is None or report.office in record.pending_designations:
         return
-    if part.state not in LIVE_STATES or not dates.lives(day):
+    if part.state not in LIVE_STATES or not dates.is_live_on(day):
         return
 
-    fee = book.fee(record, report.office, report.duty)
+    fee = book.get_or_create_fee(record, report.office, report.duty)
     if report.duty == "renewal-fee":
-        instalment = dates.renewal(fee)
-    elif fee.is_known:
-        instalment = fee.next(part.life)
+        instalment = dates.find_renewal_instalment(fee)
+    elif fee.has_known_due_dates:
+        instalment = fee.find_next_instalment(part.fee_timeline)
     else:
         return
-    if instalment and instalment.day < dates.opened:
+    if instalment and instalment.due_day < dates.opening_day:
         instalment = None
 
     _creditor, reported_amount = report.owed[0]
-    class_count = len(record.classes(report.office))
+    class_count = len(record.find_remaining_classes(report.office))
     yield (report.state, reported_amount), _find_fee_status(fee, instalment, class_count, day)
 
 
@@ -189,7 +195,7 @@ def _compare_royalty(report: DutyShown, record: RightState, day: int) -> Iterato
     yield (report.state, reported_total), ("stopped" if has_stopped else "running", arrears)
 
     shares = sum_shares_by_party(royalty.creditors)
-    licensor = record.licences[royalty.place].act.licensor
+    licensor = record.licences[royalty.licence_index].act.licensor
     for party, share in shares.items():
         if party != licensor:
             yield reported_amounts.get(party), arrears * share.numerator // share.denominator
@@ -200,12 +206,12 @@ def _find_fee_status(fee: Fee, instalment: Instalment | None, class_count: int, 
     """Return the state of a fee on this day, and the amount owed or None if that is unknown."""
     if instalment is None:
         return "none", 0
-    if day < instalment.day:
+    if day < instalment.due_day:
         return "upcoming", 0
-    if day >= instalment.over:
+    if day >= instalment.too_late_day:
         return "unknown", None
 
-    state = "due" if day < instalment.late[0] else "overdue"
+    state = "due" if day < instalment.surcharge_days[0] else "overdue"
     price, is_exact = fee.compute_price(instalment, class_count, day)
     return state, price if is_exact else None
 
@@ -215,37 +221,37 @@ def _compute_balance(royalty: Royalty, record: RightState, day: int) -> tuple[in
 
     A royalty accrues at the end of each period, and pro rata for a last period that is cut short.
     """
-    licence = record.licences[royalty.place]
+    licence = record.licences[royalty.licence_index]
     terms = royalty.terms
     protection_ends = [_find_end_of_protection(record, office, day) for office in licence.act.territory]
-    if royalty.paid is None or record.is_divided or None in protection_ends:
+    if royalty.paid_amount is None or record.is_divided or None in protection_ends:
         return None
     right_ends = max(filter(None, protection_ends))
-    stops_on = min(add_term(right_ends, Term(*terms.beyond)), licence.until)
+    stops_on = min(add_term(right_ends, Term(*terms.beyond)), licence.end_day)
 
     accrued = 0
     period_count = 0
-    period_start = licence.begins
+    period_start = licence.start_day
     while period_start < min(stops_on, day):
         period_count += 1
-        period_end = add_term(licence.begins, Term(*(period_count * length for length in terms.every)))
+        period_end = add_term(licence.start_day, Term(*(period_count * length for length in terms.every)))
         accrues_on = min(period_end, stops_on)
         if accrues_on <= day:
             accrued += terms.amount * (accrues_on - period_start) // (period_end - period_start)
         period_start = period_end
-    return accrued - royalty.paid, stops_on <= day
+    return accrued - royalty.paid_amount, stops_on <= day
 
 
 def _find_end_of_protection(record: RightState, office: OfficeId, day: int) -> int | None:
     """Find the first day without the right at an office, as known on `day`: `NEVER` if it is live, None if unknown."""
     part = record.parts.get(office)
-    dates = record.dates(office)
+    dates = record.get_dates(office)
     if part is None or dates is None:
         return None
-    if office in record.asked or record.classes(office) != record.scope:
+    if office in record.pending_designations or record.find_remaining_classes(office) != record.nice_classes:
         return None
 
     if part.state not in LIVE_STATES:
-        was_ended_within_term = part.ended_by and dates.changed < dates.expires
-        return dates.changed if was_ended_within_term and not part.route else None
-    return NEVER if dates.lives(day) else dates.find_effective_end()
+        was_ended_within_term = part.ending_entry_number and dates.last_change_day < dates.expiry_day
+        return dates.last_change_day if was_ended_within_term and not part.route else None
+    return NEVER if dates.is_live_on(day) else dates.find_effective_end()

@@ -22,9 +22,9 @@ from ipchain.checkers.second_reading.record import (
     WIPO,
     Asked,
     EntryContext,
-    Part,
     RecordBook,
     RightState,
+    TrackedPart,
 )
 from ipchain.names import OfficeId
 from ipchain.rights import actions as acts
@@ -43,8 +43,8 @@ def update_periods(act: acts.Action, case: EntryContext) -> None:
     record = case.record
     event = case.event
     dates = case.dates
-    if dates is not None and event.status_after != case.state:
-        dates.changed = max(dates.changed, case.day)
+    if dates is not None and event.status_after != case.state_before:
+        dates.last_change_day = max(dates.last_change_day, case.day)
     if (
         dates is not None
         and event.verb in {"decide", "refuse", "surrender"}
@@ -52,7 +52,7 @@ def update_periods(act: acts.Action, case: EntryContext) -> None:
     ):
         dates.may_lack_classes = True
     if record.kind is Kind.SECRET and event.verb not in {"register", "deposit"}:
-        record.beside_secret |= {(event.signer, event.reference)}
+        record.ancillary_secret_entries |= {(event.signer, event.reference)}
 
     # Extensions, answers and restorations change dates too, but in `designations` and `restoration`.
     match as_renewal(act):
@@ -62,7 +62,10 @@ def update_periods(act: acts.Action, case: EntryContext) -> None:
             _apply_renewal(case)
         case acts.Death(day=day):
             _begin_term_on_event(dates, TermStart.DEATH, day or case.day)
-        case acts.Publish(office=office, reference=reference) if (office, reference) not in record.beside_secret:
+        case acts.Publish(office=office, reference=reference) if (
+            office,
+            reference,
+        ) not in record.ancillary_secret_entries:
             _begin_term_on_event(dates, TermStart.PUBLICATION, case.day)
         case acts.Advertise() if dates is not None:
             _advertise(dates, case)
@@ -78,60 +81,66 @@ def begin_periods(book: RecordBook, record: RightState, office: OfficeId, design
     """Start the periods of a part that its office opens today."""
     facts = book.laws[office]
     part = record.parts[office]
-    law = facts.kinds[record.kind]
-    dates = part.dates = PartDates(law, changed=today, opened=today)
-    dates.filed = record.filed if designation.route == "pct" else designation.day  # PCT Art. 11(3)
+    law = facts.rules_by_kind[record.kind]
+    dates = part.dates = PartDates(law, last_change_day=today, opening_day=today)
+    dates.filing_day = (
+        record.filing_day if designation.route == "pct" else designation.designation_day
+    )  # PCT Art. 11(3)
 
     if designation.route in TREATY_TERMS:
-        dates.follows = record.international
-        dates.shares_term = law.renewable
-        if law.mode is not OppositionMode.NONE and not facts.value(f"{designation.route}.opposition_after_18"):
-            dates.window_limit = designation.refusal_over
+        dates.international_registration = record.international_registration
+        dates.has_international_term = law.renewable
+        if law.opposition_mode is not OppositionMode.NONE and not facts.value(
+            f"{designation.route}.opposition_after_18"
+        ):
+            dates.opposition_cutoff_day = designation.refusal_end_day
 
-    if law.mode is OppositionMode.PRE:
+    if law.opposition_mode is OppositionMode.PRE:
         _publish(dates, part, today)
     elif not law.is_examined:
-        if "grant" in part.awaits and record.kind not in {Kind.WORK, Kind.SECRET}:
-            dates.held = "filed"
+        if "grant" in part.awaited_verbs and record.kind not in {Kind.WORK, Kind.SECRET}:
+            dates.waiting_state = "filed"
         else:
             _register(dates, part, today)
     _compute_first_term(dates, facts, record.kind, today)
     return dates
 
 
-def _publish(dates: PartDates, part: Part, today: int) -> None:
+def _publish(dates: PartDates, part: TrackedPart, today: int) -> None:
     """Start the opposition period that precedes registration, unless the part still awaits its publication."""
-    if "advertise" in part.awaits:
-        dates.held = "examination" if dates.law.is_examined else "filed"
+    if "advertise" in part.awaited_verbs:
+        dates.waiting_state = "examination" if dates.rules.is_examined else "filed"
         return
     _open_opposition_period(dates, part, today)
-    dates.held = ""
+    dates.waiting_state = ""
     _await_registration(dates, part)
 
 
-def _await_registration(dates: PartDates, part: Part) -> None:
+def _await_registration(dates: PartDates, part: TrackedPart) -> None:
     """Schedule the registration for the end of the opposition period, unless the part needs examination or a grant."""
-    if "grant" in part.awaits:
-        dates.held = "published"
-    elif not dates.law.is_examined:
+    if "grant" in part.awaited_verbs:
+        dates.waiting_state = "published"
+    elif not dates.rules.is_examined:
         dates.stage = "published"
-        dates.protected = dates.window_ends
+        dates.registration_day = dates.opposition_end_day
 
 
-def _register(dates: PartDates, part: Part, today: int) -> None:
+def _register(dates: PartDates, part: TrackedPart, today: int) -> None:
     """Begin protection, and the opposition period if that follows registration."""
     dates.stage = "protected"
-    dates.held = ""
-    dates.protected = dates.changed
-    if dates.law.mode is OppositionMode.POST:
+    dates.waiting_state = ""
+    dates.registration_day = dates.last_change_day
+    if dates.rules.opposition_mode is OppositionMode.POST:
         _open_opposition_period(dates, part, today)
 
 
-def _open_opposition_period(dates: PartDates, part: Part, today: int) -> None:
+def _open_opposition_period(dates: PartDates, part: TrackedPart, today: int) -> None:
     period_end = (
-        NEVER if "advertise" in part.awaits else find_day_after_period(today, dates.law.window, dates.law.closing)
+        NEVER
+        if "advertise" in part.awaited_verbs
+        else find_day_after_period(today, dates.rules.opposition_period, dates.rules.closing_days)
     )
-    dates.window_ends = min(period_end, max(dates.window_limit, today))
+    dates.opposition_end_day = min(period_end, max(dates.opposition_cutoff_day, today))
 
 
 def _compute_first_term(dates: PartDates, facts: OfficeFacts, kind: Kind, today: int) -> None:
@@ -139,49 +148,49 @@ def _compute_first_term(dates: PartDates, facts: OfficeFacts, kind: Kind, today:
 
     A term that runs from registration does not begin while the part waits for an entry of its office.
     """
-    registered = dates.protected if dates.stage and dates.protected < NEVER else today
-    dates.facts = facts.for_right(kind, dates.filed, registered)
-    law = dates.law = dates.facts.kinds[kind]
+    registered = dates.registration_day if dates.stage and dates.registration_day < NEVER else today
+    dates.office_law = facts.apply_transitional_law(kind, dates.filing_day, registered)
+    law = dates.rules = dates.office_law.rules_by_kind[kind]
 
-    if dates.follows is not None and dates.shares_term:
-        dates.begin_term(dates.follows.term.began, registered)
+    if dates.international_registration is not None and dates.has_international_term:
+        dates.begin_term(dates.international_registration.term_dates.term_start_day, registered)
     elif law.term_from is TermStart.FILING:
-        dates.begin_term(dates.filed, registered)
-    elif law.term_from is TermStart.REGISTRATION and not dates.held:
+        dates.begin_term(dates.filing_day, registered)
+    elif law.term_from is TermStart.REGISTRATION and not dates.waiting_state:
         dates.begin_term(registered if dates.stage == "published" else today, registered)
 
 
 def _advertise(dates: PartDates, case: EntryContext) -> None:
     """Apply a publication. Where opposition follows registration, publishing the application opens no period."""
-    if dates.law.mode is OppositionMode.PRE:
+    if dates.rules.opposition_mode is OppositionMode.PRE:
         _publish(dates, case.part, case.day)
         _compute_first_term(dates, case.book.laws[case.office], case.record.kind, case.day)
-    elif dates.law.mode is OppositionMode.POST and case.state not in PENDING_STATES:
+    elif dates.rules.opposition_mode is OppositionMode.POST and case.state_before not in PENDING_STATES:
         _open_opposition_period(dates, case.part, case.day)
 
 
 def _begin_term_on_event(dates: PartDates | None, event: TermStart, day: int) -> None:
     """Start the term on this day, if it runs from this event and has not begun yet."""
-    if dates is not None and dates.law.term_from is event and dates.began == NEVER:
+    if dates is not None and dates.rules.term_from is event and dates.term_start_day == NEVER:
         dates.begin_term(day)
 
 
 def _apply_state_change(dates: PartDates, act: acts.Action, case: EntryContext) -> None:
     """Apply an entry that may change the state of a part: resume its periods, suspend them, or leave them."""
     state_after = case.event.status_after
-    subject = case.decided
+    subject = case.decision_subject
     resumes = isinstance(act, acts.Grant) or (isinstance(act, acts.Decide) and not act.upheld)
     if subject is not None and subject.first.ground == "opposition":
         keeps_classes = subject.may_be_partial and state_after in STAGE_BY_STATE and state_after != "ceased"
         resumes = (resumes or keeps_classes) and not subject.is_still_opposed
     elif subject is not None:
         resumes = False
-        if state_after != case.state:
-            dates.contested = subject.first.day
+        if state_after != case.state_before:
+            dates.contested_since_day = subject.first.filing_day
 
     if resumes:
         _resume(dates, case)
-    elif state_after != case.state:
+    elif state_after != case.state_before:
         _suspend(dates, case)
 
 
@@ -190,11 +199,13 @@ def _resume(dates: PartDates, case: EntryContext) -> None:
 
     Registration still waits for an opposition period that is open, and for a grant that the part awaits.
     """
-    is_window_open = dates.law.counts_last_day and case.state == "opposed" and case.day < dates.window_ends < NEVER
-    dates.contested = NEVER
-    if case.state not in PENDING_STATES:
+    is_window_open = (
+        dates.rules.counts_last_day and case.state_before == "opposed" and case.day < dates.opposition_end_day < NEVER
+    )
+    dates.contested_since_day = NEVER
+    if case.state_before not in PENDING_STATES:
         dates.stage = "protected"
-    elif is_window_open or "grant" in case.part.awaits:
+    elif is_window_open or "grant" in case.part.awaited_verbs:
         _await_registration(dates, case.part)
     else:
         _register(dates, case.part, case.day)
@@ -203,7 +214,7 @@ def _resume(dates: PartDates, case: EntryContext) -> None:
 
 def end_opposition(dates: PartDates, case: EntryContext) -> None:
     """Clear the opposition of a restored part. An opposition that lapsed with the part is not revived."""
-    dates.contested = NEVER
+    dates.contested_since_day = NEVER
     if case.part.state not in PENDING_STATES:
         dates.stage = "protected"
     elif case.part.state == "opposed":
@@ -214,31 +225,33 @@ def _suspend(dates: PartDates, case: EntryContext) -> None:
     """Stop time from moving a part that has been opposed or has ended."""
     state_after = case.event.status_after
     dates.stage = ""
-    dates.held = ""
-    if case.state in PENDING_STATES:
-        dates.protected = NEVER
+    dates.waiting_state = ""
+    if case.state_before in PENDING_STATES:
+        dates.registration_day = NEVER
     if state_after in {"opposed", "challenged"}:
-        dates.contested = dates.changed
+        dates.contested_since_day = dates.last_change_day
     elif state_after in TERMINAL_STATES - {"expired"}:
-        dates.ended = dates.changed
+        dates.termination_day = dates.last_change_day
 
     if state_after == "surrendered":
         # The holder cannot escape a challenge by surrendering the basis (Madrid Protocol Art. 6(3)).
-        challenge_days = (challenge.day for challenge in case.pending if challenge.ground != "title")
-        dates.contested = min((dates.contested, *challenge_days))
-        if case.office == WIPO and dates.follows is not None:
-            dates.follows.renounced = dates.changed
+        challenge_days = (challenge.filing_day for challenge in case.pending_challenges if challenge.ground != "title")
+        dates.contested_since_day = min((dates.contested_since_day, *challenge_days))
+        if case.office == WIPO and dates.international_registration is not None:
+            dates.international_registration.renunciation_day = dates.last_change_day
 
 
 def _apply_renewal(case: EntryContext) -> None:
     """Renew the part. The office that keeps an international registration renews that and its part, each if due."""
     dates = case.dates
-    international = case.record.international
-    if international is not None and international.keeper == case.office:
-        if international.term.accepts_renewal(case.day) and case.day < international.find_fall_day(case.day):
+    international = case.record.international_registration
+    if international is not None and international.renewing_office == case.office:
+        if international.term_dates.accepts_renewal(case.day) and case.day < international.find_dependent_end_day(
+            case.day
+        ):
             international.renew()
-        is_renewable = case.state not in PENDING_STATES | ENDED_BY_ENTRY_STATES
-        if dates is not None and is_renewable and not dates.shares_term and dates.accepts_renewal(case.day):
+        is_renewable = case.state_before not in PENDING_STATES | ENDED_BY_ENTRY_STATES
+        if dates is not None and is_renewable and not dates.has_international_term and dates.accepts_renewal(case.day):
             renew_part(dates, case)
     elif dates is not None:
         renew_part(dates, case)
@@ -247,8 +260,8 @@ def _apply_renewal(case: EntryContext) -> None:
 def renew_part(dates: PartDates, case: EntryContext) -> None:
     """Add one term, of the length that a new right would get on the day when that term begins."""
     kind = case.record.kind
-    law = case.book.laws[case.office].for_right(kind, filed=dates.expires, registered=dates.expires)
-    dates.renew(law.kinds[kind].term)
+    law = case.book.laws[case.office].apply_transitional_law(kind, filed=dates.expiry_day, registered=dates.expiry_day)
+    dates.renew(law.rules_by_kind[kind].term)
 
 
 # ---- international registrations ----------------------------------------------------------------
@@ -257,10 +270,15 @@ def renew_part(dates: PartDates, case: EntryContext) -> None:
 def find_refusal_period_end(book: RecordBook, office: OfficeId, kind: Kind, route: str, day: int) -> int:
     """Return the first day on which an office can no longer refuse a designation made on `day`, or `NEVER`."""
     law = book.laws[office]
-    if route not in TREATY_TERMS or kind not in law.kinds or office in book.abroad or office in book.courts:
+    if (
+        route not in TREATY_TERMS
+        or kind not in law.rules_by_kind
+        or office in book.foreign_profiles
+        or office in book.courts
+    ):
         return NEVER
     months = law.value(f"{route}.refusal_months") or _MAX_REFUSAL_MONTHS[route]
-    return find_day_after_period(day, Term(months=months), law.closing)
+    return find_day_after_period(day, Term(months=months), law.closing_days)
 
 
 def find_independence_day(route: str, case: EntryContext) -> int:
@@ -276,30 +294,30 @@ def ensure_international_registration(case: EntryContext, origin: OfficeId, rout
     If WIPO does not take part, the office of origin keeps it, and its term runs from the right's filing.
     """
     record = case.record
-    if record.international is not None:
-        return record.international
+    if record.international_registration is not None:
+        return record.international_registration
 
     laws = case.book.laws
-    basis = record.dates(origin)
+    basis = record.get_dates(origin)
     treaty_term = TREATY_TERMS[route]
     assert basis is not None, record.name
-    keeper = WIPO if WIPO in laws and record.kind in laws[WIPO].kinds else origin
-    keeper_rules = laws[keeper].kinds[record.kind]
+    keeper = WIPO if WIPO in laws and record.kind in laws[WIPO].rules_by_kind else origin
+    keeper_rules = laws[keeper].rules_by_kind[record.kind]
     rules = replace(keeper_rules, term=treaty_term, renewable=True, grace=Term(months=6), most=None, ends="anniversary")
     dates = PartDates(rules)
 
     if keeper == origin:
-        dates.begin_term(record.filed)
-        basis_paid_until = basis.expires if basis.law.term == treaty_term and basis.expires < NEVER else None
+        dates.begin_term(record.filing_day)
+        basis_paid_until = basis.expiry_day if basis.rules.term == treaty_term and basis.expiry_day < NEVER else None
         while _counts_as_renewed(dates, basis_paid_until, case.day):
             dates.renew(treaty_term)
     else:
         dates.begin_term(case.day)
 
-    record.international = InternationalRegistration(
+    record.international_registration = InternationalRegistration(
         dates, keeper, basis, origin == WIPO, find_independence_day(route, case)
     )
-    return record.international
+    return record.international_registration
 
 
 def _counts_as_renewed(dates: PartDates, basis_paid_until: int | None, today: int) -> bool:
@@ -309,11 +327,11 @@ def _counts_as_renewed(dates: PartDates, basis_paid_until: int | None, today: in
     the basis's paid term. `basis_paid_until` is None if that term has no end or is of a different length.
     """
     if basis_paid_until is None:
-        return dates.expires <= today
-    if dates.expires <= today < basis_paid_until:
+        return dates.expiry_day <= today
+    if dates.expiry_day <= today < basis_paid_until:
         return True
-    next_expiry = add_term(dates.expires, dates.law.term)
-    return dates.expires < basis_paid_until and 2 * basis_paid_until >= dates.expires + next_expiry
+    next_expiry = add_term(dates.expiry_day, dates.rules.term)
+    return dates.expiry_day < basis_paid_until and 2 * basis_paid_until >= dates.expiry_day + next_expiry
 
 
 def relink_international_registration(record: RightState) -> None:
@@ -321,16 +339,16 @@ def relink_international_registration(record: RightState) -> None:
 
     After a division, each right has a separate international registration (Madrid Protocol Art. 9).
     """
-    international = record.international
+    international = record.international_registration
     if international is None:
         return
 
     basis = record.basic_part
     if basis and basis.dates:
-        international.basis = basis.dates
+        international.basis_dates = basis.dates
     for part in record.parts.values():
-        if part.dates is not None and part.dates.follows is not None:
-            part.dates.follows = international
+        if part.dates is not None and part.dates.international_registration is not None:
+            part.dates.international_registration = international
 
 
 # ---- duties -------------------------------------------------------------------------------------
@@ -346,12 +364,12 @@ def update_fees(act: acts.Action, case: EntryContext) -> None:
             duties = (*duties, (case.office, "extension-fee"))
         for office, name in duties:
             if office in book.laws:
-                book.fee(record, office, name).since = case.day
+                book.get_or_create_fee(record, office, name).tracked_since_day = case.day
     elif isinstance(act, acts.Pay) and case.dates is not None:
-        fee = book.fee(record, case.office, act.duty)
-        if instalment := fee.find_payable_instalment(case.part.life, case.day):
-            fee.since = min(fee.since, instalment.day)
-            fee.paid = instalment.day
+        fee = book.get_or_create_fee(record, case.office, act.duty)
+        if instalment := fee.find_payable_instalment(case.part.fee_timeline, case.day):
+            fee.tracked_since_day = min(fee.tracked_since_day, instalment.due_day)
+            fee.last_paid_due_day = instalment.due_day
     update_lapse_day(book, record, case.office)
 
 
@@ -359,12 +377,12 @@ def _owes_deferment_fee(case: EntryContext) -> bool:
     """Return whether this is a design filed with deferred publication, at an office that charges an extension fee."""
     fingerprint = find_fingerprint(case.event.body) if case.record.kind is Kind.DESIGN else None
     is_deferred = fingerprint is not None and fingerprint.terms.release is not None
-    return is_deferred and bool(case.fact("duties.extension-fee.due"))
+    return is_deferred and bool(case.get_fact("duties.extension-fee.due"))
 
 
 def update_lapse_day(book: RecordBook, record: RightState, office: OfficeId) -> None:
     """Compute when a live part lapses if nothing more is paid, and from which day its office's law dates the lapse."""
-    dates = record.dates(office)
+    dates = record.get_dates(office)
     if dates is None:
         return
     part = record.parts[office]
@@ -373,21 +391,21 @@ def update_lapse_day(book: RecordBook, record: RightState, office: OfficeId) -> 
 
     unpaid = []
     for fee in list_fees(book, record, office):
-        instalment = fee.next(part.life)
+        instalment = fee.find_next_instalment(part.fee_timeline)
         if instalment is not None:
             unpaid.append((instalment, fee))
     if not unpaid:
-        dates.missed = None
-        dates.lapses = dates.lapse_counts = NEVER
+        dates.missed_instalment = None
+        dates.lapse_day = dates.lapse_effective_day = NEVER
         return
 
-    first_missed, fee = min(unpaid, key=lambda pair: (pair[0].over, pair[0].day))
-    last_protected_day = first_missed.named(fee.fact("counts_from"))
-    dates.missed = first_missed
-    dates.lapses = first_missed.over
-    dates.lapse_counts = last_protected_day and last_protected_day + 1
+    first_missed, fee = min(unpaid, key=lambda pair: (pair[0].too_late_day, pair[0].due_day))
+    last_protected_day = first_missed.get_named_day(fee.get_fact("counts_from"))
+    dates.missed_instalment = first_missed
+    dates.lapse_day = first_missed.too_late_day
+    dates.lapse_effective_day = last_protected_day and last_protected_day + 1
 
 
 def list_fees(book: RecordBook, record: RightState, office: OfficeId) -> list[Fee]:
     """List the right's duties in one register that an entry has named."""
-    return [book.fee(record, office, name) for fee_office, name in record.fees if fee_office == office]
+    return [book.get_or_create_fee(record, office, name) for fee_office, name in record.fees if fee_office == office]

@@ -37,9 +37,12 @@ def check_priority_claim(act: acts.Register, first_filing: RightState, case: Ent
         first_filing.kind is kind or set(kinds) == set(INVENTIONS) or kinds == (Kind.UTILITY_MODEL, Kind.DESIGN)
     )
     yield "priority-not-offered", not is_compatible or kind in {Kind.GEOGRAPHICAL_INDICATION, Kind.WORK, Kind.SECRET}
-    yield "priority-other-applicant", act.owner not in first_filing.parties
+    yield "priority-other-applicant", act.owner not in first_filing.owner_names
     is_other_mark = kind is Kind.TRADE_MARK and has_different_words(act.words, first_filing)
-    yield "priority-other-subject", is_other_mark or not classes_overlap(act.nice_classes, tuple(first_filing.scope))
+    yield (
+        "priority-other-subject",
+        is_other_mark or not classes_overlap(act.nice_classes, tuple(first_filing.nice_classes)),
+    )
 
     yield "priority-not-first", _has_claimed_priority(first_filing)
     claimed_classes = _restrict_to_scope(frozenset(act.nice_classes), first_filing)
@@ -63,18 +66,26 @@ def build_claim(act: acts.Register, first_filing: RightState, case: EntryContext
     else:
         is_sound = True
         classes -= find_previously_filed_classes(first_filing, classes, case) or set()
-    return PriorityClaim(first_filing.filed, classes, case.event.reason, is_sound=is_sound, first=first_filing.name)
+    return PriorityClaim(
+        first_filing.filing_day,
+        classes,
+        case.event.reason,
+        is_valid_if_timely=is_sound,
+        first_filing_name=first_filing.name,
+    )
 
 
 def apply_claim(case: EntryContext) -> None:
     """Mark the first filing as having given priority, if the right's claim holds."""
-    claim = case.record.claim
-    if claim is None or claim.lost:
+    claim = case.record.priority_claim
+    if claim is None or claim.failure_reason:
         return
-    if first_filing := case.book.known(claim.first):
-        first_filing.gave_priority = True
-        if claim.is_sound is None and case.record.scope:  # it is unknown which classes have the priority
-            case.record.leave("like-mark", periods=False)
+    if first_filing := case.book.find_with_contents(claim.first_filing_name):
+        first_filing.has_given_priority = True
+        if (
+            claim.is_valid_if_timely is None and case.record.nice_classes
+        ):  # it is unknown which classes have the priority
+            case.record.stop_tracking("like-mark", periods=False)
 
 
 def add_designation_priority(act: acts.Extend, designation: Asked, case: EntryContext) -> Asked:
@@ -85,35 +96,39 @@ def add_designation_priority(act: acts.Extend, designation: Asked, case: EntryCo
     record = case.record
     priority_day = record.priority_day
     if designation.route == "pct":
-        return designation._replace(priority=priority_day)
+        return designation._replace(priority_day=priority_day)
     if not designation.route or not act.claims_priority:
         return designation
-    if case.day >= find_day_after_priority_period(priority_day, record.kind.value, case.closing):
+    if case.day >= find_day_after_priority_period(priority_day, record.kind.value, case.closing_days):
         return designation
 
-    claim = record.claim
-    if claim is not None and not claim.lost:
-        return designation if claim.is_transformation else designation._replace(priority=priority_day)
-    if record.origin == WIPO or _has_claimed_priority(record):
+    claim = record.priority_claim
+    if claim is not None and not claim.failure_reason:
+        return designation if claim.is_transformation else designation._replace(priority_day=priority_day)
+    if record.office_of_origin == WIPO or _has_claimed_priority(record):
         return designation
 
-    previously_filed = find_previously_filed_classes(record, record.scope, case)
+    previously_filed = find_previously_filed_classes(record, record.nice_classes, case)
     if previously_filed is None:
-        record.leave("like-mark", periods=False)
+        record.stop_tracking("like-mark", periods=False)
         return designation
-    if previously_filed >= (record.scope or {0}):
+    if previously_filed >= (record.nice_classes or {0}):
         return designation
-    return designation._replace(priority=priority_day, unclaimed=previously_filed)
+    return designation._replace(priority_day=priority_day, classes_without_priority=previously_filed)
 
 
 def _has_claimed_priority(record: RightState) -> bool:
     """Return whether the filing named an earlier one for the same subject, and so is not a first filing."""
-    return record.claim is not None and record.claim.lost in {"", "priority-too-late", "priority-not-first"}
+    return record.priority_claim is not None and record.priority_claim.failure_reason in {
+        "",
+        "priority-too-late",
+        "priority-not-first",
+    }
 
 
 def _restrict_to_scope(classes: frozenset[int], record: RightState) -> frozenset[int]:
     """Return those of these classes that the right covers. A right without classes covers all."""
-    return classes & (record.scope or classes)
+    return classes & (record.nice_classes or classes)
 
 
 def find_previously_filed_classes(
@@ -127,11 +142,13 @@ def find_previously_filed_classes(
         return frozenset()
 
     previously_filed: set[int] = set()
-    for namesake in case.book.namesakes(filing):
+    for namesake in case.book.find_rights_with_same_words(filing):
         if namesake is None:
             return None
         is_same_kind = namesake.kind is filing.kind or {namesake.kind, filing.kind} == set(INVENTIONS)
-        is_owners_older_filing = is_same_kind and namesake.filed < filing.filed and namesake.parties & filing.parties
+        is_owners_older_filing = (
+            is_same_kind and namesake.filing_day < filing.filing_day and namesake.owner_names & filing.owner_names
+        )
         if not is_owners_older_filing:
             continue
 
@@ -148,13 +165,13 @@ def _is_superseded(older_filing: RightState, filing: RightState) -> bool | None:
 
     It does if the older application was at the same office, had already ended, and left no rights outstanding.
     """
-    office = filing.origin
-    if older_filing.parts.keys() != {office} or older_filing.asked or older_filing.gave_priority:
+    office = filing.office_of_origin
+    if older_filing.parts.keys() != {office} or older_filing.pending_designations or older_filing.has_given_priority:
         return False
     part = older_filing.parts[office]
-    dates = older_filing.dates(office)
+    dates = older_filing.get_dates(office)
     if dates is None:
         return None
     if part.state in _NEVER_PROTECTED:
-        return dates.ended <= filing.filed
-    return part.state in PENDING_STATES and dates.lapses <= min(filing.filed, part.life.granted)
+        return dates.termination_day <= filing.filing_day
+    return part.state in PENDING_STATES and dates.lapse_day <= min(filing.filing_day, part.fee_timeline.grant_day)

@@ -15,10 +15,12 @@ from ipchain.rights.actions import Challenge, Decide, Oppose, Surrender, Use
 
 
 def prepare_proceedings(case: EntryContext) -> None:
-    """Prepare the context of a challenge or a decision. For a decision, set `case.decided` to its subject."""
+    """Prepare the context of a challenge or a decision. For a decision, set `case.decision_subject`."""
     # A right that came from elsewhere may already be opposed, without an entry here that says so.
-    if case.state in CONTESTED_STATES and all(challenge.ground != "opposition" for challenge in case.pending):
-        case.record.attacks.append(TrackedChallenge(case.office, "", "opposition", "", (), case.day))
+    if case.state_before in CONTESTED_STATES and all(
+        challenge.ground != "opposition" for challenge in case.pending_challenges
+    ):
+        case.record.challenges.append(TrackedChallenge(case.office, "", "opposition", "", (), case.day))
 
     if not isinstance(case.act, Decide):
         return
@@ -28,15 +30,15 @@ def prepare_proceedings(case: EntryContext) -> None:
 
     has_use = challenges[0].ground == "non-use" and any(office == case.office for office, _, _, _ in case.record.uses)
     may_be_partial = bool(case.act.part_of) or has_use or all(challenge.goods for challenge in challenges)
-    undecided = (challenge for challenge in case.pending if challenge not in challenges)
+    undecided = (challenge for challenge in case.pending_challenges if challenge not in challenges)
     is_still_opposed = any(challenge.ground == "opposition" for challenge in undecided)
-    case.decided = DecisionSubject(challenges, may_be_partial, is_still_opposed)
+    case.decision_subject = DecisionSubject(challenges, may_be_partial, is_still_opposed)
 
 
 def find_decided_challenges(act: Decide, case: EntryContext) -> list[TrackedChallenge]:
     """List the challenges that a decision is about: the one it names, else the oppositions, else all pending ones."""
-    pending = case.pending
-    if case.state in PENDING_STATES:
+    pending = case.pending_challenges
+    if case.state_before in PENDING_STATES:
         # A decision that was received before the registration cannot concern a later challenge to that registration.
         pending = [challenge for challenge in pending if challenge.ground in {"opposition", "title"}]
 
@@ -50,7 +52,7 @@ def list_non_use_challenges(act: Surrender, case: EntryContext) -> list[TrackedC
     """List the pending requests for revocation that may stay this surrender (EUTMR Art. 57(2))."""
     return [
         challenge
-        for challenge in case.pending
+        for challenge in case.pending_challenges
         if challenge.ground == "non-use" and classes_overlap(challenge.goods, act.part_of)
     ]
 
@@ -58,7 +60,7 @@ def list_non_use_challenges(act: Surrender, case: EntryContext) -> list[TrackedC
 def find_licensed_classes(act: Use, case: EntryContext) -> frozenset[int] | None:
     """Return the classes for which the user had a licence here on the day of the use, or None without a licence."""
     licensed_goods = [
-        licence.act.part_of or case.record.scope
+        licence.act.part_of or case.record.nice_classes
         for licence in list_licences_in_force(case.record.licences, act.day or case.day)
         if licence.act.licensee == act.by and case.office in licence.act.territory
     ]
@@ -74,24 +76,26 @@ def update_proceedings(case: EntryContext) -> None:
     match act:
         case Oppose() | Challenge():
             ground = getattr(act, "ground", "opposition")
-            record.attacks.append(TrackedChallenge(case.office, reference, ground, act.by, goods, case.day))
+            record.challenges.append(TrackedChallenge(case.office, reference, ground, act.by, goods, case.day))
         case Use():
-            if not goods and act.by not in {"", *record.parties}:  # a licensee uses only the licensed classes
+            if not goods and act.by not in {"", *record.owner_names}:  # a licensee uses only the licensed classes
                 goods = tuple(sorted(find_licensed_classes(act, case) or ()))
             record.uses.append((case.office, reference, goods, act.day or case.day))
         case Surrender() if case.event.outcome == "pending":
             for challenge in list_non_use_challenges(act, case):
-                challenge.surrendered = frozenset(goods or record.scope).union(challenge.surrendered or ())
-        case Decide() if case.decided:
-            for challenge in case.decided.attacks:
+                challenge.stayed_surrender_classes = frozenset(goods or record.nice_classes).union(
+                    challenge.stayed_surrender_classes or ()
+                )
+        case Decide() if case.decision_subject:
+            for challenge in case.decision_subject.challenges:
                 challenge.result = "upheld" if act.upheld else "dismissed"
-                challenge.decided = case.day
+                challenge.decision_day = case.day
         case _:
             pass
 
 
 def lapse_challenges(case: EntryContext) -> None:
     """Let the challenges pending at this office lapse, because none passes to a newly opened part there."""
-    for challenge in case.record.attacks:
+    for challenge in case.record.challenges:
         if challenge.office == case.office and challenge.result == "pending":
             challenge.result = "lapsed"

@@ -2,11 +2,8 @@
 
 The record is built from the trace, independently of the registers that it checks. Owners, states, designations and
 challenges are tracked for every right. Two further levels of detail are tracked from the filing on, if a guarantee
-needs them and until `RightState.leave` gives them up:
-
-- the *periods*: terms, grace periods, opposition windows and fees;
-- the *contents*: Nice classes, freezing orders, interests and the like.
-
+needs them and until `RightState.stop_tracking` gives them up: the *periods* (terms, grace periods, opposition periods
+and fees) and the *contents* (Nice classes, freezing orders, interests and the like).
 A *part* is a right as it stands in one office's register. A *basis* is the basic application or registration on which
 an international registration depends. Days are date ordinals.
 """
@@ -65,95 +62,109 @@ Reasons = Iterator[tuple[str, bool | None]]
 """Reasons for refusal: each with True if the entry must be refused for it, None if it may be, and False if not."""
 
 
-class Part(Struct):
+class TrackedPart(Struct):
     """A right as it stands in one register.
 
-    `lost` maps each lost Nice class to the days on which the proceedings against it began and ended.
-    `protected_by_silence` is the day of a tacit acceptance, or 0.
+    `lost_classes` maps each lost Nice class to the days on which the proceedings against it began and ended.
+    `tacit_acceptance_day` is 0 if there was no tacit acceptance.
     """
 
     state: str
-    filed: int
-    priority: int = 0
+    filing_day: int
+    priority_day: int = 0
     route: str = ""
-    lives_until: int = 0
+    known_live_until_day: int = 0
     """The last day on which the part is certainly live. Used where its periods are unknown."""
-    protected_by_silence: int = 0
-    lost: dict[int, tuple[int, int]] = {}
+    tacit_acceptance_day: int = 0
+    lost_classes: dict[int, tuple[int, int]] = {}
     frozen_by: str = ""
     is_revoked: bool = False
-    ended_by: int = 0
+    ending_entry_number: int = 0
     """The number, counted from 1, of the entry by which its own office ended the part."""
     dates: PartDates | None = None
-    awaits: frozenset[str] = frozenset()
+    awaited_verbs: frozenset[str] = frozenset()
     """The verbs of the entries that the part still awaits from its office: `advertise`, `grant`."""
-    unclaimed: frozenset[int] = frozenset()
+    classes_without_priority: frozenset[int] = frozenset()
     """The classes that its priority does not cover."""
 
     @property
     def asked(self) -> "Asked":
         """The designation from which the part takes its rank."""
-        return Asked(self.filed, self.route, priority=self.priority, unclaimed=self.unclaimed)
+        return Asked(
+            self.filing_day,
+            self.route,
+            priority_day=self.priority_day,
+            classes_without_priority=self.classes_without_priority,
+        )
 
     @property
-    def life(self) -> PartTimeline:
+    def fee_timeline(self) -> PartTimeline:
         """The days on which the part's fees depend."""
         dates = self.dates
         assert dates is not None
-        is_waiting = self.state in PENDING_STATES and (dates.stage != "published" or dates.window_ends >= NEVER)
-        return PartTimeline(dates.filed, dates.opened, NEVER if is_waiting else dates.protected, dates.longest)
+        is_waiting = self.state in PENDING_STATES and (dates.stage != "published" or dates.opposition_end_day >= NEVER)
+        return PartTimeline(
+            dates.filing_day, dates.opening_day, NEVER if is_waiting else dates.registration_day, dates.max_expiry_day
+        )
 
 
 class Asked(NamedTuple):
     """A designation that the designated office has not answered yet.
 
-    `refusal_over` is the first day on which the office can no longer refuse it. With `inherits`, the right was split
-    off another, and the office is to divide its part of that parent.
+    `refusal_end_day` is the first day on which the office can no longer refuse it. With `is_inherited`, the right was
+    split off another, and the office is to divide its part of that parent.
     """
 
-    day: int
+    designation_day: int
     route: str = ""
-    inherits: bool = False
-    priority: int = 0
-    refusal_over: int = NEVER
-    awaits: frozenset[str] = frozenset()
-    unclaimed: frozenset[int] = frozenset()
+    is_inherited: bool = False
+    priority_day: int = 0
+    refusal_end_day: int = NEVER
+    awaited_verbs: frozenset[str] = frozenset()
+    classes_without_priority: frozenset[int] = frozenset()
 
-    def part(self, state: str = "") -> Part:
+    def build_part(self, state: str = "") -> TrackedPart:
         """Build the part that this designation opens."""
-        return Part(state, self.day, self.priority, self.route, awaits=self.awaits, unclaimed=self.unclaimed)
+        return TrackedPart(
+            state,
+            self.designation_day,
+            self.priority_day,
+            self.route,
+            awaited_verbs=self.awaited_verbs,
+            classes_without_priority=self.classes_without_priority,
+        )
 
 
 class Interest(NamedTuple):
-    """An undischarged pledge, seizure or insolvency. `sort` says which; empty `goods` means all classes."""
+    """An undischarged pledge, seizure or insolvency. `kind` says which; empty `goods` means all classes."""
 
     office: OfficeId
     reference: str
-    sort: str
+    kind: str
     holder: str
     debtor: str
     goods: tuple[int, ...]
 
 
 class TrackedChallenge(Struct):
-    """An opposition or other challenge, filed by the party `by` on `day`.
+    """An opposition or other challenge.
 
-    `lost` has the classes that its decision removed. `counts_from` is the day from which that decision takes effect; it
-    is 0 unless the challenge was upheld and the law gives that day.
+    `lost_classes` are those that its decision removed. `effective_day` is the day from which that decision takes
+    effect; it is 0 unless the challenge was upheld and the law gives that day.
     """
 
     office: OfficeId
     reference: str
     ground: str
-    by: str
+    challenger: str
     goods: tuple[int, ...]
-    day: int
+    filing_day: int
     result: str = "pending"
-    decided: int = 0
-    lost: tuple[int, ...] = ()
-    counts_from: int | None = 0
+    decision_day: int = 0
+    lost_classes: tuple[int, ...] = ()
+    effective_day: int | None = 0
     """None if the day cannot be determined."""
-    surrendered: frozenset[int] | None = None
+    stayed_surrender_classes: frozenset[int] | None = None
     """The classes of a surrender that is stayed until this challenge is decided."""
 
 
@@ -164,225 +175,227 @@ class DecisionSubject(NamedTuple):
     remains pending.
     """
 
-    attacks: list[TrackedChallenge]
+    challenges: list[TrackedChallenge]
     may_be_partial: bool
     is_still_opposed: bool
 
     @property
     def first(self) -> TrackedChallenge:
         """The challenge whose ground the decision rests on."""
-        return self.attacks[0]
+        return self.challenges[0]
 
 
 class Deal(NamedTuple):
-    """An assignment or pledge that was entered, or an assignment that was refused as `not-owner`.
+    """An assignment or pledge that was recorded, or an assignment that was refused as `not-owner`.
 
-    `signed` is the day of the contract and `day` that of the entry. `knew_of` is the reference of a rival deal that the
-    grantee knew of.
+    `known_rival_reference` is the reference of a rival deal that the grantee knew of.
     """
 
     reference: str
     office: OfficeId
     grantor: str
     grantee: str
-    signed: int
-    day: int
-    knew_of: str
-    is_entered: bool
-    is_sale: bool
-    is_whole: bool
+    contract_day: int
+    entry_day: int
+    known_rival_reference: str
+    is_recorded: bool
+    is_assignment: bool
+    covers_entire_right: bool
 
 
 class PriorityClaim(NamedTuple):
-    """A claim of priority or a transformation, by which `classes` rank from `day`.
+    """A claim of priority or a transformation, by which `classes` rank from `priority_day`.
 
-    `lost` is the reason why the claim failed, and is empty if it holds. `first` names the first filing.
+    `failure_reason` is empty if the claim holds.
     """
 
-    day: int
+    priority_day: int
     classes: frozenset[int]
-    lost: str = ""
+    failure_reason: str = ""
     is_transformation: bool = False
-    is_sound: bool | None = True
+    is_valid_if_timely: bool | None = True
     """True if lateness is the only possible objection to the claim. None if that is unknown."""
-    first: str = ""
+    first_filing_name: str = ""
 
 
 class Royalty(Struct):
-    """The royalty of a licence, with its terms cut to what the law allows. `paid` is None once it is unknown."""
+    """The royalty of a licence, with its terms cut to what the law allows. `paid_amount` is None once it is unknown."""
 
     reference: str
-    place: int
+    licence_index: int
     """The index of its licence in `RightState.licences`."""
     terms: RoyaltyTerms
     creditors: Owners
-    paid: int | None = 0
+    paid_amount: int | None = 0
 
 
 class ForeignRecord(Struct):
     """What other ledgers have published about a right."""
 
     title_version: int = 0
-    asked: dict[object, OfficeId] = {}
+    designated_offices: dict[object, OfficeId] = {}
     """The designated offices, by the key of their item."""
-    withdrawn: set[OfficeId] = set()
+    withdrawn_designations: set[OfficeId] = set()
     """Designations that came too late. Any protection by tacit acceptance ends with them."""
-    unheard: set[OfficeId] = set()
+    offices_without_entry: set[OfficeId] = set()
     """The designated offices that have had no entry since the basic mark was published to this ledger."""
 
 
 class RightState(Struct):
     """Everything that is tracked about one right.
 
-    - `periods_gap`, `contents_gap`: why the periods or the contents are not tracked; empty if they are.
-    - `scope`: its Nice classes.
-    - `asked`: its unanswered designations.
-    - `unrecorded`: the offices that have yet to record a change of owner; None where that is unknown.
-    - `uses`: each recorded use, as (office, reference, classes, day).
-    - `entries`: the accepted entries, each with its signer.
-    - `retitled`: the length of `entries` at the last change of owner.
+    `periods_untracked_reason` and `contents_untracked_reason` (its *gaps*) are empty while the periods or the contents
+    are tracked. `pending_recordals` has the offices that have yet to record a change of owner; None where that is
+    unknown. `uses` has each recorded use, as (office, reference, classes, day). `entries` has the accepted entries,
+    each with its signer.
     """
 
     name: str
     owners: Owners = ()
-    shown: dict[OfficeId, str] = {}
+    reported_states: dict[OfficeId, str] = {}
     """The state after the last entry in each register, whether or not that entry took effect."""
-    periods_gap: str = UNSEEN
-    contents_gap: str = UNSEEN
+    periods_untracked_reason: str = UNSEEN
+    contents_untracked_reason: str = UNSEEN
     kind: Kind = Kind.TRADE_MARK
-    origin: OfficeId = WIPO
-    filed: int = 0
+    office_of_origin: OfficeId = WIPO
+    filing_day: int = 0
     words: str = ""
-    scope: frozenset[int] = frozenset()
-    claim: PriorityClaim | None = None
-    parent: str = ""
-    parts: dict[OfficeId, Part] = {}
-    asked: dict[OfficeId, Asked] = {}
-    treaty: str = ""
-    """The route of its international registration, which depends on the part at `basis` until the day `independent`."""
-    basis: OfficeId | None = None
-    sold_basis: Part | None = None
-    independent: int = NEVER
-    unrecorded: dict[OfficeId, bool | None] = {}
-    is_owner_at_wipo: bool = False
+    nice_classes: frozenset[int] = frozenset()
+    priority_claim: PriorityClaim | None = None
+    parent_name: str = ""
+    parts: dict[OfficeId, TrackedPart] = {}
+    pending_designations: dict[OfficeId, Asked] = {}
+    treaty_route: str = ""
+    """The route of its international registration. It depends on `basis_office` until `independence_day`."""
+    basis_office: OfficeId | None = None
+    assigned_basic_part: TrackedPart | None = None
+    independence_day: int = NEVER
+    pending_recordals: dict[OfficeId, bool | None] = {}
+    is_owner_recorded_at_wipo: bool = False
     """True if WIPO has entered the last change of owner, which then counts for Madrid designations."""
     licences: list[GrantedLicence] = []
     royalties: list[Royalty] = []
     is_divided: bool = False
-    gave_priority: bool = False
+    has_given_priority: bool = False
     interests: list[Interest] = []
-    attacks: list[TrackedChallenge] = []
+    challenges: list[TrackedChallenge] = []
     uses: list[tuple[OfficeId, str, tuple[int, ...], int]] = []
     deals: list[Deal] = []
-    batches: dict[str, tuple[str, str]] = {}
+    goods_batches: dict[str, tuple[str, str]] = {}
     """The holder of each batch of goods, and the entry that handed it over."""
-    hand_overs: set[str] = set()
+    hand_over_entries: set[str] = set()
     entries: list[tuple[str, OfficeId]] = []
-    retitled: int = 0
-    international: InternationalRegistration | None = None
+    entry_count_at_owner_change: int = 0
+    international_registration: InternationalRegistration | None = None
     fees: dict[tuple[OfficeId, str], Fee] = {}
-    beside_secret: frozenset[tuple[OfficeId, str]] = frozenset()
+    ancillary_secret_entries: frozenset[tuple[OfficeId, str]] = frozenset()
     """The entries on a trade secret whose confidential text is not the secret itself."""
-    sold_at: frozenset[OfficeId] = frozenset()
+    assigned_territories: frozenset[OfficeId] = frozenset()
     """The offices that the territory of an assignment has named."""
-    fell_by_entry: frozenset[OfficeId] = frozenset()
-    abroad: ForeignRecord | None = None
-    designated: frozenset[OfficeId] = frozenset()
+    offices_ended_by_entry: frozenset[OfficeId] = frozenset()
+    foreign_record: ForeignRecord | None = None
+    designated_offices: frozenset[OfficeId] = frozenset()
     """The offices designated under a treaty. This field and the next four also cover the rights split off this one."""
     is_renewed: bool = False
     is_restored: bool = False
     has_duties: bool = False
-    has_stated_days: bool = False
+    has_awaited_entries: bool = False
 
     @property
-    def has_parts(self) -> bool:
+    def is_tracked_in_detail(self) -> bool:
         """Whether its periods or its contents are tracked."""
-        return not (self.periods_gap and self.contents_gap)
+        return not (self.periods_untracked_reason and self.contents_untracked_reason)
 
-    def leave(self, gap: str, *, periods: bool = True, contents: bool = True) -> None:
+    def stop_tracking(self, gap: str, *, periods: bool = True, contents: bool = True) -> None:
         """Stop tracking the right's periods, its contents, or both. The first reason given is kept."""
-        if periods and self.periods_gap in {"", UNSEEN}:
-            self.periods_gap = gap
-        if contents and self.contents_gap in {"", UNSEEN}:
-            self.contents_gap = gap
+        if periods and self.periods_untracked_reason in {"", UNSEEN}:
+            self.periods_untracked_reason = gap
+        if contents and self.contents_untracked_reason in {"", UNSEEN}:
+            self.contents_untracked_reason = gap
 
-    def dates(self, office: OfficeId) -> PartDates | None:
+    def get_dates(self, office: OfficeId) -> PartDates | None:
         """Return the right's periods in one register, or None if they are unknown."""
         part = self.parts.get(office)
-        return part.dates if part and not self.periods_gap else None
+        return part.dates if part and not self.periods_untracked_reason else None
 
-    def is_protected_by_silence(self, office: OfficeId) -> bool:
+    def is_tacitly_accepted(self, office: OfficeId) -> bool:
         """Return whether this office has let its refusal period pass, and has not answered since."""
-        designation = self.asked.get(office)
+        designation = self.pending_designations.get(office)
         part = self.parts.get(office)
         if designation is None or part is None:
             return False
-        return part.protected_by_silence == designation.refusal_over
+        return part.tacit_acceptance_day == designation.refusal_end_day
 
-    def share(self, party: str) -> Fraction:
+    def get_share(self, party: str) -> Fraction:
         """Return the party's share of the title."""
         return sum_shares_by_party(self.owners).get(party, Fraction(0))
 
     @property
-    def parties(self) -> set[str]:
+    def owner_names(self) -> set[str]:
         """The owners, without their shares."""
         return {party for party, _, _ in self.owners}
 
     @property
     def priority_day(self) -> int:
         """The day of the first filing if the claim of priority holds, else the right's own filing day."""
-        return self.claim.day if self.claim and not self.claim.lost else self.filed
+        return (
+            self.priority_claim.priority_day
+            if self.priority_claim and not self.priority_claim.failure_reason
+            else self.filing_day
+        )
 
     @property
-    def basic_part(self) -> Part | None:
+    def basic_part(self) -> TrackedPart | None:
         """The part on which the international registration depends."""
-        return self.parts.get(self.basis, self.sold_basis) if self.basis else None
+        return self.parts.get(self.basis_office, self.assigned_basic_part) if self.basis_office else None
 
-    def lost_with_basis(self) -> dict[int, int]:
+    def find_classes_lost_with_basis(self) -> dict[int, int]:
         """Map each class that the designations lost with their basis to the day of loss (Madrid Protocol Art. 6(3))."""
-        losses = self.basic_part.lost.items() if self.basic_part else ()
-        return {nice_class: ended for nice_class, (began, ended) in losses if began < self.independent}
+        losses = self.basic_part.lost_classes.items() if self.basic_part else ()
+        return {nice_class: ended for nice_class, (began, ended) in losses if began < self.independence_day}
 
-    def classes(self, office: OfficeId) -> frozenset[int]:
+    def find_remaining_classes(self, office: OfficeId) -> frozenset[int]:
         """Return the classes that remain in the part at this office."""
         part = self.parts[office]
-        lost_with_basis = self.lost_with_basis() if part.route == self.treaty else ()
-        return self.scope.difference(part.lost, lost_with_basis)
+        lost_with_basis = self.find_classes_lost_with_basis() if part.route == self.treaty_route else ()
+        return self.nice_classes.difference(part.lost_classes, lost_with_basis)
 
-    def rank(self, office: OfficeId, nice_class: int | None = None) -> int:
+    def find_rank_day(self, office: OfficeId, nice_class: int | None = None) -> int:
         """Return the day from which the part at this office ranks: for one class, or else for its earliest."""
-        claim = self.claim
-        if claim and not claim.lost and office == self.origin:
+        claim = self.priority_claim
+        if claim and not claim.failure_reason and office == self.office_of_origin:
             is_claimed = nice_class is None or nice_class in claim.classes
             if is_claimed:
-                return claim.day
+                return claim.priority_day
         return self.find_designation_rank(self.parts[office].asked, nice_class)
 
     def find_designation_rank(self, designation: Asked, nice_class: int | None) -> int:
         """Return the day from which a designation ranks. The basis's priority covers only the classes of its claim."""
-        if not designation.priority or nice_class in designation.unclaimed:
-            return designation.day
-        is_beyond_claim = self.claim is not None and nice_class is not None and nice_class not in self.claim.classes
-        return self.filed if is_beyond_claim else designation.priority
+        if not designation.priority_day or nice_class in designation.classes_without_priority:
+            return designation.designation_day
+        is_beyond_claim = (
+            self.priority_claim is not None and nice_class is not None and nice_class not in self.priority_claim.classes
+        )
+        return self.filing_day if is_beyond_claim else designation.priority_day
 
 
 class RecordBook:
     """The records of all rights on one ledger, with the ledger's date and the law of each office.
 
-    `courts` maps each court to the office over whose register it has jurisdiction. `abroad` has the law of the offices
-    on linked ledgers.
+    `courts` maps each court to the office over whose register it has jurisdiction. `foreign_profiles` has the law of
+    the offices on linked ledgers.
     """
 
     def __init__(
         self,
         profiles: Mapping[OfficeId, LegalProfile],
         courts: Mapping[OfficeId, OfficeId],
-        abroad: Mapping[OfficeId, LegalProfile],
+        foreign_profiles: Mapping[OfficeId, LegalProfile],
     ) -> None:
         self.profiles = profiles
         self.courts = courts
-        self.abroad = abroad
-        self.adopted = ""
+        self.foreign_profiles = foreign_profiles
+        self.adopted_edition = ""
         """The newest edition of the law that the members have voted in."""
         self.ledger_day = 1
         self.today = 1
@@ -390,23 +403,25 @@ class RecordBook:
         self.records: dict[str, RightState] = {}
         self._compact_records: dict[str, tuple[Owners, OfficeId, str]] = {}
         """The rights that have only owners and a state at one office. A load test creates millions of them."""
-        self.marks: dict[str, dict[str, None]] = {}
+        self.rights_by_words: dict[str, dict[str, None]] = {}
         """For the normalised words of a mark, the names of the rights that have had them, tracked or not."""
-        self.numbers: set[tuple[OfficeId, str, str]] = set()
+        self.used_numbers: set[tuple[OfficeId, str, str]] = set()
         self.has_links = False
         """True once another ledger may have brought rights that are unknown here."""
 
     @cached_property
     def laws(self) -> dict[OfficeId, OfficeFacts]:
         """The legal facts of each office, under the edition of the law with which the ledger began."""
-        return {office: read_office_facts(profile) for office, profile in {**self.abroad, **self.profiles}.items()}
+        return {
+            office: read_office_facts(profile) for office, profile in {**self.foreign_profiles, **self.profiles}.items()
+        }
 
-    def has(self, clause: Clause) -> bool:
+    def has_clause(self, clause: Clause) -> bool:
         """Return whether the ledger's law has this clause, or once had it."""
         initial_law = next(iter(self.profiles.values()), None)
-        return (initial_law is not None and initial_law.has(clause)) or clause.is_in(self.adopted)
+        return (initial_law is not None and initial_law.has(clause)) or clause.is_in_version(self.adopted_edition)
 
-    def record(self, name: str) -> RightState:
+    def get_or_create_record(self, name: str) -> RightState:
         """Return the record of a right, creating it if necessary. A record without owners means no such right."""
         record = self.records.get(name)
         if record is not None:
@@ -422,67 +437,67 @@ class RecordBook:
 
     def compact_record(self, record: RightState, office: OfficeId) -> None:
         """Store a record compactly if it has only owners and its state at this office."""
-        state = record.shown.get(office, "")
-        if not record.has_parts and record == RightState(record.name, record.owners, {office: state}):
+        state = record.reported_states.get(office, "")
+        if not record.is_tracked_in_detail and record == RightState(record.name, record.owners, {office: state}):
             self._compact_records[record.name] = (self.records.pop(record.name).owners, office, state)
 
-    def known(self, name: str) -> RightState | None:
+    def find_with_contents(self, name: str) -> RightState | None:
         """Return the record of a right if its contents are tracked, else None."""
         record = self.records.get(name)
-        return None if record is None or record.contents_gap else record
+        return None if record is None or record.contents_untracked_reason else record
 
     def find_with_periods(self, name: str) -> RightState | None:
         """Return the record of a right if its periods are tracked, else None."""
         record = self.records.get(name)
-        return None if record is None or record.periods_gap else record
+        return None if record is None or record.periods_untracked_reason else record
 
-    def free_name(self, parent: str) -> str:
+    def find_division_name(self, parent: str) -> str:
         """Find the name for a right that is split off `X`: the first of `X/2`, `X/3`, ... that is unused."""
         suffix = 2
-        while self.record(f"{parent}/{suffix}").owners:
+        while self.get_or_create_record(f"{parent}/{suffix}").owners:
             suffix += 1
         return f"{parent}/{suffix}"
 
-    def fee(self, record: RightState, office: OfficeId, name: str) -> Fee:
+    def get_or_create_fee(self, record: RightState, office: OfficeId, name: str) -> Fee:
         """Return a duty of the right in one register, creating an untracked one if necessary."""
-        dates = record.dates(office)
+        dates = record.get_dates(office)
         path = f"registers.{record.kind.value}.duties.{name}"
         fee = record.fees.setdefault((office, name), Fee(self.laws[office], path))
-        fee.law = (dates and dates.facts) or self.laws[office]
+        fee.office_law = (dates and dates.office_law) or self.laws[office]
         return fee
 
     def add(self, record: RightState) -> None:
         """Store a record and index it by its words. Call it again when the words change."""
         self.records[record.name] = record
-        self.note_mark(record.name, record.words)
+        self.index_mark(record.name, record.words)
 
-    def note_mark(self, name: str, words: str) -> None:
+    def index_mark(self, name: str, words: str) -> None:
         """Index a right by words that it has had."""
         if key := normalise_words(words):
-            self.marks.setdefault(key, {})[name] = None
+            self.rights_by_words.setdefault(key, {})[name] = None
 
-    def lives(self, record: RightState, office: OfficeId, day: int) -> bool | None:
+    def is_live_on(self, record: RightState, office: OfficeId, day: int) -> bool | None:
         """Return whether the right is pending or protected at this office on this day, or None if that is unknown."""
         part = record.parts.get(office)
         if part is None:
             return False
-        if part.protected_by_silence > day:
+        if part.tacit_acceptance_day > day:
             return None
         if part.state not in LIVE_STATES:
             return None if day < self.ledger_day else False
-        if (dates := record.dates(office)) is not None:
-            return dates.lives(day)
-        return True if day <= part.lives_until and not part.route else None
+        if (dates := record.get_dates(office)) is not None:
+            return dates.is_live_on(day)
+        return True if day <= part.known_live_until_day and not part.route else None
 
-    def state_on(self, record: RightState, office: OfficeId, day: int) -> str | None:
+    def infer_state(self, record: RightState, office: OfficeId, day: int) -> str | None:
         """Infer the state of a part on a day when no entry shows it. Empty without a part, None if it is unknown."""
         part = record.parts.get(office)
         if part is None:
             return ""
-        is_live = self.lives(record, office, day)
+        is_live = self.is_live_on(record, office, day)
         if is_live is None:
             return None
-        dates = record.dates(office)
+        dates = record.get_dates(office)
         if dates is None or part.state not in LIVE_STATES:
             return part.state
 
@@ -490,51 +505,55 @@ class RecordBook:
         if is_live:
             return part.state if stage in {"", STAGE_BY_STATE.get(part.state)} else _STATE_BY_STAGE[stage]
 
-        international = dates.follows
-        if international is not None and international.find_fall_day(day) <= day and stage != "over":
-            if international.renounced < NEVER:
+        international = dates.international_registration
+        if international is not None and international.find_dependent_end_day(day) <= day and stage != "over":
+            if international.renunciation_day < NEVER:
                 return "surrendered"
-            basis = record.basic_part if international.is_at_wipo else None
+            basis = record.basic_part if international.is_filed_at_wipo else None
             return basis.state if basis else "cancelled"
-        return "expired" if dates.protected < dates.lapses else "discontinued"
+        return "expired" if dates.registration_day < dates.lapse_day else "discontinued"
 
     def find_fallen_classes(self, record: RightState, office: OfficeId) -> dict[int, int] | None:
         """Map each class that a Madrid designation lost with its basic mark to the day of loss. None if unknown.
 
         Class 0 stands for a mark without classes.
         """
-        designation = record.asked.get(office) or record.parts.get(office)
+        designation = record.pending_designations.get(office) or record.parts.get(office)
         if designation is None or designation.route != "madrid":
             return {}
-        dates = record.dates(office)
-        if dates is None or dates.follows is None:
+        dates = record.get_dates(office)
+        if dates is None or dates.international_registration is None:
             return None
-        if record.basis == WIPO or office in record.asked:
+        if record.basis_office == WIPO or office in record.pending_designations:
             return None
 
         part = record.parts[office]
-        fell_on = dates.find_fall_day(self.today) if dates.follows.renounced == NEVER else NEVER
-        loss_days = dict.fromkeys(record.scope or {0}, fell_on) | record.lost_with_basis()
-        last_day = min(self.today, dates.ended - 1)
+        fell_on = (
+            dates.find_dependent_end_day(self.today)
+            if dates.international_registration.renunciation_day == NEVER
+            else NEVER
+        )
+        loss_days = dict.fromkeys(record.nice_classes or {0}, fell_on) | record.find_classes_lost_with_basis()
+        last_day = min(self.today, dates.termination_day - 1)
 
         fallen_classes = {}
-        for nice_class in loss_days.keys() - part.lost.keys():
+        for nice_class in loss_days.keys() - part.lost_classes.keys():
             day = loss_days[nice_class]
-            if part.filed <= day <= last_day and dates.lives(day - 1) and dates.find_stage(day) != "over":
+            if part.filing_day <= day <= last_day and dates.is_live_on(day - 1) and dates.find_stage(day) != "over":
                 fallen_classes[nice_class] = day
         return fallen_classes
 
-    def namesakes(self, record: RightState) -> Iterator[RightState | None]:
+    def find_rights_with_same_words(self, record: RightState) -> Iterator[RightState | None]:
         """Yield the other rights with the same words. None stands for a right whose contents are unknown."""
         words = normalise_words(record.words)
         if words and self.has_links:
             yield None
-        for name in self.marks.get(words, ()):
-            namesake = self.known(name)
+        for name in self.rights_by_words.get(words, ()):
+            namesake = self.find_with_contents(name)
             if name != record.name and (namesake is None or normalise_words(namesake.words) == words):
                 yield namesake
 
-    def like_marks(
+    def find_identical_marks(
         self, record: RightState, office: OfficeId
     ) -> Iterator[tuple[RightState, frozenset[int], bool] | None]:
         """Yield the other trade marks with the same words that are live or designated at an office.
@@ -544,16 +563,16 @@ class RecordBook:
         """
         if record.kind is not Kind.TRADE_MARK:
             return
-        for namesake in self.namesakes(record):
+        for namesake in self.find_rights_with_same_words(record):
             if namesake is None:
                 yield None
             elif namesake.kind is Kind.TRADE_MARK:
-                liveness = {self.lives(namesake, office, day) for day in (self.today, self.ledger_day)}
-                is_designated = office in namesake.asked
+                liveness = {self.is_live_on(namesake, office, day) for day in (self.today, self.ledger_day)}
+                is_designated = office in namesake.pending_designations
                 if liveness == {True} and not is_designated:
-                    yield namesake, namesake.classes(office), False
-                elif liveness == {False} and is_designated and not namesake.treaty:
-                    yield namesake, namesake.scope, True
+                    yield namesake, namesake.find_remaining_classes(office), False
+                elif liveness == {False} and is_designated and not namesake.treaty_route:
+                    yield namesake, namesake.nice_classes, True
                 elif liveness != {False} or is_designated:
                     yield None
 
@@ -561,44 +580,44 @@ class RecordBook:
 class EntryContext(Struct):
     """One ledger entry on a right, with everything needed to judge it. Functions call it `case`.
 
-    `office` is the register concerned, `state` is the part's state before the entry, and `day` is the day from which
-    the entry takes effect. `live` has the offices at which the right is pending or protected.
+    `office` is the register concerned, `state_before` is the part's state before the entry, and `day` is the day from
+    which the entry takes effect. `live_offices` are those at which the right is pending or protected.
     """
 
     book: RecordBook
     event: EntryExecuted
     record: RightState
     office: OfficeId
-    state: str
+    state_before: str
     day: int = 0
-    live: frozenset[OfficeId] = frozenset()
+    live_offices: frozenset[OfficeId] = frozenset()
     act: Action | None = None
-    is_read: bool = False
+    has_passed_formalities: bool = False
     """True if the entry passed the formal checks, so that the register went on to judge its action."""
     is_backdated: bool = False
     """True if the entry was received before the ledger's day."""
     is_receipt_recent: bool | None = None
     """Whether its day of receipt is within the limit on backdating. None where no limit applies."""
-    decided: DecisionSubject | None = None
-    titles: list[Owners] = []
+    decision_subject: DecisionSubject | None = None
+    published_owners: list[Owners] = []
     """The owners that a packet or reply names, in a later version of the title or as the title that it moves."""
     opens_part: bool = False
     """True for a packet that has the effect of an office's answer to a designation."""
     variants: "list[EntryContext]" = []
     """With tracked contents: a context for each set of offices at which the right may be live, largest first."""
-    wrong_effect: str = ""
+    effect_violation: str = ""
     """The key of a violation, if the event shows a different effect from the one that the tracked contents imply."""
 
     @property
-    def is_taken(self) -> bool:
+    def is_accepted(self) -> bool:
         """Whether the entry took effect."""
         return self.event.outcome in EFFECTIVE_OUTCOMES
 
     @property
-    def family(self) -> RightState:
+    def original_record(self) -> RightState:
         """The record of the right as originally filed: `X` for both `X` and the split-off `X/2`."""
         name, is_split, _ = self.record.name.partition("/")
-        return self.book.record(name) if is_split else self.record
+        return self.book.get_or_create_record(name) if is_split else self.record
 
     @property
     def law(self) -> LegalProfile:
@@ -606,22 +625,22 @@ class EntryContext(Struct):
         return self.book.profiles[self.office]
 
     @property
-    def part(self) -> Part:
+    def part(self) -> TrackedPart:
         """The right's part in the entry's register."""
         return self.record.parts[self.office]
 
     @property
-    def classes(self) -> frozenset[int]:
+    def remaining_classes(self) -> frozenset[int]:
         """The classes that remain in that part."""
-        return self.record.classes(self.office)
+        return self.record.find_remaining_classes(self.office)
 
     @property
     def dates(self) -> PartDates | None:
         """The periods of that part, or None if they are unknown."""
-        return self.record.dates(self.office)
+        return self.record.get_dates(self.office)
 
     @property
-    def closing(self) -> ClosingDays:
+    def closing_days(self) -> ClosingDays:
         """The days on which the entry's office is closed."""
         return read_closing_days(self.law)
 
@@ -631,34 +650,34 @@ class EntryContext(Struct):
         return self.book.courts.get(self.event.signer) == self.office
 
     @property
-    def licences(self) -> list[GrantedLicence]:
+    def licences_in_force(self) -> list[GrantedLicence]:
         """The licences in force on the entry's day."""
         return list_licences_in_force(self.record.licences, self.day)
 
     @property
-    def pending(self) -> list[TrackedChallenge]:
+    def pending_challenges(self) -> list[TrackedChallenge]:
         """The challenges that await a decision in the entry's register."""
         part = self.record.parts.get(self.office)
         return [
             challenge
-            for challenge in self.record.attacks
+            for challenge in self.record.challenges
             if challenge.office == self.office
             and challenge.result == "pending"
-            and is_open_to_challenge(challenge.ground, self.state, part)
+            and is_open_to_challenge(challenge.ground, self.state_before, part)
         ]
 
     @property
-    def interests(self) -> list[Interest]:
+    def standing_interests(self) -> list[Interest]:
         """The pledges, seizures and insolvencies that still stand."""
-        return list_standing_interests(self.record, self.live)
+        return list_standing_interests(self.record, self.live_offices)
 
-    def fact(self, path: str, office: OfficeId | None = None) -> Any:
+    def get_fact(self, path: str, office: OfficeId | None = None) -> Any:
         """Return a legal fact for this kind of right at an office, by default the entry's. None if it is unknown."""
         profile = self.book.profiles[office or self.office]
         return get_fact_value(profile.fact(f"registers.{self.record.kind.value}.{path}"))
 
 
-def is_open_to_challenge(ground: str, state: str, part: Part | None) -> bool:
+def is_open_to_challenge(ground: str, state: str, part: TrackedPart | None) -> bool:
     """Return whether a part in this state can be challenged on this ground.
 
     A surrendered or expired right can still be declared invalid or revoked for non-use, because that is retroactive.
@@ -678,8 +697,8 @@ def list_standing_interests(record: RightState, live_offices: frozenset[OfficeId
         interest
         for interest in record.interests
         if interest.office in live_offices
-        and classes_overlap(interest.goods, tuple(record.classes(interest.office)))
-        and (interest.sort != "insolvency" or interest.debtor in record.parties)
+        and classes_overlap(interest.goods, tuple(record.find_remaining_classes(interest.office)))
+        and (interest.kind != "insolvency" or interest.debtor in record.owner_names)
     ]
 
 

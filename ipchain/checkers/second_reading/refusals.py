@@ -99,12 +99,12 @@ def list_refusal_reasons(act: acts.Action, case: EntryContext) -> Reasons:
     needs_part = not isinstance(act, acts.Register | acts.Answer)
     if needs_part:
         # The office that keeps an international registration renews and extends it even without a live part of its own.
-        may_be_international = bool(case.record.treaty) and isinstance(act, acts.Renew | acts.Extend)
-        if not case.state:
+        may_be_international = bool(case.record.treaty_route) and isinstance(act, acts.Renew | acts.Extend)
+        if not case.state_before:
             yield "no-part-here", None if may_be_international else True
             yield "life-cycle", None if may_be_international else False
             return
-        if case.state not in LIVE_STATES and not isinstance(
+        if case.state_before not in LIVE_STATES and not isinstance(
             act, acts.Correct | acts.Challenge | acts.Decide | acts.Restore
         ):
             yield "life-cycle", None if may_be_international else True
@@ -112,9 +112,11 @@ def list_refusal_reasons(act: acts.Action, case: EntryContext) -> Reasons:
     if isinstance(act, acts.Assign | acts.Pledge | acts.License) and not getattr(act, "inherited", False):
         territory: Collection[OfficeId] = (case.office,)
         if not isinstance(act, acts.Pledge):
-            territory = act.territory or case.live
+            territory = act.territory or case.live_offices
         permission = "licensable" if isinstance(act, acts.License) else "transferable"
-        is_forbidden = any(case.fact(permission, office) is False for office in case.live.intersection(territory))
+        is_forbidden = any(
+            case.get_fact(permission, office) is False for office in case.live_offices.intersection(territory)
+        )
         yield f"not-{permission}", is_forbidden
 
     yield from _RULES[type(act)](act, case)

@@ -22,7 +22,12 @@ from ipchain.checkers.second_reading.refusals import (
     has_rule,
     list_refusal_reasons,
 )
-from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, TrackedGuarantee, Tracker, explain_missing_variants
+from ipchain.checkers.second_reading.tracker import (
+    UNKNOWN_ACT,
+    RightsTracker,
+    TrackedGuarantee,
+    explain_missing_variants,
+)
 from ipchain.checkers.verdict import Handlers, observation_sentence
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.rights import clauses
@@ -58,7 +63,7 @@ _DAY_US: Final = 86_400 * SECOND
 class RegisterRules(TrackedGuarantee):
     """Checks the rights that the scenario's steps name, and the rights split off them.
 
-    `judged` counts the entries that were checked for refusal.
+    `judged_entry_count` counts the entries that were checked for refusal.
     """
 
     name: Final = "register-rules"
@@ -69,10 +74,10 @@ class RegisterRules(TrackedGuarantee):
         linked_profiles = build_neighbours(scenario).linked_profiles
         named_rights = (step.right for step in steps if step.right)
         super().__init__(
-            Tracker(profiles, find_latest_start_date(scenario), linked_profiles, scenario.courts, named_rights)
+            RightsTracker(profiles, find_latest_start_date(scenario), linked_profiles, scenario.courts, named_rights)
         )
 
-        self.judged = 0
+        self.judged_entry_count = 0
         self._book = self.tracker.book
         has_deposits = any(step.is_deposit for step in scenario.whole.steps)
         self._deposits = DepositRules(self._book, steps) if has_deposits else None
@@ -110,7 +115,7 @@ class RegisterRules(TrackedGuarantee):
             self.handlers = {**self.handlers, **deposit_handlers}
         if not all(profile.has(clauses.CHALLENGES) for profile in profiles.values()):
             self.handlers = {}
-            self.tally.untested = observation_sentence("register-rules.older-law")
+            self.tally.untested_reason = observation_sentence("register-rules.older-law")
         self.watches = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -122,64 +127,64 @@ class RegisterRules(TrackedGuarantee):
         """Report the rights that could not be tracked to the end of the run."""
         if self._has_forked:
             ledger_gap = "split-ledger"
-        elif self.tracker.law_changes is not None:
+        elif self.tracker.law_change_height is not None:
             ledger_gap = "law-changed"
         else:
             ledger_gap = ""
 
         for record in self._book.records.values():
-            gap = record.contents_gap or ledger_gap
+            gap = record.contents_untracked_reason or ledger_gap
             if record.owners and gap and gap != UNSEEN:
-                self.miss(record.name, gap)
+                self.report_untested(record.name, gap)
 
     # ---- entries ---------------------------------------------------------------------------------
 
-    def before(self, now: Micros, case: EntryContext) -> None:
+    def check_before_entry(self, now: Micros, case: EntryContext) -> None:
         """Check that the entry was accepted or refused as the law requires."""
         event = case.event
         record = case.record
         act = case.act
-        if act is None or not case.is_read:
+        if act is None or not case.has_passed_formalities:
             return
         if self._has_forked or self.tracker.has_law_changed(event.height):
             return
 
         if self._deposits is not None:
-            self._report_deposit_violations(now, event, self._deposits.executed(act, event))
+            self._report_deposit_violations(now, event, self._deposits.check_entry(act, event))
         if isinstance(act, Import):
             for holding in act.holdings:
-                if holding.right in self.tracker.named:
+                if holding.right in self.tracker.named_rights:
                     self._last_entry_heights[holding.right] = event.height
-        if not self.tracker.can_follow(record.name):
+        if not self.tracker.can_track(record.name):
             return
 
         self._last_entry_heights[record.name] = event.height
         if not has_rule(act):
             if event.verb not in DEPOSIT_VERBS:
-                self.miss(record.name, UNKNOWN_ACT)
+                self.report_untested(record.name, UNKNOWN_ACT)
             return
 
         may_be_unfiled = isinstance(act, Register) or self._book.has_links
-        if case.is_taken and record.contents_gap and not may_be_unfiled:
+        if case.is_accepted and record.contents_untracked_reason and not may_be_unfiled:
             self._report_violation(now, event, "register-rules.taken", event.register, reason="unknown-right")
 
         if case.variants:
-            self.tally.checks += 1
-            self.judged += 1
+            self.tally.evaluation_count += 1
+            self.judged_entry_count += 1
             self._check_outcome(now, act, case.variants)
-        elif not case.is_taken:
+        elif not case.is_accepted:
             gap = explain_missing_variants(act, case)
             if gap:
-                self.miss(record.name, gap)
+                self.report_untested(record.name, gap)
 
-        if case.is_taken and self.tally.breach:  # after a violation, the record can no longer be relied on
+        if case.is_accepted and self.tally.first_violation:  # after a violation, the record can no longer be relied on
             case.variants = []
-            record.leave("alarm", periods=False)
+            record.stop_tracking("alarm", periods=False)
 
-    def after(self, now: Micros, case: EntryContext) -> None:
+    def check_after_entry(self, now: Micros, case: EntryContext) -> None:
         """Report an entry whose event shows a different effect from the predicted one."""
-        if case.wrong_effect and not self._has_forked:
-            self._report_violation(now, case.event, case.wrong_effect, case.office)
+        if case.effect_violation and not self._has_forked:
+            self._report_violation(now, case.event, case.effect_violation, case.office)
 
     def _check_outcome(self, now: Micros, act: Action, variants: list[EntryContext]) -> None:
         """Report an accepted entry that every variant must refuse, or a refusal that no variant allows."""
@@ -200,7 +205,7 @@ class RegisterRules(TrackedGuarantee):
             if first_mandatory_reason:
                 mandatory_reasons.append(first_mandatory_reason)
 
-        if variants[0].is_taken and len(mandatory_reasons) == len(variants):
+        if variants[0].is_accepted and len(mandatory_reasons) == len(variants):
             self._report_violation(now, event, "register-rules.taken", register, reason=mandatory_reasons[0])
         if event.reason in JUDGED_REASONS and not is_stated_reason_possible:
             self._report_violation(now, event, "register-rules.refused", register, reason=event.reason)
@@ -215,7 +220,7 @@ class RegisterRules(TrackedGuarantee):
         self.tally.record_violation(now, key, (event.office,), ((now, event),), **facts)
 
     def _report_deposit_violations(self, now: Micros, event: Event, violations: Violations) -> None:
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         for key, facts in violations:
             self.tally.record_violation(now, f"register-rules.{key}", (), ((now, event),), **facts)
 
@@ -237,9 +242,9 @@ class RegisterRules(TrackedGuarantee):
         """Return the right's record if it is tracked, this office has all its entries, and nothing is violated yet."""
         height = self._office_heights.get(office, Height(0))
         is_up_to_date = height >= self._last_entry_heights.get(right, 0)
-        if not is_up_to_date or not self._can_judge(height) or self.tally.breach:
+        if not is_up_to_date or not self._can_judge(height) or self.tally.first_violation:
             return None
-        return self._book.known(right)
+        return self._book.find_with_contents(right)
 
     def _can_judge(self, height: Height) -> bool:
         """Return whether a ledger of this height can be judged.
@@ -291,13 +296,13 @@ class RegisterRules(TrackedGuarantee):
             return
 
         if isinstance(event, StepDecided):
-            violations = self._deposits.decided(event)
+            violations = self._deposits.check_step(event)
         elif isinstance(event, DepositShown):
-            violations = self._deposits.shown(event, self._office_heights[event.office], self._calendar_day)
+            violations = self._deposits.check_report(event, self._office_heights[event.office], self._calendar_day)
         else:
             height = self._office_heights[event.office]
             day = self._calendar_day if height < max_height else max(self._book.ledger_day, self._calendar_day)
-            violations = self._deposits.tried(event, height, day)
+            violations = self._deposits.check_read_attempt(event, height, day)
         self._report_deposit_violations(now, event, violations)
 
     def _note_register(self, _now: Micros, event: RegisterShown) -> None:
@@ -320,8 +325,8 @@ class RegisterRules(TrackedGuarantee):
 
     def _check_rank(self, now: Micros, event: RankShown) -> None:
         record = self._find_comparable_record(event.office, event.right)
-        if record and event.office in record.parts and event.office not in record.asked:
-            self._check_equal(now, event, "rank", event.day, shown.format_iso_day(record.rank(event.office)))
+        if record and event.office in record.parts and event.office not in record.pending_designations:
+            self._check_equal(now, event, "rank", event.day, shown.format_iso_day(record.find_rank_day(event.office)))
 
     def _check_duty(self, now: Micros, event: DutyShown) -> None:
         record = self._find_comparable_record(event.office, event.right)
@@ -346,7 +351,7 @@ class RegisterRules(TrackedGuarantee):
         expected: object,
     ) -> None:
         """Count a check, and report a violation if the office's value differs from the expected one."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         if reported == expected:
             return
 

@@ -30,7 +30,7 @@ def check_restoration(case: EntryContext) -> Reasons:
 
     For a live part, only its priority can be restored.
     """
-    if case.state in LIVE_STATES:
+    if case.state_before in LIVE_STATES:
         yield from _check_priority_restoration(case)
         return
 
@@ -44,39 +44,43 @@ def check_restoration(case: EntryContext) -> Reasons:
         yield "nothing-to-restore", True
         return
 
-    yield "nothing-to-restore", case.day >= dates.longest
-    yield "renewed-centrally", dates.shares_term
-    time_limit = case.fact("restoration.within")
+    yield "nothing-to-restore", case.day >= dates.max_expiry_day
+    yield "renewed-centrally", dates.has_international_term
+    time_limit = case.get_fact("restoration.within")
     yield "restoration-not-offered", time_limit == NOT_OFFERED
     if not isinstance(time_limit, Term):
         return
 
-    if start_day := missed_instalment.named(case.fact("restoration.runs_from")):
+    if start_day := missed_instalment.get_named_day(case.get_fact("restoration.runs_from")):
         last_day = (
-            find_day_after_term(start_day, time_limit, ends=case.fact("restoration.falls_on") or "anniversary") - 1
+            find_day_after_term(start_day, time_limit, ends=case.get_fact("restoration.falls_on") or "anniversary") - 1
         )
-        yield "restoration-too-late", case.day >= find_day_after_period(last_day, Term(), case.closing)
+        yield "restoration-too-late", case.day >= find_day_after_period(last_day, Term(), case.closing_days)
 
 
 def _find_missed_instalment(dates: PartDates, case: EntryContext) -> Instalment | None:
     """Find the missed renewal or instalment that ended the part, or None if it ended for another cause."""
-    if dates.ended < NEVER or case.part.is_revoked or dates.find_fall_day(case.day) <= case.day:
+    if dates.termination_day < NEVER or case.part.is_revoked or dates.find_dependent_end_day(case.day) <= case.day:
         return None
 
-    term_dates = dates.follows.term if dates.follows is not None and dates.shares_term else dates
-    expired_before_lapse = dates.stage and term_dates.grace_ends < dates.lapses
+    term_dates = (
+        dates.international_registration.term_dates
+        if dates.international_registration is not None and dates.has_international_term
+        else dates
+    )
+    expired_before_lapse = dates.stage and term_dates.grace_end_day < dates.lapse_day
     if not expired_before_lapse:
-        return dates.missed if dates.lapses <= case.day else None
-    if not dates.law.renewable:
+        return dates.missed_instalment if dates.lapse_day <= case.day else None
+    if not dates.rules.renewable:
         return None
     return Instalment(
-        number=term_dates.terms,
-        day=term_dates.renewal_day,
-        opens=0,
-        late=(),
-        over=term_dates.grace_ends,
-        anniversary=term_dates.renewal_day,
-        grace_end=add_term(term_dates.renewal_day, term_dates.law.grace),
+        number=term_dates.term_count,
+        due_day=term_dates.renewal_day,
+        payable_from_day=0,
+        surcharge_days=(),
+        too_late_day=term_dates.grace_end_day,
+        anniversary_day=term_dates.renewal_day,
+        last_grace_day=add_term(term_dates.renewal_day, term_dates.rules.grace),
     )
 
 
@@ -86,40 +90,47 @@ def _check_priority_restoration(case: EntryContext) -> Reasons:
     if claim is None:
         yield "nothing-to-restore", True
         return
-    yield "nothing-to-restore", None if claim.is_sound is None else not claim.is_sound
+    yield "nothing-to-restore", None if claim.is_valid_if_timely is None else not claim.is_valid_if_timely
 
-    filing_limit = case.fact("restoration.priority")
-    request_limit = case.fact("restoration.priority_request") or filing_limit
+    filing_limit = case.get_fact("restoration.priority")
+    request_limit = case.get_fact("restoration.priority_request") or filing_limit
     yield "restoration-not-offered", filing_limit == NOT_OFFERED
-    priority_period_end = add_term(claim.day, get_priority_period(case.record.kind.value))
-    for day, time_limit in ((case.record.filed, filing_limit), (case.day, request_limit)):
+    priority_period_end = add_term(claim.priority_day, get_priority_period(case.record.kind.value))
+    for day, time_limit in ((case.record.filing_day, filing_limit), (case.day, request_limit)):
         if time_limit not in {None, NO_LIMIT, NOT_OFFERED}:
-            yield "restoration-too-late", day >= find_day_after_period(priority_period_end, time_limit, case.closing)
+            yield (
+                "restoration-too-late",
+                day >= find_day_after_period(priority_period_end, time_limit, case.closing_days),
+            )
 
 
 def _find_late_claim(case: EntryContext) -> PriorityClaim | None:
     """Return the right's claim of priority if it failed for lateness and the right was filed at this office."""
-    claim = case.record.claim
-    return claim if claim and claim.lost == "priority-too-late" and case.office == case.record.origin else None
+    claim = case.record.priority_claim
+    return (
+        claim
+        if claim and claim.failure_reason == "priority-too-late" and case.office == case.record.office_of_origin
+        else None
+    )
 
 
 def apply_restoration(case: EntryContext) -> None:
     """Apply an accepted restoration of a priority or of an ended part."""
     record = case.record
-    if case.state in LIVE_STATES:
+    if case.state_before in LIVE_STATES:
         if claim := _find_late_claim(case):
-            record.claim = claim._replace(lost="")
+            record.priority_claim = claim._replace(failure_reason="")
             priority.apply_claim(case)
         return
 
-    for challenge in record.attacks:
+    for challenge in record.challenges:
         is_pending_here = challenge.office == case.office and challenge.result == "pending"
-        if is_pending_here and not is_open_to_challenge(challenge.ground, case.state, None):
+        if is_pending_here and not is_open_to_challenge(challenge.ground, case.state_before, None):
             challenge.result = "lapsed"
 
     dates = case.dates
     if dates is None:
-        record.leave("periods-unknown")
+        record.stop_tracking("periods-unknown")
     else:
         _treat_as_paid(dates, case)
 
@@ -130,17 +141,19 @@ def _treat_as_paid(dates: PartDates, case: EntryContext) -> None:
     The term of an international registration is not renewed.
     """
     part = case.part
-    if not dates.stage and not dates.held:
+    if not dates.stage and not dates.waiting_state:
         periods.end_opposition(dates, case)
-    if dates.stage == "published" and (dates.lapses <= dates.window_ends or part.state == "opposed"):
-        dates.window_ends = dates.protected = max(dates.window_ends, case.day)  # it was not registered meanwhile
+    if dates.stage == "published" and (dates.lapse_day <= dates.opposition_end_day or part.state == "opposed"):
+        dates.opposition_end_day = dates.registration_day = max(
+            dates.opposition_end_day, case.day
+        )  # it was not registered meanwhile
 
     is_renewable = part.state == "published" or part.state not in PENDING_STATES
-    while is_renewable and dates.expires <= case.day < dates.longest:
+    while is_renewable and dates.expiry_day <= case.day < dates.max_expiry_day:
         periods.renew_part(dates, case)
 
     for fee in periods.list_fees(case.book, case.record, case.office):
-        instalment = fee.next(part.life)
-        while instalment and instalment.day < case.day:
-            fee.paid = instalment.day
-            instalment = fee.next(part.life)
+        instalment = fee.find_next_instalment(part.fee_timeline)
+        while instalment and instalment.due_day < case.day:
+            fee.last_paid_due_day = instalment.due_day
+            instalment = fee.find_next_instalment(part.fee_timeline)

@@ -20,18 +20,18 @@ def find_owners_in_law(record: RightState, law: LegalProfile) -> Owners | None:
         return ()
 
     effect = law.transfer.effect_by_kind.get(record.kind, law.transfer.effect).value
-    sales = [deal for deal in record.deals if deal.is_sale]
-    designation = record.asked.get(law.office) or record.parts[law.office]
-    is_recorded_at_wipo = designation.route == "madrid" and record.is_owner_at_wipo
-    is_unrecorded = False if is_recorded_at_wipo else record.unrecorded.get(law.office, False)
-    if all(sale.is_entered for sale in sales) and (effect is not Effect.CONSTITUTIVE or not sales):
+    sales = [deal for deal in record.deals if deal.is_assignment]
+    designation = record.pending_designations.get(law.office) or record.parts[law.office]
+    is_recorded_at_wipo = designation.route == "madrid" and record.is_owner_recorded_at_wipo
+    is_unrecorded = False if is_recorded_at_wipo else record.pending_recordals.get(law.office, False)
+    if all(sale.is_recorded for sale in sales) and (effect is not Effect.CONSTITUTIVE or not sales):
         return record.owners
 
     first_sale = sales[0]
     seller = first_sale.grantor
-    if not first_sale.is_entered or not all(sale.is_whole and sale.grantor == seller for sale in sales):
+    if not first_sale.is_recorded or not all(sale.covers_entire_right and sale.grantor == seller for sale in sales):
         return None
-    if is_unrecorded is None or record.parts[law.office].filed >= first_sale.day > record.filed:
+    if is_unrecorded is None or record.parts[law.office].filing_day >= first_sale.entry_day > record.filing_day:
         return None
     if first_sale.office == WIPO and not is_recorded_at_wipo:
         return None
@@ -41,9 +41,9 @@ def find_owners_in_law(record: RightState, law: LegalProfile) -> Owners | None:
         return ((seller, 1, 1),) if awaits_recordal else record.owners
 
     rival_sale = sales[1]
-    if len(sales) > 2 or rival_sale.is_entered:
+    if len(sales) > 2 or rival_sale.is_recorded:
         return None
-    if {first_sale.office, rival_sale.office} != {law.office} or rival_sale.signed >= first_sale.day:
+    if {first_sale.office, rival_sale.office} != {law.office} or rival_sale.contract_day >= first_sale.entry_day:
         return None
     winner = find_prevailing_deal(first_sale, rival_sale, effect, record.kind, law)
     return None if winner is None else ((winner.grantee, 1, 1),)
@@ -58,16 +58,16 @@ def find_prevailing_deal(
     """
     if effect is Effect.CONSTITUTIVE:
         return first
-    if effect not in {None, Effect.NONE} and first.day < second.signed:
+    if effect not in {None, Effect.NONE} and first.entry_day < second.contract_day:
         return first
-    if first.signed == second.signed or effect is None:
+    if first.contract_day == second.contract_day or effect is None:
         return None
 
-    older, newer = sorted((first, second), key=lambda deal: deal.signed)
-    newer_knew_of_older = newer.knew_of == older.reference
+    older, newer = sorted((first, second), key=lambda deal: deal.contract_day)
+    newer_knew_of_older = newer.known_rival_reference == older.reference
     if effect is Effect.DECLARATORY:
         return older
-    if older is first and first.day == second.signed:
+    if older is first and first.entry_day == second.contract_day:
         return None
 
     if effect is Effect.THIRD_PARTY:
@@ -83,6 +83,8 @@ def find_prevailing_deal(
     recordal_period = get_fact_value(law.fact("transfer.record_within", kind))
     if effect is not Effect.RACE_NOTICE or recordal_period is None:
         return None
-    if newer_knew_of_older or older.day < find_day_after_period(older.signed, recordal_period, read_closing_days(law)):
+    if newer_knew_of_older or older.entry_day < find_day_after_period(
+        older.contract_day, recordal_period, read_closing_days(law)
+    ):
         return older
     return newer

@@ -8,7 +8,7 @@ Owners = tuple[tuple[str, int, int], ...]
 """Owners of record: (party, numerator, denominator) of each share."""
 
 
-def is_whole_title(owners: Owners) -> bool:
+def are_shares_complete(owners: Owners) -> bool:
     """Return whether the shares are positive and sum to exactly one."""
     if len(owners) == 1:
         _party, numerator, denominator = owners[0]
@@ -36,13 +36,15 @@ def are_same_owners(first: Owners, second: Owners) -> bool:
     if first == second:
         return True
     return (
-        is_whole_title(first) and is_whole_title(second) and sum_shares_by_party(first) == sum_shares_by_party(second)
+        are_shares_complete(first)
+        and are_shares_complete(second)
+        and sum_shares_by_party(first) == sum_shares_by_party(second)
     )
 
 
 def find_owners_after_sale(owners: Owners, act: Assign) -> Owners | None:
     """Return the owners after an assignment, or None unless the assignor holds the share that it names."""
-    if min(act.share_numerator, act.share_denominator) <= 0 or not is_whole_title(owners):
+    if min(act.share_numerator, act.share_denominator) <= 0 or not are_shares_complete(owners):
         return None
     shares = sum_shares_by_party(owners)
     assigned_share = Fraction(act.share_numerator, act.share_denominator)

@@ -34,7 +34,7 @@ def compare_right(register: RegisterShown, items: ItemsShown, record: RightState
     )
     for office, classes in items.classes:
         if office in live_offices:
-            yield "classes", classes, tuple(sorted(record.classes(office)))
+            yield "classes", classes, tuple(sorted(record.find_remaining_classes(office)))
 
     reported_uses = [(reference, classes) for _, reference, classes, _ in items.uses]
     expected_uses = [(reference, classes) for _, reference, classes, _ in record.uses]
@@ -62,7 +62,7 @@ def _compare_licensees(
     register: RegisterShown, record: RightState, live_offices: frozenset[OfficeId], day: int
 ) -> Comparisons:
     """Compare the licensees. A licence with a term may be missing, because the run may have gone on after `day`."""
-    if record.asked:
+    if record.pending_designations:
         return  # an unanswered designation may have been accepted tacitly since
 
     possible_licensees = set()
@@ -70,13 +70,13 @@ def _compare_licensees(
     for licence in record.licences:
         offices = live_offices.intersection(licence.act.territory)
         covers_live_class = any(
-            classes_overlap(licence.act.part_of, tuple(record.classes(office))) for office in offices
+            classes_overlap(licence.act.part_of, tuple(record.find_remaining_classes(office))) for office in offices
         )
         if not covers_live_class:
             continue
-        if licence.until > day:
+        if licence.end_day > day:
             possible_licensees.add(licence.act.licensee)
-        if licence.until == NEVER and licence.begins <= day:
+        if licence.end_day == NEVER and licence.start_day <= day:
             certain_licensees.add(licence.act.licensee)
 
     expected_licensees = certain_licensees | possible_licensees.intersection(register.licensees)
@@ -89,16 +89,16 @@ def _compare_challenges(items: ItemsShown, record: RightState, states: dict[Offi
         (office, reference): (result, lost_classes, effective_from)
         for office, reference, *_, result, lost_classes, effective_from in items.challenges
     }
-    for challenge in record.attacks:
+    for challenge in record.challenges:
         office = challenge.office
-        if not challenge.reference or office not in record.parts or office in record.asked:
+        if not challenge.reference or office not in record.parts or office in record.pending_designations:
             continue
 
         is_open = is_open_to_challenge(challenge.ground, states.get(office, ""), record.parts[office])
         result = "lapsed" if challenge.result == "pending" and not is_open else challenge.result
-        expected: tuple[object, ...] = (result, challenge.lost)
-        if challenge.counts_from is not None:
-            expected += (format_iso_day(challenge.counts_from),)
+        expected: tuple[object, ...] = (result, challenge.lost_classes)
+        if challenge.effective_day is not None:
+            expected += (format_iso_day(challenge.effective_day),)
         reported = reported_outcomes.get((office, challenge.reference), ())[: len(expected)]
         yield "challenges", (challenge.reference, *reported), (challenge.reference, *expected)
 
@@ -112,7 +112,7 @@ def _compare_pledge_ranks(items: ItemsShown, record: RightState, office: OfficeI
         return
 
     listed_first = record.deals[indices[0]]
-    earlier_index, later_index = sorted(indices, key=lambda index: (record.deals[index].day, index))
+    earlier_index, later_index = sorted(indices, key=lambda index: (record.deals[index].entry_day, index))
     effect = get_fact_value(law.fact("registers.KIND.rank.pledge_effect", record.kind))
     winner = find_prevailing_deal(record.deals[earlier_index], record.deals[later_index], effect, record.kind, law)
     if winner:
@@ -122,9 +122,9 @@ def _compare_pledge_ranks(items: ItemsShown, record: RightState, office: OfficeI
 def compare_liveness(register: RegisterShown, record: RightState, book: RecordBook, day: int) -> Comparisons:
     """Check that each part whose periods are known is reported as live exactly if they say that it is."""
     for office, reported_state in register.statuses:
-        if not record.dates(office) or office in record.asked:
+        if not record.get_dates(office) or office in record.pending_designations:
             continue
-        should_be_live = book.lives(record, office, day)
+        should_be_live = book.is_live_on(record, office, day)
         if should_be_live is None:
             continue
 
@@ -140,28 +140,28 @@ def find_last_day(record: RightState, office: OfficeId, day: int) -> str | None:
 
     The result is an ISO date. It is empty if the law does not give the day, and None if it cannot be checked.
     """
-    dates = record.dates(office)
+    dates = record.get_dates(office)
     part = record.parts.get(office)
     if dates is None or part is None:
         return None
     if part.state not in LIVE_STATES or part.is_revoked:
         return None
-    if dates.follows or office in record.asked:  # a designation
+    if dates.international_registration or office in record.pending_designations:  # a designation
         return None
 
-    if dates.lives(day):
-        has_running_term = dates.find_stage(day) == "protected" and dates.expires < NEVER - 1
-        return format_iso_day(dates.expires - 1) if has_running_term else None
-    if dates.lapses <= dates.expires and dates.lapse_counts is None:
+    if dates.is_live_on(day):
+        has_running_term = dates.find_stage(day) == "protected" and dates.expiry_day < NEVER - 1
+        return format_iso_day(dates.expiry_day - 1) if has_running_term else None
+    if dates.lapse_day <= dates.expiry_day and dates.lapse_effective_day is None:
         return ""
 
     ended_on = dates.find_effective_end()
     if ended_on is None:
         return None
-    has_lost_all_classes = record.scope and not record.classes(office)
-    if has_lost_all_classes and dates.protected < ended_on:
+    has_lost_all_classes = record.nice_classes and not record.find_remaining_classes(office)
+    if has_lost_all_classes and dates.registration_day < ended_on:
         # A division can leave a part with only classes that it had already lost. It then ended with the last of them.
-        loss_days = [_find_loss_day(record, office, nice_class) for nice_class in record.scope]
+        loss_days = [_find_loss_day(record, office, nice_class) for nice_class in record.nice_classes]
         if None in loss_days:
             return None
         ended_on = min(ended_on, max(filter(None, loss_days)))
@@ -171,16 +171,16 @@ def find_last_day(record: RightState, office: OfficeId, day: int) -> str | None:
 def _find_loss_day(record: RightState, office: OfficeId, nice_class: int) -> int | None:
     """Find the first day on which the part no longer covers this class in law, or None if that is unknown."""
     part = record.parts[office]
-    for challenge in record.attacks:
-        concerns_part = challenge.office == office and challenge.day >= part.filed
-        if concerns_part and challenge.ground != "title" and nice_class in challenge.lost:
-            if challenge.counts_from is None:
+    for challenge in record.challenges:
+        concerns_part = challenge.office == office and challenge.filing_day >= part.filing_day
+        if concerns_part and challenge.ground != "title" and nice_class in challenge.lost_classes:
+            if challenge.effective_day is None:
                 return None
-            return challenge.counts_from or challenge.decided
+            return challenge.effective_day or challenge.decision_day
 
-    if nice_class not in part.lost:
+    if nice_class not in part.lost_classes:
         return None
-    _, proceedings_ended = part.lost[nice_class]
+    _, proceedings_ended = part.lost_classes[nice_class]
     return proceedings_ended
 
 
@@ -202,14 +202,14 @@ def list_allowed_certificate_reasons(
     entry_number = entry_hashes.index(entry) + 1
     _, signer = record.entries[entry_number - 1]
 
-    liveness = {book.lives(record, issuer, day) for day in (book.ledger_day, latest_day)}
+    liveness = {book.is_live_on(record, issuer, day) for day in (book.ledger_day, latest_day)}
     is_issuers_older_entry = signer == issuer and entry_number < len(record.entries)
-    if liveness == {False} and (is_issuers_older_entry or entry_number < record.parts[issuer].ended_by):
+    if liveness == {False} and (is_issuers_older_entry or entry_number < record.parts[issuer].ending_entry_number):
         return {"right-ended"}
 
-    if entry in record.hand_overs:
-        is_latest_hand_over = any(entry == latest_entry for _, latest_entry in record.batches.values())
+    if entry in record.hand_over_entries:
+        is_latest_hand_over = any(entry == latest_entry for _, latest_entry in record.goods_batches.values())
         reason = "" if is_latest_hand_over else "goods-handed-on"
     else:
-        reason = "owner-changed" if record.retitled > entry_number else ""
+        reason = "owner-changed" if record.entry_count_at_owner_change > entry_number else ""
     return {reason} if liveness == {True} else {reason, "right-ended"}

@@ -17,8 +17,8 @@ Whether the law allowed the transfer is decided in `ipchain.rights`.
 from typing import Final
 
 from ipchain.checkers.second_reading.record import EntryContext
-from ipchain.checkers.second_reading.shares import Owners, are_same_owners, find_owners_after_sale, is_whole_title
-from ipchain.checkers.second_reading.tracker import TrackedGuarantee, Tracker
+from ipchain.checkers.second_reading.shares import Owners, are_same_owners, are_shares_complete, find_owners_after_sale
+from ipchain.checkers.second_reading.tracker import RightsTracker, TrackedGuarantee
 from ipchain.names import Micros
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.rights.actions import IMPORT, Assign, Decide, Register
@@ -34,11 +34,11 @@ class OneOwner(TrackedGuarantee):
     compares_offices = True
 
     def __init__(self) -> None:
-        super().__init__(Tracker())
+        super().__init__(RightsTracker())
 
-    def before(self, now: Micros, case: EntryContext) -> None:
+    def check_before_entry(self, now: Micros, case: EntryContext) -> None:
         """Compare the owners after an entry with the owners before it."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         event = case.event
         # A motion has no owner, and may share its name with a right.
         is_ownerless = event.verb == IMPORT or (event.verb in NON_RIGHT_VERBS and not event.owners)
@@ -52,9 +52,9 @@ class OneOwner(TrackedGuarantee):
                 now, violation, (event.office,), ((now, event),), owners=event.owners, before=before, at=now, **facts
             )
 
-    def compare(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
+    def compare_executions(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
         """Check that this office shows the same owners as the first office to execute the entry."""
-        self.tally.checks += 1
+        self.tally.evaluation_count += 1
         first_event = first[1]
         if first_event.owners != event.owners or first_event.right != event.right:
             self.tally.record_violation(
@@ -77,23 +77,23 @@ def _find_violation(case: EntryContext, before: Owners, after: Owners) -> str:
     act = case.act
     is_unchanged = are_same_owners(after, before)
 
-    if not case.is_taken:
+    if not case.is_accepted:
         may_assign = isinstance(act, Assign) and act.assignor != act.assignee and find_owners_after_sale(after, act)
         if event.reason == "not-owner" and may_assign:
             return "one-owner.owner-refused"
         return "" if is_unchanged else "one-owner.moved-without-effect"
 
-    subject = case.decided
+    subject = case.decision_subject
     if event.verb in _CROSS_LEDGER_VERBS:
         is_as_requested = is_unchanged or (
-            is_whole_title(after) and any(are_same_owners(after, title) for title in case.titles)
+            are_shares_complete(after) and any(are_same_owners(after, title) for title in case.published_owners)
         )
     elif isinstance(act, Decide) and act.upheld and subject and subject.first.ground == "title":
-        claimant = subject.first.by
+        claimant = subject.first.challenger
         is_as_requested = are_same_owners(after, ((claimant, 1, 1),)) or (is_unchanged and subject.may_be_partial)
     elif event.verb not in {"register", "assign"}:
         return "" if is_unchanged else "one-owner.moved-by-other-act"
-    elif not is_whole_title(after):
+    elif not are_shares_complete(after):
         return "one-owner.shares"
     elif isinstance(act, Register):
         if before:

@@ -21,7 +21,7 @@ from ipchain.checkers.second_reading import arrivals, designations, effects, pro
 from ipchain.checkers.second_reading.accepted_entries import apply_accepted_entry
 from ipchain.checkers.second_reading.legal_days import NEVER, add_term, find_stated_receipt_day
 from ipchain.checkers.second_reading.record import FALLEN_STATES, LIVE_STATES, UNSEEN, EntryContext, RecordBook
-from ipchain.checkers.verdict import CheckCount, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.ledger.key_registry import KEY_FAULTS
@@ -49,57 +49,57 @@ _MAX_UNCERTAIN_OFFICES: Final = 4
 class TrackedGuarantee:
     """The base class of a guarantee that judges ledger entries with the help of a tracker.
 
-    `left` maps each right that the guarantee could not test to its gap.
+    `untested_rights` maps each right that the guarantee could not test to its gap, the reason why not.
     """
 
     needs_periods: ClassVar = False
     compares_offices: ClassVar = False
 
-    def __init__(self, tracker: "Tracker", *watches: type[Event]) -> None:
-        self.tally = CheckCount()
-        self.left: dict[str, str] = {}
+    def __init__(self, tracker: "RightsTracker", *watches: type[Event]) -> None:
+        self.tally = CheckTally()
+        self.untested_rights: dict[str, str] = {}
         self.watches: tuple[type[Event], ...] = (EntryExecuted, *watches)
         self._first_missed = ""
         self.counts_copies = self.compares_offices
         self.tracker = tracker
-        tracker.add(self)
+        tracker.subscribe(self)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Pass an event to the tracker, which calls the methods below."""
         self.tracker.observe(now, event)
 
-    def before(self, now: Micros, case: EntryContext) -> None:
+    def check_before_entry(self, now: Micros, case: EntryContext) -> None:
         """Judge an entry before it is applied to the right's record."""
 
-    def after(self, now: Micros, case: EntryContext) -> None:
+    def check_after_entry(self, now: Micros, case: EntryContext) -> None:
         """Judge an entry after it has been applied to the right's record."""
 
-    def compare(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
+    def compare_executions(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
         """Compare an office's execution of a ledger position with the first office's."""
 
-    def enacted(self, event: DecisionEnacted) -> None:
+    def on_decision_enacted(self, event: DecisionEnacted) -> None:
         """Take note of a decision of the consortium's members."""
 
     def close(self, end: Micros) -> None:
         """Run the final checks. By default there are none."""
 
-    def miss(self, right: str, gap: str) -> None:
+    def report_untested(self, right: str, gap: str) -> None:
         """Report that the guarantee is not tested for this right. An unknown act takes precedence over other gaps."""
         is_unknown_act = gap == UNKNOWN_ACT
-        previous_gap = self.left.get(right)
+        previous_gap = self.untested_rights.get(right)
         if previous_gap is not None and (previous_gap == UNKNOWN_ACT or not is_unknown_act):
             return
-        self.left[right] = gap
+        self.untested_rights[right] = gap
 
         tally = self.tally
-        if not tally.missed or (tally.is_excused and is_unknown_act):
+        if not tally.coverage_gap or (tally.is_gap_excused and is_unknown_act):
             self._first_missed = observation_sentence("left", right=right, why=observation_sentence(f"left.{gap}"))
-            tally.is_excused = not is_unknown_act
+            tally.is_gap_excused = not is_unknown_act
 
-        if further_count := len(self.left) - 1:
-            tally.missed = observation_sentence("left.and-more", first=self._first_missed, count=further_count)
+        if further_count := len(self.untested_rights) - 1:
+            tally.coverage_gap = observation_sentence("left.and-more", first=self._first_missed, count=further_count)
         else:
-            tally.missed = self._first_missed
+            tally.coverage_gap = self._first_missed
 
 
 def share_tracker(guarantees: Iterable[TrackedGuarantee]) -> None:
@@ -113,15 +113,15 @@ def share_tracker(guarantees: Iterable[TrackedGuarantee]) -> None:
         follower.tracker = feeder.tracker
         follower.watches = ()
         follower.counts_copies = feeder.counts_copies
-        feeder.tracker.add(follower)
+        feeder.tracker.subscribe(follower)
 
 
-class Tracker:
+class RightsTracker:
     """Keeps a record of every right on one ledger, and passes each entry to the guarantees.
 
-    It tracks the contents of the `named` rights, and of the rights that are split off them. `start`, if given, is the
-    legal date that bounds the dates of entries (`scenario.times.find_latest_start_date`). `law_changes` is the height
-    of the first change of law, if there was one.
+    It tracks the contents of the `named_rights`, and of the rights that are split off them. `start`, if given, is the
+    legal date that bounds the dates of entries (`scenario.times.find_latest_start_date`). `law_change_height` is the
+    height of the first change of law, if there was one.
     """
 
     def __init__(
@@ -130,11 +130,11 @@ class Tracker:
         start: date | None = None,
         abroad: Mapping[OfficeId, LegalProfile] | None = None,
         courts: Mapping[OfficeId, OfficeId] | None = None,
-        named: Iterable[str] = (),
+        named_rights: Iterable[str] = (),
     ) -> None:
         self.book = RecordBook(profiles or {}, courts or {}, abroad or {})
-        self.named = frozenset(named)
-        self.law_changes: Height | None = None
+        self.named_rights = frozenset(named_rights)
+        self.law_change_height: Height | None = None
         self._start = start
         self._latest_allowed_day = NEVER
         self._executed_height = -1
@@ -142,9 +142,9 @@ class Tracker:
         self._comparing_guarantees: list[TrackedGuarantee] = []
         self._needs_periods = False
         self._first_executions: FirstReports[EntryExecuted] = FirstReports()
-        self._arrivals = arrivals.Arrivals()
+        self._arrivals = arrivals.ItemAssembler()
 
-    def add(self, guarantee: TrackedGuarantee) -> None:
+    def subscribe(self, guarantee: TrackedGuarantee) -> None:
         """Subscribe a guarantee to the entries."""
         self._guarantees.append(guarantee)
         if guarantee.compares_offices:
@@ -153,16 +153,16 @@ class Tracker:
 
     def has_law_changed(self, height: Height) -> bool:
         """Return whether the law was changed at or before this height."""
-        return self.law_changes is not None and height >= self.law_changes
+        return self.law_change_height is not None and height >= self.law_change_height
 
-    def can_follow(self, name: str) -> bool:
+    def can_track(self, name: str) -> bool:
         """Return whether the contents of this right are tracked, or will be from its filing on."""
         record = self.book.records.get(name)
-        gap = UNSEEN if record is None else record.contents_gap
+        gap = UNSEEN if record is None else record.contents_untracked_reason
         if not gap:
             return True
         is_split_off = "/" in name
-        return gap == UNSEEN and name in self.named and not is_split_off
+        return gap == UNSEEN and name in self.named_rights and not is_split_off
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle an executed entry, a committed block or an enacted decision."""
@@ -174,36 +174,36 @@ class Tracker:
                 self._process_entry(now, event)
             else:
                 for guarantee in self._comparing_guarantees:
-                    guarantee.compare(now, event, first_execution)
+                    guarantee.compare_executions(now, event, first_execution)
         elif type(event) is BlockCommitted:
             if self._start is not None and event.height > self._executed_height:
                 self._latest_allowed_day = compute_latest_legal_date(self._start, event.ledger_time)
         elif type(event) is DecisionEnacted:
             for guarantee in self._guarantees:
-                guarantee.enacted(event)
+                guarantee.on_decision_enacted(event)
             edition = parse_law_version(event.concerns) if event.kind == "upgrade" else None
             if edition:
-                self.law_changes = self.law_changes or event.height
+                self.law_change_height = self.law_change_height or event.height
                 if not event.obstacle:
-                    self.book.adopted = max(self.book.adopted, edition)
+                    self.book.adopted_edition = max(self.book.adopted_edition, edition)
 
     def _process_entry(self, now: Micros, event: EntryExecuted) -> None:
         """Prepare the entry's context, let the guarantees judge it, and apply it."""
         book = self.book
         self._executed_height = max(self._executed_height, event.height)
         concerns_right = event.verb not in NON_RIGHT_VERBS
-        case = EntryContext(book, event, book.record(event.right), event.register, event.status_before)
+        case = EntryContext(book, event, book.get_or_create_record(event.right), event.register, event.status_before)
         if concerns_right or event.verb == NEW_DAY:
             self._decode_and_date(case)
         if concerns_right:
             self._prepare_record(case)
 
         for guarantee in self._guarantees:
-            guarantee.before(now, case)
+            guarantee.check_before_entry(now, case)
         if concerns_right:
             self._update_record(case)
         for guarantee in self._guarantees:
-            guarantee.after(now, case)
+            guarantee.check_after_entry(now, case)
         book.compact_record(case.record, case.office)
 
     # ---- preparing an entry for the guarantees ---------------------------------------------------
@@ -227,10 +227,10 @@ class Tracker:
         if not is_date_ignored:
             book.ledger_day = max(book.ledger_day, min(signed_on, self._latest_allowed_day))
             case.day = book.ledger_day
-            case.is_read = case.act is not None
+            case.has_passed_formalities = case.act is not None
 
         case.is_backdated = case.act is not None and (received_on or signed_on) < book.ledger_day
-        signer_law = book.profiles.get(event.signer) if case.is_read else None
+        signer_law = book.profiles.get(event.signer) if case.has_passed_formalities else None
         if signer_law:
             self._date_by_receipt(case, signer_law, min(signed_on, book.ledger_day), received_on)
         book.today = case.day
@@ -257,29 +257,33 @@ class Tracker:
         event = case.event
         record = case.record
         has_law_changed = self.has_law_changed(event.height)
-        if has_law_changed and record.has_parts:
-            record.leave("law-changed")
+        if has_law_changed and record.is_tracked_in_detail:
+            record.stop_tracking("law-changed")
 
         if event.verb in BORDER_VERBS:  # a packet or reply from a linked ledger
             book.has_links = True
-            if not record.contents_gap or record.name in self.named:
-                record.leave("link", periods=False)
-            arrivals.apply_arrival(case, self._arrivals.follow(event) or arrivals.Arrival())
-        if record.abroad and case.office in record.abroad.withdrawn and not case.state:
-            record.abroad.withdrawn.remove(case.office)
-            record.shown.pop(case.office, None)
-        if not case.is_read:
+            if not record.contents_untracked_reason or record.name in self.named_rights:
+                record.stop_tracking("link", periods=False)
+            arrivals.apply_arrival(case, self._arrivals.add_entry(event) or arrivals.PublishedItems())
+        if (
+            record.foreign_record
+            and case.office in record.foreign_record.withdrawn_designations
+            and not case.state_before
+        ):
+            record.foreign_record.withdrawn_designations.remove(case.office)
+            record.reported_states.pop(case.office, None)
+        if not case.has_passed_formalities:
             return
 
         act = case.act
-        if record.has_parts:
+        if record.is_tracked_in_detail:
             designations.accept_tacitly(record, book)
             if isinstance(act, acts.Extend):
                 case.act = act = designations.resolve_route(act, case)
         if isinstance(act, acts.Oppose | acts.Challenge | acts.Decide):
             proceedings.prepare_proceedings(case)
 
-        if act is not None and self.named and refusals.has_rule(act) and not has_law_changed:
+        if act is not None and self.named_rights and refusals.has_rule(act) and not has_law_changed:
             if isinstance(act, acts.Register):
                 case.variants = self._build_filing_variants(act, case)
             else:
@@ -287,15 +291,15 @@ class Tracker:
 
     def _build_filing_variants(self, act: acts.Register, case: EntryContext) -> list[EntryContext]:
         """Build the only variant of a filing, or none if the right or the earlier right it relies on is untracked."""
-        if not self.can_follow(act.right) or act.kind not in _KINDS:
+        if not self.can_track(act.right) or act.kind not in _KINDS:
             return []
         earlier_name = act.transforms or act.priority_of
-        if earlier_name and not self.can_follow(earlier_name):
+        if earlier_name and not self.can_track(earlier_name):
             return []
 
-        if earlier_right := self.book.known(earlier_name):
+        if earlier_right := self.book.find_with_contents(earlier_name):
             designations.accept_tacitly(earlier_right, self.book)
-        return [replace(case, record=effects.build_filed_record(act, case), office=case.event.signer, state="")]
+        return [replace(case, record=effects.build_filed_record(act, case), office=case.event.signer, state_before="")]
 
     # ---- applying an entry -----------------------------------------------------------------------
 
@@ -305,7 +309,7 @@ class Tracker:
         act = case.act
         if isinstance(act, acts.Import):
             self._import_rights(act, case)
-        elif case.is_taken and event.verb not in BORDER_VERBS:
+        elif case.is_accepted and event.verb not in BORDER_VERBS:
             if isinstance(act, acts.Register):
                 self._open_record(act, case)
             self._stop_tracking_if_unsure(case)
@@ -316,36 +320,36 @@ class Tracker:
 
         record = case.record
         record.owners = event.owners or record.owners
-        record.shown[case.office] = event.status_after
-        if record.abroad:
-            record.abroad.unheard.discard(case.office)
-        if case.state != event.status_after and event.status_after in FALLEN_STATES:
-            record.fell_by_entry |= {case.office}
+        record.reported_states[case.office] = event.status_after
+        if record.foreign_record:
+            record.foreign_record.offices_without_entry.discard(case.office)
+        if case.state_before != event.status_after and event.status_after in FALLEN_STATES:
+            record.offices_ended_by_entry |= {case.office}
 
     def _import_rights(self, act: acts.Import, case: EntryContext) -> None:
         """Open the records of existing rights. If several offices import one right, the first sets its owners."""
-        if not case.is_taken:
+        if not case.is_accepted:
             return
 
         book = self.book
         particulars_by_right = {particulars.right: particulars for particulars in act.particulars}
         for holding in act.holdings:
-            record = book.record(holding.right)
+            record = book.get_or_create_record(holding.right)
             particulars = particulars_by_right.get(holding.right) or acts.Particulars(holding.right)
             if not record.owners:
                 record.owners = tuple((owner, 1, len(holding.owners)) for owner in holding.owners)
-            record.shown[case.office] = holding.state
+            record.reported_states[case.office] = holding.state
 
-            is_named = record.name in self.named
+            is_named = record.name in self.named_rights
             if is_named and self.has_law_changed(case.event.height):
-                record.leave("law-changed")
+                record.stop_tracking("law-changed")
             elif is_named and particulars.basic_mark:
-                record.leave("imported-designation", periods=False)
+                record.stop_tracking("imported-designation", periods=False)
 
-            if is_named and record.contents_gap in {"", UNSEEN}:
+            if is_named and record.contents_untracked_reason in {"", UNSEEN}:
                 effects.apply_import(holding, particulars, case)
-            elif self.named:
-                book.note_mark(holding.right, holding.words)
+            elif self.named_rights:
+                book.index_mark(holding.right, holding.words)
             if record is not case.record:
                 book.compact_record(record, case.office)
 
@@ -355,36 +359,36 @@ class Tracker:
         has_law_changed = self.has_law_changed(case.event.height)
         if case.variants:  # track its periods and its contents
             case.record = book.records[act.right] = case.variants[0].record
-            case.record.periods_gap = ""
-            case.record.contents_gap = ""
+            case.record.periods_untracked_reason = ""
+            case.record.contents_untracked_reason = ""
         elif self._needs_periods and act.kind in _KINDS and not has_law_changed:  # track only its periods
-            contents_gap = case.record.contents_gap
+            contents_gap = case.record.contents_untracked_reason
             case.record = book.records[act.right] = effects.build_filed_record(act, case)
-            case.record.periods_gap = ""
-            case.record.contents_gap = contents_gap
+            case.record.periods_untracked_reason = ""
+            case.record.contents_untracked_reason = contents_gap
 
-        if self.named:
-            book.note_mark(act.right, case.record.words if case.variants else act.words)
-        if not case.variants and act.right in self.named:
+        if self.named_rights:
+            book.index_mark(act.right, case.record.words if case.variants else act.words)
+        if not case.variants and act.right in self.named_rights:
             gap = "law-changed" if has_law_changed else "basis"
-            case.record.leave(gap, periods=has_law_changed)
+            case.record.stop_tracking(gap, periods=has_law_changed)
 
     def _stop_tracking_if_unsure(self, case: EntryContext) -> None:
         """Stop tracking a right if the effect of this accepted entry on it is unknown."""
         record = case.record
         act = case.act
-        if not record.has_parts:
+        if not record.is_tracked_in_detail:
             return
         if act is not None and case.event.verb in acts.DEPOSIT_VERBS and not case.variants:
             return
         if act is None or not refusals.has_rule(act):
-            record.leave(UNKNOWN_ACT)
+            record.stop_tracking(UNKNOWN_ACT)
             return
 
         may_divide = isinstance(act, acts.Assign) and bool(act.part_of or act.territory)
         is_effect_unknown = not case.variants or (may_divide and len(case.variants) > 1)
-        if is_effect_unknown and not record.contents_gap:
-            record.leave(explain_missing_variants(act, case) or "life-unknown", periods=False)
+        if is_effect_unknown and not record.contents_untracked_reason:
+            record.stop_tracking(explain_missing_variants(act, case) or "life-unknown", periods=False)
 
 
 def explain_missing_variants(act: acts.Action, case: EntryContext) -> str:
@@ -395,10 +399,10 @@ def explain_missing_variants(act: acts.Action, case: EntryContext) -> str:
     book = case.book
     if isinstance(act, acts.Register):
         return "basis" if act.kind in _KINDS else ""
-    if case.record.contents_gap:
+    if case.record.contents_untracked_reason:
         return ""
     if isinstance(act, acts.Extend) and not book.profiles.keys() >= set(act.to):
-        return "" if book.abroad.keys().isdisjoint(act.to) else "link"
+        return "" if book.foreign_profiles.keys().isdisjoint(act.to) else "link"
     return "life-unknown"
 
 
@@ -409,7 +413,7 @@ def _build_variants(act: acts.Action, case: EntryContext) -> Iterator[EntryConte
     """
     book = case.book
     record = case.record
-    if record.contents_gap:
+    if record.contents_untracked_reason:
         return
     if isinstance(act, acts.Extend) and not book.profiles.keys() >= set(act.to):
         return
@@ -420,11 +424,11 @@ def _build_variants(act: acts.Action, case: EntryContext) -> Iterator[EntryConte
         office = book.courts[office]
 
     # The event of a refused order shows the state in the court's own register, not in the register concerned.
-    state = case.state if office == case.event.register else book.state_on(record, office, case.day)
+    state = case.state_before if office == case.event.register else book.infer_state(record, office, case.day)
     if state is None or (state and office not in record.parts):
         return
 
-    liveness = {code: book.lives(record, code, case.day) for code in (*record.parts, *record.asked)}
+    liveness = {code: book.is_live_on(record, code, case.day) for code in (*record.parts, *record.pending_designations)}
     liveness[office] = state in LIVE_STATES
     uncertain_offices = sorted(code for code, is_live in liveness.items() if is_live is None)
     if len(uncertain_offices) > _MAX_UNCERTAIN_OFFICES or not record.parts.keys() >= set(uncertain_offices):
@@ -433,4 +437,4 @@ def _build_variants(act: acts.Action, case: EntryContext) -> Iterator[EntryConte
     live_offices = frozenset(code for code, is_live in liveness.items() if is_live)
     for size in range(len(uncertain_offices), -1, -1):
         for assumed_live in combinations(uncertain_offices, size):
-            yield replace(case, office=office, state=state, live=live_offices.union(assumed_live))
+            yield replace(case, office=office, state_before=state, live_offices=live_offices.union(assumed_live))

@@ -72,7 +72,7 @@ class Question(Struct, frozen=True, kw_only=True):
     close: tuple[Close, ...]
 
     @property
-    def chosen(self) -> Row | None:
+    def chosen_row(self) -> Row | None:
         """The chosen row; None if no candidate fits."""
         return next((row for row in self.rows if row.name == self.choice), None)
 
@@ -105,7 +105,7 @@ class Advice(Struct, frozen=True, kw_only=True):
         return bool(self.register.choice and self.decisions.choice)
 
     @property
-    def is_searched(self) -> bool:
+    def has_searched_rules(self) -> bool:
         """False for advice stored before 0.3, which tried only six rules and let the largest office lead."""
         return "adopted" in self.needs
 

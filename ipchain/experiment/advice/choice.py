@@ -15,18 +15,18 @@ from msgspec.structs import asdict, replace
 
 from ipchain.experiment.advice import replays
 from ipchain.experiment.advice.advice import FORMAT, Advice, Change, Close, Question, Result, Row, Value
-from ipchain.experiment.advice.decisions import VotingRules
-from ipchain.experiment.advice.judge import Judge, NeedOutcome, Remedies, build_busy_trial, evaluate_all
-from ipchain.governance.power import fewest_to_decide
-from ipchain.scenario.needs.model import Candidate, Needs, NeedValue, Trial
+from ipchain.experiment.advice.decisions import VotingRuleEvaluator
+from ipchain.experiment.advice.judge import CandidateJudge, NeedOutcome, Remedies, build_busy_trial, evaluate_all
+from ipchain.governance.power import count_fewest_to_decide
+from ipchain.scenario.needs.model import CandidateDesign, Needs, NeedValue, Trial
 from ipchain.scenario.needs.rules import build_governance_keys
 from ipchain.scenario.needs.table import (
     MIN_ADOPTED_SHARE,
     NEEDS,
     BudgetNeed,
     Need,
-    NeedTrial,
     PowerNeed,
+    SimulatedNeed,
     VotingNeed,
     WitnessNeed,
 )
@@ -46,15 +46,17 @@ Fits = Callable[[Needs, str], bool]
 
 
 class Adviser:
-    """Builds the advice from a judge's verdicts. `advice` raises `Unplayed` as long as runs are missing."""
+    """Builds the advice from a judge's verdicts. `build_advice` raises `RunsMissing` as long as runs are missing."""
 
-    def __init__(self, judge: Judge) -> None:
+    def __init__(self, judge: CandidateJudge) -> None:
         self._judge = judge
-        self._needs = judge.file.with_need("adopted", judge.file.wanted.get("adopted", MIN_ADOPTED_SHARE))
-        self._rules = VotingRules(judge.file)
+        self._needs = judge.stated_needs.with_need(
+            "adopted", judge.stated_needs.requirements.get("adopted", MIN_ADOPTED_SHARE)
+        )
+        self._rules = VotingRuleEvaluator(judge.stated_needs)
         self._replays: dict[str, str] = {}
 
-    def advice(self, runs: int) -> Advice:
+    def build_advice(self, runs: int) -> Advice:
         """Build the complete advice. `runs` is the number of runs on which it rests."""
         needs = self._needs
         chosen = self._chosen
@@ -67,9 +69,9 @@ class Adviser:
         close_calls = (*_find_close_calls(rows, choice), *self._find_close_prices(rows))
         register = Question(choice=choice, rows=rows, conflict=conflict, changes=sum(changes, ()), close=close_calls)
 
-        decisions = self.decisions()
+        decisions = self.voting_rule_advice()
         if chosen and decisions.choice:
-            remedies = self._judge.remedies(needs, chosen)
+            remedies = self._judge.find_remedies(needs, chosen)
             self._replays[replays.CHOICE_FILE] = replays.build_chosen_scenario(
                 needs, chosen, remedies, decisions.choice
             )
@@ -79,26 +81,26 @@ class Adviser:
             name=needs.name,
             title=needs.title,
             language=needs.language,
-            filings={str(office): count for office, count in needs.filings.items()},
-            largest=needs.largest(),
-            smallest=needs.smallest,
+            filings={str(office): count for office, count in needs.filings_per_year.items()},
+            largest=needs.find_largest_member(),
+            smallest=needs.smallest_member,
             entry_bytes=needs.entry_bytes,
-            needs={name: _to_json_value(value) for name, value in needs.wanted.items()},
+            needs={name: _to_json_value(value) for name, value in needs.requirements.items()},
             register=register,
             decisions=decisions,
             seed=needs.seed,
             runs=runs,
             replays=self._replays,
             voters={key: float(value) for key, value in asdict(needs.voters).items()},
-            central=needs.central or "",
-            validators=needs.list_validators() if needs.validators else (),
+            central=needs.central_office or "",
+            validators=needs.list_validators() if needs.validator_count else (),
             bandwidth_bps=needs.bandwidth_bps,
         )
 
     # ---- the register ----------------------------------------------------------------------------
 
     @cached_property
-    def _chosen(self) -> Candidate | None:
+    def _chosen(self) -> CandidateDesign | None:
         """The winner, once every candidate has run every trial, and the winner's slowest trials have run all seeds."""
         needs = self._needs
         judge = self._judge
@@ -110,55 +112,55 @@ class Adviser:
 
             seed_counts = {}
             for trial in self._find_slowest_trials(chosen):
-                current_count = judge.seeds.get(trial, 1)
+                current_count = judge.seed_counts.get(trial, 1)
                 if current_count in _NEXT_SEED_COUNT:
                     seed_counts[trial] = _NEXT_SEED_COUNT[current_count]
             if not seed_counts:
                 return chosen
-            judge.seeds.update(seed_counts)
+            judge.seed_counts.update(seed_counts)
 
-    def _find_slowest_trials(self, candidate: Candidate) -> set[Trial]:
+    def _find_slowest_trials(self, candidate: CandidateDesign) -> set[Trial]:
         """Find the trials whose time to finality comes closest to its bound."""
         needs = self._needs
-        remedies = self._judge.remedies(needs, candidate)
+        remedies = self._judge.find_remedies(needs, candidate)
         outcomes: list[NeedOutcome] = []
-        for name in needs.wanted:
+        for name in needs.requirements:
             need = NEEDS[name]
-            if isinstance(need, NeedTrial):
-                need_outcomes = self._judge.outcomes(needs, candidate, remedies, need)
+            if isinstance(need, SimulatedNeed):
+                need_outcomes = self._judge.iter_trial_outcomes(needs, candidate, remedies, need)
                 outcomes += (outcome for outcome in need_outcomes if outcome.trial)
 
         outcomes.sort(key=lambda outcome: -Fraction(outcome.value or 0, outcome.bound or 10**9))
         slowest = outcomes[:_TRIALS_WITH_MORE_SEEDS]
         return {replace(outcome.trial, patience_us=0) for outcome in slowest if outcome.trial}
 
-    def _choose_candidate(self, needs: Needs, known_to_fit: Candidate | None = None) -> Candidate | None:
+    def _choose_candidate(self, needs: Needs, known_to_fit: CandidateDesign | None = None) -> CandidateDesign | None:
         """Choose the candidate for these needs; None if none fits."""
         best = None
         for candidate in needs.candidates:
             if best is not None and not self._can_displace(candidate, best):
                 continue
-            if candidate == known_to_fit or self._judge.fits(needs, candidate):
+            if candidate == known_to_fit or self._judge.meets_needs(needs, candidate):
                 best = candidate
         return best
 
-    def _can_displace(self, candidate: Candidate, best: Candidate) -> bool:
+    def _can_displace(self, candidate: CandidateDesign, best: CandidateDesign) -> bool:
         return not best.is_central and 2 * self._compute_price(candidate) < self._compute_price(best)
 
-    def _choose_name(self, needs: Needs, known_to_fit: Candidate | None = None) -> str:
+    def _choose_name(self, needs: Needs, known_to_fit: CandidateDesign | None = None) -> str:
         chosen = self._choose_candidate(needs, known_to_fit)
         return chosen.name if chosen else ""
 
-    def _compute_price(self, candidate: Candidate) -> int:
+    def _compute_price(self, candidate: CandidateDesign) -> int:
         """Compute the bytes that a year's filings cost the smallest office that does not lead, under default timers."""
         needs = self._needs
-        payer = needs.smallest
+        payer = needs.smallest_member
         is_payer_leading = bool(build_busy_trial(needs, candidate, frozenset()).leader)
         if is_payer_leading:
-            validators = needs.list_validators(needs.part_of(candidate.whole, payer))
+            validators = needs.list_validators(needs.find_scope(candidate.full_scope, payer))
             payer = next((office for office in reversed(validators) if office != payer), payer)
 
-        costs = self._judge.year(needs, candidate, frozenset())[payer]
+        costs = self._judge.forecast_yearly_costs(needs, candidate, frozenset())[payer]
         return costs["storage"].filings + costs["traffic"].filings
 
     def _find_close_prices(self, rows: Sequence[Row]) -> Iterator[Close]:
@@ -172,20 +174,20 @@ class Adviser:
             if _is_near_bound(result):
                 yield Close(rival.name, result)
 
-    def _judge_candidate(self, candidate: Candidate) -> tuple[Remedies, dict[str, NeedOutcome]]:
+    def _judge_candidate(self, candidate: CandidateDesign) -> tuple[Remedies, dict[str, NeedOutcome]]:
         """Find a candidate's remedies, and its outcome with them for each stated need and both budgets."""
         needs = self._needs
         self._compute_price(candidate)  # only to request its runs
-        remedies = self._judge.remedies(needs, candidate)
+        remedies = self._judge.find_remedies(needs, candidate)
         reported_needs = [
             need
             for need in NEEDS.values()
-            if isinstance(need, BudgetNeed) or (isinstance(need, NeedTrial) and need.name in needs.wanted)
+            if isinstance(need, BudgetNeed) or (isinstance(need, SimulatedNeed) and need.name in needs.requirements)
         ]
-        outcomes = evaluate_all(partial(self._judge.outcome, needs, candidate, remedies), reported_needs)
+        outcomes = evaluate_all(partial(self._judge.judge_need, needs, candidate, remedies), reported_needs)
         return remedies, {need.name: outcome for need, outcome in zip(reported_needs, outcomes, strict=True)}
 
-    def _build_candidate_row(self, candidate: Candidate) -> Row:
+    def _build_candidate_row(self, candidate: CandidateDesign) -> Row:
         """Build a candidate's row, and store a replay for each need that it misses."""
         needs = self._needs
         remedies, outcomes = self._judge_candidate(candidate)
@@ -201,8 +203,8 @@ class Adviser:
             )
 
         default_timers = build_timer_keys(candidate.model, frozenset())
-        tuned_timers = build_timer_keys(candidate.model, remedies, len(needs.filings))
-        yearly_costs = self._judge.year(needs, candidate, remedies)
+        tuned_timers = build_timer_keys(candidate.model, remedies, len(needs.filings_per_year))
+        yearly_costs = self._judge.forecast_yearly_costs(needs, candidate, remedies)
         return Row(
             name=candidate.name,
             fits=not any(result.reason for result in results),
@@ -214,50 +216,50 @@ class Adviser:
             year={str(office): costs for office, costs in yearly_costs.items()},
         )
 
-    def find_register_changes(self, chosen: Candidate | None, name: str) -> tuple[Change, ...]:
+    def find_register_changes(self, chosen: CandidateDesign | None, name: str) -> tuple[Change, ...]:
         """Find the values of the need `name` at which the choice changes; only the nearest if it is not stated."""
         needs = self._needs
         choice = chosen.name if chosen else ""
         candidates = {candidate.name: candidate for candidate in needs.candidates}
 
         def fits(varied_needs: Needs, candidate_name: str) -> bool:
-            return self._judge.fits(varied_needs, candidates[candidate_name])
+            return self._judge.meets_needs(varied_needs, candidates[candidate_name])
 
         easier, harder = _list_alternative_values(needs, NEEDS[name])
         searches = (
             _find_changes(needs, name, easier, partial(self._choose_name, known_to_fit=chosen), choice),
             _find_changes(needs, name, harder, self._choose_name, choice, fits),
         )
-        max_changes = None if name in needs.wanted else 1
+        max_changes = None if name in needs.requirements else 1
         easier_changes, harder_changes = evaluate_all(lambda search: tuple(islice(search, max_changes)), searches)
         return easier_changes + harder_changes
 
     # ---- the constitution ------------------------------------------------------------------------
 
-    def decisions(self) -> Question:
+    def voting_rule_advice(self) -> Question:
         """Choose the voting rule. This needs no simulated run."""
         needs = self._needs
         rules = self._rules
         reported_needs = [
             need
             for need in NEEDS.values()
-            if isinstance(need, PowerNeed) or (isinstance(need, VotingNeed) and need.name in needs.wanted)
+            if isinstance(need, PowerNeed) or (isinstance(need, VotingNeed) and need.name in needs.requirements)
         ]
         choice = rules.choose(needs)
-        rows = tuple(self._build_rule_row(name, reported_needs) for name in rules.shown(choice))
+        rows = tuple(self._build_rule_row(name, reported_needs) for name in rules.list_displayed_rules(choice))
 
         changes: list[Change] = []
         for need in reported_needs:
             easier, harder = _list_alternative_values(needs, need)
             changes += islice(_find_changes(needs, need.name, easier, rules.choose, choice), 1)
-            changes += islice(_find_changes(needs, need.name, harder, rules.choose, choice, rules.fits), 1)
+            changes += islice(_find_changes(needs, need.name, harder, rules.choose, choice, rules.meets_needs), 1)
 
         conflict = () if choice else _find_conflict(needs, [need.name for need in reported_needs], rules.choose)
         close_calls = _find_close_calls(rows, choice)
         return Question(choice=choice, rows=rows, conflict=conflict, changes=tuple(changes), close=close_calls)
 
     def _build_rule_row(self, name: str, reported_needs: Sequence[PowerNeed | VotingNeed]) -> Row:
-        electorate = self._rules.electorate(name)
+        electorate = self._rules.get_electorate(name)
         keys = build_governance_keys(self._needs, name)
         results = tuple(self._build_rule_result(name, need) for need in reported_needs)
         return Row(
@@ -266,25 +268,25 @@ class Adviser:
             results=results,
             settings=keys.pop("weights", {}),
             rule={key: _format_setting(value) for key, value in keys.items()},
-            fewest_to_decide=fewest_to_decide(electorate) if electorate.rule.quota_of == "cast" else 0,
+            fewest_to_decide=count_fewest_to_decide(electorate) if electorate.rule.quota_of == "cast" else 0,
         )
 
     def _build_rule_result(self, name: str, need: PowerNeed | VotingNeed) -> Result:
         """Build a voting rule's result for one need, and store a replay if the rule misses it."""
         needs = self._needs
         rules = self._rules
-        required = needs.wanted.get(need.name)
-        value = rules.figure(name, need.name)
+        required = needs.requirements.get(need.name)
+        value = rules.get_metric(name, need.name)
         to_number = float if need.unit == "share" else int
         bound = to_number(required) if isinstance(required, int | Fraction) else None
         if value is None:
             return Result(need=need.name, reason="not-known" if bound else "", bound=bound)
-        if not rules.misses(needs, name, need.name):
+        if not rules.violates_need(needs, name, need.name):
             return Result(need=need.name, value=to_number(value), bound=bound)
 
         path = replays.format_replay_path(name, need.name)
         if need.name == "adopted":
-            ballots = rules.motions.find_failing_ballots(rules.electorate(name))
+            ballots = rules.motion_statistics.find_failing_ballots(rules.get_electorate(name))
             self._replays[path] = replays.build_failing_motion_replay(needs, name, ballots, value)
         else:
             self._replays[path] = replays.build_constitution_replay(needs, name, need)
@@ -296,7 +298,7 @@ def _list_alternative_values(needs: Needs, need: Need) -> tuple[list[NeedValue],
 
     Counts vary in steps of one, and amounts up to a factor of four. Any other need can only be dropped.
     """
-    current = needs.wanted.get(need.name, 0)
+    current = needs.requirements.get(need.name, 0)
     if isinstance(current, tuple) or need.unit in {"offices", "switch"} or isinstance(need, WitnessNeed):
         return ([0], []) if current else ([], [])
 
@@ -315,13 +317,13 @@ def _list_alternative_values(needs: Needs, need: Need) -> tuple[list[NeedValue],
     def keep_consistent(values: list[NeedValue]) -> list[NeedValue]:
         return [value for value in values if not value or _is_consistent(needs.with_need(need.name, value))]
 
-    if need.harder == "greater":
+    if need.stricter_direction == "greater":
         return keep_consistent(lower), keep_consistent(higher)
     return keep_consistent(higher), keep_consistent(lower)
 
 
 def _is_consistent(needs: Needs) -> bool:
-    return not any(NEEDS[name].contradiction(needs) for name in needs.wanted)
+    return not any(NEEDS[name].find_contradiction(needs) for name in needs.requirements)
 
 
 def _find_changes(
@@ -352,12 +354,12 @@ def _find_changes(
 def _find_conflict(needs: Needs, names: Sequence[str], choose: Choose) -> tuple[str, ...]:
     """Find a minimal set of needs that no candidate meets: drop each need without which still nothing fits."""
     for name in reversed(names):
-        if name not in needs.wanted:
+        if name not in needs.requirements:
             continue
         fewer_needs = needs.with_need(name, 0)
         if not choose(fewer_needs):
             needs = fewer_needs
-    return tuple(name for name in names if name in needs.wanted)
+    return tuple(name for name in names if name in needs.requirements)
 
 
 def _find_close_calls(rows: Sequence[Row], choice: str) -> tuple[Close, ...]:

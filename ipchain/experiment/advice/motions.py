@@ -18,7 +18,7 @@ from ipchain.governance.tally import Ballots, Choice, decide_outcome, find_certa
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.needs.model import Needs
-from ipchain.scenario.needs.trials import MOTIONS
+from ipchain.scenario.needs.trials import MOTION_COUNT
 from ipchain.scenario.sections.voters import LOAD_MOTION_PREFIX
 from ipchain.scenario_driver.distributions import TABLE_UNIT, compute_exponential_quantile
 from ipchain.scenario_driver.voters import VoterContext, drawn_vote
@@ -62,7 +62,7 @@ class MotionStatistics:
     def lapsed(self, electorate: Electorate) -> Fraction:
         """Compute the share of the random motions that end without a result."""
         outcomes = [_decide(electorate, _to_ballots(timed_ballots)) for timed_ballots in self._random_motions]
-        return Fraction(outcomes.count("lapsed"), MOTIONS)
+        return Fraction(outcomes.count("lapsed"), MOTION_COUNT)
 
     def losing(self, electorate: Electorate) -> Fraction:
         """Compute the largest share of ballots that any one office casts on the losing side."""
@@ -79,7 +79,7 @@ class MotionStatistics:
 
     def time_to_decide(self, electorate: Electorate) -> Fraction:
         """Compute the median time until no further ballot can change the result."""
-        entitled = set(electorate.entitled)
+        entitled = set(electorate.eligible_voters)
 
         def is_decided(timed_ballots: TimedBallots) -> bool:
             return bool(find_certain_outcome(electorate, _to_ballots(timed_ballots)))
@@ -94,12 +94,12 @@ class MotionStatistics:
             else:
                 decided_after_us = self._needs.voters.open_for_us
             times_us.append(decided_after_us)
-        return Fraction(sorted(times_us)[(MOTIONS - 1) // 2])
+        return Fraction(sorted(times_us)[(MOTION_COUNT - 1) // 2])
 
     @cached_property
     def _random_motions(self) -> list[TimedBallots]:
         """The ballots on the same motions as in a simulated scenario with these voters and this seed."""
-        return [sorted(self._draw_ballots(number)) for number in range(1, MOTIONS + 1)]
+        return [sorted(self._draw_ballots(number)) for number in range(1, MOTION_COUNT + 1)]
 
     def _draw_ballots(self, motion_number: int) -> Iterator[tuple[Micros, OfficeId, Choice]]:
         """Draw the ballots on one motion that arrive within the voting period."""
@@ -197,7 +197,7 @@ def _to_ballots(timed_ballots: TimedBallots) -> Ballots:
 
 
 def _keep_entitled(electorate: Electorate, ballots: Ballots) -> Ballots:
-    return {office: ballots[office] for office in electorate.entitled if office in ballots}
+    return {office: ballots[office] for office in electorate.eligible_voters if office in ballots}
 
 
 def _decide(electorate: Electorate, ballots: Ballots) -> str:

@@ -13,13 +13,13 @@ from msgspec.structs import replace
 from ipchain.errors import ComputerError
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.judge import Judge, Unplayed
+from ipchain.experiment.advice.judge import CandidateJudge, RunsMissing
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare, rebuild_comparison
 from ipchain.experiment.comparisons.finished_runs import FinishedRun, RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.scenario.describing.writer import redact_secrets
 from ipchain.scenario.loader import load_text
-from ipchain.scenario.needs.model import Candidate, Needs, Trial
+from ipchain.scenario.needs.model import CandidateDesign, Needs, Trial
 from ipchain.scenario.needs.reading import parse_needs
 from ipchain.scenario.needs.trials import build_comparison_text
 
@@ -28,16 +28,16 @@ from ipchain.scenario.needs.trials import build_comparison_text
 class AdviceWithRuns:
     """Advice with the runs behind it.
 
-    `trials` maps each trial to its additional seeds. `made` counts the runs that did not come from the cache.
+    `trials` maps each trial to its additional seeds. `new_run_count` counts the runs that did not come from the cache.
     """
 
     advice: Advice
     needs: Needs
     trials: Mapping[Trial, tuple[int, ...]]
     runs: tuple[FinishedRun, ...]
-    made: int
+    new_run_count: int
 
-    def comparison(self) -> Comparison:
+    def build_comparison(self) -> Comparison:
         """Combine all runs into one comparison."""
         scenario = redact_secrets(load_text(build_comparison_text(self.needs, self.trials)), allow_large=True)
         cells = [trial.name for trial in self.trials]
@@ -65,15 +65,15 @@ def advise(
     trials: dict[Trial, tuple[int, ...]] = {}
     new_run_count = 0
     pool = where or WorkerPool()
-    judge = Judge(needs, runs)
+    judge = CandidateJudge(needs, runs)
     adviser = Adviser(judge)
 
     while True:
         try:
-            return AdviceWithRuns(adviser.advice(len(runs)), needs, trials, tuple(runs.values()), new_run_count)
-        except Unplayed:
-            missing_runs = list(judge.wanted)
-            judge.wanted.clear()
+            return AdviceWithRuns(adviser.build_advice(len(runs)), needs, trials, tuple(runs.values()), new_run_count)
+        except RunsMissing:
+            missing_runs = list(judge.missing_runs)
+            judge.missing_runs.clear()
         total = len(runs) + len(missing_runs)
 
         # Forked workers inherit the code that the first run has loaded. A single run is not worth starting a worker.
@@ -92,7 +92,7 @@ def advise(
             _check_complete(comparison)
 
             runs |= {(run.cell, run.seed): run for run in comparison.runs}
-            new_run_count += comparison.made
+            new_run_count += comparison.new_run_count
             for trial in batch:
                 trials[trial] = (*trials.get(trial, ()), *(seed for seed in seeds if seed != needs.seed))
 
@@ -108,7 +108,7 @@ def _check_complete(comparison: Comparison) -> None:
 def derive_advice(comparison: Comparison) -> Advice | None:
     """Derive the advice from a finished comparison. None if it names no valid needs file, or lacks a required run."""
     scenario = comparison.scenario
-    needs_source = dict(scenario.beside).get(comparison.comparing.needs)
+    needs_source = dict(scenario.beside).get(comparison.plan.needs)
     if needs_source is None:
         return None
     needs = parse_needs(needs_source, scenario.name)[0]
@@ -116,8 +116,8 @@ def derive_advice(comparison: Comparison) -> Advice | None:
         return None
     runs = {(run.cell, run.seed): run for run in comparison.runs if run.is_whole}
     try:
-        return Adviser(Judge(replace(needs, seed=comparison.seeds[0]), runs)).advice(len(runs))
-    except Unplayed:
+        return Adviser(CandidateJudge(replace(needs, seed=comparison.seeds[0]), runs)).build_advice(len(runs))
+    except RunsMissing:
         return None
 
 
@@ -136,7 +136,7 @@ def _report_progress(
     """Report the progress of the current comparison, added to the `baseline` of the earlier ones."""
     last_run = current.last
     last_trial = next((trial for trial in trials if last_run and trial.name == last_run.cell), None)
-    candidate = Candidate(last_trial.model, bool(last_trial.part)).name if last_trial else ""
+    candidate = CandidateDesign(last_trial.model, bool(last_trial.scope)).name if last_trial else ""
 
     finished_count = baseline.over + current.over
     cached_count = baseline.from_shelf + current.from_shelf

@@ -19,7 +19,7 @@ from typing import Literal
 from ipchain.errors import InvariantViolation, UsageError, invariant
 from ipchain.experiment.comparisons.comparison_run import (
     QuestionReader,
-    Task,
+    RunTask,
     hash_resolved_scenario,
     list_cell_questions,
 )
@@ -71,11 +71,12 @@ class Comparison:
     """The results of all cells and seeds.
 
     `cells` maps names to scenarios, and `baseline` is one of these names. `runs` holds the finished runs, by cell and
-    seed. `made` counts those that did not come from the cache. Only `made` and `damaged` depend on cache and workers.
+    seed. `new_run_count` counts those that did not come from the cache. Only `new_run_count` and `damaged_records`
+    depend on cache and workers.
     """
 
     scenario: Scenario
-    comparing: ComparisonPlan
+    plan: ComparisonPlan
     cells: Mapping[str, Scenario]
     seeds: tuple[int, ...]
     baseline: str
@@ -85,8 +86,8 @@ class Comparison:
     runs: tuple[FinishedRun, ...]
     checks: tuple[Check, ...]
     ended: Ended
-    made: int = 0
-    damaged: tuple[DamagedRecord, ...] = ()
+    new_run_count: int = 0
+    damaged_records: tuple[DamagedRecord, ...] = ()
 
     @property
     def verdict(self) -> VerdictWord:
@@ -101,26 +102,26 @@ class Comparison:
     @property
     def left_over(self) -> int:
         """The number of planned runs that were not performed."""
-        return sum(len(self.seeds_of(cell)) for cell in self.cells) - len(self.runs)
+        return sum(len(self.list_seeds(cell)) for cell in self.cells) - len(self.runs)
 
-    def seeds_of(self, cell: str) -> tuple[int, ...]:
+    def list_seeds(self, cell: str) -> tuple[int, ...]:
         """List the seeds common to all cells, followed by this cell's additional seeds."""
-        return self.comparing.seeds_of(cell, self.seeds)
+        return self.plan.seeds_of(cell, self.seeds)
 
     def verdict_of(self, cell: str) -> VerdictWord:
         """Return the verdict on everything that must hold in a cell. A cell without runs is not tested."""
         verdict = judge_cell(self.checks, cell)
-        return "not-tested" if verdict == "nothing-to-judge" and not self.runs_of(cell) else verdict
+        return "not-tested" if verdict == "nothing-to-judge" and not self.list_runs(cell) else verdict
 
-    def runs_of(self, cell: str) -> tuple[FinishedRun, ...]:
+    def list_runs(self, cell: str) -> tuple[FinishedRun, ...]:
         """List the runs of a cell, in the order of their seeds."""
         return tuple(run for run in self.runs if run.cell == cell)
 
-    def word_of(self, run: FinishedRun) -> Word:
+    def get_run_verdict(self, run: FinishedRun) -> Word:
         """Return the verdict of one run on everything that must hold in every run."""
         return judge_run(run, list_expectations(self.cells[run.cell], strict=self.strict), strict=self.strict)
 
-    def broken_in(self, run: FinishedRun) -> tuple[Finding, ...]:
+    def list_failed_checks(self, run: FinishedRun) -> tuple[Finding, ...]:
         """List the checks that must hold in every run and fail in this one."""
         required_findings = list_required_findings(
             run, list_expectations(self.cells[run.cell], strict=self.strict), strict=self.strict
@@ -183,18 +184,18 @@ def compare(
         additional_seeds = plan.seeds_of(name, common_seeds)[len(common_seeds) :]
         planned_runs += [(name, seed) for seed in additional_seeds]
     tasks = [
-        Task(
+        RunTask(
             text=scenario_text,
-            choice=selected_cells[name].cell,
+            coordinates=selected_cells[name].cell,
             seed=seed,
             signatures=signatures,
-            figures=plan.figures,
+            metrics=plan.figures,
             find_warm_up=plan.warm_up_us is None,
-            program=code_sha256(),
-            data=data_digests[name],
+            code_digest=code_sha256(),
+            scenario_digest=data_digests[name],
             transport=transport,
             speed=speed,
-            reader=reader if list_cell_questions(selected_cells[name]) else None,
+            question_reader=reader if list_cell_questions(selected_cells[name]) else None,
         )
         for name, seed in planned_runs
     ]
@@ -213,8 +214,8 @@ def compare(
         transport,
         ended,
         strict=strict,
-        new_run_count=collector.made,
-        damaged=cache.damaged,
+        new_run_count=collector.new_run_count,
+        damaged=cache.damaged_records,
     )
 
 
@@ -266,7 +267,7 @@ def _assemble_comparison(
     expectations = {name: list_expectations(cell, strict=strict) for name, cell in cells.items()}
     return Comparison(
         scenario=scenario,
-        comparing=plan,
+        plan=plan,
         cells=MappingProxyType(dict(cells)),
         seeds=seeds,
         baseline=plan.baseline.name if plan.baseline.name in cells else next(iter(cells)),
@@ -276,8 +277,8 @@ def _assemble_comparison(
         runs=sorted_runs,
         checks=tally_checks(expectations, seeds, sorted_runs, check_order, strict=strict, own_seeds=planned_seeds),
         ended=ended,
-        made=new_run_count,
-        damaged=damaged,
+        new_run_count=new_run_count,
+        damaged_records=damaged,
     )
 
 
@@ -293,7 +294,7 @@ def _load_selected_cells(
 
 
 class _RunCollector:
-    """Collects the runs of a comparison, from the cache or from workers. `made` counts those from workers."""
+    """Collects the runs of a comparison, from the cache or from workers. `new_run_count` counts those from workers."""
 
     def __init__(
         self,
@@ -306,7 +307,7 @@ class _RunCollector:
         progress: Callable[[Standing], None] | None,
     ) -> None:
         self.runs: list[FinishedRun] = []
-        self.made = 0
+        self.new_run_count = 0
         self._expectations = expectations
         self._strict = strict
         self._fail_fast = fail_fast
@@ -315,13 +316,13 @@ class _RunCollector:
         self._progress = progress
         self._total = 0
 
-    def run_tasks(self, tasks: Iterable[Task], pool: WorkerPool, gate: StartGate) -> Ended:
+    def run_tasks(self, tasks: Iterable[RunTask], pool: WorkerPool, gate: StartGate) -> Ended:
         """Take the cached runs and perform the rest. Each new run is cached at once."""
         tasks = list(tasks)
         self._total = len(tasks)
-        uncached_tasks: list[Task] = []
+        uncached_tasks: list[RunTask] = []
         for task in tasks:
-            run = None if self._fresh else self._cache.get(task.key)
+            run = None if self._fresh else self._cache.get(task.cache_key)
             if run is None:
                 uncached_tasks.append(task)
             else:
@@ -346,21 +347,21 @@ class _RunCollector:
             return "completed"
         return "budget" if gate.is_late else "failed"
 
-    def _add_new_run(self, task: Task, run: FinishedRun) -> None:
-        cached_run = self._cache.get(task.key)
+    def _add_new_run(self, task: RunTask, run: FinishedRun) -> None:
+        cached_run = self._cache.get(task.cache_key)
         # A run that exceeded its time budget is neither cached nor compared: it may finish next time.
         if run.is_whole:
             if cached_run is None:
-                self._cache.put(task.key, run)
+                self._cache.put(task.cache_key, run)
             elif cached_run.is_whole and cached_run.trace_sha256 != run.trace_sha256:
                 raise InvariantViolation("run.same-seed-same-trace", cell=run.cell, seed=run.seed)
-        self.made += 1
+        self.new_run_count += 1
         self._add_run(run)
 
     def _add_run(self, run: FinishedRun) -> None:
         self.runs.append(run)
         if self._progress is not None:
-            self._progress(Standing(len(self.runs), self._total, len(self.runs) - self.made, run))
+            self._progress(Standing(len(self.runs), self._total, len(self.runs) - self.new_run_count, run))
 
     def _has_failed(self, run: FinishedRun) -> bool:
         return judge_run(run, self._expectations[run.cell], strict=self._strict) == "does-not-hold"

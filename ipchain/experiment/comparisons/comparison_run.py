@@ -22,12 +22,12 @@ from ipchain.experiment.facts.stalls import has_stalled
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics import interop_metrics
+from ipchain.metrics.packets import PROPAGATION_RULES, build_link_metric_fold, measure_links
 from ipchain.metrics.packets import RULES as OF_PACKETS
-from ipchain.metrics.packets import WINDOW_RULES, build_link_metric_fold, measure_links
-from ipchain.metrics.requests import Requests
+from ipchain.metrics.requests import RequestTracker
 from ipchain.metrics.table import build_metric, measure_run
 from ipchain.metrics.usage import attach_meters
-from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, find_settling
+from ipchain.metrics.warm_up import NO_WARM_UP, find_warm_up_period
 from ipchain.names import Micros
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -38,7 +38,7 @@ from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.comparison import Cell, Compared
 from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_METRIC_NAMES
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario_driver.gc_pause import collect_if_grown, gc_afterwards
+from ipchain.scenario_driver.gc_pause import collect_if_grown, gc_deferred
 from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.sentence import pack_finding
 from ipchain.trace.journal import build_dispatching_reader
@@ -51,58 +51,58 @@ QuestionReader = Callable[[RunFacts, Question], Replied]
 
 
 @dataclass(frozen=True, slots=True)
-class Task:
-    """One planned run.
+class RunTask:
+    """One planned run of a comparison.
 
-    `program` and `data` are digests of the code and of the resolved scenario, which the worker must match. `figures`
-    are the requested metrics. Without a `reader`, no questions are answered.
+    The worker must match `code_digest` and `scenario_digest`, the digest of the resolved scenario. `metrics` are the
+    requested ones. Without a `question_reader`, no questions are answered.
     """
 
     text: ScenarioText
-    choice: CellCoordinates
+    coordinates: CellCoordinates
     seed: int
     signatures: Signatures
-    figures: tuple[Compared, ...]
+    metrics: tuple[Compared, ...]
     find_warm_up: bool
-    program: str
-    data: str
+    code_digest: str
+    scenario_digest: str
     transport: Transport = "simulated"
     speed: Speed = Fraction(1)
-    reader: QuestionReader | None = None
+    question_reader: QuestionReader | None = None
 
     @property
     def cell(self) -> str:
         """The name of its cell."""
-        return Cell(self.choice).name
+        return Cell(self.coordinates).name
 
     @property
-    def key(self) -> str:
+    def cache_key(self) -> str:
         """The cache key: a digest of all inputs of the run and of the requested metrics."""
         text = self.text
         return compute_cache_key(
             scenario=hashlib.sha256(text.source).hexdigest(),
-            beside=[(name, hashlib.sha256(raw).hexdigest()) for name, raw in text.beside],
+            beside=[(name, hashlib.sha256(raw).hexdigest()) for name, raw in text.referenced_files],
             stored_registers=hashlib.sha256(text.stored_registers).hexdigest(),
             overrides=text.overrides,
-            cell=self.choice,
-            resolved=self.data,
+            cell=self.coordinates,
+            resolved=self.scenario_digest,
             seed=self.seed,
             signatures=self.signatures,
-            figures=[figure.name for figure in self.figures],
+            figures=[figure.name for figure in self.metrics],
             find_warm_up=self.find_warm_up,
-            program=self.program,
+            program=self.code_digest,
             transport=self.transport,
             speed=str(self.speed),
-            is_asked=self.reader is not None,
+            is_asked=self.question_reader is not None,
         )
 
 
-@gc_afterwards()
-def run_task(task: Task, progress: Callable[[Progress], None] | None = None) -> FinishedRun:
+@gc_deferred()
+def run_task(task: RunTask, progress: Callable[[Progress], None] | None = None) -> FinishedRun:
     """Perform the run of a task. Raise ComputerError if this process has other code or data than the caller."""
-    scenario, data_digest = _load_cell(task.text, task.choice)
-    if code_sha256() != task.program or data_digest != task.data:
-        component = "data of offices and networks" if code_sha256() == task.program else "ipchain"
+    scenario, data_digest = _load_cell(task.text, task.coordinates)
+    if code_sha256() != task.code_digest or data_digest != task.scenario_digest:
+        component = "data of offices and networks" if code_sha256() == task.code_digest else "ipchain"
         raise ComputerError(
             f"a worker has another version of {component} than this one; install the same on every machine"
         )
@@ -113,7 +113,7 @@ def run_task(task: Task, progress: Callable[[Progress], None] | None = None) -> 
         measured="later",  # the warm-up is known only afterwards
         transport=task.transport,
         speed=task.speed,
-        compared=[figure.metric for figure in task.figures],
+        compared=[figure.metric for figure in task.metrics],
     )
     collect_if_grown()  # the checkers, and the offices of several ledgers, are done
     record = summarize_run(result, task)
@@ -121,24 +121,24 @@ def run_task(task: Task, progress: Callable[[Progress], None] | None = None) -> 
     return record
 
 
-def summarize_run(result: Result, task: Task) -> FinishedRun:
+def summarize_run(result: Result, task: RunTask) -> FinishedRun:
     """Build the record that a comparison keeps of a run. A live run that fell behind real time has no metrics."""
     if task.find_warm_up:
         parts = result.parts.values() or (result,)
-        settlings = (find_settling(part.scenario, part.trace, part.folds) for part in parts)
-        settling = max(settlings, key=lambda candidate: (not candidate.settled, candidate.warm_up_us))
+        settlings = (find_warm_up_period(part.scenario, part.trace, part.folds) for part in parts)
+        settling = max(settlings, key=lambda candidate: (not candidate.is_steady, candidate.warm_up_us))
         warm_up_us = settling.warm_up_us
     else:
-        settling = NOTHING_TO_SETTLE
+        settling = NO_WARM_UP
         warm_up_us = result.scenario.warm_up_us
 
-    was_late = result.live is not None and result.live.lateness.is_too_much
-    requested = interop_metrics.find_requested(result.scenario, (figure.metric for figure in task.figures))
+    was_late = result.live is not None and result.live.lateness.exceeds_allowance
+    requested = interop_metrics.find_requested_metrics(result.scenario, (figure.metric for figure in task.metrics))
     skipped = interop_metrics.RULES.keys() - requested  # each reads the whole trace again
     facts = RunFacts(result if was_late else _add_measurements(result, warm_up_us, skipped))
-    metrics = {} if was_late else _collect_metrics(facts.result, task.figures, warm_up_us)
+    metrics = {} if was_late else _collect_metrics(facts.result, task.metrics, warm_up_us)
 
-    ledgers = facts.parts.values() or (facts,)
+    ledgers = facts.ledgers.values() or (facts,)
     record = FinishedRun(
         cell=task.cell,
         seed=task.seed,
@@ -148,18 +148,18 @@ def summarize_run(result: Result, task: Task) -> FinishedRun:
         findings=tuple(_to_finding(verdict) for verdict in result.verdicts),
         figures={name: str(value) for name, value in metrics.items()},
         warm_up_us=warm_up_us,
-        settled=settling.settled,
+        settled=settling.is_steady,
         stalled=any(map(_has_stalled, ledgers)),
         overload=next(filter(None, map(_find_overload, ledgers)), None),
     )
-    if task.reader is None:
+    if task.question_reader is None:
         return record
 
     replies = []
     for question in list_cell_questions(result.scenario):
-        reply = task.reader(facts, question)
+        reply = task.question_reader(facts, question)
         if not record.is_whole or (was_late and question.kind == "metric"):
-            reply = msgspec.structs.replace(reply, value="unknown", answer=question_clause("unknown").stored())
+            reply = msgspec.structs.replace(reply, value="unknown", answer=question_clause("unknown").localize())
         replies.append(reply)
     return msgspec.structs.replace(record, replies=tuple(replies))
 
@@ -188,12 +188,14 @@ def _add_measurements(result: Result, warm_up_us: Micros, skipped: Collection[st
 
 
 def _find_overload(facts: RunFacts) -> Overload | None:
-    return find_overload(facts, facts.result.folds.filled(Requests, facts.trace.compact))
+    return find_overload(facts, facts.result.folds.get_filled(RequestTracker, facts.trace.compact))
 
 
 def _has_stalled(facts: RunFacts) -> bool:
     """Return whether a ledger stalled. The trace is not read again if all are honest and every request was executed."""
-    if not facts.liars and all(request.outcome for request in facts.result.folds.filled(Requests, facts.trace.compact)):
+    if not facts.byzantine_offices and all(
+        request.outcome for request in facts.result.folds.get_filled(RequestTracker, facts.trace.compact)
+    ):
         return False
     return has_stalled(facts)
 
@@ -231,7 +233,7 @@ def _measure_offices(result: Result, warm_up_us: Micros) -> dict[str, Fraction]:
     for name in ("throughput", *YEARLY_METRIC_NAMES.values()):
         metric = build_metric(name, result.folds)
         for office in result.scenario.offices:
-            value, _ = metric.figure("mean", ((warm_up_us, end_us + 1),), end=end_us, office=office.code)
+            value, _ = metric.compute_statistic("mean", ((warm_up_us, end_us + 1),), end=end_us, office=office.code)
             if value is not None:
                 values[f"{name}.{office.code}"] = value
     return values
@@ -247,7 +249,7 @@ def _collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us
         f"{measurement.name}.{stat}": value for measurement in measurements for stat, value in measurement.stats.items()
     }
     for measurement in measurements:
-        if ALL_METRICS[measurement.name].by_kind:
+        if ALL_METRICS[measurement.name].has_message_kind_breakdown:
             details = measurement.detail.items()
             values |= {f"{measurement.name}.{kind}": value for kind, value in details if kind.isidentifier()}
     if not result.parts and any(figure.metric in YEARLY_METRIC_NAMES.values() for figure in requested):
@@ -258,7 +260,7 @@ def _collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us
         pick_worst = min if ALL_METRICS[name.partition(".")[0]].more_is_better else max
         values[name] = pick_worst(ledger_values[name] for ledger_values in values_by_ledger if name in ledger_values)
     if not result.scenario.whole.ledgers:  # one shared ledger has no window
-        values |= {figure.name: Fraction(0) for figure in requested if figure.metric in WINDOW_RULES}
+        values |= {figure.name: Fraction(0) for figure in requested if figure.metric in PROPAGATION_RULES}
 
     values |= _measure_extra_statistics(result, requested, warm_up_us)
     return dict(sorted(values.items()))
@@ -268,7 +270,7 @@ def _measure_extra_statistics(
     result: Result, requested: tuple[Compared, ...], warm_up_us: Micros
 ) -> dict[str, Fraction]:
     """Measure the requested statistics that the standard tables do not have."""
-    measurable_metrics = {*OF_PACKETS, *WINDOW_RULES} if result.parts else METRICS
+    measurable_metrics = {*OF_PACKETS, *PROPAGATION_RULES} if result.parts else METRICS
     end_us = result.ended_at_us
     values = {}
     for figure in requested:
@@ -283,7 +285,7 @@ def _measure_extra_statistics(
             else build_metric(figure.metric, result.folds)
         )
         result.folds.show(result.trace.compact, build_dispatching_reader(metric.handlers))
-        value, _ = metric.figure(figure.stat, ((warm_up_us, end_us + 1),), end=end_us)
+        value, _ = metric.compute_statistic(figure.stat, ((warm_up_us, end_us + 1),), end=end_us)
         if value is not None:
             values[figure.name] = value
     return values

@@ -17,7 +17,7 @@ from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.metrics.bootstrap import CONFIDENCE, RESAMPLES, Estimate, Precision, compute_precision, estimate_means
 from ipchain.metrics.paired_difference import Comparison as Paired
 from ipchain.metrics.paired_difference import adjust_by_holm, build_comparison, pair_by_seed
-from ipchain.metrics.statistics import NoAnswer, Number, Summary, summarise_runs
+from ipchain.metrics.statistics import NoAnswer, Number, RunStatistics, summarise_runs
 from ipchain.problems import InvalidValue
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.reading.scalars import parse_metric_name
@@ -29,7 +29,7 @@ MAX_RESAMPLING_BATCH: Final = 64
 
 
 @dataclass(frozen=True, slots=True)
-class Bootstrap:
+class BootstrapSettings:
     """Settings of the bootstrap: seed, confidence level and number of resamples."""
 
     seed: int
@@ -38,29 +38,26 @@ class Bootstrap:
 
 
 @dataclass(frozen=True, slots=True)
-class CellFigure:
-    """One metric of one cell: its value for each seed, and the estimate. All values are in `unit`.
-
-    `without` lists the seeds whose runs had no sample.
-    """
+class CellMetric:
+    """One metric of one cell: its value for each seed, and the estimate. All values are in `unit`."""
 
     cell: str
-    figure: Compared
+    metric: Compared
     unit: str
     values: Mapping[int, Fraction]
-    without: tuple[int, ...]
-    summary: Summary
+    seeds_without_sample: tuple[int, ...]
+    summary: RunStatistics
     estimate: Estimate
     precision: Precision | NoAnswer
 
 
 @dataclass(frozen=True, slots=True)
-class Difference:
+class PairedDifference:
     """The paired difference between a cell and the baseline. `adjusted_p` is Holm's; None without a pair."""
 
     cell: str
     baseline: str
-    figure: Compared
+    metric: Compared
     unit: str
     paired: Paired
     adjusted_p: Fraction | None
@@ -71,25 +68,25 @@ class Estimates:
     """All estimates of a comparison, ordered by metric and then by cell."""
 
     baseline: str
-    figures: tuple[Compared, ...]
-    by_cell: tuple[CellFigure, ...]
-    differences: tuple[Difference, ...]
+    metrics: tuple[Compared, ...]
+    by_cell: tuple[CellMetric, ...]
+    differences: tuple[PairedDifference, ...]
 
-    def of(self, figure: Compared, cell: str) -> CellFigure:
+    def find_estimate(self, figure: Compared, cell: str) -> CellMetric:
         """Find the estimate of one metric in one cell."""
-        return next(entry for entry in self.by_cell if entry.figure == figure and entry.cell == cell)
+        return next(entry for entry in self.by_cell if entry.metric == figure and entry.cell == cell)
 
-    def difference(self, figure: Compared, cell: str) -> Difference | None:
+    def find_difference(self, figure: Compared, cell: str) -> PairedDifference | None:
         """Find a cell's difference from the baseline in one metric; None for the baseline itself."""
-        return next((entry for entry in self.differences if entry.figure == figure and entry.cell == cell), None)
+        return next((entry for entry in self.differences if entry.metric == figure and entry.cell == cell), None)
 
 
 def estimate_metrics(
-    runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], baseline: str, bootstrap: Bootstrap
+    runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], baseline: str, bootstrap: BootstrapSettings
 ) -> Estimates:
     """Estimate each metric in each cell, and its difference from the baseline. `runs` are keyed by cell name."""
     by_cell = _estimate_cells(runs, figures, bootstrap)
-    values = {(entry.figure, entry.cell): entry.values for entry in by_cell}
+    values = {(entry.metric, entry.cell): entry.values for entry in by_cell}
 
     contrasts = [(figure, cell, baseline) for figure in figures for cell in runs if cell != baseline]
     unadjusted = compute_differences(values, contrasts, bootstrap)
@@ -108,8 +105,8 @@ def estimate_metrics(
 def compute_differences(
     values: Mapping[tuple[Compared, str], Mapping[int, Number]],
     contrasts: Sequence[tuple[Compared, str, str]],
-    bootstrap: Bootstrap,
-) -> tuple[Difference, ...]:
+    bootstrap: BootstrapSettings,
+) -> tuple[PairedDifference, ...]:
     """Compute the paired difference for each contrast: a metric, a cell, and the cell that it is compared with.
 
     `values` holds the runs' values by metric and cell. The p-values are not adjusted yet.
@@ -121,7 +118,7 @@ def compute_differences(
     for (figure, cell, baseline), sample, mean in zip(contrasts, samples, means, strict=True):
         stream = RandomStream(bootstrap.seed, f"signs:{cell}:{baseline}:{figure.name}")
         paired = build_comparison(sample, mean, stream, bootstrap.confidence)
-        results.append(Difference(cell, baseline, figure, get_metric_unit(figure), paired, adjusted_p=None))
+        results.append(PairedDifference(cell, baseline, figure, get_metric_unit(figure), paired, adjusted_p=None))
     return tuple(results)
 
 
@@ -136,18 +133,18 @@ def get_metric_unit(figure: Compared) -> str:
 
 
 def _estimate_cells(
-    runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], bootstrap: Bootstrap
-) -> tuple[CellFigure, ...]:
+    runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], bootstrap: BootstrapSettings
+) -> tuple[CellMetric, ...]:
     keys = [(figure, cell) for figure in figures for cell in runs]
     samples = [_collect_values(runs[cell], figure) for figure, cell in keys]
     means = _estimate_means([tuple(values_by_seed.values()) for values_by_seed in samples], bootstrap)
     return tuple(
-        CellFigure(
+        CellMetric(
             cell=cell,
-            figure=figure,
+            metric=figure,
             unit=get_metric_unit(figure),
             values=values_by_seed,
-            without=tuple(run.seed for run in runs[cell] if run.seed not in values_by_seed),
+            seeds_without_sample=tuple(run.seed for run in runs[cell] if run.seed not in values_by_seed),
             summary=summarise_runs(tuple(values_by_seed.values())),
             estimate=mean,
             precision=compute_precision(mean),
@@ -166,7 +163,7 @@ def _collect_values(runs: Iterable[FinishedRun], figure: Compared) -> dict[int, 
     return values_by_seed
 
 
-def _estimate_means(samples: Sequence[Sequence[Number]], bootstrap: Bootstrap) -> list[Estimate]:
+def _estimate_means(samples: Sequence[Sequence[Number]], bootstrap: BootstrapSettings) -> list[Estimate]:
     """Estimate the mean of each sample, with its confidence interval. Samples of one size are resampled together."""
     indices_by_size: dict[int, list[int]] = {}
     for index, sample in enumerate(samples):
@@ -186,8 +183,8 @@ def _estimate_means(samples: Sequence[Sequence[Number]], bootstrap: Bootstrap) -
     return [means[index] for index in range(len(samples))]
 
 
-def _format_key(difference: Difference) -> str:
-    return f"{difference.figure.name}:{difference.cell}"
+def _format_key(difference: PairedDifference) -> str:
+    return f"{difference.metric.name}:{difference.cell}"
 
 
 def describe_how_to_measure(figure: Compared) -> str:
@@ -209,4 +206,4 @@ def parse_metric(name: str, known: Collection[str]) -> Compared | InvalidValue:
     if isinstance(parsed_name, InvalidValue):
         return parsed_name
     metric, _, stat = parsed_name.partition(".")
-    return Compared(metric, stat or ALL_METRICS[metric].stat)
+    return Compared(metric, stat or ALL_METRICS[metric].default_stat)

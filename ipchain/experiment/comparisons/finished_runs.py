@@ -87,7 +87,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
         text = self.figures.get(name)
         return None if text is None else Fraction(text)
 
-    def finding(self, check: str) -> Finding | None:
+    def find_check_result(self, check: str) -> Finding | None:
         """Find the result of this check; None if it does not apply to this cell."""
         return next((finding for finding in self.findings if finding.id == check), None)
 
@@ -149,12 +149,12 @@ def _compute_checksum(key: str, raw: bytes) -> str:
 
 
 class RunCache:
-    """Finished runs by cache key. `damaged` has the lines that could not be used, in the order of the file."""
+    """Finished runs by cache key. `damaged_records` has the lines that could not be used, in the order of the file."""
 
     def __init__(self, path: Path | None) -> None:
         """Read the file; with None, cache in memory only. Raises ComputerError."""
         self.path = path
-        self.damaged: tuple[DamagedRecord, ...] = ()
+        self.damaged_records: tuple[DamagedRecord, ...] = ()
         self._runs: dict[str, FinishedRun] = {}
         if path is not None:
             self._read(path)
@@ -212,7 +212,7 @@ class RunCache:
                 continue
             self._runs[key] = run
 
-        self.damaged = tuple(damaged)
+        self.damaged_records = tuple(damaged)
         if damaged:
             self._rewrite_file(path)
 

@@ -42,7 +42,7 @@ class NumericSetting(Struct, frozen=True):
     path: str
     unit: str
     values: Mapping[str, float]
-    is_everywhere: bool
+    is_in_all_cells: bool
 
     @property
     def name(self) -> str:
@@ -79,7 +79,7 @@ def find_numeric_settings(scenario: Scenario, cells: Mapping[str, Scenario]) -> 
                 if len(values) != len(texts):
                     continue
                 if len(set(values.values())) > 1:
-                    yield NumericSetting(axis, path, unit, values, is_everywhere=len(values) == len(cells))
+                    yield NumericSetting(axis, path, unit, values, is_in_all_cells=len(values) == len(cells))
                 break
 
 

@@ -22,40 +22,42 @@ _WORST_FIRST: Final[tuple[VerdictWord, ...]] = ("does-not-hold", "not-tested", "
 
 @dataclass(frozen=True, slots=True)
 class InCell:
-    """The result of one check in one cell: its verdict (`word`), and the seeds grouped by what their runs found.
+    """The result of one check in one cell: its verdict, and the seeds grouped by what their runs found.
 
-    The check passed in `held`, failed in `broke`, and could not be tested in `untested`. The seeds in `left_over` were
-    not run. In `idle`, a built-in guarantee had nothing to check, which does not count against it. `example` is the
-    seed and finding of the first run that failed, or else of the first untested one; None if there is neither.
+    The `skipped_seeds` were not run. In the `idle_seeds`, a built-in guarantee had nothing to check, which does not
+    count against it. `example` is the seed and finding of the first run that failed, or else of the first untested one;
+    None if there is neither.
     """
 
     cell: str
-    word: Word
-    held: tuple[int, ...]
-    broke: tuple[int, ...]
-    untested: tuple[int, ...]
-    idle: tuple[int, ...]
-    left_over: tuple[int, ...]
+    verdict: Word
+    passed_seeds: tuple[int, ...]
+    failed_seeds: tuple[int, ...]
+    untested_seeds: tuple[int, ...]
+    idle_seeds: tuple[int, ...]
+    skipped_seeds: tuple[int, ...]
     example: tuple[int, Finding] | None
 
     @property
-    def tested(self) -> int:
+    def tested_count(self) -> int:
         """The number of runs in which the check could be judged."""
-        return len(self.held) + len(self.broke)
+        return len(self.passed_seeds) + len(self.failed_seeds)
 
     @property
     def is_idle(self) -> bool:
         """True for a guarantee that found nothing to check in any run."""
-        return bool(self.idle) and not (self.held or self.broke or self.untested or self.left_over)
+        return bool(self.idle_seeds) and not (
+            self.passed_seeds or self.failed_seeds or self.untested_seeds or self.skipped_seeds
+        )
 
 
 @dataclass(frozen=True, slots=True)
 class Asked:
-    """An expectation of the scenario file for one cell. If it is `needed`, the verdict depends on it."""
+    """An expectation of the scenario file for one cell. If it `is_required`, the verdict depends on it."""
 
     id: str
-    needed: bool
-    runs: Runs = ALL_RUNS
+    is_required: bool
+    required_runs: Runs = ALL_RUNS
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,12 +66,12 @@ class Check:
 
     id: str
     built_in: bool
-    needed: bool
-    runs: Runs
-    word: Word
+    is_required: bool
+    required_runs: Runs
+    verdict: Word
     cells: tuple[InCell, ...]
 
-    def cell(self, name: str) -> InCell | None:
+    def find_cell_result(self, name: str) -> InCell | None:
         """Find the check's result in this cell; None if it does not apply there."""
         return next((result for result in self.cells if result.cell == name), None)
 
@@ -142,12 +144,12 @@ def judge_cell(checks: Iterable[Check], cell: str) -> VerdictWord:
     has_checks = False
     verdicts: list[VerdictWord] = []
     for check in checks:
-        result = check.cell(cell)
+        result = check.find_cell_result(cell)
         if result is None:
             continue
         has_checks = True
-        if check.needed and not result.is_idle:
-            verdicts.append(result.word)
+        if check.is_required and not result.is_idle:
+            verdicts.append(result.verdict)
 
     if not has_checks:
         return "nothing-to-judge"
@@ -158,7 +160,9 @@ def list_required_findings(
     run: FinishedRun, expectations: Iterable[Asked], *, strict: bool = False
 ) -> tuple[Finding, ...]:
     """List a run's findings for the checks that must hold in every run."""
-    is_required = {expectation.id: expectation.needed and expectation.runs.is_all for expectation in expectations}
+    is_required = {
+        expectation.id: expectation.is_required and expectation.required_runs.is_all for expectation in expectations
+    }
     return tuple(
         finding
         for finding in run.findings
@@ -186,7 +190,7 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
     seeds_by_group: dict[str, list[int]] = {"held": [], "broke": [], "untested": [], "idle": [], "left_over": []}
     examples: dict[str, tuple[int, Finding]] = {}
     for seed in seeds:
-        finding = runs[seed].finding(check_id) if seed in runs else None
+        finding = runs[seed].find_check_result(check_id) if seed in runs else None
         group = _classify(finding)
         seeds_by_group[group].append(seed)
         if finding is not None:
@@ -200,17 +204,17 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
     return InCell(
         cell,
         verdict,
-        held=tuple(seeds_by_group["held"]),
-        broke=tuple(seeds_by_group["broke"]),
-        untested=tuple(seeds_by_group["untested"]),
-        idle=tuple(seeds_by_group["idle"]),
-        left_over=tuple(seeds_by_group["left_over"]),
+        passed_seeds=tuple(seeds_by_group["held"]),
+        failed_seeds=tuple(seeds_by_group["broke"]),
+        untested_seeds=tuple(seeds_by_group["untested"]),
+        idle_seeds=tuple(seeds_by_group["idle"]),
+        skipped_seeds=tuple(seeds_by_group["left_over"]),
         example=examples.get("broke") or examples.get("untested"),
     )
 
 
 def _classify(finding: Finding | None) -> str:
-    """Name the field of `InCell` in which the seed of this finding belongs."""
+    """Name the group of seeds in which the seed of this finding belongs."""
     if finding is None:
         return "left_over"
     if finding.is_idle:
@@ -221,22 +225,23 @@ def _classify(finding: Finding | None) -> str:
 def _combine_cells(expectation: Asked, results: tuple[InCell, ...], *, built_in: bool) -> Check:
     """Combine the results of one check in its cells. If it need not hold in every run, all cells share one verdict."""
     verdict: Word
-    if expectation.runs.is_all:
-        worst_verdict = find_worst_verdict(result.word for result in results if not result.is_idle)
+    if expectation.required_runs.is_all:
+        worst_verdict = find_worst_verdict(result.verdict for result in results if not result.is_idle)
         verdict = "not-tested" if worst_verdict == "nothing-to-judge" else worst_verdict
     else:
-        verdict = _judge_run_count(expectation.runs, results)
+        verdict = _judge_run_count(expectation.required_runs, results)
         results = tuple(
-            replace(result, word=verdict, example=None if verdict == "holds" else result.example) for result in results
+            replace(result, verdict=verdict, example=None if verdict == "holds" else result.example)
+            for result in results
         )
-    return Check(expectation.id, built_in, expectation.needed, expectation.runs, verdict, results)
+    return Check(expectation.id, built_in, expectation.is_required, expectation.required_runs, verdict, results)
 
 
 def _judge_run_count(required_runs: Runs, results: Sequence[InCell]) -> Word:
     """Judge whether the check held in enough runs. It is not tested if the undecided runs could still be enough."""
-    passed = sum(len(result.held) for result in results)
-    failed = sum(len(result.broke) for result in results)
-    undecided = sum(len(result.untested) + len(result.left_over) for result in results)
+    passed = sum(len(result.passed_seeds) for result in results)
+    failed = sum(len(result.failed_seeds) for result in results)
+    undecided = sum(len(result.untested_seeds) + len(result.skipped_seeds) for result in results)
     required = required_runs.needed(passed + undecided + failed)
     if passed >= required:
         return "holds"

@@ -15,9 +15,9 @@ from typing import Final, TypeVar, cast
 from msgspec import Struct
 
 from ipchain.errors import ComputerError, IpchainError
-from ipchain.experiment.comparisons.comparison_run import Task, run_task
+from ipchain.experiment.comparisons.comparison_run import RunTask, run_task
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.experiment.processes import Processes, make_picklable
+from ipchain.experiment.processes import ProcessPool, make_picklable
 from ipchain.structs import replaceable
 
 CONNECT_WITHIN_S: Final = 15
@@ -35,12 +35,12 @@ class WorkerPool(Struct, frozen=True):
     scheduler: str | None = None
 
     @property
-    def processes(self) -> int:
+    def process_count(self) -> int:
         """The number of concurrent runs on this machine."""
         return self.jobs or os.cpu_count() or 1
 
 
-TaskResult = tuple[Task, FinishedRun | IpchainError]
+TaskResult = tuple[RunTask, FinishedRun | IpchainError]
 """A task with its run, or with the error that prevented it."""
 
 
@@ -60,7 +60,7 @@ class StartGate:
         """True once the deadline has passed."""
         return self._until_ns is not None and monotonic_ns() >= self._until_ns
 
-    def through(self, tasks: Iterable[Task]) -> Iterator[Task]:
+    def admit(self, tasks: Iterable[RunTask]) -> Iterator[RunTask]:
         """Yield the tasks one by one, as long as the gate is open."""
         for task in tasks:
             if self._closed.is_set() or self.is_late:
@@ -69,15 +69,15 @@ class StartGate:
 
 
 def run_tasks(
-    tasks: Iterable[Task], pool: WorkerPool, gate: StartGate
-) -> Generator[tuple[Task, FinishedRun], None, None]:
+    tasks: Iterable[RunTask], pool: WorkerPool, gate: StartGate
+) -> Generator[tuple[RunTask, FinishedRun], None, None]:
     """Yield each task with its run as soon as that is ready. Closing the generator cancels the running tasks.
 
     Raises ComputerError and BugInWorker.
     """
-    admitted_tasks = gate.through(tasks)
+    admitted_tasks = gate.admit(tasks)
     if pool.scheduler is None:
-        results = _run_locally(admitted_tasks, pool.processes)
+        results = _run_locally(admitted_tasks, pool.process_count)
     else:
         results = _run_on_cluster(admitted_tasks, pool.scheduler)
 
@@ -90,19 +90,19 @@ def run_tasks(
 
 def map_in_parallel(function: Callable[[Input], Output], inputs: Sequence[Input], pool: WorkerPool) -> Iterator[Output]:
     """Map a function over the inputs on local processes, lazily and in order. Raises ComputerError if a worker dies."""
-    with Processes(function, pool.processes) as workers:
+    with ProcessPool(function, pool.process_count) as workers:
         yield from workers.map(inputs)
 
 
-def _run_locally(tasks: Iterator[Task], processes: int) -> Generator[TaskResult, None, None]:
+def _run_locally(tasks: Iterator[RunTask], processes: int) -> Generator[TaskResult, None, None]:
     if processes == 1:
         yield from map(_try_task, tasks)
         return
-    with Processes(_try_task, processes) as workers:
-        yield from (result for _, result in workers.unordered(tasks))
+    with ProcessPool(_try_task, processes) as workers:
+        yield from (result for _, result in workers.map_unordered(tasks))
 
 
-def _run_on_cluster(tasks: Iterator[Task], scheduler: str) -> Generator[TaskResult, None, None]:
+def _run_on_cluster(tasks: Iterator[RunTask], scheduler: str) -> Generator[TaskResult, None, None]:
     try:
         distributed = import_module("dask.distributed")
     except ImportError as error:
@@ -141,7 +141,7 @@ def _cancel_on_exit(parallel_output: object) -> Iterator[Generator[TaskResult, N
             results.close()
 
 
-def _try_task(task: Task) -> TaskResult:
+def _try_task(task: RunTask) -> TaskResult:
     """Run a task in a worker. An error is returned in a picklable form, because not every error can be pickled."""
     try:
         return task, run_task(task)

@@ -24,7 +24,7 @@ class ImportedRights:
         self._holdings_by_entry: dict[str, list[Holding]] = {}
         self.holdings: dict[tuple[str, str], Holding] = {}
 
-    def entries(self, event: EntryExecuted) -> list[EntryExecuted]:
+    def split_entry(self, event: EntryExecuted) -> list[EntryExecuted]:
         """Return one entry for each named right in this import; empty unless the import became final."""
         if not self._named_rights or event.outcome != "final":
             return []

@@ -9,9 +9,9 @@ from itertools import chain
 
 from msgspec.structs import replace
 
-from ipchain.experiment.facts.run_law import Change, RunLaw
+from ipchain.experiment.facts.run_law import LegalState, RightChange
 from ipchain.names import Micros
-from ipchain.rights.accounts import Account
+from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.right import Right
 from ipchain.trace import EffectShown, EntryExecuted, ItemsShown, LifeShown
@@ -22,10 +22,10 @@ _PER_REGISTER_FIELDS = ("classes", "owners_in_law", "challenges", "interests", "
 _TITLE_ORDER = ("here", "moving", "elsewhere")
 
 
-class JoinedLaw:
-    """The counterpart of `RunLaw` for several ledgers. `execution_times` gives the time of each entry, by digest."""
+class MergedLegalState:
+    """The counterpart of `LegalState` for several ledgers. `execution_times` has each entry's time, by digest."""
 
-    def __init__(self, ledgers: Sequence[RunLaw], execution_times: Mapping[str, Micros]) -> None:
+    def __init__(self, ledgers: Sequence[LegalState], execution_times: Mapping[str, Micros]) -> None:
         self._ledgers = ledgers
         self.is_known = all(ledger.is_known for ledger in ledgers)
         self.deposits = {key: deposit for ledger in ledgers for key, deposit in ledger.deposits.items()}
@@ -40,12 +40,12 @@ class JoinedLaw:
 
         right_ids = dict.fromkeys(right_id for ledger in ledgers for right_id in ledger.rights)
         self.rights = {right_id: self._merge_right(right_id) for right_id in right_ids}
-        self.changes: dict[str, list[Change]] = {}
+        self.changes: dict[str, list[RightChange]] = {}
         for right_id in right_ids:
             changes = chain.from_iterable(ledger.changes.get(right_id, ()) for ledger in ledgers)
             self.changes[right_id] = sorted(changes, key=lambda change: execution_times.get(change.entry.entry, 0))
 
-    def _find_ledgers_with(self, right: str) -> list[RunLaw]:
+    def _find_ledgers_with(self, right: str) -> list[LegalState]:
         """Find the ledgers that have this right, beginning with the one that holds its title."""
         ledgers = (ledger for ledger in self._ledgers if right in ledger.rights)
         return sorted(ledgers, key=lambda ledger: _TITLE_ORDER.index(ledger.rights[right].title_place))
@@ -58,26 +58,26 @@ class JoinedLaw:
             for part in ledger.rights[right_id].parts:
                 if part.office not in ledger.offices:
                     continue
-                is_on_title_ledger = part.office in title_ledger.offices and right.part(part.office, self.day)
+                is_on_title_ledger = part.office in title_ledger.offices and right.find_part(part.office, self.day)
                 if not is_on_title_ledger:
                     right = right.with_part(part)
         return right
 
-    def effects(self) -> Iterator[EffectShown]:
+    def iter_effects(self) -> Iterator[EffectShown]:
         """Yield the legal effect of each dealing in a named right, at each office that it concerns."""
-        return chain.from_iterable(ledger.effects() for ledger in self._ledgers)
+        return chain.from_iterable(ledger.iter_effects() for ledger in self._ledgers)
 
-    def lives(self, right: str) -> list[LifeShown]:
+    def list_life_cycles(self, right: str) -> list[LifeShown]:
         """List the life cycle of a right in each register that has it. The ledger with the title takes precedence."""
         ledgers = reversed(self._find_ledgers_with(right))
-        lives_by_office = {life.office: life for ledger in ledgers for life in ledger.lives(right)}
+        lives_by_office = {life.office: life for ledger in ledgers for life in ledger.list_life_cycles(right)}
         return [lives_by_office[office] for office in sorted(lives_by_office)]
 
-    def items(self, right: str) -> ItemsShown | None:
+    def find_registered_items(self, right: str) -> ItemsShown | None:
         """Return the items registered on a right, such as challenges and interests; None under a law before 2027-01."""
         items_by_ledger = []
         for ledger in self._find_ledgers_with(right):
-            items = ledger.items(right)
+            items = ledger.find_registered_items(right)
             if items is not None:
                 items_by_ledger.append((ledger.offices, items))
         if not items_by_ledger:
@@ -92,16 +92,16 @@ class JoinedLaw:
         _, first_items = items_by_ledger[0]
         return replace(first_items, missing_facts=missing_facts, **merged_fields)
 
-    def accounts(self, right: str) -> list[Account]:
+    def list_accounts(self, right: str) -> list[DutyAccount]:
         """List what is due on a right in each register. The ledger with the title takes precedence."""
         accounts = {
             (account.office, account.duty, account.reference): account
             for ledger in reversed(self._find_ledgers_with(right))
-            for account in ledger.accounts(right)
+            for account in ledger.list_accounts(right)
         }
         return list(accounts.values())
 
-    def licensees(self, right: str) -> tuple[str, ...]:
+    def list_licensees(self, right: str) -> tuple[str, ...]:
         """List the parties with a licence in force on any ledger."""
-        parties = (party for ledger in self._find_ledgers_with(right) for party in ledger.licensees(right))
+        parties = (party for ledger in self._find_ledgers_with(right) for party in ledger.list_licensees(right))
         return tuple(dict.fromkeys(parties))

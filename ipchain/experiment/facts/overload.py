@@ -16,7 +16,7 @@ from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Window
-from ipchain.metrics.requests import Requests
+from ipchain.metrics.requests import RequestTracker
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.checking.limits import compute_max_throughput
 
@@ -40,12 +40,12 @@ class Overload(Struct, frozen=True):
     queued: int
     left: int
 
-    def per_second(self, count: int) -> float:
+    def to_rate_per_second(self, count: int) -> float:
         """Convert a count, such as `offered` or `finished`, to a rate over this period."""
         return count * SECOND / (self.until_us - self.since_us)
 
 
-def find_overload(run: RunFacts, requests: Requests) -> Overload | None:
+def find_overload(run: RunFacts, requests: RequestTracker) -> Overload | None:
     """Find the period in which the queue grew most.
 
     Return None if random variation or a fault explains the growth, or if the queue drained afterwards.
@@ -53,7 +53,7 @@ def find_overload(run: RunFacts, requests: Requests) -> Overload | None:
     if not run.scenario.load or all(request.outcome for request in requests):
         return None
 
-    queue = _Queue(run, requests)
+    queue = _RequestQueue(run, requests)
     candidates = (queue.find_overload(window) for window in _find_fault_free_windows(run))
     overloads = [overload for overload in candidates if overload is not None]
 
@@ -87,14 +87,16 @@ def _is_significantly_more(offered: int, baseline: int) -> bool:
     return offered - baseline > 3 * isqrt(offered)
 
 
-class _Queue:
+class _RequestQueue:
     """The request queue of a run, reconstructed from the times at which requests were due and were executed."""
 
-    def __init__(self, run: RunFacts, requests: Requests) -> None:
+    def __init__(self, run: RunFacts, requests: RequestTracker) -> None:
         self._end_us = run.end_us
-        self._due_times = sorted(request.due for request in requests)
+        self._due_times = sorted(request.due_at for request in requests)
         executions = sorted(
-            (request.executed, request.executed - request.due) for request in requests if request.executed is not None
+            (request.first_executed_at, request.first_executed_at - request.due_at)
+            for request in requests
+            if request.first_executed_at is not None
         )
         self._execution_times = [executed_us for executed_us, _ in executions]
         self._waits = [wait_us for _, wait_us in executions]

@@ -38,15 +38,15 @@ class Request(Struct, frozen=True):
     entry: EntryExecuted | None
 
 
-class Heights(Struct, frozen=True):
+class StepHeights(Struct, frozen=True):
     """The ledger heights that show whether a step was answered from a stale copy.
 
-    `own` is the height of the answering office when it decided the step. `when_asked` is the greatest height of any
-    honest office when the step was requested.
+    `office_height` is the height of the answering office when it decided the step. `max_height_at_request` is the
+    greatest height of any honest office when the step was requested.
     """
 
-    own: Height
-    when_asked: Height
+    office_height: Height
+    max_height_at_request: Height
 
 
 class FaultSpan(Struct):
@@ -62,7 +62,7 @@ class FaultSpan(Struct):
     ended_us: Micros | None = None
 
     @property
-    def offices(self) -> tuple[OfficeId, ...]:
+    def affected_offices(self) -> tuple[OfficeId, ...]:
         """The affected offices: the targets, or for a partition into groups, those outside the largest group."""
         failure = self.fault.what
         if not isinstance(failure, Partition) or not failure.groups:
@@ -70,7 +70,7 @@ class FaultSpan(Struct):
         largest_group = max(failure.groups, key=len)
         return tuple(office for group in failure.groups if group is not largest_group for office in group)
 
-    def is_on(self, moment: Micros) -> bool:
+    def is_active_at(self, moment: Micros) -> bool:
         """Return whether the fault is active at this moment."""
         return self.from_us <= moment and (self.ended_us is None or moment < self.ended_us)
 
@@ -102,7 +102,7 @@ class Motion(Struct):
         return {ballot.voter: ballot.choice for ballot in self.ballots if ballot.choice}
 
     @property
-    def named_block(self) -> Height:
+    def requested_height(self) -> Height:
         """The block from which the motion asks a change of settings to apply; 0 if it names none."""
         change = parse_settings_change(self.opened.concerns)
         return change.from_block if change else 0
@@ -112,4 +112,4 @@ class Motion(Struct):
         """The first block to which the decision applies; None unless the motion was adopted."""
         if self.decided is None or self.decided.outcome != "adopted":
             return None
-        return max(self.decided.in_force_from, self.named_block)
+        return max(self.decided.in_force_from, self.requested_height)

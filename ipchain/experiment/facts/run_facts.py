@@ -17,29 +17,29 @@ from typing import Any, Final, TypeVar
 
 from ipchain.checkers.consensus.lost_votes import LostVote, find_lost_votes
 from ipchain.checkers.governance.each_ledger import select_ledger_events
-from ipchain.checkers.governance.held_blocks import HeldBlocks
+from ipchain.checkers.governance.held_blocks import BlockTree
 from ipchain.checkers.verdict import Verdict
 from ipchain.experiment.facts.imported import ImportedRights
-from ipchain.experiment.facts.joined_law import JoinedLaw
-from ipchain.experiment.facts.records import Ballot, Executed, FaultSpan, Heights, Motion, Request, StepResult
-from ipchain.experiment.facts.run_law import RunLaw
+from ipchain.experiment.facts.joined_law import MergedLegalState
+from ipchain.experiment.facts.records import Ballot, Executed, FaultSpan, Motion, Request, StepHeights, StepResult
+from ipchain.experiment.facts.run_law import LegalState
 from ipchain.experiment.facts.run_registers import RunRegisters, merge_registers, replay_run_registers
-from ipchain.experiment.facts.split import Split, find_split, find_split_after_refounding
+from ipchain.experiment.facts.split import LedgerFork, find_fork_after_refounding, find_ledger_fork
 from ipchain.experiment.runner import Result
 from ipchain.metrics.coexisting_marks import Coexisting, find_coexisting_marks
 from ipchain.metrics.concentration import sum_time_led_us
-from ipchain.metrics.crossed import CrossedEntry, NewsWindow
-from ipchain.metrics.deals import Deals, DealStatus
-from ipchain.metrics.flaws import Flaws
+from ipchain.metrics.crossed import CrossedEntry, PropagationEffects
+from ipchain.metrics.deals import DealStatus, DealTracker
+from ipchain.metrics.flaws import FlawedEntries
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.legal_calendar import LegalCalendar, build_legal_calendar
 from ipchain.metrics.metric import Fold, Window, build_fold_reader
 from ipchain.metrics.motions import Motion as MeasuredMotion
-from ipchain.metrics.motions import Motions
-from ipchain.metrics.packets import Journey, Journeys
+from ipchain.metrics.motions import MotionTracker
+from ipchain.metrics.packets import PacketJourney, PacketJourneys
 from ipchain.metrics.priority import PriorityClaim, list_priority_claims
 from ipchain.metrics.replayed_registers import REPLAY_EVENT_TYPES
-from ipchain.metrics.requests import TAKES_EFFECT, Requests
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTracker
 from ipchain.metrics.witness import LedgerHistory
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.earlier_marks import normalise_mark
@@ -98,26 +98,26 @@ _MERGED_ACROSS_LEDGERS: Final = frozenset({EntryExecuted, RegisterShown, Content
 
 
 class RunFacts:
-    """The facts of one run.
+    """Everything that reports and answers derive from the trace of one run.
 
-    With several ledgers, steps and rights cover all of them, and `parts` has the facts of each ledger by its name.
-    `profiles` has this scenario's offices by code, `liars` the Byzantine offices and `honest` the others.
+    With several ledgers, steps and rights cover all of them, and `ledgers` has the facts of each ledger by its name.
+    `profiles` has this scenario's offices by code.
     """
 
-    def __init__(self, result: Result, parent: "RunFacts | None" = None, day: date | None = None) -> None:
+    def __init__(self, result: Result, parent: "RunFacts | None" = None, end_date: date | None = None) -> None:
         self._parent = parent  # for one ledger of several: the facts of the whole run
-        self._day = day
+        self._day = end_date
         self.result = result
         self.scenario = scenario = result.scenario
         self.trace = result.trace
         self.end_us = result.ended_at_us
-        self.parts = {name: RunFacts(part, self, day) for name, part in result.parts.items()}
+        self.ledgers = {name: RunFacts(part, self, end_date) for name, part in result.parts.items()}
         self.steps = {step.id: step for step in scenario.steps}
         self.profiles = {office.code: office for office in scenario.offices}
-        self.files = {office.code: office for office in scenario.whole.offices}
+        self.all_profiles = {office.code: office for office in scenario.whole.offices}
         """The profiles of the offices of all ledgers, because a shared right has parts on other ledgers too."""
-        self.liars = find_byzantine_offices(scenario)
-        self.honest = tuple(code for code in self.profiles if code not in self.liars)
+        self.byzantine_offices = find_byzantine_offices(scenario)
+        self.honest_offices = tuple(code for code in self.profiles if code not in self.byzantine_offices)
         self._events: dict[type[Event], Any] = {}
 
     def as_of(self, day: date | None) -> "RunFacts":
@@ -125,11 +125,11 @@ class RunFacts:
 
         A day after the end of the run is allowed; no further entries are assumed.
         """
-        if day is None or day == self.day:
+        if day is None or day == self.end_date:
             return self
-        return RunFacts(_truncate_after(self.result, day), day=day)
+        return RunFacts(_truncate_after(self.result, day), end_date=day)
 
-    def events(self, kind: type[E]) -> Sequence[tuple[Micros, E]]:
+    def list_events(self, kind: type[E]) -> Sequence[tuple[Micros, E]]:
         """Return the events of one kind in order, without what Byzantine offices report about the ledger."""
         if kind not in self._events:
             self._events[kind] = self._list_trusted_events(kind)
@@ -137,22 +137,22 @@ class RunFacts:
         return records
 
     def _list_trusted_events(self, *kinds: type[Event]) -> list[tuple[Micros, Event]]:
-        """List events in order, as `events` does, but of several kinds and without caching."""
+        """List events in order, as `list_events` does, but of several kinds and without caching."""
         records = self._list_all_events(*kinds)
-        if not self.liars or _KEPT_FROM_BYZANTINE.issuperset(kinds):
+        if not self.byzantine_offices or _KEPT_FROM_BYZANTINE.issuperset(kinds):
             return records
-        return [record for record in records if getattr(record[1], "office", None) not in self.liars]
+        return [record for record in records if getattr(record[1], "office", None) not in self.byzantine_offices]
 
     def _list_all_events(self, *kinds: type[Event]) -> list[tuple[Micros, Event]]:
         """List the events of these kinds in order, including those of Byzantine offices."""
-        if not self.parts or not _MERGED_ACROSS_LEDGERS.issuperset(kinds):
+        if not self.ledgers or not _MERGED_ACROSS_LEDGERS.issuperset(kinds):
             return self.trace.only(*kinds)
-        records = (record for part in self.parts.values() for record in part.trace.only(*kinds))
+        records = (record for part in self.ledgers.values() for record in part.trace.only(*kinds))
         return sorted(records, key=itemgetter(0))
 
     def find_ledger(self, step: Step) -> "RunFacts":
         """Return the facts of the ledger on which this step runs."""
-        return self.parts.get(step.ledger, self)
+        return self.ledgers.get(step.ledger, self)
 
     def apply_fold(self, fold: F) -> F:
         """Feed the events of all offices to a metric's fold, and return the fold."""
@@ -167,7 +167,7 @@ class RunFacts:
         return RunNames(self.scenario)
 
     @cached_property
-    def judged(self) -> Sequence[tuple[Expectation, Verdict]]:
+    def expectation_verdicts(self) -> Sequence[tuple[Expectation, Verdict]]:
         """The scenario's own expectations, each with its verdict."""
         verdicts = {verdict.id: verdict for verdict in self.result.verdicts if not verdict.built_in}
         return [
@@ -181,15 +181,15 @@ class RunFacts:
     @cached_property
     def calendar(self) -> LegalCalendar:
         """The legal date at each moment of the run."""
-        return build_legal_calendar(self.scenario.calendar, self.events(CalendarJumped))
+        return build_legal_calendar(self.scenario.calendar, self.list_events(CalendarJumped))
 
     @cached_property
-    def results(self) -> Mapping[str, StepResult]:
+    def step_results(self) -> Mapping[str, StepResult]:
         """The result of every step, by step ID."""
-        due_times = {event.request: event.due for _, event in reversed(self.events(Requested)) if event.step}
+        due_times = {event.request: event.due for _, event in reversed(self.list_events(Requested)) if event.step}
 
         # A calendar jump and the steps around it have the same timestamp, so only the order of the trace can date them.
-        marks = iter(self.calendar.marks)
+        marks = iter(self.calendar.anchors)
         calendar = LegalCalendar((next(marks),))
         results: dict[str, StepResult] = {}
         for at_us, event in self.trace.only(CalendarJumped, StepDecided):
@@ -199,7 +199,7 @@ class RunFacts:
                 results[event.step] = StepResult(
                     due_us=due_times.get(event.step, at_us),
                     decided_us=at_us,
-                    decided_on=calendar.on(at_us),
+                    decided_on=calendar.date_at(at_us),
                     outcome=event.outcome,
                     reason=event.reason,
                     by_office=event.by_office,
@@ -215,7 +215,7 @@ class RunFacts:
     def _steps_by_right(self) -> Mapping[str, Sequence[Step]]:
         return _group_by(self.steps.values(), lambda step: step.right)
 
-    def list_steps_naming(self, step: str) -> Sequence[Step]:
+    def list_steps_referring_to(self, step: str) -> Sequence[Step]:
         """List the steps that refer to the certificate, text, entry or motion of this step."""
         return [referring_step for _, referring_step in self._references_by_step.get(step, ())]
 
@@ -225,17 +225,17 @@ class RunFacts:
         references = ((step_id, step) for step in self.steps.values() for step_id in list_referenced_steps(step))
         return _group_by(references, itemgetter(0))
 
-    def outcome(self, step: str) -> str:
+    def get_step_outcome(self, step: str) -> str:
         """Return the outcome of a step; empty if it is undecided or unknown."""
-        return self.results[step].outcome if step in self.results else ""
+        return self.step_results[step].outcome if step in self.step_results else ""
 
-    def ruling(self, step: str) -> str:
+    def get_step_or_entry_outcome(self, step: str) -> str:
         """Return the outcome of a step, or else the outcome of its entry; empty if there is neither.
 
         An office that has stopped or is cut off leaves its step undecided, although others may have executed the entry.
         """
         request = self.requests.get(step)
-        if outcome := self.outcome(step):
+        if outcome := self.get_step_outcome(step):
             return outcome
         return request.entry.outcome if request and request.entry else ""
 
@@ -243,7 +243,7 @@ class RunFacts:
     def entries(self) -> Mapping[str, Executed]:
         """The first execution of every entry, by its digest."""
         first_executions: dict[str, Executed] = {}
-        for record in self.events(EntryExecuted):
+        for record in self.list_events(EntryExecuted):
             event = record[1]
             if event.outcome != "repeated":
                 first_executions.setdefault(event.entry, record)
@@ -257,15 +257,15 @@ class RunFacts:
     @cached_property
     def executions_by_entry(self) -> Mapping[str, Sequence[EntryExecuted]]:
         """The executions at all honest offices, by the digest of the entry."""
-        return _group_by((event for _, event in self.events(EntryExecuted)), lambda event: event.entry)
+        return _group_by((event for _, event in self.list_events(EntryExecuted)), lambda event: event.entry)
 
     @cached_property
-    def tried(self) -> Mapping[str, Sequence[ContentsTried]]:
+    def read_attempts(self) -> Mapping[str, Sequence[ContentsTried]]:
         """The offices' attempts to read confidential text at the end of the run, by the step that entered it."""
-        return _group_by((event for _, event in self.events(ContentsTried)), lambda event: event.act)
+        return _group_by((event for _, event in self.list_events(ContentsTried)), lambda event: event.act)
 
     @cached_property
-    def at_home(self) -> Mapping[tuple[OfficeId, str], Executed]:
+    def executions_at_signer(self) -> Mapping[tuple[OfficeId, str], Executed]:
         """The first execution of each entry at the office that signed it, by that office and the request.
 
         If a request was signed more than once, its last entry counts.
@@ -285,16 +285,16 @@ class RunFacts:
         """
         first_executions = {(entry.signer, entry.reference): (at_us, entry) for at_us, entry in self.entries.values()}
         requests: dict[str, Request] = {}
-        for _, event in self.events(Requested):
+        for _, event in self.list_events(Requested):
             if event.verb in VERBS_WITHOUT_ENTRY or event.verb == "vote":
                 continue
 
             key = (event.office, event.request)
             decided_us, entry = first_executions.get(key, (None, None))
-            if event.office not in self.liars and key in self.at_home:
-                decided_us = self.at_home[key][0]
-            if decided_us is None and event.step and event.request in self.results:
-                decided_us = self.results[event.request].decided_us
+            if event.office not in self.byzantine_offices and key in self.executions_at_signer:
+                decided_us = self.executions_at_signer[key][0]
+            if decided_us is None and event.step and event.request in self.step_results:
+                decided_us = self.step_results[event.request].decided_us
 
             request = Request(event.request, event.office, event.step, event.due, decided_us, entry)
             requests.setdefault(event.request, request)
@@ -302,7 +302,7 @@ class RunFacts:
 
     def count_entries_after(self, moment: Micros) -> int:
         """Count the entries that first took effect after this moment."""
-        return sum(at_us > moment and event.outcome in TAKES_EFFECT for at_us, event in self.entries.values())
+        return sum(at_us > moment and event.outcome in EFFECTIVE_OUTCOMES for at_us, event in self.entries.values())
 
     def measure_wait(self, request: Request) -> Micros:
         """Return how long a request waited for its decision, or until the end of the run if it got none."""
@@ -310,14 +310,14 @@ class RunFacts:
         return max(0, until_us - request.due_us)
 
     @cached_property
-    def timings(self) -> Requests:
+    def request_timings(self) -> RequestTracker:
         """The requests as the metrics time them: at their own office, and including ballots."""
-        return self.apply_fold(Requests())
+        return self.apply_fold(RequestTracker())
 
     @cached_property
-    def journeys(self) -> Sequence[Journey]:
+    def packet_journeys(self) -> Sequence[PacketJourney]:
         """The packets between the ledgers, in the order in which they were sent."""
-        return tuple(Journeys(self.trace.compact)) if self.scenario.links else ()
+        return tuple(PacketJourneys(self.trace.compact)) if self.scenario.links else ()
 
     # ---- faults and offices ------------------------------------------------------------------------
 
@@ -338,33 +338,37 @@ class RunFacts:
         return spans
 
     @cached_property
-    def split(self) -> Split | None:
+    def fork(self) -> LedgerFork | None:
         """The fork between honest offices; None if they all held the same ledger, or all rewrote it together."""
-        if self.events(Refounded):
-            return find_split_after_refounding(self.held, self.honest)
+        if self.list_events(Refounded):
+            return find_fork_after_refounding(self.refounding_history, self.honest_offices)
 
-        split = find_split(self.trace, self.honest)
-        is_joint_rewrite = split is not None and len(split.sides) <= 1 and bool(self.taken_back)
+        split = find_ledger_fork(self.trace, self.honest_offices)
+        is_joint_rewrite = split is not None and len(split.branches) <= 1 and bool(self.rolled_back_entries)
         return None if is_joint_rewrite else split
 
     @cached_property
-    def held(self) -> HeldBlocks:
+    def refounding_history(self) -> BlockTree:
         """The refoundings of the ledger under the emergency clause, and the blocks that they dropped."""
-        records = self._list_trusted_events(*HeldBlocks.watches) if self.events(Refounded) else ()
-        return HeldBlocks(records)
+        records = self._list_trusted_events(*BlockTree.watches) if self.list_events(Refounded) else ()
+        return BlockTree(records)
 
     @cached_property
-    def lost(self) -> Mapping[str, str]:
+    def dropped_by_refounding(self) -> Mapping[str, str]:
         """The references of the final entries that a refounding dropped, each with the step of that refounding."""
-        return {entry.reference: step for step in self.held.refoundings for entry in self.held.lost(step)}
+        return {
+            entry.reference: step
+            for step in self.refounding_history.refoundings
+            for entry in self.refounding_history.list_lost_entries(step)
+        }
 
     @cached_property
-    def history(self) -> LedgerHistory:
+    def ledger_history(self) -> LedgerHistory:
         """The blocks of this single ledger that were rolled back, and what its witness observed."""
         return self.apply_fold(LedgerHistory(self.scenario.witness))
 
     @cached_property
-    def taken_back(self) -> Mapping[str, Micros]:
+    def rolled_back_entries(self) -> Mapping[str, Micros]:
         """The final entries that no office has at the end, each with the time at which it was rolled back.
 
         Only a disk fault can roll back a final entry.
@@ -372,8 +376,8 @@ class RunFacts:
         if not any(fault.kind == "disk" for fault in self.scenario.faults):
             return {}
 
-        rollback_times = self.history.taken_back
-        blocks = self.history.blocks
+        rollback_times = self.ledger_history.rolled_back_at
+        blocks = self.ledger_history.blocks
         surviving_entries: set[str] = set()
         for block_hash, (_, block) in blocks.items():
             if block_hash not in rollback_times:
@@ -386,39 +390,39 @@ class RunFacts:
         return lost_entries
 
     @cached_property
-    def left_out(self) -> frozenset[OfficeId]:
+    def stranded_offices(self) -> frozenset[OfficeId]:
         """The offices that stayed on a ledger that a refounding abandoned. No decision is owed to them there."""
         # A ledger is identified by the step that refounded it; the original ledger by "".
-        last_ledgers = {event.office: event.step for _, event in self.events(Refounded)}
-        abandoned_ledgers = {event.continues for _, event in self.events(Refounded)}
+        last_ledgers = {event.office: event.step for _, event in self.list_events(Refounded)}
+        abandoned_ledgers = {event.continues for _, event in self.list_events(Refounded)}
         return frozenset(office for office in self.profiles if last_ledgers.get(office, "") in abandoned_ledgers)
 
     def is_future_height(self, height: Height) -> bool:
         """Return whether the ledger has not yet reached the block before this height."""
-        return height > 1 and all(block.height + 1 < height for _, block in self.events(BlockCommitted))
+        return height > 1 and all(block.height + 1 < height for _, block in self.list_events(BlockCommitted))
 
     @cached_property
-    def heights(self) -> Mapping[str, Heights]:
+    def step_heights(self) -> Mapping[str, StepHeights]:
         """The ledger heights at the request and at the decision of each decided step."""
         office_heights: dict[str, Height] = defaultdict(int)
         max_honest_height = 0
         heights_at_request: dict[str, Height] = {}
-        step_heights: dict[str, Heights] = {}
+        step_heights: dict[str, StepHeights] = {}
         for _, event in self.trace.only(BlockCommitted, OfficeStarted, Requested, StepDecided):
             if isinstance(event, BlockCommitted | OfficeStarted):
                 office_heights[event.office] = event.height
-                if event.office not in self.liars:
+                if event.office not in self.byzantine_offices:
                     max_honest_height = max(max_honest_height, event.height)
             elif type(event) is Requested and event.step:
                 heights_at_request.setdefault(event.request, max_honest_height)
             elif type(event) is StepDecided and event.step in self.steps:
                 office = self.steps[event.step].office
                 height_at_request = heights_at_request.get(event.step, max_honest_height)
-                step_heights.setdefault(event.step, Heights(office_heights[office], height_at_request))
+                step_heights.setdefault(event.step, StepHeights(office_heights[office], height_at_request))
         return step_heights
 
     @cached_property
-    def down(self) -> Mapping[OfficeId, Sequence[Window]]:
+    def downtimes(self) -> Mapping[OfficeId, Sequence[Window]]:
         """The downtime of each office, whether it crashed or halted itself."""
         down_since: dict[OfficeId, Micros] = {}
         downtimes: dict[OfficeId, list[Window]] = {office: [] for office in self.profiles}
@@ -438,7 +442,7 @@ class RunFacts:
         return self.apply_fold(Leadership())
 
     @cached_property
-    def led_us(self) -> Mapping[str, Micros]:
+    def time_as_leader_us(self) -> Mapping[str, Micros]:
         """How long each office was the leader."""
         return dict(sum_time_led_us(tuple(self.profiles), self.leadership, self.end_us))
 
@@ -448,17 +452,17 @@ class RunFacts:
         return find_lost_votes(self.trace.only(KeyChanged, StoreOpened, OfficeStarted))
 
     @cached_property
-    def keys(self) -> Sequence[tuple[Micros, KeyChanged]]:
+    def key_retirements(self) -> Sequence[tuple[Micros, KeyChanged]]:
         """The event that retired each key. For a key that was revoked and later replaced, this is the revocation."""
         retirements: dict[str, tuple[Micros, KeyChanged]] = {}
-        for at_us, event in self.events(KeyChanged):
+        for at_us, event in self.list_events(KeyChanged):
             retirements.setdefault(event.old, (at_us, event))
         return tuple(retirements.values())
 
     @cached_property
-    def contested(self) -> frozenset[str]:
+    def contested_entries(self) -> frozenset[str]:
         """The entries that were signed with a key after the time of its reported theft."""
-        return frozenset(entry for _, event in self.events(KeyChanged) for entry in event.contested)
+        return frozenset(entry for _, event in self.list_events(KeyChanged) for entry in event.contested)
 
     # ---- motions -----------------------------------------------------------------------------------
 
@@ -466,7 +470,7 @@ class RunFacts:
     def ballots(self) -> Sequence[Ballot]:
         """Every ballot, accepted or refused, in ledger order."""
         has_votes = self.scenario.voting is not None or any(step.verb == "vote" for step in self.steps.values())
-        records = self._list_trusted_events(BallotTaken, EntryExecuted) if has_votes else self.events(BallotTaken)
+        records = self._list_trusted_events(BallotTaken, EntryExecuted) if has_votes else self.list_events(BallotTaken)
 
         ballots: dict[object, Ballot] = {}
         for at_us, event in records:
@@ -502,10 +506,10 @@ class RunFacts:
         return motions
 
     @cached_property
-    def motions_of_load(self) -> Sequence[MeasuredMotion]:
+    def generated_motions(self) -> Sequence[MeasuredMotion]:
         """The motions that the scenario's `motions` key generated, as the metrics measure them."""
-        fold = Motions()
-        records = self._list_trusted_events(*Motions.watches) if self.scenario.voting else ()
+        fold = MotionTracker()
+        records = self._list_trusted_events(*MotionTracker.watches) if self.scenario.voting else ()
         for at_us, event in records:
             is_step_request = type(event) is Requested and event.step
             if not is_step_request:
@@ -515,12 +519,12 @@ class RunFacts:
     # ---- rights ------------------------------------------------------------------------------------
 
     @cached_property
-    def imported(self) -> ImportedRights:
+    def imported_rights(self) -> ImportedRights:
         """The pre-existing rights that the scenario imports and names."""
         return ImportedRights(self.scenario)
 
     @cached_property
-    def executions(self) -> Mapping[str, Sequence[Executed]]:
+    def executions_by_right(self) -> Mapping[str, Sequence[Executed]]:
         """The executions at every office, by right. Covers only rights that the scenario names, and their divisions."""
         executions: dict[str, list[Executed]] = defaultdict(list)
         for at_us, event in self._find_executions_on_named_rights():
@@ -535,53 +539,56 @@ class RunFacts:
         for at_us, event in self.trace.only(EntryExecuted):
             assert type(event) is EntryExecuted, event
             if event.verb == "import":
-                yield from ((at_us, entry) for entry in self.imported.entries(event))
+                yield from ((at_us, entry) for entry in self.imported_rights.split_entry(event))
             elif event.right in named_rights or event.right.rpartition("/")[0] in named_rights:
                 yield at_us, event
 
     @cached_property
-    def items(self) -> Mapping[str, ItemsShown]:
+    def registered_items(self) -> Mapping[str, ItemsShown]:
         """The items registered on each right, such as challenges and interests."""
         items_by_right = {}
-        for right in self.law.rights:
-            items = self.law.items(right)
+        for right in self.legal_state.rights:
+            items = self.legal_state.find_registered_items(right)
             if items is not None:
                 items_by_right[right] = items
         return items_by_right
 
     @cached_property
-    def law(self) -> RunLaw | JoinedLaw:
+    def legal_state(self) -> LegalState | MergedLegalState:
         """The legal state of the rights that the scenario names, across all its ledgers."""
-        if not self.parts:
-            return self.copy
-        ledgers = [part.copy for part in self.parts.values()]
+        if not self.ledgers:
+            return self.ledger_legal_state
+        ledgers = [part.ledger_legal_state for part in self.ledgers.values()]
         execution_times = {digest: at_us for digest, (at_us, _) in self.entries.items()}
-        return JoinedLaw(ledgers, execution_times)
+        return MergedLegalState(ledgers, execution_times)
 
     @cached_property
-    def families(self) -> Mapping[str, Sequence[Right]]:
+    def right_families(self) -> Mapping[str, Sequence[Right]]:
         """Each original right together with its divisions, by the ID of the original."""
-        return _group_by(self.law.rights.values(), lambda right: right.id.partition("/")[0])
+        return _group_by(self.legal_state.rights.values(), lambda right: right.id.partition("/")[0])
 
     @cached_property
-    def namesakes(self) -> Mapping[str, Sequence[Right]]:
-        """The rights, grouped by their words as `normalise_mark` normalises them."""
-        return _group_by(self.law.rights.values(), lambda right: normalise_mark(right.words))
+    def rights_by_mark_text(self) -> Mapping[str, Sequence[Right]]:
+        """The rights, grouped by the text of their mark as `normalise_mark` normalises it."""
+        return _group_by(self.legal_state.rights.values(), lambda right: normalise_mark(right.words))
 
     @cached_property
-    def copy(self) -> RunLaw:
+    def ledger_legal_state(self) -> LegalState:
         """The legal state of the named rights on this single ledger, replayed from its longest or refounded copy."""
-        return RunLaw(
-            self.scenario, self._longest_copy(), self._day or self.calendar.on(self.end_us), self._flaws_by_reference
+        return LegalState(
+            self.scenario,
+            self._longest_copy(),
+            self._day or self.calendar.date_at(self.end_us),
+            self._flaws_by_reference,
         )
 
-    def replay_copy_at(self, moment: Micros) -> RunLaw:
-        """Return `copy` as it stood just before the first rollback after this moment, or at the end if none follows."""
-        rollback_us = min((at_us for at_us in self.taken_back.values() if at_us > moment), default=None)
+    def replay_legal_state_at(self, moment: Micros) -> LegalState:
+        """Return `ledger_legal_state` just before the next rollback after this moment, or else at the end."""
+        rollback_us = min((at_us for at_us in self.rolled_back_entries.values() if at_us > moment), default=None)
         if rollback_us is None:
-            return self.copy
+            return self.ledger_legal_state
         records = self._longest_copy(rollback_us)
-        return RunLaw(self.scenario, records, self.calendar.on(rollback_us), self._flaws_by_reference)
+        return LegalState(self.scenario, records, self.calendar.date_at(rollback_us), self._flaws_by_reference)
 
     def _longest_copy(self, until_us: Micros | None = None) -> list[tuple[Micros, Event]]:
         """Select the events from which the registers are replayed.
@@ -589,7 +596,7 @@ class RunFacts:
         After a refounding, these are the events of the newest ledger. Otherwise, blocks that were rolled back before
         `until_us` are left out, and after a fork only the side with the most entries counts.
         """
-        if refoundings := self.held.refoundings:
+        if refoundings := self.refounding_history.refoundings:
             last_refounding = list(refoundings)[-1]
             all_records = self._list_trusted_events(*REPLAY_EVENT_TYPES, OfficeStarted, Refounded)
             return [
@@ -599,39 +606,39 @@ class RunFacts:
             ]
 
         records = self._list_trusted_events(*REPLAY_EVENT_TYPES)
-        if self.taken_back:
+        if self.rolled_back_entries:
             cutoff_us = self.end_us + 1 if until_us is None else until_us
-            records = list(self.history.standing(records, cutoff_us))
-        if self.split is None:
+            records = list(self.ledger_history.iter_surviving_records(records, cutoff_us))
+        if self.fork is None:
             return records
 
-        longest_side = max(self.split.sides, key=lambda side: len(side.entries))
-        return [record for record in records if getattr(record[1], "office", None) == longest_side.holder]
+        longest_side = max(self.fork.branches, key=lambda side: len(side.entries))
+        return [record for record in records if getattr(record[1], "office", None) == longest_side.representative]
 
     @cached_property
     def registers(self) -> RunRegisters:
         """Every right in every register at the end of the run. Each office's register comes from its own ledger."""
-        if not self.parts:
-            return replay_run_registers(self.scenario, self._longest_copy(), self.calendar.on(self.end_us))
-        return merge_registers([part.registers for part in self.parts.values()])
+        if not self.ledgers:
+            return replay_run_registers(self.scenario, self._longest_copy(), self.calendar.date_at(self.end_us))
+        return merge_registers([part.registers for part in self.ledgers.values()])
 
     @cached_property
-    def day(self) -> date:
+    def end_date(self) -> date:
         """The legal date at the end of the run. Every legal statement in a report is made as of this date."""
-        return self.law.day
+        return self.legal_state.day
 
     @cached_property
-    def effects(self) -> Mapping[str, Sequence[EffectShown]]:
+    def legal_effects(self) -> Mapping[str, Sequence[EffectShown]]:
         """The legal effect of each step under the law of each office, in the order of the scenario's offices.
 
         With several ledgers, each office's effect comes from its own ledger. An entry that arrived from another ledger
         is listed under the step that sent it.
         """
-        ledgers = self.parts or {"": self}
+        ledgers = self.ledgers or {"": self}
         effects: dict[str, dict[OfficeId, EffectShown]] = defaultdict(dict)
         for ledger, facts in ledgers.items():
-            for effect in facts.copy.effects():
-                step = self.sent_by.get((ledger, effect.act), effect.act)
+            for effect in facts.ledger_legal_state.iter_effects():
+                step = self.sending_steps.get((ledger, effect.act), effect.act)
                 effects[step][effect.office] = effect
 
         ordered_effects = {}
@@ -641,36 +648,40 @@ class RunFacts:
         return ordered_effects
 
     @cached_property
-    def window(self) -> NewsWindow:
-        """The entries that one ledger made before the news of another ledger's entries had reached it."""
-        return NewsWindow(self.scenario, self.trace.compact)
+    def propagation_window(self) -> PropagationEffects:
+        """The entries that one ledger made before another ledger's entries had propagated to it."""
+        return PropagationEffects(self.scenario, self.trace.compact)
 
     @cached_property
-    def crossed(self) -> Mapping[str, CrossedEntry]:
+    def crossed_steps(self) -> Mapping[str, CrossedEntry]:
         """The steps that would have had another outcome on a single ledger, in the order of their entries."""
-        if not self.parts:
+        if not self.ledgers:
             return {}
-        return {crossing.reference: crossing for crossing in self.window.crossed if crossing.reference in self.steps}
+        return {
+            crossing.reference: crossing
+            for crossing in self.propagation_window.crossed_entries
+            if crossing.reference in self.steps
+        }
 
     @cached_property
-    def flaws(self) -> Mapping[str, str]:
-        """The flaw of each step whose entry is forged, revoked or `crossed`, or depends on such an entry."""
-        if self.parts:
+    def step_flaws(self) -> Mapping[str, str]:
+        """The flaw of each step whose entry is forged, revoked or `crossed_steps`, or depends on such an entry."""
+        if self.ledgers:
             return self._merge_flaws_of_ledgers()
-        if self.split is not None and len(self.split.sides) > 1:
+        if self.fork is not None and len(self.fork.branches) > 1:
             return dict.fromkeys(self.steps, "ledgers-differ")
 
-        crossed_steps = self._parent.crossed if self._parent else ()
+        crossed_steps = self._parent.crossed_steps if self._parent else ()
         crossed = {step: "crossed" for step in crossed_steps if step in self.steps}
         has_forgery = any(step.by_thief for step in self.steps.values())
-        may_have_flaws = has_forgery or self.contested or self.motions or crossed
+        may_have_flaws = has_forgery or self.contested_entries or self.motions or crossed
         if not may_have_flaws:
             return {}
-        return self.apply_fold(Flaws(self.scenario.steps, self.scenario.law)).by_step(crossed)
+        return self.apply_fold(FlawedEntries(self.scenario.steps, self.scenario.law)).find_flaws_by_step(crossed)
 
     def _merge_flaws_of_ledgers(self) -> dict[str, str]:
         """Collect the flaws of all ledgers. A recognition inherits the flaw of the step that it recognises."""
-        flaws = {step: flaw for part in self.parts.values() for step, flaw in part.flaws.items()}
+        flaws = {step: flaw for part in self.ledgers.values() for step, flaw in part.step_flaws.items()}
         sources = {step.id: step.act.source for step in self.steps.values() if isinstance(step.act, Recognise)}
         inherited_flaws = {step: flaws[source] for step, source in sources.items() if source in flaws}
         return flaws | inherited_flaws
@@ -682,20 +693,20 @@ class RunFacts:
         An entry that received a packet has a reference of its own, and the flaw of the step that sent the packet.
         """
         if self._parent is None:
-            return self.flaws
+            return self.step_flaws
 
         flaws_of_packets = {}
-        for (ledger, reference), step in self._parent.sent_by.items():
+        for (ledger, reference), step in self._parent.sending_steps.items():
             if ledger == self.scenario.ledger:
-                flaws_of_packets[reference] = self._parent.flaws.get(step, "")
-        return {**self.flaws, **flaws_of_packets}
+                flaws_of_packets[reference] = self._parent.step_flaws.get(step, "")
+        return {**self.step_flaws, **flaws_of_packets}
 
     @cached_property
-    def sent_by(self) -> Mapping[tuple[str, str], str]:
+    def sending_steps(self) -> Mapping[tuple[str, str], str]:
         """The step that sent each packet, by the receiving ledger and the reference of the entry that received it."""
-        steps_by_packet = {journey.sent.packet: journey.step for journey in self.journeys}
+        steps_by_packet = {journey.sent.packet: journey.step_id for journey in self.packet_journeys}
         senders: dict[tuple[str, str], str] = {}
-        for _, on_ledger in self.events(OnLedger):
+        for _, on_ledger in self.list_events(OnLedger):
             event = on_ledger.seen
             if type(event) is PacketTaken and event.packet in steps_by_packet:
                 senders[on_ledger.ledger, event.reference] = steps_by_packet[event.packet]
@@ -704,14 +715,14 @@ class RunFacts:
     @cached_property
     def deals(self) -> tuple[DealStatus, ...]:
         """The deals, in the order of the scenario file."""
-        ledgers = self.parts.values() or (self,)
-        return tuple(deal for facts in ledgers for deal in facts.apply_fold(Deals()).all())
+        ledgers = self.ledgers.values() or (self,)
+        return tuple(deal for facts in ledgers for deal in facts.apply_fold(DealTracker()).list_statuses())
 
     @cached_property
-    def claims(self) -> tuple[PriorityClaim, ...]:
+    def priority_claims(self) -> tuple[PriorityClaim, ...]:
         """The priority claims."""
-        if self.parts:
-            return tuple(claim for part in self.parts.values() for claim in part.claims)
+        if self.ledgers:
+            return tuple(claim for part in self.ledgers.values() for claim in part.priority_claims)
 
         # Finding the claims decodes every entry. Only steps make claims, so skip that work if no step does.
         if not any(filing.priority_of for filing in self.names.filings.values()):
@@ -724,8 +735,8 @@ class RunFacts:
     @cached_property
     def identical_marks(self) -> Coexisting:
         """Marks of different owners with the same words and a common class in one register, at the end of the run."""
-        if self.parts:
-            return tuple(pair for part in self.parts.values() for pair in part.identical_marks)
+        if self.ledgers:
+            return tuple(pair for part in self.ledgers.values() for pair in part.identical_marks)
         return find_coexisting_marks(self.scenario, self.trace.compact)
 
 

@@ -17,7 +17,7 @@ from ipchain.checkers.verdict import TimedEvent
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.replayed_registers import prepare_replay
 from ipchain.names import Height, OfficeId, RightId
-from ipchain.rights.accounts import Account
+from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.certificates import find_outdated_reason
 from ipchain.rights.entry_reader import parse_entry
 from ipchain.rights.receipt import Receipt
@@ -29,7 +29,7 @@ from ipchain.scenario_driver.register_events import build_effect_event, build_it
 from ipchain.trace import EffectShown, EntryExecuted, ItemsShown, LifeShown
 
 
-class Change(Struct, frozen=True):
+class RightChange(Struct, frozen=True):
     """An entry that changed a right, with its legal date. `before` is None for the right's first entry."""
 
     entry: EntryExecuted
@@ -38,7 +38,7 @@ class Change(Struct, frozen=True):
     after: Right
 
 
-class RunLaw:
+class LegalState:
     """The replayed state and history of the rights that a scenario names, and of their divisions.
 
     If the replay does not reproduce the run's rulings on these rights, `is_known` is False and `rights` is empty.
@@ -49,7 +49,7 @@ class RunLaw:
         self._imported_rights = {right for holdings in scenario.whole.holdings for right in holdings.named}
         self._named_rights = {step.right for step in scenario.whole.steps if step.right} | self._imported_rights
         self._flaws = flaws
-        self.changes: dict[str, list[Change]] = defaultdict(list)
+        self.changes: dict[str, list[RightChange]] = defaultdict(list)
         self.receipts: dict[str, list[tuple[EntryExecuted, Receipt]]] = defaultdict(list)
         """Entries with their receipts, which give the grounds. Keyed by named right, or by reference if on no right."""
 
@@ -73,13 +73,13 @@ class RunLaw:
             previous_entry = entry
         self._record_entry(previous_entry, replayed.receipt)
 
-        self.is_known = self._named_rights.isdisjoint(replayed.judged_otherwise)
+        self.is_known = self._named_rights.isdisjoint(replayed.diverged_rights)
         self.day = max(day, self._registers.today)
         registers = replayed.registers
         deposits = {
             key: deposit for key, deposit in registers.deposits.items() if key in registers.confidential_entries
         }
-        are_deposits_known = self.is_known and "" not in replayed.judged_otherwise
+        are_deposits_known = self.is_known and "" not in replayed.diverged_rights
         self.deposits = deposits if are_deposits_known else {}
         self.rights = {right_id: changes[-1].after for right_id, changes in self.changes.items() if self.is_known}
 
@@ -103,72 +103,76 @@ class RunLaw:
             before = self.changes[right_id][-1].after if right_id in self.changes else None
             if after is not None and (before is None or len(before.history) != len(after.history)):
                 self._named_rights.add(right_id)
-                self.changes[right_id].append(Change(entry, self._registers.today, before, after))
+                self.changes[right_id].append(RightChange(entry, self._registers.today, before, after))
 
     def _find_divisions(self, right: str) -> Iterator[str]:
         """Yield the IDs of the right's existing divisions, which are numbered from 2."""
         return takewhile(self._registers.right, (RightId(f"{right}/{number}") for number in count(2)))
 
-    def effects(self) -> Iterator[EffectShown]:
+    def iter_effects(self) -> Iterator[EffectShown]:
         """Yield the legal effect of each dealing in a named right, at each office that it concerns."""
         if not self.rights:
             return
         for office in self.offices:
-            views = self._registers.effects(office, self.day, self._flaws)
+            views = self._registers.list_effects(office, self.day, self._flaws)
             yield from (build_effect_event(view) for view in views if view.right in self.rights)
 
-    def lives(self, right: str) -> list[LifeShown]:
+    def list_life_cycles(self, right: str) -> list[LifeShown]:
         """List the life cycle of a right in each register that has it."""
         if right not in self.rights:
             return []
-        lives = (self._registers.life(RightId(right), office, self.day) for office in sorted(self.offices))
+        lives = (
+            self._registers.build_status_history(RightId(right), office, self.day) for office in sorted(self.offices)
+        )
         return [build_life_cycle_event(life) for life in lives if life is not None]
 
-    def items(self, right: str) -> ItemsShown | None:
+    def find_registered_items(self, right: str) -> ItemsShown | None:
         """Return the items registered on a right, such as challenges and interests; None under a law before 2027-01."""
         if right not in self.rights:
             return None
-        view = self._registers.view(RightId(right), self.day)
+        view = self._registers.build_view(RightId(right), self.day)
         if view is None or not view.classes:
             return None
         return build_items_event(self.offices[0], view)
 
-    def accounts(self, right: str) -> list[Account]:
+    def list_accounts(self, right: str) -> list[DutyAccount]:
         """List what is due on a right in each register of this ledger."""
         current_right = self.rights.get(right)
         if current_right is None or not current_right.items.duties:
             return []
 
-        accounts: list[Account] = []
+        accounts: list[DutyAccount] = []
         for office in self.offices:
-            office_accounts = self._registers.accounts(RightId(right), office, self.day)
+            office_accounts = self._registers.list_accounts(RightId(right), office, self.day)
             accounts += [account for account in office_accounts if account.right == right]
         return accounts
 
-    def licensees(self, right: str) -> tuple[str, ...]:
+    def list_licensees(self, right: str) -> tuple[str, ...]:
         """List the parties with a licence in force."""
         return list_licensees(self.rights[right], self.day)
 
-    def history(self, right: str, height: Height) -> Sequence[Change]:
+    def list_changes(self, right: str, height: Height) -> Sequence[RightChange]:
         """List the changes of a right up to this ledger height."""
         if not self.is_known:
             return ()
         return [change for change in self.changes.get(right, ()) if change.entry.height <= height]
 
-    def outdated(self, certified: Change, issuer: OfficeId, height: Height, day: date) -> tuple[str, date] | None:
+    def explain_outdated_certificate(
+        self, certified: RightChange, issuer: OfficeId, height: Height, day: date
+    ) -> tuple[str, date] | None:
         """Return why and since when a certificate of this change is outdated; None if it still holds.
 
         Only the changes up to this ledger height are considered.
         """
         transaction = SignedTransaction(certified.entry.body, certified.entry.signature)
-        history = self.history(certified.after.id, height)
+        history = self.list_changes(certified.after.id, height)
         if not history:
             return None
 
         # A position is the length of the right's history just after a change of its title or scope.
         title_positions = [len(change.after.history) for change in history if _changes_title_or_scope(change)]
 
-        def find_reason(latest: Change, on: date) -> str:
+        def find_reason(latest: RightChange, on: date) -> str:
             positions_so_far = (position for position in title_positions if position <= len(latest.after.history))
             retitled = max(positions_so_far, default=0)
             action = parse_entry(transaction).action
@@ -185,10 +189,10 @@ class RunLaw:
         return reason, outdated_since
 
 
-def _changes_title_or_scope(change: Change) -> bool:
+def _changes_title_or_scope(change: RightChange) -> bool:
     if change.before is None:
         return False
-    return (change.before.title, change.before.scope) != (change.after.title, change.after.scope)
+    return (change.before.title, change.before.nice_classes) != (change.after.title, change.after.nice_classes)
 
 
 def _find_end_date(right: Right, issuer: OfficeId, certified_on: date, day: date) -> date:
@@ -197,7 +201,7 @@ def _find_end_date(right: Right, issuer: OfficeId, certified_on: date, day: date
     That is the end of the issuer's own part, if it ended after the certified entry or another part is still live.
     Otherwise it is the end of the last part.
     """
-    end_dates = {part.office: part.stays[-1].since for part in right.parts_on(day) if not part.is_live}
+    end_dates = {part.office: part.status_history[-1].since for part in right.list_parts_on(day) if not part.is_live}
     has_live_part = len(end_dates) < len(right.parts)
     if issuer in end_dates and (end_dates[issuer] > certified_on or has_live_part):
         return end_dates[issuer]

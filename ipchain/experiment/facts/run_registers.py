@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ipchain.checkers.verdict import TimedEvent
 from ipchain.metrics.replayed_registers import prepare_replay
-from ipchain.rights.extracts import Extract
+from ipchain.rights.extracts import RegisterExtract
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import build_neighbours
@@ -16,13 +16,13 @@ from ipchain.scenario.parts import build_neighbours
 class RunRegisters(NamedTuple):
     """The register extracts as of `day`, and the names of the scenario's parties by their IDs.
 
-    The rights in `unknown` have no extract, because the replay does not reproduce the run's rulings on them.
+    The `unknown_rights` have no extract, because the replay does not reproduce the run's rulings on them.
     """
 
     day: date
-    extracts: tuple[Extract, ...]
-    names: Mapping[str, str]
-    unknown: tuple[str, ...]
+    extracts: tuple[RegisterExtract, ...]
+    party_names: Mapping[str, str]
+    unknown_rights: tuple[str, ...]
 
 
 def replay_run_registers(scenario: Scenario, records: Sequence[TimedEvent], day: date) -> RunRegisters:
@@ -34,10 +34,10 @@ def replay_run_registers(scenario: Scenario, records: Sequence[TimedEvent], day:
     deque(replayed, maxlen=0)  # iterating executes the entries
 
     day = max(day, replayed.registers.today)
-    all_extracts = replayed.registers.extracts(profiles, day)
-    extracts = tuple(extract for extract in all_extracts if extract.right not in replayed.judged_otherwise)
+    all_extracts = replayed.registers.build_extracts(profiles, day)
+    extracts = tuple(extract for extract in all_extracts if extract.right not in replayed.diverged_rights)
     names: dict[str, str] = {party.id: party.name for party in scenario.whole.parties}
-    return RunRegisters(day, extracts, names, tuple(sorted(replayed.judged_otherwise)))
+    return RunRegisters(day, extracts, names, tuple(sorted(replayed.diverged_rights)))
 
 
 def merge_registers(ledgers: Sequence[RunRegisters]) -> RunRegisters:
@@ -45,13 +45,13 @@ def merge_registers(ledgers: Sequence[RunRegisters]) -> RunRegisters:
 
     If an office has a right on more than one ledger, keep the extract of the ledger with the title, or else the first.
     """
-    extracts: dict[tuple[str, str], Extract] = {}
+    extracts: dict[tuple[str, str], RegisterExtract] = {}
     for ledger in ledgers:
         for extract in ledger.extracts:
             key = (extract.office, extract.right)
             if key not in extracts or "title-elsewhere" not in extract.remarks:
                 extracts[key] = extract
 
-    unknown_rights = tuple(dict.fromkeys(right for ledger in ledgers for right in ledger.unknown))
+    unknown_rights = tuple(dict.fromkeys(right for ledger in ledgers for right in ledger.unknown_rights))
     day = max(ledger.day for ledger in ledgers)
-    return RunRegisters(day, tuple(extracts.values()), ledgers[0].names, unknown_rights)
+    return RunRegisters(day, tuple(extracts.values()), ledgers[0].party_names, unknown_rights)

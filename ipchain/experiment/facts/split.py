@@ -1,42 +1,43 @@
-"""Detects a fork between the ledgers of honest offices: when it began, and each side's offices and entries."""
+"""Detects a fork between the ledgers of honest offices: when it began, and each branch's offices and entries."""
 
 from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from ipchain.checkers.governance.held_blocks import HeldBlocks
+from ipchain.checkers.governance.held_blocks import BlockTree
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, LedgerShown, OfficeStarted, Trace
 
 
-class Side(Struct, frozen=True):
+class ForkBranch(Struct, frozen=True):
     """One branch of a fork at the end of the run, with all entries on it.
 
-    `offices` are those whose copy is a prefix of this branch and of no other. `holder` is an office that has all of it.
+    `offices` are those whose copy is a prefix of this branch and of no other. `representative` is an office that has
+    all of it.
     """
 
     offices: tuple[OfficeId, ...]
-    holder: OfficeId
+    representative: OfficeId
     entries: frozenset[str]
 
 
-class Split(Struct, frozen=True):
+class LedgerFork(Struct, frozen=True):
     """A fork: at `at_us`, the two `offices` had different blocks at `height`.
 
-    `sides` are the branches at the end of the run, the one with the most offices first.
+    `branches` are those at the end of the run, the one with the most offices first.
     """
 
     at_us: Micros
     height: Height
     offices: tuple[OfficeId, OfficeId]
-    sides: tuple[Side, ...]
+    branches: tuple[ForkBranch, ...]
 
 
 _HEAD_EVENTS = (BlockCommitted, OfficeStarted, LedgerShown)
 """The events that reveal the head of an office's ledger."""
 
 
-def find_split(trace: Trace, honest: Sequence[OfficeId]) -> Split | None:
+def find_ledger_fork(trace: Trace, honest: Sequence[OfficeId]) -> LedgerFork | None:
     """Find the first fork in a run; None if all honest offices held the same ledger.
 
     This reads only the trace, so it does not depend on which checks the scenario enables.
@@ -68,10 +69,10 @@ def find_split(trace: Trace, honest: Sequence[OfficeId]) -> Split | None:
     if fork is None:
         return None
     ordered_heads = {office: heads[office] for office in honest if office in heads}
-    return Split(*fork, _find_sides(ordered_heads, blocks))
+    return LedgerFork(*fork, _find_sides(ordered_heads, blocks))
 
 
-def find_split_after_refounding(held_blocks: HeldBlocks, honest: Sequence[OfficeId]) -> Split | None:
+def find_fork_after_refounding(held_blocks: BlockTree, honest: Sequence[OfficeId]) -> LedgerFork | None:
     """Find the fork in a run with refoundings, or None. Offices that stayed on an abandoned ledger are no fork."""
     fork = held_blocks.fork
     if fork is None:
@@ -82,10 +83,10 @@ def find_split_after_refounding(held_blocks: HeldBlocks, honest: Sequence[Office
         head = held_blocks.heads.get(office, "")
         if head in held_blocks.blocks:
             heads[office] = head
-    return Split(fork.at, fork.blocks[0].height, fork.offices, _find_sides(heads, held_blocks.blocks))
+    return LedgerFork(fork.at_us, fork.blocks[0].height, fork.offices, _find_sides(heads, held_blocks.blocks))
 
 
-def _find_sides(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted]) -> tuple[Side, ...]:
+def _find_sides(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted]) -> tuple[ForkBranch, ...]:
     """Build one side for each tip, that is, for each head that no other head extends."""
     chains = {head: _collect_chain(head, blocks) for head in heads.values()}
     tips = [head for head in chains if not _is_extended(head, chains)]
@@ -96,7 +97,7 @@ def _find_sides(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitt
         offices = tuple(office for office, office_tips in tips_by_office.items() if office_tips == [tip])
         holder = next(office for office, head in heads.items() if head == tip)
         entries = frozenset(entry for block in chains[tip] for entry in blocks[block].entries)
-        sides.append(Side(offices, holder, entries))
+        sides.append(ForkBranch(offices, holder, entries))
     return tuple(sorted(sides, key=lambda side: (-len(side.offices), -len(side.entries))))
 
 

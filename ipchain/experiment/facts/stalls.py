@@ -32,8 +32,8 @@ def list_undecided_requests(run: RunFacts) -> Sequence[Request]:
         request
         for request in run.requests.values()
         if request.decided_us is None
-        and request.office in run.honest
-        and request.office not in run.left_out
+        and request.office in run.honest_offices
+        and request.office not in run.stranded_offices
         and run.measure_wait(request) >= STALL_US + run.profiles[request.office].review_us
     ]
 
@@ -49,7 +49,7 @@ def _find_last_entry_us(run: RunFacts) -> Micros:
 
 def _are_only_faulty_offices_waiting(run: RunFacts, waiting: Sequence[Request]) -> bool:
     """Return whether requests wait only at offices that are still faulty, and the protocol tolerates that many."""
-    faulty_offices = {office for span in run.faults if span.until_us >= run.end_us for office in span.offices}
+    faulty_offices = {office for span in run.faults if span.until_us >= run.end_us for office in span.affected_offices}
     faulty_offices |= {lost_vote.office for lost_vote in run.lost_votes if lost_vote.until_us is None}
 
     consensus = run.scenario.consensus

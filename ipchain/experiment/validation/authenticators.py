@@ -22,7 +22,13 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message
 from ipchain.experiment.validation.decisions import decisions
 from ipchain.experiment.validation.failing_leader import weigh_messages_until_decision
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between, compare_near
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_between,
+    compare_near,
+)
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND, Micros
@@ -94,7 +100,7 @@ def measure_next_leader_latency(model: str, timeout_us: Micros) -> Micros:
     return cluster.decisions[0].at - elected_us
 
 
-def rerun(_extent: Extent) -> Iterator[Row]:
+def rerun(_extent: Extent) -> Iterator[ValidationRow]:
     """Measure correct leaders, failing leaders and responsiveness. This takes seconds, so a quick run does it all."""
     for model, (published, tolerance) in NORMAL_CASE_EXPONENTS.items():
         if model in MODELS:
@@ -111,7 +117,7 @@ def rerun(_extent: Extent) -> Iterator[Row]:
 
 def _compare_exponent(
     label: str, model: str, count: Callable[[str, int, Weigh], int], published: float, tolerance: float
-) -> Row:
+) -> ValidationRow:
     def measure_exponent(*, threshold: bool) -> float:
         weigh = partial(count_authenticators, threshold=threshold)
         return fit_exponent(_SIZES, [count(model, members, weigh) for members in _SIZES])
@@ -123,7 +129,7 @@ def _compare_exponent(
     return compare_between(label, published, exponent, "", bounds, f"+-{tolerance}", remark)
 
 
-AUTHENTICATORS: Final = Measurement(
+AUTHENTICATORS: Final = PublishedMeasurement(
     "V9",
     "How the number of signatures grows with the consortium",
     "Yin et al., HotStuff, PODC 2019, table 1",

@@ -9,19 +9,19 @@ from ipchain.experiment.validation.message_counts import MESSAGE_COUNTS
 from ipchain.experiment.validation.message_delays import MESSAGE_DELAYS
 from ipchain.experiment.validation.micro_benchmark import MICRO_BENCHMARK
 from ipchain.experiment.validation.narrow_uplink import NARROW_UPLINK
-from ipchain.experiment.validation.partial_lines import PARTIAL_LINES
+from ipchain.experiment.validation.partial_lines import PARTIAL_CONNECTIVITY
 from ipchain.experiment.validation.raft_disk import RAFT_DISK
 from ipchain.experiment.validation.raft_lan import RAFT_LAN
 from ipchain.experiment.validation.raft_wan import RAFT_WAN
-from ipchain.experiment.validation.random_lines import RANDOM_LINES
+from ipchain.experiment.validation.random_lines import RANDOM_DELAYS
 from ipchain.experiment.validation.resilience import RESILIENCE
-from ipchain.experiment.validation.rows import Extent, Measurement, Progress, Rerun, Row
+from ipchain.experiment.validation.rows import Extent, Progress, PublishedMeasurement, ValidationResult, ValidationRow
 from ipchain.experiment.validation.saturation import SATURATION
-from ipchain.experiment.validation.small_lies import SMALL_LIES
+from ipchain.experiment.validation.small_lies import MESSAGE_MUTATIONS
 from ipchain.experiment.validation.split_votes import SPLIT_VOTES
 from ipchain.experiment.validation.twins import TWINS
 
-MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
+MEASUREMENTS: Final[Mapping[str, PublishedMeasurement]] = MappingProxyType(
     {
         measurement.name: measurement
         for measurement in (
@@ -30,15 +30,15 @@ MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
             SPLIT_VOTES,
             MESSAGE_COUNTS,
             MESSAGE_DELAYS,
-            RANDOM_LINES,
+            RANDOM_DELAYS,
             AUTHENTICATORS,
             SATURATION,
             NARROW_UPLINK,
             RAFT_DISK,
             TWINS,
             RESILIENCE,
-            SMALL_LIES,
-            PARTIAL_LINES,
+            MESSAGE_MUTATIONS,
+            PARTIAL_CONNECTIVITY,
             MICRO_BENCHMARK,
         )
     }
@@ -46,12 +46,14 @@ MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
 
 
 def rerun(
-    measurement: Measurement, extent: Extent, on_progress: Callable[[Row | Progress], None] = lambda _update: None
-) -> Rerun:
+    measurement: PublishedMeasurement,
+    extent: Extent,
+    on_progress: Callable[[ValidationRow | Progress], None] = lambda _update: None,
+) -> ValidationResult:
     """Reproduce a measurement with fixed seeds, which may take minutes. `on_progress` receives rows and progress."""
-    rows: list[Row] = []
+    rows: list[ValidationRow] = []
     for update in measurement.rerun(extent):
-        if isinstance(update, Row):
+        if isinstance(update, ValidationRow):
             rows.append(update)
         on_progress(update)
-    return Rerun(measurement, tuple(rows))
+    return ValidationResult(measurement, tuple(rows))

@@ -28,7 +28,7 @@ from ipchain.consensus.core import (
 from ipchain.encoding import size_bytes
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario_driver.network import Network
-from ipchain.simulation.scheduler import Scheduler, Stop
+from ipchain.simulation.scheduler import Scheduler, StopScheduler
 from ipchain.simulation.service_queue import Receiver, ServiceQueue
 from ipchain.trace import NEVER
 
@@ -36,7 +36,7 @@ ExternalEffect = Commit | Observe | Send | Broadcast
 """Externally visible effects."""
 
 Watch = Callable[[Micros, OfficeId, ExternalEffect, Sequence[Micros]], None]
-"""Observes an office's effects, and the arrival times of messages. May raise `Stop`."""
+"""Observes an office's effects, and the arrival times of messages. May raise `StopScheduler`."""
 
 Tamper = Callable[[Micros, OfficeId, OfficeId, Message], Message]
 """Returns the message to deliver: the original, or a Byzantine sender's replacement."""
@@ -48,13 +48,13 @@ WriteTime = Callable[[OfficeId, Record], Micros]
 class Machine:
     """One core with its timers and pending writes. Without a core the machine is down.
 
-    `place` is its network address, and `office` its identity.
+    `address` is its network address, and `office` its identity.
     """
 
-    __slots__ = ("core", "durable_at", "office", "place", "timers")
+    __slots__ = ("address", "core", "durable_at", "office", "timers")
 
-    def __init__(self, place: OfficeId, office: OfficeId, core: Core | None) -> None:
-        self.place: Final = place
+    def __init__(self, address: OfficeId, office: OfficeId, core: Core | None) -> None:
+        self.address: Final = address
         self.office: Final = office
         self.core = core
         self.durable_at: Micros = 0
@@ -86,7 +86,7 @@ class CoreWorld:
         self._network = network
         self._watch = watch
         self._write_us = write_us
-        self._size_matters = network.is_limited
+        self._size_matters = network.is_size_sensitive
         self._machines = {
             address: Machine(address, twins.get(address, address), cores.get(address)) for address in addresses
         }
@@ -97,7 +97,7 @@ class CoreWorld:
                 for address, machine in self._machines.items()
             }
         self._peer_addresses = {
-            address: tuple(peer.place for peer in self._machines.values() if peer.office != machine.office)
+            address: tuple(peer.address for peer in self._machines.values() if peer.office != machine.office)
             for address, machine in self._machines.items()
         }
         self._peer_inboxes = {
@@ -105,7 +105,7 @@ class CoreWorld:
         }
         self._addresses_by_office = {
             machine.office: tuple(
-                replica.place for replica in self._machines.values() if replica.office == machine.office
+                replica.address for replica in self._machines.values() if replica.office == machine.office
             )
             for machine in self._machines.values()
         }
@@ -113,14 +113,16 @@ class CoreWorld:
         self.tamper: Tamper | None = None
 
     def run(self, until_us: Micros) -> None:
-        """Start every core at time 0, and run until `watch` raises `Stop` or `until_us` is reached."""
+        """Start every core at time 0, and run until `watch` raises `StopScheduler` or `until_us` is reached."""
         self.scheduler.at(until_us, _stop)
         for address, machine in self._machines.items():
             if machine.core is not None:
-                self.ask(0, address, lambda core, now: core.start(now))
+                self.schedule_input(0, address, lambda core, now: core.start(now))
         self.scheduler.run(self._apply_effects)
 
-    def ask(self, moment: Micros, address: OfficeId, give_input: Callable[[Core, Micros], Sequence[Effect]]) -> None:
+    def schedule_input(
+        self, moment: Micros, address: OfficeId, give_input: Callable[[Core, Micros], Sequence[Effect]]
+    ) -> None:
         """Schedule an input for this machine; it is dropped if the machine is down."""
         machine = self._machines[address]
 
@@ -164,23 +166,23 @@ class CoreWorld:
     def _emit(self, now: Micros, machine: Machine, effect: ExternalEffect) -> None:
         """Report an effect to `watch`, and put its messages on the network."""
         if isinstance(effect, Commit | Observe):
-            self._watch(now, machine.place, effect, ())
+            self._watch(now, machine.address, effect, ())
             return
 
         if isinstance(effect, Send):
             addresses = self._addresses_by_office.get(effect.to, ())
             if effect.to == machine.office:
                 # An office votes for its twin's proposal, but the network has no link from a machine to itself.
-                addresses = tuple(address for address in addresses if address != machine.place)
+                addresses = tuple(address for address in addresses if address != machine.address)
             self._send_individually(now, machine, effect, addresses)
             return
 
-        arrivals = None if self._has_twins or self.tamper else self._network.broadcast(now, machine.place, 0)
+        arrivals = None if self._has_twins or self.tamper else self._network.broadcast(now, machine.address, 0)
         if arrivals is None:
-            self._send_individually(now, machine, effect, self._peer_addresses[machine.place])
+            self._send_individually(now, machine, effect, self._peer_addresses[machine.address])
             return
-        self._watch(now, machine.place, effect, arrivals)
-        for arrival, inbox in zip(arrivals, self._peer_inboxes[machine.place], strict=True):
+        self._watch(now, machine.address, effect, arrivals)
+        for arrival, inbox in zip(arrivals, self._peer_inboxes[machine.address], strict=True):
             if arrival != NEVER:
                 self.scheduler.put(arrival, inbox, machine.office, effect.message)
 
@@ -189,11 +191,11 @@ class CoreWorld:
     ) -> None:
         """Send one copy to each address, over links that may lose or duplicate it."""
         size = size_bytes(effect.message) if self._size_matters else 0
-        receivers, arrivals = self._network.copies(now, machine.place, addresses, size)
-        self._watch(now, machine.place, effect, arrivals)
+        receivers, arrivals = self._network.draw_deliveries(now, machine.address, addresses, size)
+        self._watch(now, machine.address, effect, arrivals)
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER:
-                message = self.tamper(now, machine.place, receiver, effect.message) if self.tamper else effect.message
+                message = self.tamper(now, machine.address, receiver, effect.message) if self.tamper else effect.message
                 self.scheduler.put(arrival, self._inboxes[receiver], machine.office, message)
 
     def _set_timer(self, now: Micros, machine: Machine, effect: SetTimer) -> None:
@@ -211,4 +213,4 @@ class CoreWorld:
 
 
 def _stop(_now: Micros) -> None:
-    raise Stop
+    raise StopScheduler

@@ -117,6 +117,6 @@ def decisions(
     world = CoreWorld(seats.offices, cores, seats.network(lines), watch, write_us, processing_us=lines.processing_us)
     for number in range(1, count + 1):
         for office in live_offices:
-            world.ask(number * gap_us, office, build_submission(office))
+            world.schedule_input(number * gap_us, office, build_submission(office))
     world.run((count + 1) * gap_us - 1)
     return results

@@ -18,7 +18,7 @@ from ipchain.experiment.validation.seats import Lines, Seats
 from ipchain.ledger.block import Batch
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.random_streams import RandomStream
-from ipchain.simulation.scheduler import Stop
+from ipchain.simulation.scheduler import StopScheduler
 from ipchain.trace import LeaderChosen
 
 TERM: Final = 1
@@ -87,34 +87,34 @@ class Elections:
         ).run(_MAX_ELECTION_US)
 
         invariant(observer.is_over, "validation.a-leader-is-chosen", logs=dict(logs))
-        return Election(observer.chosen_at, observer.heard_at, observer.term - TERM)
+        return Election(observer.elected_at, observer.first_heard_at, observer.term - TERM)
 
 
 class _ElectionObserver:
     """Observes leaders and stops the simulation when the election is over."""
 
-    __slots__ = ("_until", "chosen_at", "heard_at", "is_over", "leader", "term")
+    __slots__ = ("_until", "elected_at", "first_heard_at", "is_over", "leader", "term")
 
     def __init__(self, until: ElectionEnd) -> None:
         self._until = until
         self.is_over = False
         self.leader: OfficeId | None = None
-        self.chosen_at: Micros = 0
-        self.heard_at: Micros = 0
+        self.elected_at: Micros = 0
+        self.first_heard_at: Micros = 0
         self.term = 0
 
     def __call__(self, now: Micros, office: OfficeId, effect: ExternalEffect, arrivals: Sequence[Micros]) -> None:
         if type(effect) is Observe:
             if type(effect.event) is LeaderChosen:
                 self.leader = office
-                self.chosen_at = now
-                self.heard_at = 0
+                self.elected_at = now
+                self.first_heard_at = 0
                 self.term = effect.event.round
                 self._stop_if_over("chosen")
         elif office == self.leader and isinstance(effect, Broadcast | Send):
             message = effect.message
-            if type(message) is AppendEntries and not self.heard_at:
-                self.heard_at = min(arrivals)
+            if type(message) is AppendEntries and not self.first_heard_at:
+                self.first_heard_at = min(arrivals)
                 self._stop_if_over("heard")
             elif type(message) is Heartbeat:
                 self._stop_if_over("stays")
@@ -122,7 +122,7 @@ class _ElectionObserver:
     def _stop_if_over(self, reached: ElectionEnd) -> None:
         if reached == self._until:
             self.is_over = True
-            raise Stop
+            raise StopScheduler
 
 
 @cache

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.experiment.validation.decisions import decisions, is_here
 from ipchain.experiment.validation.failing_leader import count_failover_messages
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal
+from ipchain.experiment.validation.rows import Extent, PublishedMeasurement, ValidationRow, compare_equal
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND
 
@@ -38,7 +38,7 @@ After the primary has crashed, every other replica broadcasts once, and the next
 _QUICK_SIZES: Final = (4, 7)
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Count the messages for each protocol and cluster size."""
     for name, by_members in PUBLISHED.items():
         for members, published in by_members.items():
@@ -62,7 +62,7 @@ def _measure_marginal_messages(name: str, members: int) -> int:
     return decisions(name, members, links, 2)[1].said.total()
 
 
-MESSAGE_COUNTS: Final = Measurement(
+MESSAGE_COUNTS: Final = PublishedMeasurement(
     "V4",
     "Messages for one decision",
     "each protocol's paper, counted out; PBFT with 4 also as logged by Winter et al., OOPSLA 2023",

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final, Literal
 
 from ipchain.experiment.validation.decisions import Decided, decisions, is_here
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal
+from ipchain.experiment.validation.rows import Extent, PublishedMeasurement, ValidationRow, compare_equal
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND
 
@@ -32,7 +32,7 @@ PUBLISHED: Final[Mapping[tuple[str, Observer], int]] = {
 _LINKS: Final = Lines(40 * MILLISECOND)
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Count the delays in a small and a larger cluster. Their number must not depend on the size."""
     sizes = (4,) if extent == "quick" else (4, 16)
     for (name, observer), published in PUBLISHED.items():
@@ -52,7 +52,7 @@ def _count_delays(decision: Decided, observer: Observer, members: int) -> float:
     return latency_us / _LINKS.mean_us
 
 
-MESSAGE_DELAYS: Final = Measurement(
+MESSAGE_DELAYS: Final = PublishedMeasurement(
     "V5",
     "Message delays until a decision",
     "each protocol's paper; Abraham et al., Good-case Latency of Byzantine Broadcast, 2021",

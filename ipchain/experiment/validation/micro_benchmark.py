@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from ipchain.experiment.runner import run
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal, compare_near
+from ipchain.experiment.validation.rows import Extent, PublishedMeasurement, ValidationRow, compare_equal, compare_near
 from ipchain.names import MILLISECOND
 from ipchain.scenario.loader import parse
 
@@ -52,7 +52,7 @@ load:
 
 
 @dataclass(frozen=True, slots=True)
-class Fit:
+class FittedCosts:
     """The fitted costs: the receiver's processing time per message and per byte."""
 
     message_us: int
@@ -69,17 +69,17 @@ class Fit:
         return 8_000_000_000 // self.byte_ns
 
 
-def fit_costs(alone_ms: Mapping[str, float]) -> Fit:
+def fit_costs(alone_ms: Mapping[str, float]) -> FittedCosts:
     """Fit the costs to the unreplicated times. An empty call is two messages, and 4 kB more give the cost per byte."""
     extra_ms = (alone_ms["4/0"] + alone_ms["0/4"]) / 2 - alone_ms["0/0"]
     byte_ns = round(extra_ms * 1_000_000 / 4096)
     # Our smallest request is a filing, whose bytes take some of that time.
-    bytes_ms = measure_response_ms(UNREPLICATED, Fit(0, byte_ns), 0, 0)
-    return Fit(round((alone_ms["0/0"] - bytes_ms) * MILLISECOND / 2), byte_ns)
+    bytes_ms = measure_response_ms(UNREPLICATED, FittedCosts(0, byte_ns), 0, 0)
+    return FittedCosts(round((alone_ms["0/0"] - bytes_ms) * MILLISECOND / 2), byte_ns)
 
 
 def measure_response_ms(
-    model: str, fit: Fit, argument_bytes: int, result_bytes: int, *, pays_relay: bool = False
+    model: str, fit: FittedCosts, argument_bytes: int, result_bytes: int, *, pays_relay: bool = False
 ) -> float:
     """Run the benchmark, and return the client's median response time."""
     relay = "" if pays_relay else "receive: 0 ns, receive_byte: 0 ns"
@@ -90,7 +90,7 @@ def measure_response_ms(
     return float(replies.stats["median"] / MILLISECOND)
 
 
-def rerun(_extent: Extent) -> Iterator[Row]:
+def rerun(_extent: Extent) -> Iterator[ValidationRow]:
     """Check the fit, then the times under PBFT, and then their order and ratio."""
     fit = fit_costs(UNREPLICATED_MS)
     single_ms = {name: measure_response_ms(UNREPLICATED, fit, *sizes) for name, sizes in SIZES.items()}
@@ -122,7 +122,7 @@ def _compute_request_to_reply_cost(times_ms: Mapping[str, float]) -> float:
     return (times_ms["4/0"] - times_ms["0/0"]) / (times_ms["0/4"] - times_ms["0/0"])
 
 
-MICRO_BENCHMARK: Final = Measurement(
+MICRO_BENCHMARK: Final = PublishedMeasurement(
     "V18",
     "PBFT: requests and replies of 4 kB",
     "Castro and Liskov, Practical Byzantine Fault Tolerance, 1999, table 1",

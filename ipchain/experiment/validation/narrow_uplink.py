@@ -14,7 +14,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.generated_scenarios import generate_office_codes
 from ipchain.experiment.validation.authenticators import fit_exponent
 from ipchain.experiment.validation.decisions import quiet
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between
+from ipchain.experiment.validation.rows import Extent, PublishedMeasurement, ValidationRow, compare_between
 from ipchain.experiment.validation.running import Running
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND
@@ -45,7 +45,7 @@ def measure_throughput(model: str, members: int, entry_bytes: int, block_size: i
     return (last.height - first.height) * block_size * SECOND / (last.at - first.at)
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Check how throughput falls with the cluster size, and then that it stays below the bound."""
     sizes = _SIZES[extent]
     for model in STAR_PROTOCOLS:
@@ -65,7 +65,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
         )
 
 
-NARROW_UPLINK: Final = Measurement(
+NARROW_UPLINK: Final = PublishedMeasurement(
     "V11",
     "Throughput when the leader's line is the limit",
     "Berger et al., Exploring Scalability of BFT Blockchain Protocols through Network Simulations, 2024",

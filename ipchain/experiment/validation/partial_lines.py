@@ -19,7 +19,7 @@ from typing import Final, Literal
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.generated_scenarios import generate_office_codes
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal
+from ipchain.experiment.validation.rows import Extent, PublishedMeasurement, ValidationRow, compare_equal
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
@@ -101,7 +101,7 @@ def _is_link_up(case: Case, pair: set[OfficeId]) -> bool:
     return hub in pair
 
 
-def rerun(_extent: Extent) -> Iterator[Row]:
+def rerun(_extent: Extent) -> Iterator[ValidationRow]:
     """Run every case under every protocol. This takes seconds, so a quick run does it all."""
     for case, by_name in PUBLISHED.items():
         for name, (model, changes, published) in by_name.items():
@@ -110,7 +110,7 @@ def rerun(_extent: Extent) -> Iterator[Row]:
                 yield compare_equal(f"{case}: {name}", published, outcome, remark=remark)
 
 
-PARTIAL_LINES: Final = Measurement(
+PARTIAL_CONNECTIVITY: Final = PublishedMeasurement(
     "V17",
     "Partial connectivity",
     "Ng et al., Omni-Paxos, EuroSys 2023; Howard and Abraham, Raft does not Guarantee Liveness, 2020",

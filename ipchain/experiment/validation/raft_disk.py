@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.consensus.core import Record
 from ipchain.experiment.validation.decisions import decisions
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_near
+from ipchain.experiment.validation.rows import Extent, PublishedMeasurement, ValidationRow, compare_near
 from ipchain.experiment.validation.seats import Lines
 from ipchain.metrics.statistics import mean
 from ipchain.names import MILLISECOND, Micros, OfficeId
@@ -36,7 +36,7 @@ def measure_latency_ms(servers: int, count: int) -> float:
     return float(average / MILLISECOND)
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Compare the latency with three, four and five servers to that with two."""
     count = 200 if extent == "quick" else 2_000
     baseline_ms = measure_latency_ms(2, count)
@@ -46,7 +46,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
         )
 
 
-RAFT_DISK: Final = Measurement(
+RAFT_DISK: Final = PublishedMeasurement(
     "V12",
     "Raft: more servers do not make a write slower",
     "Ongaro 2014, Consensus: Bridging Theory and Practice, section 10.3",

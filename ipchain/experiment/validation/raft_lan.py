@@ -21,7 +21,13 @@ from typing import Final
 from ipchain.consensus.core import Record
 from ipchain.consensus.raft.messages import HardState
 from ipchain.experiment.validation.elections import Elections
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_times, map_in_parallel
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_times,
+    map_in_parallel,
+)
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.random_streams import RandomStream
@@ -78,7 +84,7 @@ def measure_downtimes(timeout_ms: tuple[int, int], count: int) -> list[Micros]:
     return downtimes
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Compare the median and the mean downtime for each range of timeouts."""
     is_quick = extent == "quick"
     work = partial(measure_downtimes, count=300 if is_quick else 1000)
@@ -90,7 +96,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
         )
 
 
-RAFT_LAN: Final = Measurement(
+RAFT_LAN: Final = PublishedMeasurement(
     "V1",
     "Raft: time without a leader after a crash",
     "Ongaro and Ousterhout 2014, extended version, figure 16; read off the drawing, four figures stand in the text",

@@ -12,7 +12,13 @@ from functools import partial
 from typing import Final, Literal
 
 from ipchain.experiment.validation.elections import Elections
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_times, map_in_parallel
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_times,
+    map_in_parallel,
+)
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, Micros
 from ipchain.random_streams import RandomStream
@@ -49,7 +55,7 @@ def measure_election_times(case: tuple[int, Logs], count: int) -> list[Micros]:
     return durations
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Compare the median and the mean election time for each number of servers down and each kind of logs."""
     is_quick = extent == "quick"
     work = partial(measure_election_times, count=600 if is_quick else 10_000)
@@ -60,7 +66,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
         )
 
 
-RAFT_WAN: Final = Measurement(
+RAFT_WAN: Final = PublishedMeasurement(
     "V2",
     "Raft: time to elect a leader over long lines",
     "Ongaro 2014, Consensus: Bridging Theory and Practice, chapter 9, simulation; read off the drawing",

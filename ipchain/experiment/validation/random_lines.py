@@ -14,7 +14,13 @@ from functools import partial
 from typing import Final, Literal
 
 from ipchain.experiment.validation.decisions import Decided, decisions
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_near, map_in_parallel
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_near,
+    map_in_parallel,
+)
 from ipchain.experiment.validation.seats import Lines, Seats
 from ipchain.metrics.statistics import mean
 from ipchain.names import MILLISECOND, Micros
@@ -22,7 +28,7 @@ from ipchain.names import MILLISECOND, Micros
 Observer = Literal["first", "quorum", "client"]
 DelayDistribution = Literal["N(250, 50)", "N(1000, 300)", "U(30, 40)", "5 + Exp(45)"]
 
-LINES: Final[dict[DelayDistribution, Lines]] = {
+LINKS: Final[dict[DelayDistribution, Lines]] = {
     "N(250, 50)": Lines(250 * MILLISECOND, 50 * MILLISECOND, "normal"),
     "N(1000, 300)": Lines(1000 * MILLISECOND, 300 * MILLISECOND, "normal"),
     "U(30, 40)": Lines(35 * MILLISECOND, 5 * MILLISECOND),
@@ -68,7 +74,7 @@ _TOLERANCE_PERCENT: Final = 1
 _DECISIONS_PER_CLUSTER: Final = 100
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Compare the mean latency of every column in every case."""
     cases = (_QUICK_CASE,) if extent == "quick" else tuple(PUBLISHED)
     for case, means_ms in map_in_parallel(partial(_measure_means_ms, extent=extent), cases, extent):
@@ -81,7 +87,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
 def _measure_means_ms(case: tuple[DelayDistribution, int, int], extent: Extent) -> tuple[float, ...]:
     """Measure the mean latency of each column."""
     distribution, members, down = case
-    links = LINES[distribution]
+    links = LINKS[distribution]
     if extent == "quick":
         count = 1_000
     elif distribution == "5 + Exp(45)" and members < 10:
@@ -128,14 +134,14 @@ def _simulate_client_latencies(
     for decision in results:
         # Draw one delay for the request to the leader, and one for the reply of each replica that committed.
         commits_us = decision.after_us.values()
-        _, delays_us = network.copies(0, client, (replicas[0], *replicas[: len(commits_us)]), 0)
+        _, delays_us = network.draw_deliveries(0, client, (replicas[0], *replicas[: len(commits_us)]), 0)
         request_us, *replies_us = delays_us
         arrivals_us = sorted(commit_us + reply_us for commit_us, reply_us in zip(commits_us, replies_us, strict=True))
         latencies_us.append(request_us + arrivals_us[replies_needed - 1])
     return latencies_us
 
 
-RANDOM_LINES: Final = Measurement(
+RANDOM_DELAYS: Final = PublishedMeasurement(
     "V6",
     "Time to a decision on lines with random delays",
     "order statistics of the quorums in each protocol's paper; N(250, 50) is the default of Wang et al., DSN 2022",

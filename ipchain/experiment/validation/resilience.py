@@ -12,7 +12,13 @@ from collections.abc import Iterator
 from typing import Final, Literal
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal, map_in_parallel
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_equal,
+    map_in_parallel,
+)
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.experiment.validation.twins import does_schedule_fork, list_partitions
@@ -76,7 +82,7 @@ def run_with_twins(case: tuple[str, int, int]) -> Ledgers:
     return "two ledgers" if has_fork else "one ledger"
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Check the crash cases, and then the Byzantine cases."""
     for (model, members, crashed), expected in CRASH_OUTCOMES.items():
         if model in MODELS and (extent == "whole" or (members, crashed) in _QUICK_CASES):
@@ -91,7 +97,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
         yield compare_equal(f"{model}, {twins} of {members} lie", BYZANTINE_OUTCOMES[model, members, twins], outcome)
 
 
-RESILIENCE: Final = Measurement(
+RESILIENCE: Final = PublishedMeasurement(
     "V15",
     "How many failures a protocol tolerates",
     "the bounds proved in each protocol's paper; twins as in Bano et al., OPODIS 2021",

@@ -36,34 +36,34 @@ def map_in_parallel(
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """Progress within a long row: `done` of `parts` are finished."""
+    """Progress within a long row: `done_count` of `total_count` cases are finished."""
 
-    done: int
-    parts: int
+    done_count: int
+    total_count: int
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
-    """A published value and ours. `what` is the label, `allowed` describes the tolerance, `remark` adds results."""
+class ValidationRow:
+    """A published value and the one that we measured. `tolerance` is a description, and `remark` adds results."""
 
-    what: str
+    label: str
     published: Quantity
-    ours: Quantity
+    measured: Quantity
     unit: str
-    allowed: str
+    tolerance: str
     finding: Finding
     remark: str = ""
 
     @property
     def deviation(self) -> float | None:
         """Our relative deviation from the published number; None where it is undefined."""
-        if isinstance(self.published, str) or isinstance(self.ours, str) or not self.published:
+        if isinstance(self.published, str) or isinstance(self.measured, str) or not self.published:
             return None
-        return self.ours / self.published - 1
+        return self.measured / self.published - 1
 
 
 @dataclass(frozen=True, slots=True)
-class Measurement:
+class PublishedMeasurement:
     """One published measurement. `conditions` describes its setup; `rerun` repeats it with our cores.
 
     `rerun` uses a fixed seed, and yields progress during long rows.
@@ -73,15 +73,15 @@ class Measurement:
     title: str
     source: str
     conditions: str
-    rerun: Callable[[Extent], Iterable[Row | Progress]]
+    rerun: Callable[[Extent], Iterable[ValidationRow | Progress]]
 
 
 @dataclass(frozen=True, slots=True)
-class Rerun:
+class ValidationResult:
     """The rows of a repeated measurement."""
 
-    measurement: Measurement
-    rows: tuple[Row, ...]
+    measurement: PublishedMeasurement
+    rows: tuple[ValidationRow, ...]
 
     @property
     def finding(self) -> Finding:
@@ -91,22 +91,22 @@ class Rerun:
         return _to_finding(all(row.finding is Finding.HOLDS for row in self.rows))
 
 
-def compare_near(label: str, published: float, ours: float, unit: str, tolerance_percent: float) -> Row:
+def compare_near(label: str, published: float, ours: float, unit: str, tolerance_percent: float) -> ValidationRow:
     """Build a row that holds if our value is within `tolerance_percent` of the published one."""
     holds = abs(ours - published) <= abs(published) * tolerance_percent / 100
-    return Row(label, published, ours, unit, f"+-{tolerance_percent:g} %", _to_finding(holds))
+    return ValidationRow(label, published, ours, unit, f"+-{tolerance_percent:g} %", _to_finding(holds))
 
 
 def compare_between(
     label: str, published: float, ours: float, unit: str, bounds: tuple[float, float], allowed: str, remark: str = ""
-) -> Row:
+) -> ValidationRow:
     """Build a row that holds if our value lies within these bounds, which `allowed` describes."""
-    return Row(label, published, ours, unit, allowed, _to_finding(bounds[0] <= ours <= bounds[1]), remark)
+    return ValidationRow(label, published, ours, unit, allowed, _to_finding(bounds[0] <= ours <= bounds[1]), remark)
 
 
-def compare_equal(label: str, published: Quantity, ours: Quantity, unit: str = "", remark: str = "") -> Row:
+def compare_equal(label: str, published: Quantity, ours: Quantity, unit: str = "", remark: str = "") -> ValidationRow:
     """Build a row that holds if our value equals the published one."""
-    return Row(label, published, ours, unit, "equal", _to_finding(ours == published), remark)
+    return ValidationRow(label, published, ours, unit, "equal", _to_finding(ours == published), remark)
 
 
 def _to_finding(holds: bool) -> Finding:  # noqa: FBT001 - every caller passes a condition
@@ -115,7 +115,7 @@ def _to_finding(holds: bool) -> Finding:  # noqa: FBT001 - every caller passes a
 
 def compare_times(
     label: str, published_ms: tuple[float, float], samples_us: Sequence[Micros], tolerances_percent: tuple[float, float]
-) -> tuple[Row, Row]:
+) -> tuple[ValidationRow, ValidationRow]:
     """Compare median and mean with the published ones, each with its own tolerance."""
     median_us, mean_us = median(samples_us), mean(samples_us)
     assert median_us is not None and mean_us is not None, label  # noqa: PT018 - both or none

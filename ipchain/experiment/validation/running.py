@@ -53,13 +53,13 @@ class Running:
         self.decisions: Final[list[Decision]] = []
         self.leaders: Final[list[tuple[Micros, OfficeId]]] = []
         self.said: Final[Counter[str]] = Counter()
-        self._seats = seats
-        self._lines = lines
+        self._members = seats
+        self._link_properties = lines
         self._weigh = weigh
         self._entry_bytes = entry_bytes
-        self._papers = {address: Papers(seats.office_at(address)) for address in seats.places}
+        self._stores = {address: Papers(seats.office_at(address)) for address in seats.places}
         self._network = seats.network(lines)
-        cores = {address: seats.core(address, settings, papers=self._papers[address]) for address in seats.places}
+        cores = {address: seats.core(address, settings, papers=self._stores[address]) for address in seats.places}
         self.world: Final = CoreWorld(
             seats.places, cores, self._network, self._watch, write_us, seats.twins, lines.processing_us
         )
@@ -72,11 +72,13 @@ class Running:
         """Schedule the simultaneous submission of `these` entry numbers at the machines `at`; None means all."""
         addresses = self.places if at is None else at
         for address in addresses:
-            self.world.ask(moment, address, self._build_submission(address, these))
+            self.world.schedule_input(moment, address, self._build_submission(address, these))
 
     def connect(self, moment: Micros, is_open: IsOpen) -> None:
         """Schedule a change of connectivity: from this moment, only the links that `is_open` accepts are up."""
-        self.world.scheduler.at(moment, lambda _now: self._network.replace(self._seats.lanes(self._lines, is_open)))
+        self.world.scheduler.at(
+            moment, lambda _now: self._network.replace_links(self._members.lanes(self._link_properties, is_open))
+        )
 
     def crash(self, moment: Micros, place: OfficeId) -> None:
         """Schedule a permanent crash of this machine."""
@@ -84,7 +86,7 @@ class Running:
 
     def lie(self, place: OfficeId, liar: Callable[[Signer], Tamper]) -> None:
         """Make this machine Byzantine from the start. `liar` gets its keys, and returns what tampers with messages."""
-        self.world.tamper = liar(self._seats.signer(place))
+        self.world.tamper = liar(self._members.signer(place))
 
     def has_two_ledgers(self, honest: Sequence[OfficeId]) -> bool:
         """Return whether two of these machines committed different blocks at the same height."""
@@ -104,14 +106,14 @@ class Running:
     ) -> Callable[[Core, Micros], Sequence[Effect]]:
         def submit(core: Core, now: Micros) -> Sequence[Effect]:
             for number in entry_numbers:
-                self._papers[address].file(now, entry(number, self._entry_bytes))
+                self._stores[address].file(now, entry(number, self._entry_bytes))
             return core.request(now)
 
         return submit
 
     def _watch(self, now: Micros, address: OfficeId, effect: ExternalEffect, arrivals: Sequence[Micros]) -> None:
         if isinstance(effect, Commit):
-            self._papers[address].enter(effect)
+            self._stores[address].enter(effect)
             batch = effect.batch
             self.decisions.append(Decision(now, address, effect.height, batch.digest, numbers(batch)))
         elif isinstance(effect, Observe) and isinstance(effect.event, LeaderChosen):

@@ -11,7 +11,13 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between, compare_near
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_between,
+    compare_near,
+)
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND
@@ -43,7 +49,7 @@ def count_processed(rate: int) -> int:
     return sum(len(block.entries) for block in cluster.decisions if block.place == first_office)
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Compare the throughput at every rate. The rate of 800 calibrates the uplink, so only the others are a test."""
     if "tendermint" not in MODELS:
         return
@@ -63,7 +69,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
             yield compare_near(label, published, measured, "", 10)
 
 
-SATURATION: Final = Measurement(
+SATURATION: Final = PublishedMeasurement(
     "V10",
     "Tendermint: throughput under overload",
     "CometBFT v1 quality report, saturation of 200 nodes with one client",

@@ -17,7 +17,7 @@ from ipchain.identity.roster import Member, Membership, Roster
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.random_streams import RandomStream, ReadAhead
+from ipchain.random_streams import BufferedRandomStream, RandomStream
 from ipchain.scenario.sections.network import DelayShape
 from ipchain.scenario_driver.network import DirectedLink, Network, scale_probability
 
@@ -55,49 +55,49 @@ def numbers(batch: Batch) -> tuple[int, ...]:
 class Papers:
     """The mempool and ledger of one office, with just what a core needs (`consensus.core.Pending` and `History`)."""
 
-    __slots__ = ("_me", "_ready", "_waiting", "decided")
+    __slots__ = ("_arrival_times", "_office", "_unproposed", "decided")
 
     def __init__(self, me: OfficeId) -> None:
-        self._me = me
-        self._waiting: dict[SignedTransaction, Micros] = {}
+        self._office = me
+        self._arrival_times: dict[SignedTransaction, Micros] = {}
         """The undecided entries with their arrival times, the oldest first."""
-        self._ready: dict[SignedTransaction, None] = {}
+        self._unproposed: dict[SignedTransaction, None] = {}
         self.decided: list[tuple[Batch, Proof | None]] = []
 
     def file(self, now: Micros, filed: SignedTransaction) -> None:
         """Add an entry to the mempool."""
-        self._waiting[filed] = now
-        self._ready[filed] = None
+        self._arrival_times[filed] = now
+        self._unproposed[filed] = None
 
     def enter(self, decision: Commit) -> None:
         """Append a committed batch to the ledger, and remove its entries from the mempool."""
         self.decided.append((decision.batch, decision.proof))
         for transaction in decision.batch.entries:
-            self._waiting.pop(transaction, None)
-            self._ready.pop(transaction, None)
+            self._arrival_times.pop(transaction, None)
+            self._unproposed.pop(transaction, None)
 
     def next_batch(self, now: Micros, limit: int) -> Batch | None:
         """Take the oldest entries that are in no proposal yet; None if there are none."""
-        entries = tuple(islice(self._ready, limit))
+        entries = tuple(islice(self._unproposed, limit))
         for transaction in entries:
-            del self._ready[transaction]
-        return Batch(self._me, now, entries) if entries else None
+            del self._unproposed[transaction]
+        return Batch(self._office, now, entries) if entries else None
 
     def hand_out(self, batch: Batch) -> None:
         """Mark these entries as proposed."""
         for transaction in batch.entries:
-            self._ready.pop(transaction, None)
+            self._unproposed.pop(transaction, None)
 
     def adopt(self, batch: Batch) -> None:
         """Do nothing: no key is renewed here."""
 
     def take_back(self) -> None:
         """Mark all entries as not proposed."""
-        self._ready = dict.fromkeys(self._waiting)
+        self._unproposed = dict.fromkeys(self._arrival_times)
 
     def oldest_since(self) -> Micros | None:
         """Return the arrival time of the oldest pending entry; None if there is none."""
-        return next(iter(self._waiting.values()), None)
+        return next(iter(self._arrival_times.values()), None)
 
     def acceptable(self, batch: Batch, height: Height) -> bool:
         """Accept every batch."""
@@ -124,9 +124,9 @@ class Seats:
         self.offices: Final = self.places[:members]
         self.twins: Final = dict(zip(self.places[members:], self.offices, strict=False))
         self._roster = Roster(Membership(tuple(Member(office) for office in self.offices)))
-        self._dice = {address: dice(seed, f"office:{address}") for address in self.places}
-        self._notary = IdealSignatures("validation")
-        self._chance = ReadAhead(RandomStream(seed, "network"))
+        self._office_rngs = {address: dice(seed, f"office:{address}") for address in self.places}
+        self._signatures = IdealSignatures("validation")
+        self._network_rng = BufferedRandomStream(RandomStream(seed, "network"))
 
     def office_at(self, place: OfficeId) -> OfficeId:
         """Return the office whose machine has this address."""
@@ -134,11 +134,11 @@ class Seats:
 
     def signer(self, place: OfficeId) -> Signer:
         """Return the signer of the office at this address."""
-        return self._notary.signer(self.office_at(place))
+        return self._signatures.create_signer(self.office_at(place))
 
     def network(self, lines: Lines) -> Network:
         """Build a full mesh of links with these properties."""
-        return Network(self.places, self.lanes(lines), lines.shape, self._chance, lines.uplink_bps)
+        return Network(self.places, self.lanes(lines), lines.shape, self._network_rng, lines.uplink_bps)
 
     def lanes(self, lines: Lines, is_open: IsOpen = lambda _sender, _receiver: True) -> list[DirectedLink]:
         """Build a directed link between every two machines. Those that `is_open` rejects are down."""
@@ -170,8 +170,8 @@ class Seats:
                 pending=store,
                 history=store,
                 signer=self.signer(place),
-                verifier=self._notary,
-                dice=self._dice[place],
+                verifier=self._signatures,
+                dice=self._office_rngs[place],
                 recovered=recovered,
             )
         )

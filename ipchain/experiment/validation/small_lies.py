@@ -18,7 +18,13 @@ from typing import Final, Literal
 from ipchain.consensus.core import Message
 from ipchain.consensus.pbft.messages import CommitVote, Prepare, PrePrepare
 from ipchain.consensus.pbft.statements import COMMIT, PRE_PREPARE, PREPARE, PURPOSE, vote_statement
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_equal, map_in_parallel
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_equal,
+    map_in_parallel,
+)
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines, entry
 from ipchain.experiment.validation.twins import build_partition_filter, list_partitions
@@ -93,7 +99,7 @@ def has_fork(seed: int, partitioned_rounds: int, byzantine_rounds: int, scope: S
     return cluster.has_two_ledgers(cluster.places[1:])
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Count the forks for each mutation scope and each number of faulty rounds. There must be none."""
     cases: tuple[tuple[Scope, int, int], ...] = tuple(product(("small", "any"), (1, 2), (0, 1, 2)))
     for case, fork_count in map_in_parallel(partial(_count_forks, tests=TESTS[extent]), cases, extent):
@@ -107,7 +113,7 @@ def _count_forks(case: tuple[Scope, int, int], tests: int) -> int:
     return sum(has_fork(seed, partitioned_rounds, byzantine_rounds, scope) for seed in range(tests))
 
 
-SMALL_LIES: Final = Measurement(
+MESSAGE_MUTATIONS: Final = PublishedMeasurement(
     "V16",
     "PBFT: one of four lies a little",
     "Winter et al., Randomized Testing of Byzantine Fault Tolerant Algorithms, OOPSLA 2023",

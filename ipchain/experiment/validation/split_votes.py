@@ -11,7 +11,13 @@ from math import sqrt
 from typing import Final
 
 from ipchain.experiment.validation.elections import Elections
-from ipchain.experiment.validation.rows import Extent, Measurement, Row, compare_between, map_in_parallel
+from ipchain.experiment.validation.rows import (
+    Extent,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_between,
+    map_in_parallel,
+)
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import SECOND, Micros
 
@@ -45,7 +51,7 @@ def count_split_votes(case: tuple[int, int, int], count: int) -> int:
     return sum(elections.hold(logs, "chosen").term > 1 for _ in range(count))
 
 
-def rerun(extent: Extent) -> Iterator[Row]:
+def rerun(extent: Extent) -> Iterator[ValidationRow]:
     """Compare the share of split votes for each cluster size and link delay."""
     count = 1_500 if extent == "quick" else 20_000
     cases = tuple(_QUICK_CASES if extent == "quick" else PUBLISHED)
@@ -63,7 +69,7 @@ def rerun(extent: Extent) -> Iterator[Row]:
         )
 
 
-SPLIT_VOTES: Final = Measurement(
+SPLIT_VOTES: Final = PublishedMeasurement(
     "V3",
     "Raft: split votes",
     "Ongaro 2014, Consensus: Bridging Theory and Practice, section 9.3, and its closed form for other sizes",

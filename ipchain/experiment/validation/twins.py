@@ -16,7 +16,14 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.generated_scenarios import generate_office_codes
-from ipchain.experiment.validation.rows import Extent, Measurement, Progress, Row, compare_equal, map_in_parallel
+from ipchain.experiment.validation.rows import (
+    Extent,
+    Progress,
+    PublishedMeasurement,
+    ValidationRow,
+    compare_equal,
+    map_in_parallel,
+)
 from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import IsOpen, Lines
 from ipchain.names import MILLISECOND, SECOND, Micros
@@ -62,7 +69,7 @@ def build_partition_filter(side: Sequence[str]) -> IsOpen:
     return lambda sender, receiver: (sender in side) == (receiver in side)
 
 
-def rerun(extent: Extent) -> Iterator[Row | Progress]:
+def rerun(extent: Extent) -> Iterator[ValidationRow | Progress]:
     """Count the schedules that fork the ledger; there must be none."""
     for model in PROTOCOLS:
         if model not in MODELS:
@@ -88,7 +95,7 @@ def _count_forks(case: tuple[int, Side], model: str, stride: int) -> tuple[int, 
     return len(schedules), forks
 
 
-TWINS: Final = Measurement(
+TWINS: Final = PublishedMeasurement(
     "V14",
     "One office of four runs twice, under every partition",
     "Bano et al., Twins: BFT Systems Made Robust, OPODIS 2021",

@@ -36,7 +36,7 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
         def build_world(setup: LedgerSetup) -> InProcessWorld:
             return InProcessWorld(
                 setup.scenario,
-                watchers=partial(watchers, self.parts[setup.scenario.ledger]),
+                watchers=partial(watchers, self.ledger_scenarios[setup.scenario.ledger]),
                 keep_messages=keep_messages,
                 shared=self._run,
                 calendar=self._calendar,
@@ -49,7 +49,7 @@ class InProcessEcosystem(Ecosystem[InProcessWorld]):
     @property
     def lateness(self) -> Lateness:
         """How late the run was."""
-        return self._run.meter.lateness
+        return self._run.lateness_meter.lateness
 
     def run(self, progress: ReportProgress | None = None) -> None:
         """Run the whole scenario. An interrupt ends the run early, and the traces say so."""

@@ -20,7 +20,7 @@ MAX_QUEUED_MESSAGES: Final = 1_000_000
 """The size of an office's receive queue. Further messages are lost."""
 
 
-class Links:
+class InProcessLinks:
     """Takes messages from the ports and schedules their arrival."""
 
     __slots__ = ("_clock", "_deliver", "_peers", "_schedule", "_trace", "network")
@@ -49,20 +49,22 @@ class Links:
         if arrivals is not None:
             self._transmit(now, sender, self._peers[sender], arrivals, message, size)
         else:
-            self._transmit(now, sender, *self.network.copies(now, sender, self._peers[sender], size), message, size)
+            self._transmit(
+                now, sender, *self.network.draw_deliveries(now, sender, self._peers[sender], size), message, size
+            )
 
     def send(self, sender: OfficeId, to: OfficeId, message: Message) -> None:
         """Send the message to one other office."""
         now = self._clock.now()
         size = size_bytes(message)
-        self._transmit(now, sender, *self.network.copies(now, sender, (to,), size), message, size)
+        self._transmit(now, sender, *self.network.draw_deliveries(now, sender, (to,), size), message, size)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
 
         def is_lost(in_flight: InFlight) -> bool:
             deliver, sender, receiver, _ = in_flight
-            return deliver is self._deliver and not self.network.link(sender, receiver).is_open
+            return deliver is self._deliver and not self.network.get_link(sender, receiver).is_open
 
         for _, sender, receiver, message in self._schedule.remove(is_lost):
             self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
@@ -79,18 +81,18 @@ class Links:
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, tuple(receivers), arrivals))
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER:
-                self._schedule.put(arrival, (self._deliver, sender, receiver, message))
+                self._schedule.add(arrival, (self._deliver, sender, receiver, message))
 
 
 class MemoryPort:
-    """The `ipchain.node.host.Port` of one office until its next restart. `heard` is its receive queue."""
+    """The `ipchain.node.host.Port` of one office until its next restart."""
 
-    __slots__ = ("_links", "_office", "heard")
+    __slots__ = ("_links", "_office", "receive_queue")
 
-    def __init__(self, office: OfficeId, links: Links) -> None:
+    def __init__(self, office: OfficeId, links: InProcessLinks) -> None:
         self._office = office
         self._links = links
-        self.heard: deque[tuple[OfficeId, Message]] = deque()
+        self.receive_queue: deque[tuple[OfficeId, Message]] = deque()
 
     def send(self, to: OfficeId, message: Message) -> None:
         """Send the message to one other member."""
@@ -100,6 +102,6 @@ class MemoryPort:
         """Send the message to every other member."""
         self._links.broadcast(self._office, message)
 
-    def next(self) -> tuple[OfficeId, Message] | None:
+    def take_message(self) -> tuple[OfficeId, Message] | None:
         """Remove and return the oldest received message with its sender; None if the queue is empty."""
-        return self.heard.popleft() if self.heard else None
+        return self.receive_queue.popleft() if self.receive_queue else None

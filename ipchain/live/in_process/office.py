@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.consensus.core import Message
-from ipchain.live.in_process.links import MAX_QUEUED_MESSAGES, Links, MemoryPort
+from ipchain.live.in_process.links import MAX_QUEUED_MESSAGES, InProcessLinks, MemoryPort
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.host import AsyncOfficeHost, Submitted
@@ -33,7 +33,7 @@ class LiveOffice:
     def __init__(
         self,
         office_id: OfficeId,
-        links: Links,
+        links: InProcessLinks,
         writer: MemoryWriter,
         clock: RunClock,
         *,
@@ -64,12 +64,16 @@ class LiveOffice:
     @property
     def is_free(self) -> bool:
         """True if the office is up, not paused, and not waiting for its disk."""
-        return self._host is not None and not self.is_paused and not self._host.unsynced
+        return self._host is not None and not self.is_paused and not self._host.unsynced_record_count
 
     @property
-    def waiting(self) -> int:
+    def pending_input_count(self) -> int:
         """The number of waiting inputs."""
-        return len(self._port.heard) + len(self._deferred_requests) + (0 if self._host is None else self._host.waiting)
+        return (
+            len(self._port.receive_queue)
+            + len(self._deferred_requests)
+            + (0 if self._host is None else self._host.pending_input_count)
+        )
 
     def open(self, office_config: OfficeConfig, recorder: Recorder | None = None) -> Office:
         """Build the office and its host. `recorder` records their inputs for a replay."""
@@ -78,10 +82,10 @@ class LiveOffice:
             consensus_ring = office_config.consensus_ring
             office_config = replace(
                 office_config,
-                ring=ring and ring.watched(recorder.signer),
-                consensus_ring=consensus_ring and consensus_ring.watched(recorder.signer),
-                signer=recorder.signer(office_config.signer),
-                verifier=recorder.verifier(office_config.verifier),
+                ring=ring and ring.with_wrapper(recorder.wrap_signer),
+                consensus_ring=consensus_ring and consensus_ring.with_wrapper(recorder.wrap_signer),
+                signer=recorder.wrap_signer(office_config.signer),
+                verifier=recorder.wrap_verifier(office_config.verifier),
             )
         office = Office(office_config)
         self._port = MemoryPort(self.office_id, self._links)
@@ -96,7 +100,7 @@ class LiveOffice:
             rang=self._on_timer,
         )
         if self._clock_errors:
-            self._host.wrong_clock = OfficeClock(self._clock.now(), self._clock_errors)
+            self._host.faulty_clock = OfficeClock(self._clock.now(), self._clock_errors)
         if self.is_paused:
             self._host.pause()
         return office
@@ -110,7 +114,7 @@ class LiveOffice:
         """Stop the office and return the number of unsynced records that it loses."""
         if self._host is None:
             return 0
-        lost_records = self._host.unsynced
+        lost_records = self._host.unsynced_record_count
         self._host.stop()
         self._host = None
         self.writer.crash()
@@ -121,7 +125,7 @@ class LiveOffice:
         """Give the office's clock these errors. They survive a restart."""
         self._clock_errors = errors
         if self._host is not None:
-            self._host.set_clock(now, errors)
+            self._host.set_clock_errors(now, errors)
 
     def pause(self) -> None:
         """Pause the office and its disk."""
@@ -141,9 +145,9 @@ class LiveOffice:
 
     def receive(self, sender: OfficeId, message: Message) -> bool:
         """Queue a message. Return False if the office is down or its queue is full."""
-        if self._host is None or len(self._port.heard) >= MAX_QUEUED_MESSAGES:
+        if self._host is None or len(self._port.receive_queue) >= MAX_QUEUED_MESSAGES:
             return False
-        self._port.heard.append((sender, message))
+        self._port.receive_queue.append((sender, message))
         self._host.wake()
         return True
 

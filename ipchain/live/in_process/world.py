@@ -17,7 +17,7 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.interop.link import Link
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.in_process.event_loop import RunTimeLoop
-from ipchain.live.in_process.links import Links
+from ipchain.live.in_process.links import InProcessLinks
 from ipchain.live.in_process.office import LiveOffice
 from ipchain.live.in_process.run import InProcessRun
 from ipchain.names import Micros, OfficeId
@@ -66,7 +66,7 @@ from ipchain.trace.lateness import Lateness
 
 
 class InProcessWorld:
-    """One live run of one scenario. Call `run` once, then read `trace` and `ledgers`.
+    """One live run of one scenario. Call `run` once, then read `trace` and `get_ledgers`.
 
     `speed` is seconds of the run per real second. `new_loop` creates the event loop, which is also the clock. If
     `recordings` names a folder, the inputs of each office are recorded there for a replay.
@@ -131,7 +131,7 @@ class InProcessWorld:
     def start(self, clock: RunClock) -> None:
         """Start the offices."""
         self.clock = clock
-        self.links = Links(self._offices, self._network, self._run.schedule, clock, self.trace, self._deliver)
+        self.links = InProcessLinks(self._offices, self._network, self._run.schedule, clock, self.trace, self._deliver)
         self.hosts: dict[OfficeId, LiveOffice] = {
             office: LiveOffice(
                 office,
@@ -140,7 +140,7 @@ class InProcessWorld:
                 clock,
                 record=self.record,
                 on_failure=self._run.fail,
-                on_timer=self._run.meter.note,
+                on_timer=self._run.lateness_meter.note,
             )
             for office in self._offices
         }
@@ -152,19 +152,19 @@ class InProcessWorld:
         self.driver.close(now)
         self._offices_at_end = {code: host.office for code, host in self.hosts.items() if host.office is not None}
         offices = [
-            OfficeAtEnd(host.office_id, host.office, host.writer.durable, self.ciphers[host.office_id])
+            OfficeAtEnd(host.office_id, host.office, host.writer.durable_records, self.ciphers[host.office_id])
             for host in self.hosts.values()
         ]
         self.driver.record_end_state(now, offices)
 
         for host in self.hosts.values():
-            measure_store_growth(self.trace.stored, host.office_id, host.writer.durable, now)
+            measure_store_growth(self.trace.stored, host.office_id, host.writer.durable_records, now)
             host.crash()
         for recorder in self._recorders.values():
             recorder.close()
         self.record(now, RunEnded(why))
 
-    def copies(self) -> Mapping[OfficeId, Office]:
+    def get_ledger_copies(self) -> Mapping[OfficeId, Office]:
         """Return the offices that were up at the end, each with its copy of the ledger."""
         return self._offices_at_end
 
@@ -172,14 +172,14 @@ class InProcessWorld:
         """Add listeners to the trace."""
         self.trace.listen(listeners)
 
-    def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
+    def get_ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Return the blocks on each office's disk, with their proofs."""
-        return {office: list_block_records(host.writer.durable) for office, host in self.hosts.items()}
+        return {office: list_block_records(host.writer.durable_records) for office, host in self.hosts.items()}
 
     @property
     def lateness(self) -> Lateness:
         """How late the run was."""
-        return self._run.meter.lateness
+        return self._run.lateness_meter.lateness
 
     def record(self, now: Micros, event: Event) -> None:
         """Add an event to the trace.
@@ -199,9 +199,9 @@ class InProcessWorld:
         """Return False between a crash and the restart."""
         return self.hosts[office].office is not None
 
-    def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
+    def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the current state of the link between two offices."""
-        return self._network.link(sender, receiver)
+        return self._network.get_link(sender, receiver)
 
     def is_paused(self, office: OfficeId) -> bool:
         """Return whether the office is paused."""
@@ -211,10 +211,10 @@ class InProcessWorld:
         """Return whether the office could answer at once."""
         return self.hosts[office].is_free
 
-    def knows(self, office: OfficeId, reference: str) -> bool:
+    def has_request(self, office: OfficeId, reference: str) -> bool:
         """Return whether the office accepted a request with this reference and still has it."""
         replica = self.hosts[office].office
-        return replica is not None and replica.knows(reference)
+        return replica is not None and replica.knows_reference(reference)
 
     def submit(
         self,
@@ -227,7 +227,7 @@ class InProcessWorld:
     ) -> None:
         """Submit a request, and call `on_accepted` when it is durable."""
         cipher = self.ciphers[office]
-        is_new = not self.knows(office, reference)
+        is_new = not self.has_request(office, reference)
         payload = (
             seal_confidential_request(request, reference, cipher, is_new=is_new)
             if isinstance(request, ConfidentialRequest)
@@ -235,16 +235,16 @@ class InProcessWorld:
         )
 
         def acknowledge(durable_at: Micros) -> None:
-            on_accepted(durable_at, self.knows(office, reference))
+            on_accepted(durable_at, self.has_request(office, reference))
 
         def build_submission(taken_at: Micros) -> tuple[Submitted, Callable[[Micros], None]]:
             return Submitted(legal_date(taken_at).toordinal(), reference, payload), acknowledge
 
         self.hosts[office].submit(now, build_submission)
 
-    def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
+    def get_key_ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
         """Return the office's key ring for this role."""
-        return self._configs[office].changing_ring(role)
+        return self._configs[office].get_ring(role)
 
     def relay_entry(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
         """Deliver an entry as if a peer had relayed it."""
@@ -270,9 +270,9 @@ class InProcessWorld:
         replica = self.hosts[office].office
         return None if replica is None else replica.status
 
-    def make_room(self, _now: Micros, office: OfficeId) -> None:
+    def free_disk_space(self, _now: Micros, office: OfficeId) -> None:
         """Allow writes again after `fill_disk`."""
-        self.hosts[office].writer.when_full = None
+        self.hosts[office].writer.on_disk_full = None
 
     def set_clock(self, now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
         """Give the office's clock these errors."""
@@ -280,7 +280,7 @@ class InProcessWorld:
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
         """Replace these links of the network."""
-        self.links.network.replace(links)
+        self.links.network.replace_links(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
@@ -297,7 +297,7 @@ class InProcessWorld:
         host = self.hosts[office]
         host.start_number += 1
         office_config = build_start_config(
-            self._configs[office], self.scenario.seed, host.start_number, host.writer.durable
+            self._configs[office], self.scenario.seed, host.start_number, host.writer.durable_records
         )
         replica = host.open(office_config, self._open_recorder(office, host.start_number, office_config.records))
         self.record(now, OfficeStarted(office, replica.height, replica.head.hex(), host.start_number > 1))
@@ -322,7 +322,7 @@ class InProcessWorld:
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """Make the office's next write fail, which stops it."""
-        self.hosts[office].writer.when_full = lambda: self.crash(self.clock.now(), office)
+        self.hosts[office].writer.on_disk_full = lambda: self.crash(self.clock.now(), office)
 
     def pause(self, now: Micros, office: OfficeId) -> None:
         """Pause the office. It keeps its memory."""
@@ -332,7 +332,7 @@ class InProcessWorld:
     def resume(self, now: Micros, office: OfficeId) -> None:
         """Resume the office with the inputs that waited."""
         host = self.hosts[office]
-        self.record(now, OfficeResumed(office, host.waiting))
+        self.record(now, OfficeResumed(office, host.pending_input_count))
         host.resume(now)
 
     def _deliver(self, now: Micros, sender: OfficeId, receiver: OfficeId, message: Message) -> None:

@@ -14,8 +14,8 @@ from ipchain.live.processes.link_emulator import LinkEmulator
 from ipchain.live.processes.mqtt_packets import (
     CONNECT,
     PUBLISH,
-    NoPacket,
-    Packet,
+    MalformedPacket,
+    MqttPacket,
     PacketReader,
     disable_keep_alive,
     encode_puback,
@@ -37,13 +37,13 @@ MAX_UNREAD_BYTES: Final = 64 * 1024 * 1024
 class BrokerEndpoint:
     """The address of the broker, and the TLS contexts of the proxy if the broker is secured.
 
-    The proxy uses `as_broker` towards the office and `as_office` towards the broker.
+    The proxy uses `server_tls` towards the office and `client_tls` towards the broker.
     """
 
     host: str
     port: int
-    as_broker: ssl.SSLContext | None = None
-    as_office: ssl.SSLContext | None = None
+    server_tls: ssl.SSLContext | None = None
+    client_tls: ssl.SSLContext | None = None
 
 
 def build_endpoint(broker: RunningBroker, office: OfficeId) -> BrokerEndpoint:
@@ -73,7 +73,7 @@ class BrokerProxy:
         """Start listening, on the same port every time, and return the port."""
         port = self._port.number
         loop = asyncio.get_running_loop()
-        self._server = await loop.create_server(self._accept, LOOPBACK, port, ssl=self._endpoint.as_broker)
+        self._server = await loop.create_server(self._accept, LOOPBACK, port, ssl=self._endpoint.server_tls)
         return port
 
     def disconnect_all(self) -> None:
@@ -81,7 +81,7 @@ class BrokerProxy:
         if self._server is not None:
             self._server.close()
         for connection in tuple(self._connections):
-            connection.end()
+            connection.close()
 
     async def close(self) -> None:
         """Close all connections and release the port."""
@@ -98,7 +98,7 @@ class BrokerProxy:
     def receive(self, topic: str, frame: bytes) -> None:
         """Pass a frame to the office, if it is connected."""
         if self._active_connection is not None:
-            self._active_connection.to_office(encode_publish(topic, frame))
+            self._active_connection.send_to_office(encode_publish(topic, frame))
 
     # ---- one connection --------------------------------------------------------------------------
 
@@ -110,9 +110,13 @@ class BrokerProxy:
     async def connect_to_broker(self, connection: "_Connection") -> None:
         """Connect to the broker on behalf of this connection."""
         endpoint = self._endpoint
-        server_name = endpoint.host if endpoint.as_office else None
+        server_name = endpoint.host if endpoint.client_tls else None
         await asyncio.get_running_loop().create_connection(
-            lambda: connection.broker, endpoint.host, endpoint.port, ssl=endpoint.as_office, server_hostname=server_name
+            lambda: connection.broker,
+            endpoint.host,
+            endpoint.port,
+            ssl=endpoint.client_tls,
+            server_hostname=server_name,
         )
 
     def on_connected(self, connection: "_Connection") -> None:
@@ -125,7 +129,7 @@ class BrokerProxy:
         if self._active_connection is connection:
             self._active_connection = None
 
-    def from_office(self, packet: Packet) -> bytes:
+    def handle_office_packet(self, packet: MqttPacket) -> bytes:
         """Inspect a packet from the office and return the bytes for the broker."""
         if packet.type == CONNECT:
             # The broker must not disconnect a paused office.
@@ -135,23 +139,23 @@ class BrokerProxy:
             recipient = _parse_recipient(message.topic)
             if recipient != self.office:
                 for frame in split_frames(message.payload):
-                    self._emulator.published(self.office, recipient, frame)
-        return packet.head + packet.body
+                    self._emulator.on_published(self.office, recipient, frame)
+        return packet.header + packet.body
 
-    def from_broker(self, packet: Packet, connection: "_Connection") -> None:
+    def handle_broker_packet(self, packet: MqttPacket, connection: "_Connection") -> None:
         """Pass a packet from the broker to the office, through the emulator if it comes from a peer."""
         if packet.type != PUBLISH:
-            connection.to_office(packet.head + packet.body)
+            connection.send_to_office(packet.header + packet.body)
             return
 
         message = parse_publish(packet)
-        if message.number:
-            connection.to_broker(encode_puback(message.number))
+        if message.packet_id:
+            connection.send_to_broker(encode_puback(message.packet_id))
         if _parse_sender(message.topic) == self.office:
-            connection.to_office(encode_publish(message.topic, message.payload))
+            connection.send_to_office(encode_publish(message.topic, message.payload))
             return
         for frame in split_frames(message.payload):
-            self._emulator.forwarded(self.office, message.topic, frame)
+            self._emulator.on_forwarded(self.office, message.topic, frame)
 
 
 def _parse_sender(topic: str) -> str:
@@ -171,24 +175,24 @@ class _Connection:
 
     def __init__(self, proxy: BrokerProxy) -> None:
         self._proxy = proxy
-        self.office = _Socket(self._from_office, self._office_connected, self.end)
-        self.broker = _Socket(self._from_broker, self._broker_connected, self.end)
+        self.office = _Socket(self._from_office, self._office_connected, self.close)
+        self.broker = _Socket(self._from_broker, self._broker_connected, self.close)
         self._connect_task: asyncio.Task[None] | None = None
 
-    def to_office(self, data: bytes) -> None:
+    def send_to_office(self, data: bytes) -> None:
         self.office.write(data)
 
-    def to_broker(self, data: bytes) -> None:
+    def send_to_broker(self, data: bytes) -> None:
         self.broker.write(data)
 
-    def end(self) -> None:
-        self.office.end()
-        self.broker.end()
+    def close(self) -> None:
+        self.office.close()
+        self.broker.close()
         self._proxy.on_closed(self)
 
     def _office_connected(self) -> None:
-        if self.office.name not in {None, self._proxy.office}:
-            self.end()  # another office would get this office's identity at the broker
+        if self.office.peer_name not in {None, self._proxy.office}:
+            self.close()  # another office would get this office's identity at the broker
             return
         self._connect_task = asyncio.get_running_loop().create_task(self._connect_to_broker())
 
@@ -196,26 +200,26 @@ class _Connection:
         try:
             await self._proxy.connect_to_broker(self)
         except OSError:
-            self.end()  # the office sees that the broker is down
+            self.close()  # the office sees that the broker is down
 
     def _broker_connected(self) -> None:
-        if self.office.is_over:
-            self.broker.end()
+        if self.office.is_closed:
+            self.broker.close()
         else:
             self._proxy.on_connected(self)
 
-    def _from_office(self, packet: Packet) -> None:
-        self.to_broker(self._proxy.from_office(packet))
+    def _from_office(self, packet: MqttPacket) -> None:
+        self.send_to_broker(self._proxy.handle_office_packet(packet))
 
-    def _from_broker(self, packet: Packet) -> None:
-        self._proxy.from_broker(packet, self)
+    def _from_broker(self, packet: MqttPacket) -> None:
+        self._proxy.handle_broker_packet(packet, self)
 
 
 class _Socket(asyncio.Protocol):
     """One of the two sockets. It buffers writes until it is connected."""
 
     def __init__(
-        self, on_packet: Callable[[Packet], None], on_connected: Callable[[], None], on_closed: Callable[[], None]
+        self, on_packet: Callable[[MqttPacket], None], on_connected: Callable[[], None], on_closed: Callable[[], None]
     ) -> None:
         self._on_packet = on_packet
         self._on_connected = on_connected
@@ -223,12 +227,12 @@ class _Socket(asyncio.Protocol):
         self._packets = PacketReader()
         self._early_writes = bytearray()
         self._transport: asyncio.Transport | None = None
-        self.is_over = False
+        self.is_closed = False
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         assert isinstance(transport, asyncio.Transport)
         self._transport = transport
-        if self.is_over:
+        if self.is_closed:
             transport.abort()
             return
         self._on_connected()
@@ -237,7 +241,7 @@ class _Socket(asyncio.Protocol):
             self._early_writes.clear()
 
     @property
-    def name(self) -> str | None:
+    def peer_name(self) -> str | None:
         """The common name in the peer's certificate; None without a certificate."""
         certificate = None if self._transport is None else self._transport.get_extra_info("peercert")
         if not certificate:
@@ -246,24 +250,24 @@ class _Socket(asyncio.Protocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._transport = None
-        self.is_over = True
+        self.is_closed = True
         self._on_closed()
 
     def data_received(self, data: bytes) -> None:
         try:
             for packet in self._packets.feed(data):
                 self._on_packet(packet)
-        except NoPacket:
+        except MalformedPacket:
             self._on_closed()
 
     def write(self, data: bytes) -> None:
         if self._transport is None:
-            if not self.is_over:
+            if not self.is_closed:
                 self._early_writes += data
         elif self._transport.get_write_buffer_size() < MAX_UNREAD_BYTES:
             self._transport.write(data)
 
-    def end(self) -> None:
-        self.is_over = True
+    def close(self) -> None:
+        self.is_closed = True
         if self._transport is not None:
             self._transport.abort()

@@ -39,14 +39,14 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
         def build_world(setup: LedgerSetup) -> ProcessWorld:
             return ProcessWorld(
                 setup.scenario,
-                watchers=partial(watchers, self.parts[setup.scenario.ledger]),
+                watchers=partial(watchers, self.ledger_scenarios[setup.scenario.ledger]),
                 keep_messages=keep_messages,
                 shared=self._run,
                 calendar=self._calendar,
             )
 
         super().__init__(scenario, "ed25519", build_world)
-        self._merger = self._run.merger(self.trace, {})
+        self._merger = self._run.create_merger(self.trace, {})
 
     def _relayer(self, link: LedgerLink, number: int) -> RemoteRelayer:
         relayer = RemoteRelayer(RelayerRequest(link.id, number), self._run, self.worlds, self._calendar, self.record)
@@ -56,7 +56,7 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
     @property
     def lateness(self) -> Lateness:
         """How late the run was."""
-        return self._run.meter.lateness
+        return self._run.lateness_meter.lateness
 
     def run(self, progress: ReportProgress | None = None) -> None:
         """Run the whole scenario. An interrupt ends the run early, and the traces say so.

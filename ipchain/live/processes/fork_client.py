@@ -30,7 +30,7 @@ _LAST_LOG_LINES: Final = 5
 class ProcessFailed(ComputerError):
     """A process exited unexpectedly.
 
-    `spawned_at` is in the loop's time. `mistake` is the `PluginError` that made it exit, if any.
+    `spawned_at` is in the loop's time. `plugin_error` is the error that made it exit, if a plugin raised one.
     """
 
     def __init__(self, who: str, code: int, log: Path, spawned_at: float) -> None:
@@ -38,15 +38,15 @@ class ProcessFailed(ComputerError):
         log_tail = "\n".join(log_lines[-_LAST_LOG_LINES:]) or "(empty)"
         super().__init__(f"the process of {who} ended by itself with code {code}; the end of its log:\n{log_tail}")
         self.spawned_at = spawned_at
-        self.mistake = PluginError(f"at {who}: {log_lines[-1]}") if code == PLUGIN_FAILED and log_lines else None
+        self.plugin_error = PluginError(f"at {who}: {log_lines[-1]}") if code == PLUGIN_FAILED and log_lines else None
 
 
 class ForkedProcess:
-    """One process. `ended` becomes its exit code, negative for the signal that killed it."""
+    """One process. `exit_code` is a future; its result is negative for the signal that killed the process."""
 
     def __init__(self, pid: int) -> None:
         self.pid: Final = pid
-        self.ended: asyncio.Future[int] = asyncio.get_running_loop().create_future()
+        self.exit_code: asyncio.Future[int] = asyncio.get_running_loop().create_future()
         self.spawned_at: Final = asyncio.get_running_loop().time()
 
     def kill(self) -> None:
@@ -65,20 +65,20 @@ class ForkedProcess:
         """Allow or forbid writes to files. Raises ComputerError if the system cannot forbid them."""
         if not hasattr(resource, "prlimit"):
             raise ComputerError("a full disk can be played with processes on Linux only; leave out --transport mqtt")
-        if not self.ended.done():
+        if not self.exit_code.done():
             with suppress(ProcessLookupError):
                 _, hard_limit = resource.prlimit(self.pid, resource.RLIMIT_FSIZE)
                 resource.prlimit(self.pid, resource.RLIMIT_FSIZE, (hard_limit if may else 0, hard_limit))
 
     def _signal(self, number: signal.Signals) -> None:
         # The pid can be reused only between the server's `waitpid` and the arrival of its report.
-        if not self.ended.done():
+        if not self.exit_code.done():
             with suppress(ProcessLookupError):
                 os.kill(self.pid, number)
 
 
 class ForkClient:
-    """The connection to the fork server. Use `fork_server` to make one."""
+    """The connection to the fork server. Use `run_fork_server` to make one."""
 
     def __init__(self, process: asyncio.subprocess.Process) -> None:
         assert process.stdin is not None
@@ -86,7 +86,7 @@ class ForkClient:
         self._pending_spawns: deque[asyncio.Future[ForkedProcess]] = deque()
         """The server answers in the order of the requests."""
         self._alive: dict[int, ForkedProcess] = {}
-        self.is_dismissed = False
+        self.is_shutting_down = False
         """Set before the server is told to end its processes."""
         self.ready: asyncio.Future[None] = asyncio.get_running_loop().create_future()
 
@@ -113,15 +113,15 @@ class ForkClient:
                     if not spawned.done():  # the caller may have been cancelled
                         spawned.set_result(process)
                 case ["ended", pid, code]:
-                    ended = self._alive.pop(int(pid)).ended
+                    ended = self._alive.pop(int(pid)).exit_code
                     if not ended.done():
                         ended.set_result(int(code))
 
-        if not self.is_dismissed:  # the server was killed, and nobody else would end its processes
+        if not self.is_shutting_down:  # the server was killed, and nobody else would end its processes
             for process in self._alive.values():
-                if not process.ended.done():
+                if not process.exit_code.done():
                     process.kill()
-                    process.ended.set_result(-signal.SIGKILL)
+                    process.exit_code.set_result(-signal.SIGKILL)
 
         error = ConnectionError("the fork server has exited; see its output above")
         if not self.ready.done():
@@ -132,7 +132,7 @@ class ForkClient:
 
 
 @asynccontextmanager
-async def fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
+async def run_fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
     """Run the fork server. On exit it kills all its processes and removes the folder of the run."""
     process = await asyncio.create_subprocess_exec(
         sys.executable,
@@ -152,7 +152,7 @@ async def fork_server(layout: RunLayout) -> AsyncIterator[ForkClient]:
         await forks.ready
         yield forks
     finally:
-        forks.is_dismissed = True
+        forks.is_shutting_down = True
         process.stdin.close()
         with suppress(TimeoutError):
             async with asyncio.timeout(_SHUTDOWN_TIMEOUT_S):

@@ -100,7 +100,7 @@ class ForkServer:
         if isinstance(request, SpawnRequest):
             self._ledgers[request.ledger].run_office(request)
         else:
-            _redirect_output(self._layout.relayer_log_of(request))
+            _redirect_output(self._layout.get_relayer_log(request))
             asyncio.run(run_relayer(self._layout, self._scenario, self._setups, request))
 
 
@@ -109,7 +109,7 @@ class _LedgerConfig:
 
     def __init__(self, setup: LedgerSetup, run_layout: RunLayout, name: str) -> None:
         self._scenario = scenario = setup.scenario
-        self._layout = layout = run_layout.of_ledger(name)
+        self._layout = layout = run_layout.for_ledger(name)
         self._links = setup.links
         self._signers, self._verifier = setup.keys
         # With the run's name, every ledger can check the commitments of the others.
@@ -124,22 +124,22 @@ class _LedgerConfig:
         """Run one office of the ledger until its process is killed."""
         layout = self._layout
         office = request.office
-        layout.data_of(office).parent.mkdir(mode=0o700, exist_ok=True)
-        log = _redirect_output(layout.log_of(office))
+        layout.get_data_folder(office).parent.mkdir(mode=0o700, exist_ok=True)
+        log = _redirect_output(layout.get_office_log(office))
         config = NodeConfig(
             consortium=self._consortium,
             scenario=self._scenario,
             signer=self._signers[office],
             verifier=self._verifier,
-            folder=layout.data_of(office),
+            folder=layout.get_data_folder(office),
             broker=BrokerLogin(
-                BrokerAddress(request.host, request.port, secured=layout.is_secured), layout.credentials_of(office)
+                BrokerAddress(request.host, request.port, secured=layout.is_secured), layout.get_credentials(office)
             ),
             cipher=self._ciphers[office],
-            waits=True,
-            recordings=None if layout.recordings is None else Path(layout.recordings),
+            waits_for_begin=True,
+            recordings_folder=None if layout.recordings is None else Path(layout.recordings),
             is_remembered=False,
-            start=request.start,
+            start_number=request.start,
             links=self._links,
         )
 
@@ -157,9 +157,9 @@ class _LedgerConfig:
     def _report_missed_events(self, office: OfficeId, reported_height: Height) -> None:
         """Replay the office's stored blocks, and write the events that its previous process may not have reported."""
         office_config = build_office_configs(self._scenario, self._signers, self._verifier, None)[office]
-        blocks = list_block_records(read_stored_records(self._layout.data_of(office)))
+        blocks = list_block_records(read_stored_records(self._layout.get_data_folder(office)))
         events = replay_block_events(replace(office_config, links=self._links, schema=None), blocks, reported_height)
-        self._layout.missed_events_of(office).write_bytes(msgpack.encode([pack_event(event) for event in events]))
+        self._layout.get_missed_events_file(office).write_bytes(msgpack.encode([pack_event(event) for event in events]))
 
 
 def _redirect_output(path: Path) -> int:

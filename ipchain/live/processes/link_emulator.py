@@ -44,17 +44,30 @@ FrameKey = tuple[int, int, int, OfficeId]
 
 
 class _InFlight:
-    """One message for one office. `copies` counts its copies that are not due yet, `due` those awaiting the broker."""
+    """One message for one office.
 
-    __slots__ = ("copies", "due", "frame", "kind", "left_at", "receiver", "sender", "topic", "was_due_at")
+    `scheduled_count` counts its copies that are not due yet, and `overdue_count` those that await the broker.
+    """
 
-    def __init__(self, sender: OfficeId, receiver: OfficeId, kind: str, left_at: Micros) -> None:
+    __slots__ = (
+        "frame",
+        "kind",
+        "overdue_count",
+        "receiver",
+        "scheduled_count",
+        "sender",
+        "sent_at",
+        "topic",
+        "was_due_at",
+    )
+
+    def __init__(self, sender: OfficeId, receiver: OfficeId, kind: str, sent_at: Micros) -> None:
         self.sender = sender
         self.receiver = receiver
         self.kind = kind
-        self.left_at = left_at
-        self.copies = 0
-        self.due = 0
+        self.sent_at = sent_at
+        self.scheduled_count = 0
+        self.overdue_count = 0
         self.was_due_at: Micros = 0
         self.topic = ""
         self.frame = b""
@@ -93,7 +106,7 @@ class LinkEmulator:
         self._in_flight: dict[FrameKey, _InFlight] = {}
         """In order of sending."""
 
-    def published(self, sender: OfficeId, to: OfficeId | None, frame: bytes) -> None:
+    def on_published(self, sender: OfficeId, to: OfficeId | None, frame: bytes) -> None:
         """Register a frame for one peer, or for all (None). Call it before the broker gets the frame."""
         header = unpack(frame)
         if header.recipient == header.sender or self._is_over:
@@ -107,7 +120,7 @@ class LinkEmulator:
         receivers: Sequence[OfficeId] = self._peers[sender] if to is None else (to,)
         arrivals = self.network.broadcast(now, sender, size) if to is None else None
         if arrivals is None:
-            receivers, arrivals = self.network.copies(now, sender, receivers, size)
+            receivers, arrivals = self.network.draw_deliveries(now, sender, receivers, size)
         self._record(now, Sent(sender, kind, size, tuple(receivers), arrivals))
 
         for receiver, arrival in zip(receivers, arrivals, strict=True):
@@ -116,11 +129,11 @@ class LinkEmulator:
             if in_flight is None:
                 in_flight = self._in_flight[key] = _InFlight(sender, receiver, kind, now)
             if arrival != NEVER:
-                in_flight.copies += 1
+                in_flight.scheduled_count += 1
                 self._schedule(arrival, partial(self._arrive, key=key, in_flight=in_flight))
         self._forget_old(now)
 
-    def forwarded(self, receiver: OfficeId, topic: str, frame: bytes) -> None:
+    def on_forwarded(self, receiver: OfficeId, topic: str, frame: bytes) -> None:
         """Take a frame from the broker and deliver it when it is due."""
         header = unpack(frame)
         key = (header.sender, header.instance, header.sequence, receiver)
@@ -130,24 +143,24 @@ class LinkEmulator:
 
         in_flight.topic = topic
         in_flight.frame = frame
-        if in_flight.due:
+        if in_flight.overdue_count:
             self._note_lateness(in_flight.was_due_at, self._now())
-            for _ in range(in_flight.due):
+            for _ in range(in_flight.overdue_count):
                 self._deliver(self._now(), in_flight)
-            in_flight.due = 0
+            in_flight.overdue_count = 0
         self._remove_if_done(key, in_flight)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
-        link = self.network.link
+        link = self.network.get_link
         dropped = [
             (key, in_flight)
             for key, in_flight in self._in_flight.items()
-            if in_flight.copies and not link(in_flight.sender, in_flight.receiver).is_open
+            if in_flight.scheduled_count and not link(in_flight.sender, in_flight.receiver).is_open
         ]
         for key, in_flight in dropped:
             del self._in_flight[key]
-            for _ in range(in_flight.copies):
+            for _ in range(in_flight.scheduled_count):
                 self._record_loss(now, in_flight, "partition")
 
     def close(self) -> None:
@@ -160,12 +173,12 @@ class LinkEmulator:
     def _arrive(self, now: Micros, *, key: FrameKey, in_flight: _InFlight) -> None:
         if self._in_flight.get(key) is not in_flight:
             return  # dropped in flight
-        in_flight.copies -= 1
+        in_flight.scheduled_count -= 1
         if in_flight.frame or not self.receivers[in_flight.receiver].is_connected:
             self._deliver(now, in_flight)
             self._remove_if_done(key, in_flight)
         else:
-            in_flight.due += 1
+            in_flight.overdue_count += 1
             in_flight.was_due_at = now
             self._schedule(now + BROKER_TIMEOUT_US, partial(self._time_out, key=key, in_flight=in_flight, due=now))
 
@@ -173,15 +186,15 @@ class LinkEmulator:
         endpoint = self.receivers[in_flight.receiver]
         if endpoint.is_connected:
             frame = in_flight.frame
-            if self.network.garbles(in_flight.sender, in_flight.receiver):
+            if self.network.draw_corruption(in_flight.sender, in_flight.receiver):
                 frame = frame[:-1] + bytes([frame[-1] ^ 1])  # any byte will do: the signature covers all
             endpoint.receive(in_flight.topic, frame)
         else:
             self._record_loss(now, in_flight, "stopped")
 
     def _time_out(self, _now: Micros, *, key: FrameKey, in_flight: _InFlight, due: Micros) -> None:
-        if self._in_flight.get(key) is in_flight and in_flight.due:
-            in_flight.due -= 1
+        if self._in_flight.get(key) is in_flight and in_flight.overdue_count:
+            in_flight.overdue_count -= 1
             # Date the loss at the due time, because later messages on this link have arrived since.
             self._record_loss(due, in_flight, "lost")
             self._remove_if_done(key, in_flight)
@@ -190,13 +203,13 @@ class LinkEmulator:
         self._record(now, Lost(in_flight.sender, in_flight.receiver, in_flight.kind, reason))
 
     def _remove_if_done(self, key: FrameKey, in_flight: _InFlight) -> None:
-        if not (in_flight.copies or in_flight.due):
+        if not (in_flight.scheduled_count or in_flight.overdue_count):
             del self._in_flight[key]
 
     def _forget_old(self, now: Micros) -> None:
         """Forget old messages that the network model dropped and the broker never forwarded."""
         while self._in_flight:
             key, oldest = next(iter(self._in_flight.items()))
-            if oldest.copies or oldest.due or now - oldest.left_at < _FORGOTTEN_AFTER_US:
+            if oldest.scheduled_count or oldest.overdue_count or now - oldest.sent_at < _FORGOTTEN_AFTER_US:
                 return
             del self._in_flight[key]

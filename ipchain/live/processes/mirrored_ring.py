@@ -34,16 +34,16 @@ class MirroredRing(KeyRing):
         self._role = role
         self._on_change = on_change
 
-    def put(self, key: bytes, signer: Signer) -> None:
+    def add_key(self, key: bytes, signer: Signer) -> None:
         """Add a key. Its secret is derived from the seed, like all keys of a scenario."""
-        super().put(key, signer)
+        super().add_key(key, signer)
         owner = (self._scenario, self._office, self._role)
         key_number = next(candidate for candidate in count(1) if derive_public_key(*owner, candidate) == key)
         self.changes.append(derive_secret_key(*owner, key_number).expose())
         self._on_change()
 
-    def lose(self) -> None:
+    def remove_all_keys(self) -> None:
         """Remove all keys."""
-        super().lose()
+        super().remove_all_keys()
         self.changes.append(ALL_LOST)
         self._on_change()

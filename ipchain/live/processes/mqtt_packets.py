@@ -17,28 +17,28 @@ _KEEP_ALIVE: Final = slice(8, 10)
 """The position of the keep-alive in the body of a CONNECT, after protocol name, level and flags (3.1.2)."""
 
 
-class NoPacket(IpchainError):
+class MalformedPacket(IpchainError):
     """The bytes are not a valid MQTT packet."""
 
 
-class Packet(NamedTuple):
-    """A packet: `head` is its fixed header."""
+class MqttPacket(NamedTuple):
+    """An MQTT control packet: its fixed `header` and its `body`."""
 
-    head: bytes
+    header: bytes
     body: bytes
 
     @property
     def type(self) -> int:
         """The control packet type."""
-        return self.head[0] >> 4
+        return self.header[0] >> 4
 
 
 class Publish(NamedTuple):
-    """A PUBLISH. `number` is the packet identifier to acknowledge, or 0."""
+    """A PUBLISH. `packet_id` is the identifier to acknowledge, or 0."""
 
     topic: str
     payload: bytes
-    number: int
+    packet_id: int
 
 
 class PacketReader:
@@ -49,8 +49,8 @@ class PacketReader:
     def __init__(self) -> None:
         self._buffer = bytearray()
 
-    def feed(self, data: bytes) -> Iterator[Packet]:
-        """Buffer these bytes, and yield the packets that they complete. Raises NoPacket."""
+    def feed(self, data: bytes) -> Iterator[MqttPacket]:
+        """Buffer these bytes, and yield the packets that they complete. Raises MalformedPacket."""
         buffer = self._buffer
         buffer += data
         start = 0
@@ -63,7 +63,7 @@ class PacketReader:
                 end = body_start + length
                 if end > len(buffer):
                     break
-                packet = Packet(bytes(buffer[start:body_start]), bytes(buffer[body_start:end]))
+                packet = MqttPacket(bytes(buffer[start:body_start]), bytes(buffer[body_start:end]))
                 start = end
                 yield packet
         finally:
@@ -80,17 +80,17 @@ def _decode_length(buffer: bytearray, start: int) -> tuple[int, int] | None:
         length |= (buffer[position] & 0x7F) << (7 * index)
         if buffer[position] < 0x80:
             return position + 1, length
-    raise NoPacket(f"a packet's length has at most {_MAX_LENGTH_BYTES} bytes, this one goes on")
+    raise MalformedPacket(f"a packet's length has at most {_MAX_LENGTH_BYTES} bytes, this one goes on")
 
 
-def parse_publish(packet: Packet) -> Publish:
-    """Parse a PUBLISH. Raises NoPacket."""
+def parse_publish(packet: MqttPacket) -> Publish:
+    """Parse a PUBLISH. Raises MalformedPacket."""
     body = packet.body
     topic_end = 2 + int.from_bytes(body[:2], "big")
-    has_identifier = bool(packet.head[0] & 0b0110)
+    has_identifier = bool(packet.header[0] & 0b0110)
     payload_start = topic_end + 2 * has_identifier
     if payload_start > len(body):
-        raise NoPacket(f"a PUBLISH of {len(body)} bytes names a topic of {topic_end - 2}")
+        raise MalformedPacket(f"a PUBLISH of {len(body)} bytes names a topic of {topic_end - 2}")
     identifier = int.from_bytes(body[topic_end:payload_start], "big")
     return Publish(body[2:topic_end].decode("utf-8", "replace"), body[payload_start:], identifier)
 
@@ -107,11 +107,11 @@ def encode_puback(number: int) -> bytes:
     return b"\x40\x02" + number.to_bytes(2, "big")
 
 
-def disable_keep_alive(connect: Packet) -> bytes:
+def disable_keep_alive(connect: MqttPacket) -> bytes:
     """Return the CONNECT with a keep-alive of 0, so that the broker never drops a silent client (3.1.2.10)."""
     body = bytearray(connect.body)
     body[_KEEP_ALIVE] = b"\0\0"
-    return connect.head + body
+    return connect.header + body
 
 
 def _encode_length(length: int) -> bytes:

@@ -15,7 +15,7 @@ from msgspec import json
 
 from ipchain.ecosystem.ends import LinkEnd
 from ipchain.ecosystem.relayer import build_relayer
-from ipchain.ecosystem.second_story import FalseSigners
+from ipchain.ecosystem.second_story import AdversaryKeys
 from ipchain.ecosystem.setup import LedgerSetup
 from ipchain.identity.key_ring import KeyRing
 from ipchain.live.lateness import LatenessMeter
@@ -41,7 +41,7 @@ async def run_relayer(
     layout: RunLayout, scenario: Scenario, setups: Mapping[str, LedgerSetup], request: RelayerRequest
 ) -> None:
     """Relay from the run's first update until the run closes the connection."""
-    with short_address(layout.socket_of(request)) as address:
+    with short_address(layout.get_relayer_socket(request)) as address:
         reader, writer = await asyncio.open_unix_connection(address, limit=MAX_REPLY_BYTES)
     loop = asyncio.get_running_loop()
     failures: list[object] = []
@@ -59,13 +59,13 @@ async def run_relayer(
     loop.set_exception_handler(fail)
     schedule = RunSchedule(_ReportingMeter(report))
     ledger_names = next(link.between for link in scenario.links if link.id == request.link)
-    ledgers = {name: _RemoteOffices(setups[name].scenario, layout.of_ledger(name), schedule) for name in ledger_names}
-    first_end, second_end = (LinkEnd(ledgers[name], setups[name].link(request.link)) for name in ledger_names)
+    ledgers = {name: _RemoteOffices(setups[name].scenario, layout.for_ledger(name), schedule) for name in ledger_names}
+    first_end, second_end = (LinkEnd(ledgers[name], setups[name].find_link(request.link)) for name in ledger_names)
 
     rings = {
         (name, office): KeyRing(signer) for name, setup in setups.items() for office, signer in setup.keys[0].items()
     }
-    forgers = FalseSigners(scenario, lambda ledger, office: rings[ledger, office])
+    forgers = AdversaryKeys(scenario, lambda ledger, office: rings[ledger, office])
     relayer = build_relayer(
         scenario,
         request.number,
@@ -88,7 +88,7 @@ async def run_relayer(
             replay_changes(rings[name, office], format_simulated_network(setups[name].scenario), office, changes)
         for name, packed_event in update.events:
             event = unpacked(packed_event)
-            for listener in forgers.listeners(name).get(type(event), ()):
+            for listener in forgers.build_listeners(name).get(type(event), ()):
                 listener(clock.now(), event)
         for name in {**relayer.faults, **update.faults}:
             relayer.set_fault(name, update.faults.get(name))
@@ -113,7 +113,7 @@ class _ReportingMeter(LatenessMeter):
 
 
 class _RemoteOffices:
-    """The `ipchain.ecosystem.ends.Offices` of one ledger. A call that an office does not answer is dropped."""
+    """The `ipchain.ecosystem.ends.LedgerAccess` of one ledger. A call that an office does not answer is dropped."""
 
     clock: RunClock
     up: Collection[OfficeId] = ()
@@ -121,7 +121,7 @@ class _RemoteOffices:
 
     def __init__(self, scenario: Scenario, layout: RunLayout, schedule: RunSchedule) -> None:
         self.scenario: Final = scenario
-        self.at: Final = schedule.put
+        self.at: Final = schedule.add
         self._layout = layout
         self._calls: set[asyncio.Task[None]] = set()
 
@@ -150,7 +150,7 @@ class _RemoteOffices:
     def _call(self, office: OfficeId, work: Callable[[ControlClient], Awaitable[None]]) -> None:
         async def call() -> None:
             with suppress(OfficeGone, RequestRefused, ConnectionError, BlockingIOError):
-                async with connect(self._layout.data_of(office)) as control:
+                async with connect(self._layout.get_data_folder(office)) as control:
                     await work(control)
 
         task = asyncio.get_running_loop().create_task(call())

@@ -47,7 +47,7 @@ RecordEvent = Callable[[Micros, Event], None]
 
 
 @dataclass(frozen=True, slots=True)
-class FetchedCopy:
+class FetchedViews:
     """The views of some rights, fetched from an office at the end of a run, when it had `height` blocks."""
 
     height: Height
@@ -74,14 +74,14 @@ class RemoteOffice:
         ledger: str = "",
     ) -> None:
         self.office: Final = office
-        self.data: Final = layout.data_of(office)
-        self.known: set[str] = set()
+        self.data_folder: Final = layout.get_data_folder(office)
+        self.accepted_references: set[str] = set()
         """The references of the requests that it has durably accepted."""
         self.status: CoreStatus | None = None
         """The last reported status of its core; None while it is down."""
-        self.copy: FetchedCopy | None = None
-        """Set by `show_end` if the office is running at the end."""
-        self.rings: dict[KeyRole, MirroredRing] = {}
+        self.final_views: FetchedViews | None = None
+        """Set by `fetch_final_state` if the office is running at the end."""
+        self.key_rings: dict[KeyRole, MirroredRing] = {}
         """Its key rings, for the roles that the scenario has used."""
         self.unpaused = asyncio.Event()
         self.unpaused.set()
@@ -119,34 +119,34 @@ class RemoteOffice:
         port = await self._proxy.open()
         request = SpawnRequest(self.office, LOOPBACK, port, ledger=self._ledger)
         while not self._is_over:
-            (self.data / CONTROL_SOCKET).unlink(missing_ok=True)  # left by a killed process
+            (self.data_folder / CONTROL_SOCKET).unlink(missing_ok=True)  # left by a killed process
             self._process = process = await self._forks.spawn(request)
-            process.ended.add_done_callback(partial(self._on_exit, process))
-            while not (process.ended.done() or (self.data / CONTROL_SOCKET).exists()):  # noqa: ASYNC110 - done by another process
+            process.exit_code.add_done_callback(partial(self._on_exit, process))
+            while not (process.exit_code.done() or (self.data_folder / CONTROL_SOCKET).exists()):  # noqa: ASYNC110 - done by another process
                 await asyncio.sleep(_POLL_S)
-            if process.ended.done():
+            if process.exit_code.done():
                 continue
 
-            async with connect(self.data, self._receive, patience_s=_START_TIMEOUT_S) as control:
+            async with connect(self.data_folder, self._receive, patience_s=_START_TIMEOUT_S) as control:
                 await control.follow()
                 self._report_missed_events()
-                for role in tuple(self.rings):
-                    await control.set_keys(role, self.rings[role].changes)
+                for role in tuple(self.key_rings):
+                    await control.set_keys(role, self.key_rings[role].changes)
                 if self._schema_version:
                     await control.set_schema(self._schema_version)
                 self._control.set_result(control)
                 await control.gone.wait()
-            await process.ended
+            await process.exit_code
             request = replace(request, start=request.start + 1, told=self._height)
 
-    async def control(self) -> ControlClient:
+    async def get_control_client(self) -> ControlClient:
         """Return the control client of the current process, or wait for the next one while the office is down."""
         return await asyncio.shield(self._control)
 
     async def begin(self, clock: RunClock) -> None:
         """Tell the waiting process to start, unless a crash comes first."""
         self._generation = generation = self._generation + 1
-        control = await self.control()
+        control = await self.get_control_client()
         await self.unpaused.wait()
         if generation != self._generation:
             return
@@ -159,7 +159,7 @@ class RemoteOffice:
             if self._clock_errors:
                 await control.misread(self._clock_errors)
 
-    async def answers(self, now: Micros) -> bool:
+    async def ping(self, now: Micros) -> bool:
         """Ping the office and wait for its response. Return False if it is down or paused, or was meanwhile."""
         interruptions = self._interruptions
         if self.status is None or not self.unpaused.is_set():
@@ -168,7 +168,7 @@ class RemoteOffice:
         ping = (now, interruptions)
         self._pending_pings.append(ping)
         with suppress(OfficeGone):
-            await (await self.control()).standing()
+            await (await self.get_control_client()).standing()
         self._pending_pings.remove(ping)
         return interruptions == self._interruptions
 
@@ -213,7 +213,7 @@ class RemoteOffice:
         if self._process is not None and self.status is not None:
             self._process.allow_writes(may=False)
 
-    def make_room(self) -> None:
+    def free_disk_space(self) -> None:
         """Allow writes again after `fill_disk`."""
         self._is_disk_full = False
         if self._process is not None:
@@ -224,35 +224,35 @@ class RemoteOffice:
         self._clock_errors = errors
         if self.status is not None:
             with suppress(OfficeGone, RequestRefused):  # refused before `begin`, which then sends the errors
-                await (await self.control()).misread(errors)
+                await (await self.get_control_client()).misread(errors)
 
     async def send_keys(self, role: KeyRole) -> None:
         """Tell the process of a change of its keys."""
         with suppress(OfficeGone):  # `run` tells the next one
-            await (await self.control()).set_keys(role, self.rings[role].changes)
+            await (await self.get_control_client()).set_keys(role, self.key_rings[role].changes)
 
     async def upgrade(self, version: int) -> bool:
         """Let the office read schemas up to this version. Return False if it has already halted at a schema."""
         self._schema_version = version
         try:
             with suppress(OfficeGone):  # `run` tells the next one
-                await (await self.control()).set_schema(version)
+                await (await self.get_control_client()).set_schema(version)
         except RequestRefused:
             return False
         return True
 
-    async def show_end(self, on: date, rights: Sequence[RightId] = ()) -> tuple[Event, ...]:
+    async def fetch_final_state(self, on: date, rights: Sequence[RightId] = ()) -> tuple[Event, ...]:
         """Fetch the final state of a running office, and ignore its later events."""
         if self.status is None:
             return ()
         self.resume()
-        control = await self.control()
+        control = await self.get_control_client()
         # The queries leave in one write, so the office answers them all from one state.
         reads = asyncio.gather(*(control.read(right, on) for right in rights))
         responses, final_events = await asyncio.gather(reads, control.show_end(on))
         self._record = _ignore
         views = {right: response.view for right, response in zip(rights, responses, strict=True)}
-        self.copy = FetchedCopy(self._height, views)
+        self.final_views = FetchedViews(self._height, views)
         return final_events
 
     async def end(self) -> None:
@@ -261,13 +261,13 @@ class RemoteOffice:
         process = self._killed = self._process
         if process is not None:
             process.kill()
-            await process.ended
+            await process.exit_code
 
     def _on_exit(self, process: ForkedProcess, ended: "asyncio.Future[int]") -> None:
         if self._is_disk_full and process is self._process and ended.result() == _STORE_FAILED:
             self.kill(self._now())
         elif process is not self._killed:
-            log = self._layout.log_of(self.office)
+            log = self._layout.get_office_log(self.office)
             self._on_failure(ProcessFailed(self._description, ended.result(), log, process.spawned_at))
 
     # ---- events ----------------------------------------------------------------------------------
@@ -293,7 +293,7 @@ class RemoteOffice:
 
     def _report_missed_events(self) -> None:
         """Record the events that the previous process did not report before it was killed."""
-        events_file = self._layout.missed_events_of(self.office)
+        events_file = self._layout.get_missed_events_file(self.office)
         if events_file.exists():
             reported_events = tuple(self._reported)
             for event in map(unpacked, msgpack.decode(events_file.read_bytes())):

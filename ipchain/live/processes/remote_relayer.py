@@ -86,7 +86,7 @@ class RemoteRelayer:
             cleanup.callback(writer.close)
             self._connections.put_nowait((reader, writer))
 
-        path = layout.socket_of(self._request)
+        path = layout.get_relayer_socket(self._request)
         path.parent.mkdir()
         with short_address(path) as address:
             server = await asyncio.start_unix_server(on_connected, address)
@@ -95,7 +95,7 @@ class RemoteRelayer:
     async def fork(self) -> None:
         """Start its process, and wait until it has connected."""
         self.process = await self._forks.spawn(self._request)
-        self.process.ended.add_done_callback(self._on_exit)
+        self.process.exit_code.add_done_callback(self._on_exit)
         reader, self._writer = await self._connections.get()
         self._reading = self._run.spawn(self._read_reports(reader))
 
@@ -134,10 +134,10 @@ class RemoteRelayer:
             up={name: _select_offices(world, world.is_up) for name, world in worlds},
             free={name: _select_offices(world, world.is_free) for name, world in worlds},
             keys=tuple(
-                (name, office, tuple(remote.rings[KeyRole.EVENT].changes))
+                (name, office, tuple(remote.key_rings[KeyRole.EVENT].changes))
                 for name, world in worlds
-                for office, remote in world.remotes.items()
-                if self._is_byzantine and KeyRole.EVENT in remote.rings
+                for office, remote in world.remote_offices.items()
+                if self._is_byzantine and KeyRole.EVENT in remote.key_rings
             ),
             events=tuple(self._unsent_events),
         )
@@ -151,13 +151,13 @@ class RemoteRelayer:
                 if isinstance(report, Recorded):
                     self._record(report.at, unpacked(report.event))
                 else:
-                    self._run.meter.note(report.due, report.at)
+                    self._run.lateness_meter.note(report.due, report.at)
 
     def _on_exit(self, ended: "asyncio.Future[int]") -> None:
         if not self._is_over:
             request = self._request
             description = f"relayer {request.number} of the link '{request.link}'"
-            log = self._layout.relayer_log_of(request)
+            log = self._layout.get_relayer_log(request)
             self._run.fail(ProcessFailed(description, ended.result(), log, self.process.spawned_at))
 
 

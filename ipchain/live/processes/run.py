@@ -14,7 +14,7 @@ from typing import Final, Protocol
 
 from ipchain.live.blocking import run_blocking
 from ipchain.live.processes.event_merger import EventMerger
-from ipchain.live.processes.fork_client import ForkClient, fork_server
+from ipchain.live.processes.fork_client import ForkClient, run_fork_server
 from ipchain.live.processes.run_layout import RunLayout
 from ipchain.live.run import RealTimeRun
 from ipchain.names import SECOND, Micros
@@ -32,7 +32,7 @@ _MERGE_DELAY_US: Final = 2 * SECOND
 _SHUTDOWN_TIMEOUT_S: Final = 120
 
 
-class Remote(Protocol):
+class RemoteParticipant(Protocol):
     """What runs in other processes: the offices of one ledger, or a relayer. Methods are called in this order."""
 
     async def set_up(self, cleanup: AsyncExitStack, layout: RunLayout, forks: ForkClient) -> None:
@@ -66,13 +66,13 @@ class ProcessRun(RealTimeRun):
         """Return the time of the run."""
         return self.clock.now()
 
-    def merger(self, trace: Trace, immediate_listeners: Listeners) -> EventMerger:
+    def create_merger(self, trace: Trace, immediate_listeners: Listeners) -> EventMerger:
         """Create a merger for this trace. It is flushed after those created before it, so their traces may feed it."""
         self._mergers.append(EventMerger(trace, immediate_listeners, self.merge_delay_us))
         return self._mergers[-1]
 
     def execute(
-        self, groups: Sequence[Sequence[Remote]], begin: Callable[[], None], progress: ReportProgress | None
+        self, groups: Sequence[Sequence[RemoteParticipant]], begin: Callable[[], None], progress: ReportProgress | None
     ) -> tuple[Micros, str]:
         """Execute the run, and return when and why it ended. `begin` schedules the steps and faults.
 
@@ -82,7 +82,7 @@ class ProcessRun(RealTimeRun):
         return max([merger.close() for merger in self._mergers]), end_reason
 
     async def _execute(
-        self, groups: Sequence[Sequence[Remote]], begin: Callable[[], None], progress: ReportProgress | None
+        self, groups: Sequence[Sequence[RemoteParticipant]], begin: Callable[[], None], progress: ReportProgress | None
     ) -> str:
         remotes = [remote for group in groups for remote in group]
         self._prepare(progress)
@@ -103,11 +103,11 @@ class ProcessRun(RealTimeRun):
             return "interrupted"  # during set-up, or a second time during shutdown
         return end_reason
 
-    async def _set_up(self, cleanup: AsyncExitStack, remotes: Sequence[Remote]) -> None:
+    async def _set_up(self, cleanup: AsyncExitStack, remotes: Sequence[RemoteParticipant]) -> None:
         folder = Path(mkdtemp(prefix="ipchain-run-"))
         cleanup.callback(shutil.rmtree, folder, ignore_errors=True)
-        layout = RunLayout.of(self.scenario, NETWORK, folder, secured=self._secured, recordings=self._recordings)
-        forks = await cleanup.enter_async_context(fork_server(layout))
+        layout = RunLayout.build(self.scenario, NETWORK, folder, secured=self._secured, recordings=self._recordings)
+        forks = await cleanup.enter_async_context(run_fork_server(layout))
         for remote in remotes:
             await remote.set_up(cleanup, layout, forks)
         cleanup.push_async_callback(self._cancel_tasks)

@@ -37,7 +37,7 @@ class RunLayout(Struct, frozen=True):
     """The files of the plugins that the run was allowed to use."""
 
     @classmethod
-    def of(
+    def build(
         cls, scenario: Scenario, network: str, folder: Path, *, secured: bool = False, recordings: Path | None = None
     ) -> "RunLayout":
         """Build the layout of one run."""
@@ -51,36 +51,36 @@ class RunLayout(Struct, frozen=True):
             ScenarioText(self.name, self.name, self.text.encode(), allow_large=True, code=CodeAccess(handed=self.code))
         )
 
-    def of_ledger(self, name: str) -> "RunLayout":
+    def for_ledger(self, name: str) -> "RunLayout":
         """Return the layout of one ledger. If there are several, each has a subfolder."""
         return replace(self, folder=str(Path(self.folder, f"ledger-{name}"))) if name else self
 
-    def socket_of(self, relayer: "RelayerRequest") -> Path:
+    def get_relayer_socket(self, relayer: "RelayerRequest") -> Path:
         """Return the socket on which the run listens for the process of a relayer."""
         return Path(self.folder, f"relayer-{relayer.link}-{relayer.number}", "socket")
 
-    def relayer_log_of(self, relayer: "RelayerRequest") -> Path:
+    def get_relayer_log(self, relayer: "RelayerRequest") -> Path:
         """Return the log file of a relayer."""
-        return self.socket_of(relayer).with_name("log")
+        return self.get_relayer_socket(relayer).with_name("log")
 
-    def data_of(self, office: OfficeId) -> Path:
+    def get_data_folder(self, office: OfficeId) -> Path:
         """Return the data folder of an office."""
         return Path(self.folder, office, "data")
 
     @property
-    def broker(self) -> Path:
+    def broker_folder(self) -> Path:
         """The folder with the broker's configuration and the certificates."""
         return Path(self.folder, "broker")
 
-    def credentials_of(self, office: OfficeId) -> Credentials | None:
+    def get_credentials(self, office: OfficeId) -> Credentials | None:
         """Return an office's TLS credentials; None if the broker is not secured."""
-        return credentials_of(self.broker, office) if self.is_secured else None
+        return credentials_of(self.broker_folder, office) if self.is_secured else None
 
-    def missed_events_of(self, office: OfficeId) -> Path:
+    def get_missed_events_file(self, office: OfficeId) -> Path:
         """Return the file in which a new process leaves the events that its predecessor may not have reported."""
         return Path(self.folder, office, "missed-events")
 
-    def log_of(self, office: OfficeId) -> Path:
+    def get_office_log(self, office: OfficeId) -> Path:
         """Return the log file of an office."""
         return Path(self.folder, office, "log")
 

@@ -20,7 +20,7 @@ from ipchain.live.processes.broker_proxy import BrokerProxy, build_endpoint
 from ipchain.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.live.processes.link_emulator import LinkEmulator, OnFrame
 from ipchain.live.processes.mirrored_ring import MirroredRing
-from ipchain.live.processes.remote_office import FetchedCopy, RemoteOffice
+from ipchain.live.processes.remote_office import FetchedViews, RemoteOffice
 from ipchain.live.processes.run import NETWORK, ProcessRun
 from ipchain.live.processes.run_layout import RunLayout
 from ipchain.names import Micros, OfficeId
@@ -71,7 +71,7 @@ _POLL_S: Final = 0.02
 
 
 class ProcessWorld:
-    """One live run of one scenario. Call `run` once, then read `trace` and `ledgers`.
+    """One live run of one scenario. Call `run` once, then read `trace` and `get_ledgers`.
 
     `speed` is seconds of the run per real second. `on_frame` sees every frame between offices. `secured` uses TLS, with
     a certificate for each office and topics bound to it. If `recordings` names a folder, the inputs of each office are
@@ -106,11 +106,11 @@ class ProcessWorld:
         self.trace = Trace(trace_watchers, keep_messages=keep_messages)
         self._run = shared or ProcessRun(scenario, speed, secured=secured, recordings=recordings)
         self._spawn = self._run.spawn
-        self._lateness = self._run.meter
-        self.merger = self._run.merger(self.trace, self.driver.listeners)
+        self._lateness = self._run.lateness_meter
+        self.merger = self._run.create_merger(self.trace, self.driver.listeners)
         self._network = topology.make_network(scenario.seed)
         self._on_frame = on_frame
-        self.remotes: dict[OfficeId, RemoteOffice] = {}
+        self.remote_offices: dict[OfficeId, RemoteOffice] = {}
         self._ledgers: dict[OfficeId, tuple[BlockRecord, ...]] = dict.fromkeys(self._offices, ())
 
     @property
@@ -118,16 +118,20 @@ class ProcessWorld:
         """How late the run was."""
         return self._lateness.lateness
 
-    def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
+    def get_ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Return the blocks on each office's disk at the end, with their proofs."""
         return self._ledgers
 
-    def copies(self) -> Mapping[OfficeId, FetchedCopy]:
+    def get_ledger_copies(self) -> Mapping[OfficeId, FetchedViews]:
         """Return the final views of each office that was up at the end.
 
         They cover the rights that steps registered, and are filled only in a run of several ledgers.
         """
-        return {office: remote.copy for office, remote in self.remotes.items() if remote.copy is not None}
+        return {
+            office: remote.final_views
+            for office, remote in self.remote_offices.items()
+            if remote.final_views is not None
+        }
 
     def listen(self, listeners: Listeners) -> None:
         """Add listeners that get events as they arrive, before they enter the trace."""
@@ -155,9 +159,9 @@ class ProcessWorld:
 
     async def set_up(self, cleanup: AsyncExitStack, layout: RunLayout, forks: ForkClient) -> None:
         """Start the broker, and make a proxy for each office."""
-        layout = layout.of_ledger(self.scenario.ledger)
+        layout = layout.for_ledger(self.scenario.ledger)
         self._broker = broker = cleanup.enter_context(
-            running_broker(layout.broker, NETWORK, self._offices, secured=layout.is_secured)
+            running_broker(layout.broker_folder, NETWORK, self._offices, secured=layout.is_secured)
         )
         self.emulator = LinkEmulator(
             self._offices,
@@ -176,7 +180,7 @@ class ProcessWorld:
             proxy = self.emulator.receivers[office] = BrokerProxy(office, build_endpoint(broker, office), self.emulator)
             cleanup.push_async_callback(proxy.close)
             self._proxies.append(proxy)
-            self.remotes[office] = RemoteOffice(
+            self.remote_offices[office] = RemoteOffice(
                 office,
                 layout,
                 forks,
@@ -189,36 +193,36 @@ class ProcessWorld:
 
     async def fork(self) -> None:
         """Start the processes of the offices, and wait until all are connected."""
-        for remote in self.remotes.values():
+        for remote in self.remote_offices.values():
             self._spawn(remote.run())
-        for remote in self.remotes.values():
-            control = await remote.control()
+        for remote in self.remote_offices.values():
+            control = await remote.get_control_client()
             while not (await control.standing()).hears:  # noqa: ASYNC110 - asked of another process
                 await asyncio.sleep(_POLL_S)
 
     def start(self) -> None:
         """Start the offices."""
-        for remote in self.remotes.values():
+        for remote in self.remote_offices.values():
             self._spawn(remote.begin(self._run.clock))
 
     async def _restart(self, due: Micros, office: OfficeId) -> None:
         """Start the waiting process and note how late that was."""
-        was_paused = not self.remotes[office].unpaused.is_set()
-        await self.remotes[office].begin(self._run.clock)
+        was_paused = not self.remote_offices[office].unpaused.is_set()
+        await self.remote_offices[office].begin(self._run.clock)
         if not was_paused:
             self._lateness.note(due, self._run.now())
 
     def _ping_periodically(self, now: Micros) -> None:
         """Ping every office. A slow response counts as lateness, because that office lacks processor time."""
         if now:
-            for remote in self.remotes.values():
+            for remote in self.remote_offices.values():
                 if remote.unanswered_since is not None:
                     self._lateness.note(remote.unanswered_since, now)
                 self._spawn(self._ping(now, remote))
         self._run.at(now + self.merger.delay_us // 4, self._ping_periodically)
 
     async def _ping(self, now: Micros, remote: RemoteOffice) -> None:
-        if await remote.answers(now):
+        if await remote.ping(now):
             self._lateness.note(now, self._run.now())
 
     # ---- DriverHost ------------------------------------------------------------------------------
@@ -233,24 +237,24 @@ class ProcessWorld:
 
     def is_up(self, office: OfficeId) -> bool:
         """Return False between a crash and the restart."""
-        return self.remotes[office].status is not None
+        return self.remote_offices[office].status is not None
 
-    def link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
+    def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the current state of the link between two offices."""
-        return self._network.link(sender, receiver)
+        return self._network.get_link(sender, receiver)
 
     def is_paused(self, office: OfficeId) -> bool:
         """Return whether the office is paused."""
-        return not self.remotes[office].unpaused.is_set()
+        return not self.remote_offices[office].unpaused.is_set()
 
     def is_free(self, office: OfficeId) -> bool:
         """Return whether the office is up and not paused."""
-        remote = self.remotes[office]
+        remote = self.remote_offices[office]
         return remote.status is not None and remote.unpaused.is_set()
 
-    def knows(self, office: OfficeId, reference: str) -> bool:
+    def has_request(self, office: OfficeId, reference: str) -> bool:
         """Return whether the office acknowledged a request with this reference as durable."""
-        return reference in self.remotes[office].known
+        return reference in self.remote_offices[office].accepted_references
 
     def submit(
         self,
@@ -262,12 +266,12 @@ class ProcessWorld:
         on_accepted: OnAccepted,
     ) -> None:
         """Submit a request, and call `on_accepted` when it is durable. A paused office dates it when it resumes."""
-        remote = self.remotes[office]
+        remote = self.remote_offices[office]
         clock = self._run.clock
 
         async def send_request() -> None:
             await remote.unpaused.wait()
-            control = await remote.control()
+            control = await remote.get_control_client()
             try:
                 response = await control.hand_in(legal_date(clock.now()), reference, request)
             except OfficeGone:
@@ -276,27 +280,27 @@ class ProcessWorld:
                 on_accepted(clock.now(), False)
                 return
             if response.is_in:
-                remote.known.add(reference)
+                remote.accepted_references.add(reference)
             on_accepted(clock.now(), response.is_in)
 
         self._spawn(send_request())
 
-    def ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
+    def get_key_ring(self, office: OfficeId, role: KeyRole) -> KeyRing:
         """Return the run's copy of the office's key ring. Changes to it are sent to the process."""
-        remote = self.remotes[office]
-        if role not in remote.rings:
+        remote = self.remote_offices[office]
+        if role not in remote.key_rings:
             first_signer = self._signers[office]
-            remote.rings[role] = MirroredRing(
+            remote.key_rings[role] = MirroredRing(
                 self.scenario, first_signer, role, lambda: self._spawn(remote.send_keys(role))
             )
-        return remote.rings[role]
+        return remote.key_rings[role]
 
     def relay_entry(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
         """Deliver an entry as if a peer had relayed it."""
 
         async def deliver() -> None:
             with suppress(OfficeGone, RequestRefused):
-                await (await self.remotes[office].control()).relay_entry(entry)
+                await (await self.remote_offices[office].get_control_client()).relay_entry(entry)
 
         self._spawn(deliver())
 
@@ -304,7 +308,7 @@ class ProcessWorld:
         """Let the office read schemas up to this version. An office that has halted at a schema is stopped first."""
 
         async def send_upgrade() -> None:
-            if await self.remotes[office].upgrade(version):
+            if await self.remote_offices[office].upgrade(version):
                 done(now)
             else:
                 crashed_at = self._run.now()
@@ -315,12 +319,12 @@ class ProcessWorld:
 
     def ask(self, _now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
         """Send a query over the office's control socket."""
-        remote = self.remotes[office]
+        remote = self.remote_offices[office]
         clock = self._run.clock
 
         async def query() -> None:
             try:
-                reply = await (await remote.control()).ask(question)
+                reply = await (await remote.get_control_client()).ask(question)
             except (OfficeGone, RequestRefused):
                 answered(clock.now(), None)
             else:
@@ -332,11 +336,11 @@ class ProcessWorld:
 
     def status(self, office: OfficeId) -> CoreStatus | None:
         """Return the last reported status of the office's core; None while it is down."""
-        return self.remotes[office].status
+        return self.remote_offices[office].status
 
     def crash(self, now: Micros, office: OfficeId) -> None:
         """Kill the office's process."""
-        self.remotes[office].kill(now)
+        self.remote_offices[office].kill(now)
 
     def restart(self, now: Micros, office: OfficeId) -> None:
         """Start the office's next process."""
@@ -344,30 +348,30 @@ class ProcessWorld:
 
     def pause(self, now: Micros, office: OfficeId) -> None:
         """Pause the office's process."""
-        self.remotes[office].pause()
+        self.remote_offices[office].pause()
         self.record(now, OfficePaused(office))
 
     def resume(self, now: Micros, office: OfficeId) -> None:
         """Resume the office's process."""
         # Waiting inputs are in socket buffers and cannot be counted.
         self.record(now, OfficeResumed(office, 0))
-        self.remotes[office].resume()
+        self.remote_offices[office].resume()
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """Forbid the office's process to write to files."""
-        self.remotes[office].fill_disk()
+        self.remote_offices[office].fill_disk()
 
-    def make_room(self, _now: Micros, office: OfficeId) -> None:
+    def free_disk_space(self, _now: Micros, office: OfficeId) -> None:
         """Allow writes again after `fill_disk`."""
-        self.remotes[office].make_room()
+        self.remote_offices[office].free_disk_space()
 
     def set_clock(self, _now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
         """Give the office's clock these errors."""
-        self._spawn(self.remotes[office].set_clock(errors))
+        self._spawn(self.remote_offices[office].set_clock(errors))
 
     def set_links(self, links: Sequence[DirectedLink]) -> None:
         """Replace these links of the network."""
-        self.emulator.network.replace(links)
+        self.emulator.network.replace_links(links)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
@@ -391,28 +395,28 @@ class ProcessWorld:
 
     def _on_office_failure(self, error: ProcessFailed) -> None:
         """Fail the run, unless the process exited because the broker was down. Then it is forked again."""
-        if error.mistake or (self._broker.runs and error.spawned_at > self._broker_restarted_at):
-            self._run.fail(error.mistake or error)
+        if error.plugin_error or (self._broker.runs and error.spawned_at > self._broker_restarted_at):
+            self._run.fail(error.plugin_error or error)
 
     # ---- shutdown --------------------------------------------------------------------------------
 
     async def close(self) -> None:
         """Fetch the final state of the running offices, kill all processes, and read their stores."""
-        remotes = self.remotes.values()
+        remotes = self.remote_offices.values()
         now = self._run.now()
         today = self.driver.calendar.legal_date(now)
         self.driver.close(now)
 
         steps = self.scenario.whole.steps if self.scenario.ledger else ()
         rights = [step.act.right for step in steps if isinstance(step.act, Register)]
-        events_by_office = await asyncio.gather(*(remote.show_end(today, rights) for remote in remotes))
+        events_by_office = await asyncio.gather(*(remote.fetch_final_state(today, rights) for remote in remotes))
         self.emulator.close()
         ended_at = self._run.now()
         await asyncio.gather(*(remote.end() for remote in remotes))
 
         events = [event for office_events in events_by_office for event in office_events]
         for remote in remotes:
-            records = read_stored_records(remote.data)
+            records = read_stored_records(remote.data_folder)
             self._ledgers[remote.office] = list_block_records(records)
             measure_store_growth(self.trace.stored, remote.office, records, now)
             if remote.status is None:

@@ -71,9 +71,9 @@ def is_loopback(host: str) -> bool:
         return host == "localhost"
 
 
-AUTHORITY: Final = "authority.pem"
-CERTIFICATE: Final = "certificate.pem"
-KEY: Final = "key.pem"
+AUTHORITY_FILE: Final = "authority.pem"
+CERTIFICATE_FILE: Final = "certificate.pem"
+KEY_FILE: Final = "key.pem"
 
 _GROUP_AND_OTHER_BITS: Final = 0o077
 
@@ -98,16 +98,16 @@ class Credentials:
         return context
 
     def _create_context(self, side: int) -> ssl.SSLContext:
-        key = self.folder / KEY
+        key = self.folder / KEY_FILE
         try:
             if key.stat().st_mode & _GROUP_AND_OTHER_BITS:
                 mode = stat.S_IMODE(key.stat().st_mode)
                 raise BrokerProblem(f"{key} can be read by others (mode {mode:04o}); run: chmod 600 {key}")
             context = ssl.SSLContext(side)
             context.minimum_version = ssl.TLSVersion.TLSv1_2
-            with _as_pem(self.folder / AUTHORITY) as authority:
+            with _as_pem(self.folder / AUTHORITY_FILE) as authority:
                 context.load_verify_locations(authority)
-            with _as_pem(self.folder / CERTIFICATE) as certificate, _as_pem(key) as private_key:
+            with _as_pem(self.folder / CERTIFICATE_FILE) as certificate, _as_pem(key) as private_key:
                 context.load_cert_chain(certificate, private_key)
         except ssl.SSLError as error:
             raise BrokerProblem(
@@ -121,7 +121,7 @@ class Credentials:
         except OSError as error:
             raise BrokerProblem(
                 f"cannot read the broker's credentials in {self.folder}: {error.strerror or error}; "
-                f"it has to hold {AUTHORITY}, {CERTIFICATE} and {KEY}"
+                f"it has to hold {AUTHORITY_FILE}, {CERTIFICATE_FILE} and {KEY_FILE}"
             ) from error
         return context
 

@@ -24,11 +24,11 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKeyTypes
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, read_pem, write_private
+from ipchain.node.broker.address import AUTHORITY_FILE, CERTIFICATE_FILE, KEY_FILE, read_pem, write_private
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.expiry import RENEWAL_ADVICE
 
-REVOKED: Final = "revoked.pem"
+REVOCATION_LIST_FILE: Final = "revoked.pem"
 """The certificate revocation list."""
 
 AUTHORITY_LIFETIME: Final = timedelta(days=3650)
@@ -38,16 +38,16 @@ _CLOCK_SKEW: Final = timedelta(hours=1)
 """Certificates are backdated by this much, for computers whose clock is behind."""
 
 
-class Authority:
-    """The authority in a folder: its key, its certificate, its list of revoked certificates."""
+class CertificateAuthority:
+    """The certificate authority in a folder: its key, its certificate and its revocation list."""
 
     def __init__(self, folder: Path) -> None:
         """Load the authority. Raises BrokerProblem if it is missing or damaged."""
         self._folder = folder
         try:
-            key = serialization.load_pem_private_key(read_pem(folder / KEY), None)
-            self._certificate = x509.load_pem_x509_certificate(read_pem(folder / AUTHORITY))
-            self._revoked = x509.load_pem_x509_crl((folder / REVOKED).read_bytes())
+            key = serialization.load_pem_private_key(read_pem(folder / KEY_FILE), None)
+            self._certificate = x509.load_pem_x509_certificate(read_pem(folder / AUTHORITY_FILE))
+            self._revocation_list = x509.load_pem_x509_crl((folder / REVOCATION_LIST_FILE).read_bytes())
         except OSError as error:
             raise BrokerProblem(
                 f"cannot read the network's authority in {folder}: {error.strerror or error}; "
@@ -63,7 +63,7 @@ class Authority:
         self._key = key
 
     @classmethod
-    def make(cls, folder: Path, network: str, now: datetime | None = None) -> "Authority":
+    def create(cls, folder: Path, network: str, now: datetime | None = None) -> "CertificateAuthority":
         """Create an authority for the network, in a folder that has none."""
         key = ec.generate_private_key(ec.SECP256R1())
         name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, f"{network} authority")])
@@ -87,14 +87,15 @@ class Authority:
             .sign(key, hashes.SHA256())
         )
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        write_private(folder / KEY, _encode_private_key(key))
-        write_private(folder / AUTHORITY, certificate.public_bytes(serialization.Encoding.PEM))
+        write_private(folder / KEY_FILE, _encode_private_key(key))
+        write_private(folder / AUTHORITY_FILE, certificate.public_bytes(serialization.Encoding.PEM))
         write_private(
-            folder / REVOKED, _build_revocation_list(certificate, key, ()).public_bytes(serialization.Encoding.PEM)
+            folder / REVOCATION_LIST_FILE,
+            _build_revocation_list(certificate, key, ()).public_bytes(serialization.Encoding.PEM),
         )
         return cls(folder)
 
-    def for_office(self, folder: Path, office: str, now: datetime | None = None) -> None:
+    def issue_for_office(self, folder: Path, office: str, now: datetime | None = None) -> None:
         """Issue a new key and certificate for the office, replacing those in the folder."""
         certificate = self._issue(folder, office, ExtendedKeyUsageOID.CLIENT_AUTH, (), now)
         write_private(_issued_path(self._folder, office), certificate)
@@ -103,27 +104,27 @@ class Authority:
         """Issue a new key and certificate for the broker, which offices reach under these addresses."""
         names = tuple(_parse_general_name(address) for address in dict.fromkeys(addresses))
         self._issue(folder, "broker", ExtendedKeyUsageOID.SERVER_AUTH, names, now)
-        self.copy_revoked(folder)
+        self.copy_revocation_list(folder)
 
-    def extend(self) -> None:
+    def renew_own_certificate(self) -> None:
         """Renew the authority's own certificate unless it is valid for the whole life of a new certificate.
 
         A certificate or revocation list that was made while the clock was ahead is not valid yet, and is renewed too.
         """
         now, certificate = datetime.now(UTC), self._certificate
-        valid_from = max(certificate.not_valid_before_utc, self._revoked.last_update_utc)
+        valid_from = max(certificate.not_valid_before_utc, self._revocation_list.last_update_utc)
         if valid_from <= now and certificate.not_valid_after_utc > now + CERTIFICATE_LIFETIME + _CLOCK_SKEW:
             return
         self._certificate = self._renew(self._certificate, AUTHORITY_LIFETIME)
-        self._revoked = _build_revocation_list(self._certificate, self._key, tuple(self._revoked))
+        self._revocation_list = _build_revocation_list(self._certificate, self._key, tuple(self._revocation_list))
         # The list first: after an interruption, the old certificate makes the next call repeat both.
-        self.copy_revoked(self._folder)
-        write_private(self._folder / AUTHORITY, _encode_certificates(self._certificate))
+        self.copy_revocation_list(self._folder)
+        write_private(self._folder / AUTHORITY_FILE, _encode_certificates(self._certificate))
 
     def renew_office(self, folder: Path, office: str) -> None:
         """Issue a new certificate for the office's present key, which need not be in the folder."""
         issued = _read_certificates(_issued_path(self._folder, office))
-        if self._revoked.get_revoked_certificate_by_serial_number(issued[0].serial_number) is not None:
+        if self._revocation_list.get_revoked_certificate_by_serial_number(issued[0].serial_number) is not None:
             command = f"ipchain network revoke {office} --folder {shlex.quote(str(self._folder.parent))}"
             raise BrokerProblem(f"the key of {office} is revoked; run '{command}' once more")
         _check_key(folder, issued[0])
@@ -134,44 +135,46 @@ class Authority:
 
     def renew_broker(self, folder: Path) -> None:
         """Issue a new certificate for the broker's present key and addresses."""
-        current = _read_certificates(folder / CERTIFICATE)[0]
+        current = _read_certificates(folder / CERTIFICATE_FILE)[0]
         _check_key(folder, current)
         self._install(folder, self._renew(current, CERTIFICATE_LIFETIME))
-        self.copy_revoked(folder)
+        self.copy_revocation_list(folder)
 
-    def check_serves(self, broker: Path) -> None:
+    def check_valid_for_broker(self, broker: Path) -> None:
         """Raise BrokerProblem unless the authority is valid today, certified the broker and has all its revocations."""
         if not self._certificate.not_valid_before_utc <= datetime.now(UTC) <= self._certificate.not_valid_after_utc:
             raise BrokerProblem(
                 f"the authority in {self._folder} is not valid today; check the clock, and {RENEWAL_ADVICE}"
             )
         try:
-            _read_certificates(broker / CERTIFICATE)[0].verify_directly_issued_by(self._certificate)
+            _read_certificates(broker / CERTIFICATE_FILE)[0].verify_directly_issued_by(self._certificate)
         except (ValueError, InvalidSignature) as error:
             raise BrokerProblem(f"the authority in {self._folder} is of another network; restore this one's") from error
         with suppress(OSError, ValueError):  # a list that cannot be read is replaced
             revoked_at_broker = {
-                entry.serial_number for entry in x509.load_pem_x509_crl((broker / REVOKED).read_bytes())
+                entry.serial_number for entry in x509.load_pem_x509_crl((broker / REVOCATION_LIST_FILE).read_bytes())
             }
-            if revoked_at_broker - {entry.serial_number for entry in self._revoked}:
+            if revoked_at_broker - {entry.serial_number for entry in self._revocation_list}:
                 raise BrokerProblem(
                     f"the authority in {self._folder} is an old copy, which would let a revoked certificate in again; "
                     "restore the one with which 'ipchain network revoke' last ran"
                 )
 
     def revoke(self, office: str) -> None:
-        """Revoke all certificates of the office's key. The broker needs `copy_revoked` and a restart."""
+        """Revoke all certificates of the office's key. The broker needs `copy_revocation_list` and a restart."""
         builder = x509.RevokedCertificateBuilder().revocation_date(datetime.now(UTC))
         entries = (
             builder.serial_number(certificate.serial_number).build()
             for certificate in _read_certificates(_issued_path(self._folder, office))
         )
-        self._revoked = _build_revocation_list(self._certificate, self._key, (*self._revoked, *entries))
-        write_private(self._folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
+        self._revocation_list = _build_revocation_list(self._certificate, self._key, (*self._revocation_list, *entries))
+        write_private(
+            self._folder / REVOCATION_LIST_FILE, self._revocation_list.public_bytes(serialization.Encoding.PEM)
+        )
 
-    def copy_revoked(self, folder: Path) -> None:
+    def copy_revocation_list(self, folder: Path) -> None:
         """Write the current revocation list into a broker's folder."""
-        write_private(folder / REVOKED, self._revoked.public_bytes(serialization.Encoding.PEM))
+        write_private(folder / REVOCATION_LIST_FILE, self._revocation_list.public_bytes(serialization.Encoding.PEM))
 
     def _issue(
         self,
@@ -198,7 +201,7 @@ class Authority:
         if addresses:
             builder = builder.add_extension(x509.SubjectAlternativeName(addresses), critical=False)
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        write_private(folder / KEY, _encode_private_key(key))
+        write_private(folder / KEY_FILE, _encode_private_key(key))
         certificate = builder.sign(self._key, hashes.SHA256())
         self._install(folder, certificate)
         return _encode_certificates(certificate)
@@ -213,8 +216,8 @@ class Authority:
 
     def _install(self, folder: Path, certificate: x509.Certificate) -> None:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        write_private(folder / CERTIFICATE, _encode_certificates(certificate))
-        write_private(folder / AUTHORITY, _encode_certificates(self._certificate))
+        write_private(folder / CERTIFICATE_FILE, _encode_certificates(certificate))
+        write_private(folder / AUTHORITY_FILE, _encode_certificates(self._certificate))
 
 
 def read_issued_subject(authority: Path, office: str) -> str:
@@ -227,12 +230,12 @@ def read_installed_subject(folder: Path, office: str, *, broker: Path) -> str:
 
     Raises BrokerProblem if it is on the broker's revocation list, which the NATS server itself does not read.
     """
-    certificate = _read_certificates(folder / CERTIFICATE)[0]
+    certificate = _read_certificates(folder / CERTIFICATE_FILE)[0]
     remedy = "bring the network's authority back, and start the network again"
     try:
-        revoked = x509.load_pem_x509_crl(read_pem(broker / REVOKED))
+        revoked = x509.load_pem_x509_crl(read_pem(broker / REVOCATION_LIST_FILE))
     except (OSError, ValueError) as error:
-        raise BrokerProblem(f"cannot read the revocation list {broker / REVOKED}; {remedy}") from error
+        raise BrokerProblem(f"cannot read the revocation list {broker / REVOCATION_LIST_FILE}; {remedy}") from error
     if revoked.get_revoked_certificate_by_serial_number(certificate.serial_number) is not None:
         raise BrokerProblem(f"the certificate in {folder} is revoked; {remedy}")
     return _format_subject(certificate, office)
@@ -245,15 +248,16 @@ def _format_subject(certificate: x509.Certificate, office: str) -> str:
 
 def _check_key(folder: Path, certificate: x509.Certificate) -> None:
     """Raise BrokerProblem if the folder has a key, and the certificate is not for it."""
-    if not (folder / KEY).exists():
+    if not (folder / KEY_FILE).exists():
         return
     try:
-        public_key = serialization.load_pem_private_key(read_pem(folder / KEY), None).public_key()
+        public_key = serialization.load_pem_private_key(read_pem(folder / KEY_FILE), None).public_key()
     except (OSError, ValueError, TypeError, UnsupportedAlgorithm):
         public_key = None
     if public_key != certificate.public_key():
         raise BrokerProblem(
-            f"the certificate for {folder} does not fit {KEY} there; restore the folder from a backup and renew again. "
+            f"the certificate for {folder} does not fit {KEY_FILE} there; restore the folder from a backup and "
+            f"renew again. "
             "An office gets a new key by 'ipchain network revoke'"
         )
 

@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Final
 
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, read_pem
+from ipchain.node.broker.address import AUTHORITY_FILE, CERTIFICATE_FILE, read_pem
 from ipchain.node.broker.errors import BrokerProblem
 
 WARNING_PERIOD: Final = timedelta(days=60)
@@ -17,13 +17,13 @@ RENEWAL_ADVICE: Final = "run 'ipchain network renew --folder NETWORK' on the bro
 
 
 @dataclass(frozen=True, slots=True)
-class Expiry:
+class CertificateExpiry:
     """The end of a certificate's validity."""
 
     at: datetime
 
     @classmethod
-    def at_second(cls, seconds: float) -> "Expiry":
+    def from_timestamp(cls, seconds: float) -> "CertificateExpiry":
         """Create an expiry from a Unix timestamp."""
         return cls(datetime.fromtimestamp(seconds, UTC))
 
@@ -41,18 +41,22 @@ class Expiry:
         return f"{'expired' if self.has_passed else 'expires'} on {self.at:%Y-%m-%d}"
 
 
-def read_expiry(folder: Path) -> Expiry:
+def read_expiry(folder: Path) -> CertificateExpiry:
     """Read the earlier expiry of the certificate and the authority in a credentials folder. Raises BrokerProblem."""
     from cryptography import x509  # noqa: PLC0415 - slow, and not needed without TLS
 
     try:
-        certificates = [x509.load_pem_x509_certificate(read_pem(folder / name)) for name in (CERTIFICATE, AUTHORITY)]
+        certificates = [
+            x509.load_pem_x509_certificate(read_pem(folder / name)) for name in (CERTIFICATE_FILE, AUTHORITY_FILE)
+        ]
     except (OSError, ValueError) as error:
-        raise BrokerProblem(f"cannot read {CERTIFICATE} and {AUTHORITY} in {folder}; copy them again") from error
-    return Expiry(min(certificate.not_valid_after_utc for certificate in certificates))
+        raise BrokerProblem(
+            f"cannot read {CERTIFICATE_FILE} and {AUTHORITY_FILE} in {folder}; copy them again"
+        ) from error
+    return CertificateExpiry(min(certificate.not_valid_after_utc for certificate in certificates))
 
 
-def read_peer_expiry(connection: ssl.SSLSocket) -> Expiry:
+def read_peer_expiry(connection: ssl.SSLSocket) -> CertificateExpiry:
     """Return the expiry of the verified certificate that the peer presented."""
     certificate = connection.getpeercert() or {}
-    return Expiry.at_second(ssl.cert_time_to_seconds(str(certificate["notAfter"])))
+    return CertificateExpiry.from_timestamp(ssl.cert_time_to_seconds(str(certificate["notAfter"])))

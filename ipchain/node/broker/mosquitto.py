@@ -6,11 +6,11 @@ from string import Template
 from typing import Final
 
 from ipchain.node.broker.address import write_private
-from ipchain.node.broker.plan import BrokerPlan, Neighbour, format_config_path
+from ipchain.node.broker.plan import BridgedBroker, BrokerPlan, format_config_path
 from ipchain.node.broker.program import BrokerProgram
 from ipchain.scenario.files import find_shipped_folder
 
-READY: Final = " running"
+READY_LOG_TEXT: Final = " running"
 """What Mosquitto logs once it is listening."""
 
 _CONFIGURATION: Final = "mosquitto.conf"
@@ -38,7 +38,7 @@ def configure(program: BrokerProgram, plan: BrokerPlan, folder: Path, port: int)
     return program.path, "-c", folder / _CONFIGURATION
 
 
-def _format_bridge(network: str, neighbour: Neighbour, folder: str) -> str:
+def _format_bridge(network: str, neighbour: BridgedBroker, folder: str) -> str:
     """Format the bridge that subscribes to the messages of a neighbour's offices."""
     connection = Template(_read_template(_NEIGHBOUR)).substitute(
         name=neighbour.name, host=neighbour.host, port=neighbour.port, folder=folder
@@ -47,7 +47,7 @@ def _format_bridge(network: str, neighbour: Neighbour, folder: str) -> str:
     return connection + "".join(f"topic {topic} in 0\n" for pair in topics for topic in pair)
 
 
-def _format_bridge_acl(network: str, neighbour: Neighbour) -> str:
+def _format_bridge_acl(network: str, neighbour: BridgedBroker) -> str:
     """Format the ACL lines that let a neighbour read the direct messages for its offices."""
     lines = (f"topic read {network}/to/{office}/#\n" for office in neighbour.offices)
     return f"\nuser {neighbour.name}\n{''.join(lines)}"

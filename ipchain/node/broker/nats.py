@@ -12,12 +12,12 @@ from typing import Final
 
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, write_private
+from ipchain.node.broker.address import AUTHORITY_FILE, CERTIFICATE_FILE, KEY_FILE, write_private
 from ipchain.node.broker.plan import BrokerPlan, credentials_of, format_config_path
 from ipchain.node.broker.program import BrokerProgram
 from ipchain.scenario.files import find_shipped_folder
 
-READY: Final = "Server is ready"
+READY_LOG_TEXT: Final = "Server is ready"
 """What the server logs once it is listening."""
 
 _CONFIGURATION: Final = "nats.conf"
@@ -43,7 +43,7 @@ def configure(program: BrokerProgram, plan: BrokerPlan, folder: Path, port: int)
 
 def _format_tls_block(folder: Path) -> str:
     folder_path = format_config_path(folder)
-    files = {"cert_file": CERTIFICATE, "key_file": KEY, "ca_file": AUTHORITY}
+    files = {"cert_file": CERTIFICATE_FILE, "key_file": KEY_FILE, "ca_file": AUTHORITY_FILE}
     options = ", ".join(f"{option}: {json.dumps(f'{folder_path}/{name}')}" for option, name in files.items())
     return f"tls {{ {options}, verify_and_map: true }}"
 
@@ -52,7 +52,7 @@ def _format_users(plan: BrokerPlan, folder: Path) -> Iterator[str]:
     from ipchain.node.broker.certificates import read_installed_subject, read_issued_subject  # noqa: PLC0415 - slow; only for TLS
 
     authority = folder.parent / "authority"
-    for office in plan.clients:
+    for office in plan.client_names:
         if authority.exists():
             subject = read_issued_subject(authority, office)
         else:  # It is stored offline.

@@ -20,7 +20,7 @@ OPERATOR: Final = OfficeId("operator")
 
 
 @dataclass(frozen=True, slots=True)
-class Neighbour:
+class BridgedBroker:
     """Another broker of the network, bridged to this one. `name` is the name in its client certificate."""
 
     name: str
@@ -41,7 +41,7 @@ class BrokerPlan:
     offices: Sequence[OfficeId]
     address: str = LOOPBACK
     secured: bool = True
-    neighbours: Sequence[Neighbour] = ()
+    neighbours: Sequence[BridgedBroker] = ()
 
     def __post_init__(self) -> None:
         # The name becomes part of topics and of NATS subjects, where a dot, a slash or a wildcard has a meaning.
@@ -64,7 +64,7 @@ class BrokerPlan:
         return LOOPBACK if self.address in WILDCARD_ADDRESSES else self.address
 
     @property
-    def clients(self) -> tuple[OfficeId, ...]:
+    def client_names(self) -> tuple[OfficeId, ...]:
         """The names that get a client certificate."""
         return (*self.offices, OPERATOR)
 

@@ -21,7 +21,7 @@ from ipchain.errors import invariant
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
-from ipchain.node.broker.expiry import RENEWAL_ADVICE, Expiry, read_expiry, read_peer_expiry
+from ipchain.node.broker.expiry import RENEWAL_ADVICE, CertificateExpiry, read_expiry, read_peer_expiry
 
 TIMEOUT_S: Final = 20
 """The timeout for every reply, unless `set_timeout` changes it."""
@@ -43,11 +43,11 @@ _KEEP_ALIVE_S: Final = 60
 
 
 class HungUp(ConnectionError):
-    """The other side ended the connection."""
+    """The other side closed the connection."""
 
 
 class NotAccepted(ConnectionError):
-    """CONNACK had this return code (3.2.2.3) instead of 0."""
+    """The broker refused the connection: CONNACK had this return code (3.2.2.3) instead of 0."""
 
     def __init__(self, code: int) -> None:
         super().__init__(f"return code {code}")
@@ -82,11 +82,11 @@ class ProbeConnection:
         """Set the timeout for all later replies."""
         self._socket.settimeout(timeout_s)
 
-    def broker_expiry(self) -> Expiry | None:
+    def read_broker_expiry(self) -> CertificateExpiry | None:
         """Return when the broker's certificate expires; None without TLS."""
         return read_peer_expiry(self._socket) if isinstance(self._socket, ssl.SSLSocket) else None
 
-    def acknowledge_late(self) -> None:
+    def delay_next_ack(self) -> None:
         """Delay the next TCP acknowledgement, as on a busy connection.
 
         On a new or idle connection Linux acknowledges at once, which would hide Nagle's algorithm at the broker.
@@ -299,7 +299,7 @@ def _measure_round_trip_us(connection: ProbeConnection, topic: str) -> int:
         raise TimeoutError("the broker said no, and will deliver nothing")
     round_trips_us = []
     for _ in range(_ROUNDS):
-        connection.acknowledge_late()
+        connection.delay_next_ack()
         started_ns = time.monotonic_ns()
         # In one piece: sent apart, the second could carry the acknowledgement that a slow broker waits for.
         connection.publish(topic, b"", b"")

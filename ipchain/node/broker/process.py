@@ -22,7 +22,7 @@ _PROC: Final = Path("/proc")
 
 @dataclass(frozen=True, slots=True)
 class Process:
-    """A process id, and the start time `born` as the system reports it."""
+    """A process id, and the process's start time (`born`) as the system reports it."""
 
     pid: Annotated[int, Meta(gt=0, lt=1 << 31)]
     born: str

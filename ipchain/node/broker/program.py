@@ -17,7 +17,7 @@ from ipchain.node.broker.errors import BrokerMissing
 
 
 class Make(StrEnum):
-    """The brokers we know how to configure, the better one first. The value is the name of the program."""
+    """Which broker product: those that ipchain can configure, the preferred first. The value is the program's name."""
 
     MOSQUITTO = "mosquitto"
     NATS = "nats-server"

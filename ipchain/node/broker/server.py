@@ -18,7 +18,7 @@ from typing import Final
 
 from ipchain.names import OfficeId
 from ipchain.node.broker import mosquitto, nats, process
-from ipchain.node.broker.address import CERTIFICATE, BrokerAddress, Credentials
+from ipchain.node.broker.address import CERTIFICATE_FILE, BrokerAddress, Credentials
 from ipchain.node.broker.errors import BrokerRefused, PortTaken
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.broker.plan import LOOPBACK, BrokerPlan, credentials_of
@@ -29,7 +29,7 @@ _TIMEOUT_S: Final = 60
 _POLL_S: Final = 0.005
 _QUOTED_LINES: Final = 5
 _CONFIGURE: Final = {Make.MOSQUITTO: mosquitto.configure, Make.NATS: nats.configure}
-_READY: Final = {Make.MOSQUITTO: mosquitto.READY, Make.NATS: nats.READY}
+_READY: Final = {Make.MOSQUITTO: mosquitto.READY_LOG_TEXT, Make.NATS: nats.READY_LOG_TEXT}
 
 
 @contextmanager
@@ -67,27 +67,33 @@ def issue_credentials(
     `known_as` is the broker's host name, if it differs from the address it listens on; `home` is its subfolder.
     `renew_broker` replaces its certificate, for a new host name.
     """
-    clients = {credentials_of(folder, office).folder: office for office in plan.clients}
+    clients = {credentials_of(folder, office).folder: office for office in plan.client_names}
     if plan.neighbours:
         clients[folder / home / "neighbour"] = OfficeId(home)
     missing_clients = {
-        client_folder: name for client_folder, name in clients.items() if not (client_folder / CERTIFICATE).exists()
+        client_folder: name
+        for client_folder, name in clients.items()
+        if not (client_folder / CERTIFICATE_FILE).exists()
     }
-    is_new = not (folder / home / CERTIFICATE).exists()
+    is_new = not (folder / home / CERTIFICATE_FILE).exists()
     if not (missing_clients or is_new or renew_broker):
         return  # The authority may be stored offline.
     # Costs a quarter of a second, which brokers without certificates do not need.
-    from ipchain.node.broker.certificates import Authority  # noqa: PLC0415
+    from ipchain.node.broker.certificates import CertificateAuthority  # noqa: PLC0415
 
     authority_folder = folder / "authority"
-    is_first = not authority_folder.exists() and not (folder / "broker" / CERTIFICATE).exists()
-    authority = Authority.make(authority_folder, plan.network) if is_first else Authority(authority_folder)
+    is_first = not authority_folder.exists() and not (folder / "broker" / CERTIFICATE_FILE).exists()
+    authority = (
+        CertificateAuthority.create(authority_folder, plan.network)
+        if is_first
+        else CertificateAuthority(authority_folder)
+    )
     if is_new or renew_broker:
         authority.issue_for_broker(
             folder / home, (known_as or plan.local_address, plan.local_address, LOOPBACK, "localhost")
         )
     for client_folder, name in missing_clients.items():
-        authority.for_office(client_folder, name)
+        authority.issue_for_office(client_folder, name)
 
 
 class RunningBroker:
@@ -101,7 +107,7 @@ class RunningBroker:
         self._folder = folder
         self._plan = plan
         self._process: Process | None = None
-        self._guard: _Guard | None = None
+        self._guard: _Watchdog | None = None
 
     @property
     def address(self) -> BrokerAddress:
@@ -128,7 +134,7 @@ class RunningBroker:
     def start(self) -> None:
         """Start the broker, or restart it on the same port after `kill` or `stop`. Return once it is listening."""
         self._process = start_broker(self.program, self._plan, self.log.parent, self.port, self.log)
-        self._guard = _Guard(self._process)
+        self._guard = _Watchdog(self._process)
 
     def kill(self) -> None:
         """Kill it: connections break, and undelivered messages are lost."""
@@ -194,7 +200,7 @@ def _build_start_error(program: BrokerProgram, plan: BrokerPlan, port: int, outp
 @contextmanager
 def guarded(started: Process) -> Iterator[None]:
     """Kill this process if the block raises, or if our own process dies inside it."""
-    guard = _Guard(started)
+    guard = _Watchdog(started)
     try:
         yield
     except BaseException:
@@ -204,7 +210,7 @@ def guarded(started: Process) -> Iterator[None]:
         guard.dismiss()
 
 
-class _Guard:
+class _Watchdog:
     """A shell that kills a process when our own process exits, for whatever reason."""
 
     def __init__(self, child: Process) -> None:

@@ -29,7 +29,7 @@ from ipchain.node.keys.key_text import (
 from ipchain.problems import InvalidValue, Problem, ScenarioError
 from ipchain.scenario.yaml.forms import Form, open_form
 
-NAME: Final = "public-keys.yaml"
+CARD_FILE: Final = "public-keys.yaml"
 """The card's name in the folder of the keys."""
 
 _FORMAT: Final = "ipchain-public-keys"
@@ -87,7 +87,7 @@ def _parse_card(file: Form) -> Card | None:
     file.value(_FORMAT, parse_format_version)
     identity = file.value("did", parse_office_did)
     keys = parse_public_keys(file, {})
-    signatures = file.part("signed", ROLES)
+    signatures = file.open_subform("signed", ROLES)
     if identity is None or keys is None or signatures is None:
         return None
     card = Card(*identity, keys)
@@ -97,7 +97,7 @@ def _parse_card(file: Form) -> Card | None:
 
 
 def _verify_signature(card: Card, role: KeyRole, text: str) -> bytes | InvalidValue:
-    verifier = Ed25519Verifier(card.network, {card.office: card.keys.of(role)})
+    verifier = Ed25519Verifier(card.network, {card.office: card.keys.get_key(role)})
     try:
         signature = bytes.fromhex(text)
     except ValueError:
@@ -109,4 +109,4 @@ def _verify_signature(card: Card, role: KeyRole, text: str) -> bytes | InvalidVa
 
 
 def _encode_statement(card: Card) -> bytes:
-    return encode((format_did(card.network, card.office), *(card.keys.of(role) for role in KeyRole)))
+    return encode((format_did(card.network, card.office), *(card.keys.get_key(role) for role in KeyRole)))

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.identity.did import format_did
-from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedChange
+from ipchain.identity.key_changes import KeyChange, RevokeKey, RotateKey, SignedKeyChange
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
@@ -33,7 +33,7 @@ from ipchain.problems import InvalidValue, Problem, ScenarioError
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.scenario.yaml.forms import Form, make_choice_parser, make_enum_parser, open_form
-from ipchain.scenario.yaml.values import parse_whole_number
+from ipchain.scenario.yaml.values import parse_non_negative_integer
 
 CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "signed")
 
@@ -42,7 +42,7 @@ _OWN_SIGNERS: Final = ("old", "new", "recovery")
 _SIGNATURE: Final = re.compile(rf"[0-9a-f]{{{2 * SIGNATURE_BYTES}}}", re.ASCII)
 
 
-def format_change_file(network: str, signed: SignedChange) -> str:
+def format_change_file(network: str, signed: SignedKeyChange) -> str:
     """Format a key change as a file of its own."""
     change = signed.change
     verb = "replaces" if isinstance(change, RotateKey) else "revokes"
@@ -55,7 +55,7 @@ def format_change_file(network: str, signed: SignedChange) -> str:
     return "\n".join(lines) + "\n"
 
 
-def format_change_lines(network: str, signed: SignedChange) -> Iterator[str]:
+def format_change_lines(network: str, signed: SignedKeyChange) -> Iterator[str]:
     """Yield the YAML lines of a key change."""
     change = signed.change
     yield f"did: {format_did(network, change.office)}"
@@ -73,7 +73,7 @@ def format_change_lines(network: str, signed: SignedChange) -> Iterator[str]:
     yield from signatures
 
 
-def read_change(path: Path) -> tuple[str, SignedChange]:
+def read_change(path: Path) -> tuple[str, SignedKeyChange]:
     """Read the network and the key change from a file. Raises ScenarioError with every problem, or ComputerError."""
     problems: list[Problem] = []
     file = open_form(
@@ -87,16 +87,16 @@ def read_change(path: Path) -> tuple[str, SignedChange]:
     return parsed
 
 
-def parse_key_change(file: Form) -> tuple[str, SignedChange] | None:
+def parse_key_change(file: Form) -> tuple[str, SignedKeyChange] | None:
     """Parse the network and the key change in a mapping. Return None after reporting a problem."""
     identity = file.value("did", parse_office_did)
     kind = file.value("change", make_choice_parser(("rotate", "revoke")))
     role = file.value("role", make_enum_parser(KeyRole))
     old = file.value("old", parse_public_key)
     new = file.value("new", parse_public_key, needed=kind == "rotate")
-    contested_after = file.value("contested_after", parse_whole_number, needed=False)
+    contested_after = file.value("contested_after", parse_non_negative_integer, needed=False)
     signers = (*_OWN_SIGNERS, *list_offices_with_file(), *load_st3_offices(), *ALL_INVENTED_CODES)
-    signed = file.part("signed", signers)
+    signed = file.open_subform("signed", signers)
     if identity is None or kind is None or role is None or old is None or signed is None:
         return None
     network, office = identity
@@ -110,11 +110,11 @@ def parse_key_change(file: Form) -> tuple[str, SignedChange] | None:
     )
 
 
-def _attach_signatures(change: KeyChange, signatures: Mapping[str, bytes]) -> SignedChange:
+def _attach_signatures(change: KeyChange, signatures: Mapping[str, bytes]) -> SignedKeyChange:
     others = {
         OfficeId(name): signature for name, signature in signatures.items() if signature and name not in _OWN_SIGNERS
     }
-    return SignedChange(change, signatures["old"], signatures["new"], signatures["recovery"], others)
+    return SignedKeyChange(change, signatures["old"], signatures["new"], signatures["recovery"], others)
 
 
 def _parse_signature(text: str) -> bytes | InvalidValue:

@@ -26,9 +26,9 @@ from ipchain.errors import EncodingError, invariant
 from ipchain.identity.confidential import (
     DOMAIN,
     SALT_BYTES,
-    Contents,
-    Fingerprint,
+    DepositFingerprint,
     Opening,
+    SealedContents,
     TextCipher,
     UnreadableReason,
     Vault,
@@ -36,7 +36,7 @@ from ipchain.identity.confidential import (
     pad_opening,
     unpad_opening,
 )
-from ipchain.identity.keys import domain
+from ipchain.identity.keys import build_signing_domain
 from ipchain.identity.secret import Secret
 from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import OfficeId
@@ -53,7 +53,7 @@ class SealingCipher:
     `readers` are the current public reading keys of all offices.
     """
 
-    __slots__ = ("_boxes", "_initial_readers", "_network", "_reader_boxes", "office", "readers", "vault")
+    __slots__ = ("_initial_readers", "_network", "_reader_boxes", "_secret_key_boxes", "office", "readers", "vault")
 
     def __init__(
         self, office: OfficeId, network: str, secrets: Sequence[Secret], readers: Mapping[OfficeId, bytes]
@@ -61,7 +61,9 @@ class SealingCipher:
         self.office = office
         self.vault: Vault = {}
         self._network = network
-        self._boxes = [SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()) for secret in secrets]
+        self._secret_key_boxes = [
+            SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()) for secret in secrets
+        ]
         self._initial_readers: Final = dict(readers)
         self._seal_for(readers)
 
@@ -73,30 +75,30 @@ class SealingCipher:
 
     def use_registry(self, keys: KeyRegistry) -> None:
         """From now on, encrypt for the reading keys on this ledger."""
-        self._seal_for(keys.readers(self._initial_readers))
+        self._seal_for(keys.get_reading_keys(self._initial_readers))
 
     def add_key(self, secret: Secret) -> None:
         """Add a secret reading key."""
-        self._boxes.insert(0, SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()))
+        self._secret_key_boxes.insert(0, SealedBox(SigningKey(secret.expose()).to_curve25519_private_key()))
 
     @property
     def reads(self) -> bool:
         """False for an office that has no reading key."""
-        return bool(self._boxes)
+        return bool(self._secret_key_boxes)
 
-    def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
+    def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> SealedContents:
         """Encrypt the text for these offices."""
         invariant(self.readers.issuperset(readers), "contents.readers-have-keys", readers=readers)
-        opening = Opening(text, self.salt())
+        opening = Opening(text, self.generate_salt())
         commitment = self.commit(about, opening)
         key, nonce = randombytes(_KEY_BYTES), randombytes(_NONCE_BYTES)
         ciphertext = crypto_aead_xchacha20poly1305_ietf_encrypt(
             pad_opening(opening), self._associated(about, commitment), nonce, key
         )
         keys = tuple((reader, self._reader_boxes[reader].encrypt(key)) for reader in sorted(set(readers)))
-        return Contents(commitment, keys, nonce + ciphertext)
+        return SealedContents(commitment, keys, nonce + ciphertext)
 
-    def open(self, about: bytes, contents: Contents) -> Opening | UnreadableReason:
+    def open(self, about: bytes, contents: SealedContents) -> Opening | UnreadableReason:
         """Decrypt the contents with this office's keys."""
         sealed = dict(contents.keys).get(self.office)
         if sealed is None:
@@ -114,9 +116,9 @@ class SealingCipher:
             opening = unpad_opening(raw)
         except (CryptoError, EncodingError):
             return "unreadable"
-        return opening if self.fits(about, contents, opening) else "not-as-committed"
+        return opening if self.matches_commitment(about, contents, opening) else "not-as-committed"
 
-    def salt(self) -> bytes:
+    def generate_salt(self) -> bytes:
         """Return a new salt."""
         return randombytes(SALT_BYTES)
 
@@ -124,12 +126,12 @@ class SealingCipher:
         """Return the commitment to a text."""
         return compute_commitment(self._network, about, opening)
 
-    def fits(self, about: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
+    def matches_commitment(self, about: bytes, contents: SealedContents | DepositFingerprint, opening: Opening) -> bool:
         """True when the entry was committed to exactly this text."""
         return self.commit(about, opening) == contents.commitment
 
     def _unseal_key(self, sealed: bytes) -> bytes | None:
-        for box in self._boxes:
+        for box in self._secret_key_boxes:
             try:
                 key = box.decrypt(sealed)
             except CryptoError:
@@ -138,7 +140,7 @@ class SealingCipher:
         return None
 
     def _associated(self, about: bytes, commitment: bytes) -> bytes:
-        return domain(self._network, DOMAIN) + encode((about, commitment))
+        return build_signing_domain(self._network, DOMAIN) + encode((about, commitment))
 
     def __repr__(self) -> str:
         return f"SealingCipher({self.office}, secrets not shown)"

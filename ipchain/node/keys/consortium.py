@@ -25,12 +25,12 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import encode
 from ipchain.errors import UsageError, invariant
 from ipchain.identity.did import NETWORK_NAME, format_did
-from ipchain.identity.key_changes import SignedChange
+from ipchain.identity.key_changes import SignedKeyChange
 from ipchain.identity.key_history import (
     REASONS,
     KeyHistory,
-    Renewal,
-    Tenure,
+    KeyRenewal,
+    KeyTenure,
     apply_key_change,
     build_initial_key_history,
 )
@@ -59,7 +59,7 @@ from ipchain.scenario.unsupported import refuse_for_real_offices
 from ipchain.scenario.yaml.forms import Form, open_form
 from ipchain.scenario.yaml.guard import MAX_DATA_FILE_BYTES
 from ipchain.scenario.yaml.tree import ListNode
-from ipchain.scenario.yaml.values import parse_bool, parse_free_text, parse_whole_number
+from ipchain.scenario.yaml.values import parse_bool, parse_free_text, parse_non_negative_integer
 from ipchain.scenario.yaml.writing import quote_if_needed
 
 
@@ -70,58 +70,68 @@ class ConsortiumFile:
     network: str
     members: Mapping[OfficeId, PublicKeys]
     scenario: Scenario
-    changes: tuple[Renewal, ...] = ()
+    changes: tuple[KeyRenewal, ...] = ()
 
     @property
-    def epochs(self) -> tuple[Height, ...]:
+    def epoch_start_heights(self) -> tuple[Height, ...]:
         """The first height of every epoch."""
-        return (0, *sorted({change.after + 1 for change in self.changes}))
+        return (0, *sorted({change.after_height + 1 for change in self.changes}))
 
     @property
     def epoch(self) -> int:
         """The current epoch. The first is 1, and every block after which keys change begins another."""
-        return len(self.epochs)
+        return len(self.epoch_start_heights)
 
     @property
-    def began(self) -> KeyHistory:
+    def initial_keys(self) -> KeyHistory:
         """The keys before any change."""
         return build_initial_key_history(self.network, self.members)
 
     @property
-    def history(self) -> KeyHistory:
+    def key_history(self) -> KeyHistory:
         """Every key, by height. Raises InvariantViolation for a change that its signatures do not allow."""
-        history = self.began
+        history = self.initial_keys
         for change in self.changes:
-            history, reason = apply_key_change(history, change.signed, change.after, change.after + 1)
-            invariant(not reason, "keys.changes-are-allowed", reason=reason, after=change.after)
+            history, reason = apply_key_change(
+                history, change.signed_change, change.after_height, change.after_height + 1
+            )
+            invariant(not reason, "keys.changes-are-allowed", reason=reason, after=change.after_height)
         return history
 
-    def key_of(self, office: OfficeId, role: KeyRole) -> bytes | None:
+    def get_public_key(self, office: OfficeId, role: KeyRole) -> bytes | None:
         """Return the office's current public key; None if it was revoked."""
-        return self.history.key_at(office, role, self.epochs[-1])
+        return self.key_history.key_at(office, role, self.epoch_start_heights[-1])
 
-    def store_key(self, office: OfficeId) -> bytes:
-        """The consensus key that the office's store belongs to: the first in the latest chain of planned rotations.
+    def find_store_key(self, office: OfficeId) -> bytes:
+        """Find the consensus key of the office's store: the first in the latest chain of planned rotations.
 
         A key set by the recovery key needs a new store, because an office that lost a key may have lost votes too.
         """
         return self._store_tenure(office).key
 
-    def store_height(self, office: OfficeId) -> Height:
-        """The last block before `store_key` became valid; 0 for an office's first store."""
+    def find_store_height(self, office: OfficeId) -> Height:
+        """Find the last block before the store's key became valid; 0 for an office's first store."""
         return max(0, self._store_tenure(office).from_height - 1)
 
-    def _store_tenure(self, office: OfficeId) -> Tenure:
+    def _store_tenure(self, office: OfficeId) -> KeyTenure:
         return next(
-            tenure for tenure in reversed(self.history.tenures[office, KeyRole.CONSENSUS]) if not tenure.succeeds
+            tenure
+            for tenure in reversed(self.key_history.tenures[office, KeyRole.CONSENSUS])
+            if not tenure.is_signed_by_predecessor
         )
 
     @property
     def fingerprint(self) -> str:
         """Sixteen digits that are the same at every office with the same consortium."""
-        keys = [(office, *(member_keys.of(role) for role in KeyRole)) for office, member_keys in self.members.items()]
+        keys = [
+            (office, *(member_keys.get_key(role) for role in KeyRole)) for office, member_keys in self.members.items()
+        ]
         changes = [
-            (renewal.after, renewal.signed.change.purpose, renewal.signed.change.statement())
+            (
+                renewal.after_height,
+                renewal.signed_change.change.purpose,
+                renewal.signed_change.change.encode_statement(),
+            )
             for renewal in self.changes
         ]
         epoch_starts = [index for index, renewal in enumerate(self.changes) if renewal.begins_epoch]
@@ -129,19 +139,20 @@ class ConsortiumFile:
             encode((self.network, keys, changes, self.scenario.name, self.scenario.source, *epoch_starts))
         )
 
-    def verifier(self) -> Verifier:
+    def build_verifier(self) -> Verifier:
         """Return a verifier for the members' current keys."""
-        return self.history.verifier_at(self.epochs[-1])
+        return self.key_history.verifier_at(self.epoch_start_heights[-1])
 
-    def wire(self) -> Consortium:
+    def build_wire_consortium(self) -> Consortium:
         """Build the members and keys of every epoch, with which this network's frames are made and checked."""
         members_by_epoch = {
-            number: self._build_epoch_members(first_height) for number, first_height in enumerate(self.epochs, 1)
+            number: self._build_epoch_members(first_height)
+            for number, first_height in enumerate(self.epoch_start_heights, 1)
         }
         return Consortium(self.network, self.scenario.consensus.model, self.epoch, members_by_epoch)
 
     def _build_epoch_members(self, height: Height) -> EpochMembers:
-        history = self.history
+        history = self.key_history
         keys = history.keys_at(KeyRole.CONSENSUS, height)
         # An office without a key stays a member, but none of its messages verifies.
         power_of = self.scenario.consensus.power_of
@@ -169,22 +180,27 @@ def build_consortium(network: str, scenario: Scenario, members: Mapping[OfficeId
     return ConsortiumFile(network, {office: members[office] for office in offices}, load_text(full_text))
 
 
-def renew_consortium(consortium: ConsortiumFile, signed: Sequence[SignedChange], after: Height) -> ConsortiumFile:
+def renew_consortium(consortium: ConsortiumFile, signed: Sequence[SignedKeyChange], after: Height) -> ConsortiumFile:
     """Return the consortium with these key changes in force after this block. Raises UsageError if not allowed.
 
     Without changes, the last renewal moves to this block.
     """
-    last_changes = [renewal.signed for renewal in consortium.changes if renewal.after == consortium.changes[-1].after]
+    last_changes = [
+        renewal.signed_change
+        for renewal in consortium.changes
+        if renewal.after_height == consortium.changes[-1].after_height
+    ]
     if not (signed or last_changes):
         raise UsageError("name the files that 'ipchain node rotate' or 'revoke' wrote; this file has no change to move")
     if not signed:
         consortium, signed = replace(consortium, changes=consortium.changes[: -len(last_changes)]), last_changes
-    if consortium.changes and after <= consortium.changes[-1].after:
+    if consortium.changes and after <= consortium.changes[-1].after_height:
         raise UsageError(
-            f"keys changed after block {consortium.changes[-1].after}; name a later one than {after}. If a change was "
+            f"keys changed after block {consortium.changes[-1].after_height}; name a later one than {after}. If "
+            f"a change was "
             "forgotten, take the file from before it, and enter all changes in their order"
         )
-    history = consortium.history
+    history = consortium.key_history
     for signed_change in signed:
         history, reason = apply_key_change(history, signed_change, after, after + 1)
         if reason:
@@ -192,7 +208,7 @@ def renew_consortium(consortium: ConsortiumFile, signed: Sequence[SignedChange],
             raise UsageError(f"{change.office} cannot change its {change.role.value} key: {REASONS[reason]}")
     begins_epoch = MODELS[consortium.scenario.consensus.model].renewal_begins_epoch
     added = (
-        Renewal(after, signed_change, begins_epoch and signed_change.change.role is KeyRole.CONSENSUS)
+        KeyRenewal(after, signed_change, begins_epoch and signed_change.change.role is KeyRole.CONSENSUS)
         for signed_change in signed
     )
     return replace(consortium, changes=(*consortium.changes, *added))
@@ -248,9 +264,9 @@ def format_consortium(consortium: ConsortiumFile) -> str:
         lines += [f"    {line}" for line in format_key_lines(keys)]
     lines += ["changes:"] if consortium.changes else []
     for change in consortium.changes:
-        lines.append(f"  - after: {change.after}")
+        lines.append(f"  - after: {change.after_height}")
         lines += [f"    {_NEW_TURNS}: yes"] if change.begins_epoch else []
-        lines += [f"    {line}" for line in format_change_lines(consortium.network, change.signed)]
+        lines += [f"    {line}" for line in format_change_lines(consortium.network, change.signed_change)]
     lines += [f"name: {quote_if_needed(consortium.scenario.name)}", "scenario: |"]
     lines += [f"  {line}" if line else "" for line in consortium.scenario.source.decode().split("\n")]
     return "\n".join(lines)
@@ -259,7 +275,7 @@ def format_consortium(consortium: ConsortiumFile) -> str:
 def _parse_file(file: Form, path: str) -> ConsortiumFile | None:
     file.value(_FORMAT, parse_format_version)
     network = file.value("network", _parse_network_name)
-    epoch = file.value("epoch", parse_whole_number)
+    epoch = file.value("epoch", parse_non_negative_integer)
     name = file.value("name", parse_free_text)
     text = file.value("scenario", str)
     if network is None or name is None or text is None:
@@ -267,7 +283,7 @@ def _parse_file(file: Form, path: str) -> ConsortiumFile | None:
     # Its problems have lines of their own, counted from its first one.
     scenario = load_stored(ScenarioText(name, f"{path}, scenario", text.encode(), allow_large=True))
     offices = sorted(office.code for office in scenario.offices)
-    members = file.part("members", offices)
+    members = file.open_subform("members", offices)
     if members is None:
         return None
     seen: dict[bytes, str] = {}
@@ -284,7 +300,7 @@ def _parse_file(file: Form, path: str) -> ConsortiumFile | None:
     return consortium
 
 
-def _parse_renewals(file: Form, network: str, initial_keys: Mapping[OfficeId, PublicKeys]) -> Iterator[Renewal]:
+def _parse_renewals(file: Form, network: str, initial_keys: Mapping[OfficeId, PublicKeys]) -> Iterator[KeyRenewal]:
     """Parse the key changes, and validate each against the keys before it."""
     node = file.node.get("changes")
     if node is None:
@@ -296,7 +312,7 @@ def _parse_renewals(file: Form, network: str, initial_keys: Mapping[OfficeId, Pu
     previous_height = -1
     for item in node.items:
         fields = open_form(item, "a change of a key", ("after", _NEW_TURNS, *CHANGE_KEYS), file.problems)
-        after = fields.value("after", parse_whole_number) if fields else None
+        after = fields.value("after", parse_non_negative_integer) if fields else None
         parsed = parse_key_change(fields) if fields else None
         if fields is None or after is None or parsed is None:
             continue
@@ -306,11 +322,11 @@ def _parse_renewals(file: Form, network: str, initial_keys: Mapping[OfficeId, Pu
             explanation = REASONS[reason] if reason else "it is of another network, or out of order"
             file.problems.append(Problem("E206", item.spot, f"this change is not allowed: {explanation}"))
         previous_height = after
-        yield Renewal(after, signed_change, bool(fields.value(_NEW_TURNS, parse_bool, needed=False)))
+        yield KeyRenewal(after, signed_change, bool(fields.value(_NEW_TURNS, parse_bool, needed=False)))
 
 
 def _parse_member(members: Form, network: str, office: OfficeId, seen: dict[bytes, str]) -> PublicKeys | None:
-    member = members.part(office, ("did", *ROLES))
+    member = members.open_subform(office, ("did", *ROLES))
     if member is None:
         return None
     did = format_did(network, office)

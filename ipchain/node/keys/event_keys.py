@@ -6,7 +6,7 @@
 The ledger alone decides which key signs, so a crash at any moment loses nothing. A replaced key may be deleted.
 
 An office that was down while the recovery key replaced its consensus key must send messages before it can read that
-change. The command that enters the change therefore leaves a marker beside the new key (`note_entered`).
+change. The command that enters the change therefore leaves a marker beside the new key (`record_recovered_key`).
 
 Not here: keys replaced by the consortium file (`key_store`), valid changes (`ipchain.identity.key_history`).
 """
@@ -22,7 +22,7 @@ from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError
 from ipchain.identity.did import format_did
 from ipchain.identity.key_changes import decode_key_act, encode_key_act, to_key_act, to_signed_change
-from ipchain.identity.key_history import KeyHistory, Renewal, Tenure
+from ipchain.identity.key_history import KeyHistory, KeyRenewal, KeyTenure
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer, Signer
 from ipchain.identity.purposes import KeyRole
@@ -32,8 +32,8 @@ from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.key_file import (
     MODERATE_COST,
-    Cost,
-    Label,
+    Argon2Cost,
+    KeyLabel,
     derive_public_key,
     encode_test_key,
     names_public_key,
@@ -65,28 +65,28 @@ _BEGINS_EPOCH: Final = "epoch:"
 class EventKeys:
     """The first keys of all offices, the consortium file's changes, and this office's secret keys.
 
-    `ring` has its event keys, `consensus_ring` its consensus keys. `entered` is the newest consensus key set by the
-    recovery key, which the office's own ledger may still lack; empty without a marker.
+    `event_ring` has its event keys, `consensus_ring` its consensus keys. `recovered_key` is the newest consensus key
+    set by the recovery key, which the office's own ledger may still lack; empty without a marker.
     """
 
-    began: KeyHistory
-    renewals: tuple[Renewal, ...]
-    ring: KeyRing
+    initial_keys: KeyHistory
+    renewals: tuple[KeyRenewal, ...]
+    event_ring: KeyRing
     consensus_ring: KeyRing
-    entered: bytes = b""
+    recovered_key: bytes = b""
 
-    def ring_of(self, role: KeyRole) -> KeyRing:
+    def get_ring(self, role: KeyRole) -> KeyRing:
         """Return the consensus ring for that role, otherwise the event ring."""
-        return self.consensus_ring if role is KeyRole.CONSENSUS else self.ring
+        return self.consensus_ring if role is KeyRole.CONSENSUS else self.event_ring
 
 
 def pack_event_keys(keys: EventKeys) -> bytes:
     """Encode the public keys and their changes, for a replay without the consortium file."""
-    initial_keys = keys.began
+    initial_keys = keys.initial_keys
     members = tuple((office, role.value, tenures[0].key) for (office, role), tenures in initial_keys.tenures.items())
-    acts = ((renewal, *encode_key_act(to_key_act(renewal.signed))) for renewal in keys.renewals)
+    acts = ((renewal, *encode_key_act(to_key_act(renewal.signed_change))) for renewal in keys.renewals)
     changes = tuple(
-        (renewal.after, _BEGINS_EPOCH * renewal.begins_epoch + verb, payload) for renewal, verb, payload in acts
+        (renewal.after_height, _BEGINS_EPOCH * renewal.begins_epoch + verb, payload) for renewal, verb, payload in acts
     )
     return encode((initial_keys.network, members, changes))
 
@@ -94,9 +94,9 @@ def pack_event_keys(keys: EventKeys) -> bytes:
 def unpack_event_keys(raw: bytes, ring: KeyRing) -> EventKeys:
     """Decode the keys, and use `ring` for both roles. Raises EncodingError for invalid bytes."""
     network, members, changes = decode(raw, _PACKED)
-    tenures = {(office, KeyRole(role)): (Tenure(key, 0),) for office, role, key in members}
+    tenures = {(office, KeyRole(role)): (KeyTenure(key, 0),) for office, role, key in members}
     renewals = (
-        Renewal(
+        KeyRenewal(
             after, to_signed_change(decode_key_act(verb.removeprefix(_BEGINS_EPOCH), payload)), _BEGINS_EPOCH in verb
         )
         for after, verb, payload in changes
@@ -109,7 +109,7 @@ def create_event_key(
     network: str,
     office: OfficeId,
     passphrase: Secret | None,
-    cost: Cost = MODERATE_COST,
+    cost: Argon2Cost = MODERATE_COST,
     role: KeyRole = KeyRole.EVENT,
 ) -> Secret:
     """Create another key for a role that changes on the ledger, in a file named after its public key.
@@ -117,10 +117,10 @@ def create_event_key(
     Raises ComputerError if it cannot be written.
     """
     secret = Secret(randombytes(32))
-    label = Label(format_did(network, office), role)
+    label = KeyLabel(format_did(network, office), role)
     disk = FolderOnDisk(folder)
     try:
-        disk.make()
+        disk.create_folder()
         check_private(disk, folder, ())
         content = encode_test_key(secret, label) if passphrase is None else seal_key(secret, label, passphrase, cost)
         disk.create(f"{format_later_prefix(role)}{derive_public_key(secret).hex()[:16]}.json", content)
@@ -143,7 +143,7 @@ def open_event_key(
     """Find and open the secret key for this public key, in any file of the folder. Raises KeyRefused."""
     disk = FolderOnDisk(folder)
     for name in (KEY_FILES[role], NEXT_KEY_FILES[role], *list_later_key_files(disk, role)):
-        if name in disk.names() and names_public_key(disk.read(name), key):
+        if name in disk.list_files() and names_public_key(disk.read(name), key):
             return open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
     remedy = "name the folder that has it, or let the recovery key agree with '--recovery'"
     raise KeyRefused("absent", folder, f"the {role.value} key that counts for {office} is not here", remedy)
@@ -160,18 +160,18 @@ def load_event_keys(
 ) -> EventKeys:
     """Load what an office needs to follow its key changes through the ledger. Raises KeyRefused."""
     network, disk = consortium.network, FolderOnDisk(folder)
-    entered = disk.read(_ENTERED) if _ENTERED in disk.names() else b""
-    if any(entered == tenure.key for tenure in consortium.history.tenures[office, KeyRole.CONSENSUS]):
+    entered = disk.read(_ENTERED) if _ENTERED in disk.list_files() else b""
+    if any(entered == tenure.key for tenure in consortium.key_history.tenures[office, KeyRole.CONSENSUS]):
         entered = b""  # the consortium file has it, and may have a later one
-    keys = EventKeys(consortium.began, consortium.changes, KeyRing(signer), KeyRing(signer), entered)
+    keys = EventKeys(consortium.initial_keys, consortium.changes, KeyRing(signer), KeyRing(signer), entered)
     for role in LEDGER_KEY_ROLES:
         for name in list_later_key_files(disk, role):
             secret = open_file(folder, name, network, office, role, passphrase, test_keys=test_keys)
-            add_to_ring(keys.ring_of(role), network, office, secret)
+            add_to_ring(keys.get_ring(role), network, office, secret)
     return keys
 
 
-def note_entered(folder: Path, key: bytes) -> None:
+def record_recovered_key(folder: Path, key: bytes) -> None:
     """Record that the recovery key set this consensus key on the ledger. Raises ComputerError."""
     disk = FolderOnDisk(folder)
     try:
@@ -182,13 +182,13 @@ def note_entered(folder: Path, key: bytes) -> None:
 
 def add_to_ring(ring: KeyRing, network: str, office: OfficeId, secret: Secret) -> None:
     """Add a secret key to the ring."""
-    ring.put(derive_public_key(secret), Ed25519Signer(office, network, secret.expose()))
+    ring.add_key(derive_public_key(secret), Ed25519Signer(office, network, secret.expose()))
 
 
 def replay_changes(ring: KeyRing, network: str, office: OfficeId, changes: Iterable[bytes]) -> None:
     """Apply a scenario's changes to a ring: each is a new secret key, or `ALL_LOST`. This is idempotent."""
     for change in changes:
         if change == ALL_LOST:
-            ring.lose()
+            ring.remove_all_keys()
         else:
             add_to_ring(ring, network, office, Secret(change))

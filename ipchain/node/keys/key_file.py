@@ -44,30 +44,32 @@ _HEX: Final = re.compile(r"(?:[0-9a-f]{2})*", re.ASCII)
 
 
 @dataclass(frozen=True, slots=True)
-class Cost:
+class Argon2Cost:
     """The Argon2id cost of one guess of the passphrase: `ops` passes over `memory_bytes` of memory."""
 
     ops: int
     memory_bytes: int
 
 
-MODERATE_COST: Final = Cost(argon2id.OPSLIMIT_MODERATE, argon2id.MEMLIMIT_MODERATE)
+MODERATE_COST: Final = Argon2Cost(argon2id.OPSLIMIT_MODERATE, argon2id.MEMLIMIT_MODERATE)
 """3 passes over 256 MiB: about a second."""
 
-MIN_COST: Final = Cost(argon2id.OPSLIMIT_MIN, argon2id.MEMLIMIT_MIN)
+MIN_COST: Final = Argon2Cost(argon2id.OPSLIMIT_MIN, argon2id.MEMLIMIT_MIN)
 """No protection against guessing; for tests."""
 
 
 @dataclass(frozen=True, slots=True)
-class Label:
+class KeyLabel:
     """The key's owner and role, stored in clear text."""
 
     did: str
     role: KeyRole
 
 
-class Sealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kdf", tag="argon2id13"):
-    """A key file. Bytes are in lower-case hexadecimal digits."""
+class EncryptedKeyFile(
+    msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kdf", tag="argon2id13"
+):
+    """A key file that is encrypted with a passphrase. Bytes are in lower-case hexadecimal digits."""
 
     version: Literal[1]
     ops: int
@@ -80,7 +82,7 @@ class Sealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     did: str
     purpose: str
 
-    def associated(self) -> bytes:
+    def encode_associated_data(self) -> bytes:
         """Encode the associated data: every field but the ciphertext."""
         return encode(
             (
@@ -90,7 +92,9 @@ class Sealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
         )  # fmt: skip
 
 
-class Unsealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kdf", tag="none"):
+class UnencryptedKeyFile(
+    msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kdf", tag="none"
+):
     """An unencrypted test key."""
 
     version: Literal[1]
@@ -101,7 +105,7 @@ class Unsealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     purpose: str
 
 
-def seal_key(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERATE_COST) -> bytes:
+def seal_key(secret: Secret, label: KeyLabel, passphrase: Secret, cost: Argon2Cost = MODERATE_COST) -> bytes:
     """Encrypt a key with the passphrase, and return its file.
 
     A passphrase with a byte order mark is decoded as text, so that it can also be typed.
@@ -110,7 +114,7 @@ def seal_key(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODE
         passphrase = Secret(_normalise_passphrase(passphrase.expose()))
         if not passphrase.expose():
             raise UsageError("the passphrase is empty; it needs at least one character")
-    header = Sealed(
+    header = EncryptedKeyFile(
         version=1,
         ops=cost.ops,
         mem=cost.memory_bytes,
@@ -123,7 +127,7 @@ def seal_key(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODE
         purpose=label.role.value,
     )
     ciphertext = crypto_aead_xchacha20poly1305_ietf_encrypt(
-        secret.expose(), header.associated(), bytes.fromhex(header.nonce), _derive_key(passphrase, header)
+        secret.expose(), header.encode_associated_data(), bytes.fromhex(header.nonce), _derive_key(passphrase, header)
     )
     return _encode_file(msgspec.structs.replace(header, ciphertext=ciphertext.hex()))
 
@@ -132,10 +136,10 @@ def _normalise_passphrase(line: bytes) -> bytes:
     return decode_text(line, "cp1252").rstrip("\r\ufffd").encode()
 
 
-def encode_test_key(secret: Secret, label: Label) -> bytes:
+def encode_test_key(secret: Secret, label: KeyLabel) -> bytes:
     """Return the file of an unencrypted test key."""
     return _encode_file(
-        Unsealed(
+        UnencryptedKeyFile(
             version=1,
             test=True,
             seed=secret.expose().hex(),
@@ -146,7 +150,7 @@ def encode_test_key(secret: Secret, label: Label) -> bytes:
     )
 
 
-def open_key_file(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, test_keys: bool) -> Secret:
+def open_key_file(raw: bytes, path: Path, label: KeyLabel, passphrase: Secret | None, *, test_keys: bool) -> Secret:
     """Open the key in the file, which must have the label's owner and role. Raises KeyRefused.
 
     `test_keys` also accepts an unencrypted key.
@@ -160,13 +164,13 @@ def open_key_file(raw: bytes, path: Path, label: Label, passphrase: Secret | Non
     reader.check(
         stored.did == label.did, "owner", f"this is a key of {_sanitise_did(stored.did)}", _advise_right_file(label)
     )
-    if isinstance(stored, Unsealed):
+    if isinstance(stored, UnencryptedKeyFile):
         reader.check(stored.test, "malformed", "a key without protection that is not marked 'test: true'", remedy)
         reader.check(test_keys, "test-key", "a test key, which nothing protects", "make real keys, with a passphrase")
-        secret = Secret(reader.from_hex("seed", stored.seed, _SEED_BYTES))
+        secret = Secret(reader.decode_hex("seed", stored.seed, _SEED_BYTES))
     else:
-        secret = reader.unlocked(stored, passphrase)
-    public_key = reader.from_hex("public_key", stored.public_key, _SEED_BYTES)
+        secret = reader.decrypt(stored, passphrase)
+    public_key = reader.decode_hex("public_key", stored.public_key, _SEED_BYTES)
     reader.check(
         derive_public_key(secret) == public_key, "inconsistent", "the public key is not that of the secret one", remedy
     )
@@ -177,7 +181,9 @@ def names_public_key(raw: bytes, public_key: bytes) -> bool:
     """Whether this key file names this public key. Nothing is decrypted."""
     try:
         return (
-            msgspec.json.decode(decode_text(raw[:MAX_KEY_FILE_BYTES]), type=Sealed | Unsealed).public_key
+            msgspec.json.decode(
+                decode_text(raw[:MAX_KEY_FILE_BYTES]), type=EncryptedKeyFile | UnencryptedKeyFile
+            ).public_key
             == public_key.hex()
         )
     except (msgspec.DecodeError, UnicodeDecodeError):
@@ -193,7 +199,7 @@ def find_key_option(folder: Path) -> str:
     """Return the option that a suggested command needs to open these keys; empty unless they are test keys."""
     for path in filter(Path.is_file, folder.glob("*.key.json")):
         with suppress(OSError, msgspec.DecodeError, UnicodeDecodeError), path.open("rb") as file:
-            msgspec.json.decode(decode_text(file.read(MAX_KEY_FILE_BYTES)), type=Unsealed)
+            msgspec.json.decode(decode_text(file.read(MAX_KEY_FILE_BYTES)), type=UnencryptedKeyFile)
             return " --test-keys"
     return ""
 
@@ -205,7 +211,7 @@ def format_replacement_command(office: str, role: KeyRole, keys: Path, consortiu
     return command + find_key_option(keys)
 
 
-def describe_lost_key_remedy(label: Label, folder: Path) -> str:
+def describe_lost_key_remedy(label: KeyLabel, folder: Path) -> str:
     """Describe the remedy for a key file that is missing or damaged."""
     restore = "restore the file from a backup"
     office = label.did.rpartition(":")[2]
@@ -229,24 +235,24 @@ class _KeyFileReader:
         # The cause is left out: messages of a parser may quote what it read.
         raise KeyRefused(reason, self._path, problem, remedy) from None
 
-    def read(self, raw: bytes) -> Sealed | Unsealed:
+    def read(self, raw: bytes) -> EncryptedKeyFile | UnencryptedKeyFile:
         self.check(len(raw) <= MAX_KEY_FILE_BYTES, "malformed", f"{len(raw):,} bytes are no key file", self._remedy)
         try:
-            return msgspec.json.decode(decode_text(raw), type=Sealed | Unsealed)
+            return msgspec.json.decode(decode_text(raw), type=EncryptedKeyFile | UnencryptedKeyFile)
         except msgspec.ValidationError as error:
             self.refuse("malformed", f"not a key file of this version ({error})", self._remedy)
         except (msgspec.DecodeError, UnicodeDecodeError):
             self.refuse("malformed", "this is not JSON", self._remedy)
 
-    def unlocked(self, stored: Sealed, passphrase: Secret | None) -> Secret:
+    def decrypt(self, stored: EncryptedKeyFile, passphrase: Secret | None) -> Secret:
         # Check the cost first: a file from elsewhere could demand hours, or all memory.
         in_bounds = MIN_COST.ops <= stored.ops <= MAX_OPS and MIN_COST.memory_bytes <= stored.mem <= MAX_MEMORY_BYTES
         problem = f"it asks for {stored.ops} passes over {stored.mem:,} bytes"
         allowed = f"at most {MAX_OPS} over {MAX_MEMORY_BYTES:,} are allowed: {self._remedy}"
         self.check(in_bounds, "cost", problem, allowed)
-        self.from_hex("salt", stored.salt, argon2id.SALTBYTES)
-        nonce = self.from_hex("nonce", stored.nonce, _NONCE_BYTES)
-        ciphertext = self.from_hex("ciphertext", stored.ciphertext, _SEED_BYTES + 16)
+        self.decode_hex("salt", stored.salt, argon2id.SALTBYTES)
+        nonce = self.decode_hex("nonce", stored.nonce, _NONCE_BYTES)
+        ciphertext = self.decode_hex("ciphertext", stored.ciphertext, _SEED_BYTES + 16)
         if passphrase is None:
             self.refuse("passphrase", "the key is sealed", "give its passphrase, for example with '--passphrase-file'")
         # The bytes of a passphrase count. If they fail, its file may have been saved again in another encoding.
@@ -254,17 +260,19 @@ class _KeyFileReader:
         for spelling in dict.fromkeys((raw, _normalise_passphrase(raw))):
             key = _derive_key(Secret(spelling), stored)
             with suppress(CryptoError):
-                return Secret(crypto_aead_xchacha20poly1305_ietf_decrypt(ciphertext, stored.associated(), nonce, key))
+                return Secret(
+                    crypto_aead_xchacha20poly1305_ietf_decrypt(ciphertext, stored.encode_associated_data(), nonce, key)
+                )
         message = "wrong passphrase, or the file was changed"
         raise KeyRefused("passphrase", self._path, message, "try again, or restore the file")
 
-    def from_hex(self, field: str, text: str, size_bytes: int) -> bytes:
+    def decode_hex(self, field: str, text: str, size_bytes: int) -> bytes:
         is_valid = len(text) == 2 * size_bytes and _HEX.fullmatch(text) is not None
         self.check(is_valid, "malformed", f"'{field}' is not {2 * size_bytes} hexadecimal digits", self._remedy)
         return bytes.fromhex(text)
 
 
-def _derive_key(passphrase: Secret, file: Sealed) -> bytes:
+def _derive_key(passphrase: Secret, file: EncryptedKeyFile) -> bytes:
     try:
         return argon2id.kdf(_SEED_BYTES, passphrase.expose(), bytes.fromhex(file.salt), file.ops, file.mem)
     except CryptoError:
@@ -272,11 +280,11 @@ def _derive_key(passphrase: Secret, file: Sealed) -> bytes:
         raise ComputerError(f"no {file.mem:,} bytes of memory are free, which the passphrase needs") from None
 
 
-def _encode_file(file: Sealed | Unsealed) -> bytes:
+def _encode_file(file: EncryptedKeyFile | UnencryptedKeyFile) -> bytes:
     return msgspec.json.format(msgspec.json.encode(file), indent=2) + b"\n"
 
 
-def _advise_right_file(label: Label) -> str:
+def _advise_right_file(label: KeyLabel) -> str:
     return f"name the file with the {label.role.value} key of {label.did}"
 
 

@@ -19,14 +19,14 @@ from ipchain.identity.office_signer import OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.names import OfficeId
-from ipchain.node.keys.cards import NAME, Card, format_card
+from ipchain.node.keys.cards import CARD_FILE, Card, format_card
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.key_file import (
     MODERATE_COST,
-    Cost,
-    Label,
+    Argon2Cost,
+    KeyLabel,
     derive_public_key,
     describe_lost_key_remedy,
     encode_test_key,
@@ -52,25 +52,25 @@ LEDGER_KEY_ROLES: Final = (KeyRole.EVENT, KeyRole.CONSENSUS)
 
 
 def make_keys(
-    folder: Path, network: str, office: OfficeId, passphrase: Secret | None, cost: Cost = MODERATE_COST
+    folder: Path, network: str, office: OfficeId, passphrase: Secret | None, cost: Argon2Cost = MODERATE_COST
 ) -> Card:
-    """Make the keys of an office, sealed with the passphrase; without one they are test keys.
+    """Create the keys of an office, encrypted with the passphrase; without one they are test keys.
 
     Raises UsageError if a key exists already, ComputerError if they cannot be written.
     """
     disk = FolderOnDisk(folder)
     try:
-        disk.make()
+        disk.create_folder()
         check_private(disk, folder, ())
-        if existing := sorted({NAME, *KEY_FILES.values()} & {*disk.names()}):
+        if existing := sorted({CARD_FILE, *KEY_FILES.values()} & {*disk.list_files()}):
             raise UsageError(
                 f"{folder / existing[0]} is there already; keys are never written over, so name a new folder"
             )
         seeds = {role: Secret(randombytes(32)) for role in KeyRole}
         card = Card(network, office, PublicKeys(*(derive_public_key(secret) for secret in seeds.values())))
-        files = {NAME: format_card(card, seeds).encode()}
+        files = {CARD_FILE: format_card(card, seeds).encode()}
         for role, secret in seeds.items():
-            label = Label(format_did(network, office), role)
+            label = KeyLabel(format_did(network, office), role)
             files[KEY_FILES[role]] = _encode_key_file(secret, label, passphrase, cost)
         _create_all(disk, files)
     except OSError as error:
@@ -100,7 +100,7 @@ def open_signer(
     *,
     test_keys: bool = False,
 ) -> OfficeSigner:
-    """The office's signer, with the keys that the consortium file names. Raises KeyRefused.
+    """Open the office's signer, with the keys that the consortium file names. Raises KeyRefused.
 
     `test_keys` also accepts unencrypted keys; use it only if all members run on this computer.
     """
@@ -123,14 +123,14 @@ def open_cipher(
     *,
     test_keys: bool = False,
 ) -> SealingCipher:
-    """The office's cipher for confidential texts, with its current and former reading keys. Raises KeyRefused.
+    """Open the office's cipher for confidential texts, with its current and former reading keys. Raises KeyRefused.
 
     After a revocation it still decrypts older texts. An office that lost its reading key runs normally otherwise.
     """
     network = consortium.network
     role = KeyRole.READING
-    names = FolderOnDisk(folder).names()
-    keys = consortium.history.keys_at(role, consortium.epochs[-1])
+    names = FolderOnDisk(folder).list_files()
+    keys = consortium.key_history.keys_at(role, consortium.epoch_start_heights[-1])
     secret_keys = []
     if office in keys and (KEY_FILES[role] in names or NEXT_KEY_FILES[role] in names):
         secret_keys.append(_open_current_key(folder, consortium, office, role, passphrase, test_keys=test_keys))
@@ -156,15 +156,15 @@ def _open_current_key(
     test_keys: bool,
 ) -> Secret:
     """Open the key that the consortium file names. If that is the pending key, it replaces the old file."""
-    wanted = consortium.key_of(office, role)
+    wanted = consortium.get_public_key(office, role)
     disk = FolderOnDisk(folder)
     if (
-        NEXT_KEY_FILES[role] in disk.names()
+        NEXT_KEY_FILES[role] in disk.list_files()
         and wanted is not None
         and names_public_key(disk.read(NEXT_KEY_FILES[role]), wanted)
     ):
         open_key(folder, consortium.network, office, role, passphrase, test_keys=test_keys, waiting=True)
-        if role is KeyRole.READING and KEY_FILES[role] in disk.names():
+        if role is KeyRole.READING and KEY_FILES[role] in disk.list_files():
             disk.rename(KEY_FILES[role], f"{_FORMER_PREFIX}{wanted.hex()[:16]}.json")
         disk.rename(NEXT_KEY_FILES[role], KEY_FILES[role])
         disk.sync()
@@ -177,7 +177,7 @@ def _open_current_key(
     if derive_public_key(secret) != wanted:
         quantifier = "no" if wanted is None else "another"
         problem = f"the consortium file has {quantifier} {role.value} key for {office}"
-        tenures = consortium.history.tenures.get((office, role), ())
+        tenures = consortium.key_history.tenures.get((office, role), ())
         remedy = "use the newest of both, the same at every office"
         if all(derive_public_key(secret) != tenure.key for tenure in tenures):
             remedy = f"keys and file are of two networks, or the file is older; {remedy}"
@@ -186,18 +186,23 @@ def _open_current_key(
 
 
 def create_next_key(
-    folder: Path, network: str, office: OfficeId, role: KeyRole, passphrase: Secret | None, cost: Cost = MODERATE_COST
+    folder: Path,
+    network: str,
+    office: OfficeId,
+    role: KeyRole,
+    passphrase: Secret | None,
+    cost: Argon2Cost = MODERATE_COST,
 ) -> Secret:
     """Create the pending key that will replace one of this office's, once a consortium file names it.
 
     Raises UsageError if one is pending already, ComputerError if it cannot be written.
     """
     secret = Secret(randombytes(32))
-    label = Label(format_did(network, office), role)
+    label = KeyLabel(format_did(network, office), role)
     disk = FolderOnDisk(folder)
     try:
         # The folder is missing after a lost disk.
-        disk.make()
+        disk.create_folder()
         check_private(disk, folder, ())
         disk.create(NEXT_KEY_FILES[role], _encode_key_file(secret, label, passphrase, cost))
         disk.sync()
@@ -209,7 +214,7 @@ def create_next_key(
 
 
 def change_passphrase(
-    folder: Path, network: str, office: OfficeId, passphrase: Secret, new: Secret, cost: Cost = MODERATE_COST
+    folder: Path, network: str, office: OfficeId, passphrase: Secret, new: Secret, cost: Argon2Cost = MODERATE_COST
 ) -> tuple[str, ...]:
     """Encrypt the folder's keys under a new passphrase, and return their file names. Safe to repeat if interrupted.
 
@@ -217,14 +222,14 @@ def change_passphrase(
     """
     disk = FolderOnDisk(folder)
     names = {
-        name: role for files in (KEY_FILES, NEXT_KEY_FILES) for role, name in files.items() if name in disk.names()
+        name: role for files in (KEY_FILES, NEXT_KEY_FILES) for role, name in files.items() if name in disk.list_files()
     }
     names |= dict.fromkeys(_list_former_files(disk), KeyRole.READING)
     names |= {name: role for role in KeyRole for name in list_later_key_files(disk, role)}
     resealed_files: dict[str, bytes] = {}
     for name, role in names.items():
         secret = _open_with_either(folder, name, network, office, role, (passphrase, new))
-        resealed_files[name] = seal_key(secret, Label(format_did(network, office), role), new, cost)
+        resealed_files[name] = seal_key(secret, KeyLabel(format_did(network, office), role), new, cost)
     try:
         for name, content in resealed_files.items():
             put_file(disk, name, content)
@@ -274,7 +279,7 @@ def open_file(
     test_keys: bool = False,
 ) -> Secret:
     """Open the key in the file of this name. Raises like `open_key`."""
-    path, label = folder / name, Label(format_did(network, office), role)
+    path, label = folder / name, KeyLabel(format_did(network, office), role)
     disk = FolderOnDisk(folder)
     try:
         check_private(disk, folder, (path.name,))
@@ -284,7 +289,7 @@ def open_file(
         keygen_advice = f"name the folder of the keys with --keys; a new office makes them with: {keygen}"
         remedy = (
             keygen_advice
-            if {NAME, *KEY_FILES.values()}.isdisjoint(disk.names())
+            if {CARD_FILE, *KEY_FILES.values()}.isdisjoint(disk.list_files())
             else describe_lost_key_remedy(label, folder)
         )
         raise KeyRefused("absent", path, "there is no such key", remedy) from None
@@ -300,19 +305,19 @@ def format_later_prefix(role: KeyRole) -> str:
 
 def list_later_key_files(disk: FolderOnDisk, role: KeyRole) -> list[str]:
     """List the files of keys that were changed on the ledger."""
-    return sorted(name for name in disk.names() if name.startswith(format_later_prefix(role)))
+    return sorted(name for name in disk.list_files() if name.startswith(format_later_prefix(role)))
 
 
 def _list_former_files(disk: FolderOnDisk) -> list[str]:
     """List the files of reading keys that were replaced."""
-    return sorted(name for name in disk.names() if name.startswith(_FORMER_PREFIX))
+    return sorted(name for name in disk.list_files() if name.startswith(_FORMER_PREFIX))
 
 
-def _encode_key_file(secret: Secret, label: Label, passphrase: Secret | None, cost: Cost) -> bytes:
+def _encode_key_file(secret: Secret, label: KeyLabel, passphrase: Secret | None, cost: Argon2Cost) -> bytes:
     return encode_test_key(secret, label) if passphrase is None else seal_key(secret, label, passphrase, cost)
 
 
 def check_private(disk: FolderOnDisk, folder: Path, names: tuple[str, ...]) -> None:
     """Raise KeyRefused if other users can read these files, or the folder."""
-    if exposed := disk.exposure(names):
+    if exposed := disk.describe_exposure(names):
         raise KeyRefused("exposed", folder, "others may know these keys", exposed)

@@ -31,7 +31,7 @@ _PUBLIC_KEY: Final = re.compile(r"[0-9a-f]{64}", re.ASCII)
 def format_key_lines(keys: PublicKeys) -> Iterator[str]:
     """Yield one line for each role, such as `event: 5f0a...`."""
     for role in KeyRole:
-        yield f"{role.value}: {keys.of(role).hex()}"
+        yield f"{role.value}: {keys.get_key(role).hex()}"
 
 
 def parse_public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
@@ -42,10 +42,10 @@ def parse_public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
     keys_by_role = {role: form.value(role.value, parse_public_key) for role in KeyRole}
     earlier_problem_count = len(form.problems)
     for role, key in keys_by_role.items():
-        entry = form.node.entry(role.value)
+        entry = form.node.get_entry(role.value)
         if entry is None or key is None:
             continue
-        location = f"{form.what} as '{role.value}'"
+        location = f"{form.description} as '{role.value}'"
         first_location = seen.setdefault(key, location)
         if first_location != location:
             message = f"this key is already used in {first_location}"

@@ -31,7 +31,7 @@ def forbid_core_dumps() -> None:
 MAX_PASSPHRASE_BYTES: Final = 1_024
 
 
-def from_terminal(*, new: bool = False) -> Secret:
+def prompt_for_passphrase(*, new: bool = False) -> Secret:
     """Prompt for a passphrase without echo; twice for a new one. Raises UsageError."""
     if sys.stdin is None or not sys.stdin.isatty():
         raise UsageError("there is no terminal to ask for a passphrase; use '--passphrase-file FILE'")
@@ -44,7 +44,7 @@ def from_terminal(*, new: bool = False) -> Secret:
     return _parse_passphrase(passphrase.encode(), "the passphrase")
 
 
-def from_file(path: Path) -> Secret:
+def read_passphrase_file(path: Path) -> Secret:
     """Read the first line of a file with mode 0600 or less. Raises KeyRefused."""
     try:
         if exposed := describe_exposure(path):
@@ -59,7 +59,7 @@ def from_file(path: Path) -> Secret:
     return _parse_passphrase(content, str(path))
 
 
-def from_descriptor(descriptor: int) -> Secret:
+def read_passphrase_descriptor(descriptor: int) -> Secret:
     """Read a descriptor until the parent process closes its end, and return the first line."""
     try:
         content = b""
@@ -70,7 +70,7 @@ def from_descriptor(descriptor: int) -> Secret:
     return _parse_passphrase(content, f"descriptor {descriptor}")
 
 
-def from_environment(name: str, environment: Mapping[str, str]) -> Secret:
+def read_passphrase_variable(name: str, environment: Mapping[str, str]) -> Secret:
     """Read the passphrase from an environment variable. For tests only."""
     if name not in environment:
         raise UsageError(f"there is no environment variable {name}")

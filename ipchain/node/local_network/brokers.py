@@ -12,7 +12,7 @@ import msgspec
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.broker import process
-from ipchain.node.broker.certificates import Authority
+from ipchain.node.broker.certificates import CertificateAuthority
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.probe import ProbeConnection, probe
@@ -21,7 +21,7 @@ from ipchain.node.broker.server import configure_broker, guarded, start_broker
 from ipchain.node.local_network.state import BROKER, NetworkState, Region, format_folder_option, write_state
 
 
-def bring_up(folder: Path, state: NetworkState) -> NetworkState:
+def start_brokers(folder: Path, state: NetworkState) -> NetworkState:
     """Start every broker that is not running. Raises BrokerProblem; brokers started before the error keep running."""
     idle = [region for region in state.regions if not is_process_running(state, region.name)]
     if not idle:
@@ -38,7 +38,7 @@ def bring_up(folder: Path, state: NetworkState) -> NetworkState:
             if region.name not in ports:
                 continue
             home = (folder / region.name).absolute()  # so that `ps` shows the folder
-            broker = start_broker(program, state.plan(region), home, region.port, home / "broker.log")
+            broker = start_broker(program, state.build_broker_plan(region), home, region.port, home / "broker.log")
             # Until the state file lists it, no other command could stop it.
             with guarded(broker):
                 state = msgspec.structs.replace(state, processes={**state.processes, region.name: broker})
@@ -46,7 +46,7 @@ def bring_up(folder: Path, state: NetworkState) -> NetworkState:
     return state
 
 
-def prepare(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
+def configure_brokers(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
     """Configure the brokers without starting them, and return their start commands."""
     if any(is_process_running(state, region.name) for region in state.regions):
         down = f"ipchain network down{format_folder_option(folder)}"
@@ -57,23 +57,23 @@ def prepare(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
     commands = []
     for region in state.regions:
         home = (folder / region.name).absolute()
-        commands.append(tuple(map(str, configure_broker(program, state.plan(region), home, region.port))))
+        commands.append(tuple(map(str, configure_broker(program, state.build_broker_plan(region), home, region.port))))
     write_state(folder, msgspec.structs.replace(state, make=program.make))
     return tuple(commands)
 
 
 def measure_round_trip_us(folder: Path, state: NetworkState, region: Region) -> int:
     """Measure how long a broker takes to forward two messages. Raises ConnectFailed if it does not."""
-    host = state.plan(region).local_address
+    host = state.build_broker_plan(region).local_address
     return probe(host, region.port, state.network, OPERATOR, credentials_of(folder, OPERATOR))
 
 
 def connect_as_operator(folder: Path, state: NetworkState, region: Region) -> ProbeConnection:
     """Connect to a broker with the administrator's certificate. Raises OSError."""
-    return ProbeConnection(state.plan(region).local_address, region.port, credentials_of(folder, OPERATOR))
+    return ProbeConnection(state.build_broker_plan(region).local_address, region.port, credentials_of(folder, OPERATOR))
 
 
-def take_down(folder: Path, state: NetworkState) -> tuple[str, ...]:
+def stop_network(folder: Path, state: NetworkState) -> tuple[str, ...]:
     """Stop every process started from this folder, brokers last. Returns the names of those that still ran."""
     ended = []
     for name in sorted(state.processes, key=lambda name: (name.startswith(BROKER), name)):
@@ -84,7 +84,7 @@ def take_down(folder: Path, state: NetworkState) -> tuple[str, ...]:
     return tuple(ended)
 
 
-def take_down_unlisted(folder: Path) -> int:
+def stop_unlisted_processes(folder: Path) -> int:
     """Stop offices, then brokers, of a folder whose state file is damaged. Returns how many."""
     offices, brokers = [], []
     for candidate, arguments in process.find_processes_for_folder(folder):
@@ -101,17 +101,17 @@ def revoke(folder: Path, state: NetworkState, office: OfficeId) -> NetworkState:
     """Revoke the office's certificate and issue a new one. Running brokers restart, which disconnects a thief."""
     if office not in state.offices:
         raise UsageError(f"{office} is not a member of this network; it has {', '.join(state.offices)}")
-    authority = Authority(folder / "authority")
+    authority = CertificateAuthority(folder / "authority")
     for region in state.regions:
-        authority.check_serves(folder / region.name)
+        authority.check_valid_for_broker(folder / region.name)
     authority.revoke(office)
     for region in state.regions:
-        authority.copy_revoked(folder / region.name)
-    authority.for_office(credentials_of(folder, office).folder, office)
+        authority.copy_revocation_list(folder / region.name)
+    authority.issue_for_office(credentials_of(folder, office).folder, office)
     running = [region.name for region in state.regions if is_process_running(state, region.name)]
     for name in running:
         process.end(state.processes[name])
-    return bring_up(folder, state) if running else state
+    return start_brokers(folder, state) if running else state
 
 
 def is_process_running(state: NetworkState, name: str) -> bool:

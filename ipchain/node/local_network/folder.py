@@ -27,7 +27,7 @@ from ipchain.node.broker.plan import LOOPBACK, WILDCARD_ADDRESSES
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import issue_credentials
 from ipchain.node.keys import ConsortiumFile, build_consortium, make_keys, read_card, read_consortium, write_consortium
-from ipchain.node.keys.cards import NAME as CARD
+from ipchain.node.keys.cards import CARD_FILE as CARD
 from ipchain.node.local_network.brokers import is_process_running
 from ipchain.node.local_network.state import BROKER, NetworkState, Region, format_folder_option, read_state
 from ipchain.rights.clauses import EDITION_2026
@@ -35,22 +35,22 @@ from ipchain.scenario.data.law_editions import format_installed_law, get_edition
 from ipchain.scenario.loader import apply_older_law
 from ipchain.scenario.model import Scenario
 
-CONSORTIUM: Final = "consortium.yaml"
+CONSORTIUM_FILE: Final = "consortium.yaml"
 
 
 @dataclass(frozen=True, slots=True)
-class Site:
+class BrokerPlacement:
     """The broker's address and program. None keeps the last value; a new network gets loopback and a free port.
 
-    Offices connect to `address`. The broker listens there too, or on all addresses if it is a name, unless `listen` is
-    set. Each group in `apart` has its own bridged broker on the next port.
+    Offices connect to `address`. The broker listens there too, or on all addresses if it is a name, unless
+    `listen_address` is set. Each of the `separate_groups` of offices has its own bridged broker on the next port.
     """
 
     address: str | None = None
-    listen: str | None = None
+    listen_address: str | None = None
     port: int | None = None
     make: Make | None = None
-    apart: Sequence[Sequence[str]] = ()
+    separate_groups: Sequence[Sequence[str]] = ()
 
 
 def build_test_consortium(folder: Path, network: str, scenario: Scenario) -> ConsortiumFile:
@@ -61,9 +61,9 @@ def build_test_consortium(folder: Path, network: str, scenario: Scenario) -> Con
         card = read_card(keys / CARD) if (keys / CARD).exists() else make_keys(keys, network, office.code, None)
         members[office.code] = card.keys
     consortium = build_consortium(network, scenario, members)
-    if (folder / CONSORTIUM).exists():
+    if (folder / CONSORTIUM_FILE).exists():
         # A network keeps the law that it began with, whatever the office files say today.
-        original = read_consortium(folder / CONSORTIUM).scenario
+        original = read_consortium(folder / CONSORTIUM_FILE).scenario
         under_original_law = consortium.scenario
         edition = max(get_edition(original.law), EDITION_2026)
         if edition in scenario.older_editions:
@@ -93,7 +93,7 @@ def has_test_keys(folder: Path, state: NetworkState) -> bool:
     return all(locate_office_keys(folder, office).exists() for office in state.offices)
 
 
-def set_up_network(folder: Path, consortium: ConsortiumFile | None, site: Site) -> NetworkState:
+def set_up_network(folder: Path, consortium: ConsortiumFile | None, site: BrokerPlacement) -> NetworkState:
     """Create or update the files that the brokers need, for this consortium or the one in the folder.
 
     Raises UsageError if both exist and differ, or if neither does.
@@ -106,7 +106,7 @@ def set_up_network(folder: Path, consortium: ConsortiumFile | None, site: Site) 
             address=LOOPBACK,
             listen=LOOPBACK,
             make=None,
-            regions=plan_regions(tuple(consortium.members), site.apart),
+            regions=plan_regions(tuple(consortium.members), site.separate_groups),
             processes={},
         )
     if before is None:
@@ -114,13 +114,13 @@ def set_up_network(folder: Path, consortium: ConsortiumFile | None, site: Site) 
             f"there is no network in {folder} yet; "
             f"create one: ipchain network up SCENARIO{format_folder_option(folder)}"
         )
-    regions = plan_regions(before.offices, site.apart) if site.apart else before.regions
+    regions = plan_regions(before.offices, site.separate_groups) if site.separate_groups else before.regions
     previous_ports = itertools.chain((region.port for region in before.regions), itertools.repeat(0))
     ports = previous_ports if site.port is None else itertools.count(site.port)
     state = msgspec.structs.replace(
         before,
         address=site.address or before.address,
-        listen=site.listen or _choose_listen_address(site.address) or before.listen,
+        listen=site.listen_address or _choose_listen_address(site.address) or before.listen,
         make=site.make or before.make,
         regions=tuple(msgspec.structs.replace(region, port=port) for region, port in zip(regions, ports, strict=False)),
     )
@@ -137,9 +137,11 @@ def set_up_network(folder: Path, consortium: ConsortiumFile | None, site: Site) 
         )
     has_moved = (state.address, state.listen) != (before.address, before.listen)
     for region in state.regions:
-        issue_credentials(folder, state.plan(region), state.address, home=region.name, renew_broker=has_moved)
+        issue_credentials(
+            folder, state.build_broker_plan(region), state.address, home=region.name, renew_broker=has_moved
+        )
     if consortium is not None:
-        write_consortium(folder / CONSORTIUM, consortium)
+        write_consortium(folder / CONSORTIUM_FILE, consortium)
     return state
 
 
@@ -175,9 +177,9 @@ def plan_regions(offices: Sequence[OfficeId], apart: Sequence[Sequence[str]]) ->
 
 
 def _check_same_consortium(folder: Path, consortium: ConsortiumFile) -> None:
-    if not (folder / CONSORTIUM).exists():
+    if not (folder / CONSORTIUM_FILE).exists():
         return
-    existing = read_consortium(folder / CONSORTIUM)
+    existing = read_consortium(folder / CONSORTIUM_FILE)
     # Accept the same consortium with further key changes; one with fewer would bring old keys back.
     is_later = consortium.changes[: len(existing.changes)] == existing.changes
     if not is_later or replace(consortium, changes=existing.changes).fingerprint != existing.fingerprint:

@@ -18,8 +18,8 @@ from ipchain.node.storage.disk import FolderOnDisk, describe_exposure
 from ipchain.text_files import decode_text
 
 LOOPBACK: Final = "127.0.0.1"
-TOKEN: Final = "gateway-token"  # noqa: S105 - the name of its file
-ADDRESS: Final = "gateway-address"
+TOKEN_FILE: Final = "gateway-token"  # noqa: S105 - the name of its file
+ADDRESS_FILE: Final = "gateway-address"
 
 _TIMEOUT_S: Final = 120
 _POLL_S: Final = 0.05
@@ -45,10 +45,10 @@ def publish_address(home: Path, listening: socket.socket) -> str:
     host, port = listening.getsockname()[:2]
     address = f"http://[{host}]:{port}" if ":" in host else f"http://{host}:{port}"
     try:
-        put_file(FolderOnDisk(home), ADDRESS, f"{address}\n".encode())
+        put_file(FolderOnDisk(home), ADDRESS_FILE, f"{address}\n".encode())
     except OSError as error:
         remedy = "run the gateway as the office's user, and let it write there"
-        raise ComputerError(f"cannot write {home / ADDRESS}: {error.strerror or error}; {remedy}") from error
+        raise ComputerError(f"cannot write {home / ADDRESS_FILE}: {error.strerror or error}; {remedy}") from error
     return address
 
 
@@ -60,7 +60,7 @@ def format_gateway_name(office: OfficeId) -> str:
 def read_gateway_address(folder: Path, office: OfficeId) -> str:
     """Return the address at which the office's gateway last listened; empty if it never did."""
     try:
-        return (folder / "offices" / office / ADDRESS).read_text(encoding="utf-8", errors="replace").strip()
+        return (folder / "offices" / office / ADDRESS_FILE).read_text(encoding="utf-8", errors="replace").strip()
     except FileNotFoundError:
         return ""
 
@@ -72,7 +72,7 @@ def start_gateways(folder: Path, state: NetworkState) -> NetworkState:
         if not is_process_running(state, format_gateway_name(office)):
             home = folder.absolute() / "offices" / office
             port = _choose_port(read_gateway_address(folder, office))
-            (home / ADDRESS).unlink(missing_ok=True)
+            (home / ADDRESS_FILE).unlink(missing_ok=True)
             arguments = ("gateway", office, "--folder", str(home), "--listen", LOOPBACK, "--port", str(port))
             logs[office] = home / "gateway.log"
             state = start_tracked_process(folder, state, format_gateway_name(office), arguments, logs[office])

@@ -2,7 +2,7 @@
 
 Each office is an `ipchain node` process that outlives the command, and answers on its control socket.
 
-Not here: stopping them (`brokers.take_down`), why a key never gets a second store (`node.first_store`).
+Not here: stopping them (`brokers.stop_network`), why a key never gets a second store (`node.first_store`).
 """
 
 import asyncio
@@ -21,9 +21,9 @@ from ipchain.node.broker.server import guarded
 from ipchain.node.control_client import OfficeGone, connect
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
-from ipchain.node.local_network.folder import CONSORTIUM, has_test_keys, locate_office_keys
+from ipchain.node.local_network.folder import CONSORTIUM_FILE, has_test_keys, locate_office_keys
 from ipchain.node.local_network.state import NetworkState, format_folder_option, write_state
-from ipchain.node.storage.quarantine_marks import DATABASE
+from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.recovery.record_chain import StoreIdentity
 
 
@@ -34,21 +34,21 @@ def locate_office_data(folder: Path, office: OfficeId) -> Path:
 
 def had_store(folder: Path, office: OfficeId) -> bool:
     """Whether the office has a store, or lost it."""
-    identity = _build_store_identity(read_consortium(folder / CONSORTIUM), office)
-    return (locate_office_data(folder, office) / DATABASE).exists() or first_store.had_store(
+    identity = _build_store_identity(read_consortium(folder / CONSORTIUM_FILE), office)
+    return (locate_office_data(folder, office) / DATABASE_FILE).exists() or first_store.had_store(
         locate_office_keys(folder, office), identity
     )
 
 
 def create_missing_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, ...]:
     """Create a store for every office that never had one. Return the offices that lost theirs; they get none."""
-    consortium = read_consortium(folder / CONSORTIUM)
+    consortium = read_consortium(folder / CONSORTIUM_FILE)
     lost = []
     for office in state.offices:
         keys = locate_office_keys(folder, office)
         data = locate_office_data(folder, office)
         identity = _build_store_identity(consortium, office)
-        if (data / DATABASE).exists():
+        if (data / DATABASE_FILE).exists():
             first_store.remember_store(keys, data, identity)
         elif first_store.had_store(keys, identity):
             lost.append(office)
@@ -58,7 +58,7 @@ def create_missing_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, 
 
 
 def _build_store_identity(consortium: ConsortiumFile, office: OfficeId) -> StoreIdentity:
-    return StoreIdentity(consortium.network, office, consortium.store_key(office))
+    return StoreIdentity(consortium.network, office, consortium.find_store_key(office))
 
 
 _TIMEOUT_S: Final = 120
@@ -69,13 +69,13 @@ _QUOTED_LINES: Final = 3
 
 def build_node_arguments(folder: Path, state: NetworkState, office: OfficeId) -> tuple[str, ...]:
     """Return the arguments of `ipchain` that run this office; with `--new` until it has had a store."""
-    common_arguments = ("node", office, "--broker", str(state.broker_of(office)))
+    common_arguments = ("node", office, "--broker", str(state.get_office_broker_address(office)))
     if not has_test_keys(folder, state):
         # The office runs on its own computer, inside its folder.
         return (
             *common_arguments,
             "--consortium",
-            CONSORTIUM,
+            CONSORTIUM_FILE,
             "--folder",
             ".",
             "--passphrase-file",
@@ -84,7 +84,7 @@ def build_node_arguments(folder: Path, state: NetworkState, office: OfficeId) ->
         )
     return (
         *common_arguments,
-        "--consortium", str(folder / CONSORTIUM),
+        "--consortium", str(folder / CONSORTIUM_FILE),
         "--folder", str(folder / "offices" / office),
         "--test-keys", *(() if had_store(folder, office) else ("--new",)),
     )  # fmt: skip

@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.node.broker import process
-from ipchain.node.broker.certificates import Authority
-from ipchain.node.broker.expiry import Expiry, read_expiry
+from ipchain.node.broker.certificates import CertificateAuthority
+from ipchain.node.broker.expiry import CertificateExpiry, read_expiry
 from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.program import Make
 from ipchain.node.local_network.brokers import connect_as_operator
@@ -21,12 +21,12 @@ _RELOAD_TIMEOUT_S: Final = 5
 _POLL_S: Final = 0.05
 
 
-def renew_certificates(folder: Path, state: NetworkState) -> Expiry:
+def renew_certificates(folder: Path, state: NetworkState) -> CertificateExpiry:
     """Renew every certificate, and return the new expiry. Raises BrokerProblem."""
-    authority = Authority(folder / "authority")
-    authority.extend()
+    authority = CertificateAuthority(folder / "authority")
+    authority.renew_own_certificate()
     for region in state.regions:
-        authority.check_serves(folder / region.name)
+        authority.check_valid_for_broker(folder / region.name)
     for client in (*state.offices, OPERATOR):
         authority.renew_office(credentials_of(folder, client).folder, client)
     for region in state.regions:
@@ -59,8 +59,8 @@ def reload_broker(folder: Path, state: NetworkState, region: Region) -> bool | N
     return False
 
 
-def fetch_served_expiry(folder: Path, state: NetworkState, region: Region) -> Expiry | None:
+def fetch_served_expiry(folder: Path, state: NetworkState, region: Region) -> CertificateExpiry | None:
     """Return the expiry of the certificate that a broker presents now; None if it accepts no connection."""
     with suppress(OSError), connect_as_operator(folder, state, region) as connection:
-        return connection.broker_expiry()
+        return connection.read_broker_expiry()
     return None

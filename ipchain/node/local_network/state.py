@@ -16,14 +16,14 @@ from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.broker.errors import BrokerProblem
-from ipchain.node.broker.plan import BrokerPlan, Neighbour
+from ipchain.node.broker.plan import BridgedBroker, BrokerPlan
 from ipchain.node.broker.process import Process
 from ipchain.node.broker.program import Make
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk, check_access
 from ipchain.node.storage.folder import FolderLocked
 
-FILE: Final = "network.json"
+STATE_FILE: Final = "network.json"
 BROKER: Final = "broker"
 """The prefix of a broker's folder and process name; offices are named by their codes."""
 
@@ -37,9 +37,10 @@ class Region(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class NetworkState(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Offices connect to `address`; the broker listens on `listen`. `make` is None until a program is chosen.
+    """The contents of `network.json`. Offices connect to `address`; the broker listens on `listen`.
 
-    `processes` were started from this folder and not stopped from it; they may have exited.
+    `make` is the broker product, None until a program is chosen. `processes` were started from this folder and not
+    stopped from it; they may have exited.
     """
 
     version: Literal[1] = 1
@@ -55,33 +56,33 @@ class NetworkState(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
         """All offices, sorted by code."""
         return tuple(sorted(OfficeId(office) for region in self.regions for office in region.offices))
 
-    def plan(self, region: Region) -> BrokerPlan:
+    def build_broker_plan(self, region: Region) -> BrokerPlan:
         """Build the settings of a region's broker."""
         base_plan = BrokerPlan(self.network, self.offices, self.listen)
         others = (other for other in self.regions if other.name != region.name)
         neighbours = (
-            Neighbour(
+            BridgedBroker(
                 other.name, base_plan.local_address, other.port, tuple(OfficeId(office) for office in other.offices)
             )
             for other in others
         )
         return replace(base_plan, neighbours=tuple(neighbours))
 
-    def broker_of(self, office: OfficeId) -> BrokerAddress:
+    def get_office_broker_address(self, office: OfficeId) -> BrokerAddress:
         """Return the address of the broker that an office connects to."""
         (region,) = (region for region in self.regions if office in region.offices)
-        return self.place(region)
+        return self.get_region_broker_address(region)
 
-    def place(self, region: Region) -> BrokerAddress:
+    def get_region_broker_address(self, region: Region) -> BrokerAddress:
         """Return the address of a region's broker."""
         return BrokerAddress(self.address, region.port, secured=True)
 
 
 @contextmanager
-def locked(folder: Path) -> Iterator[None]:
+def lock_network_folder(folder: Path) -> Iterator[None]:
     """Lock the folder, creating it if necessary. Raises BrokerProblem if another command holds the lock."""
     disk_folder = FolderOnDisk(folder)
-    disk_folder.make()
+    disk_folder.create_folder()
     try:
         disk_folder.lock()
     except FolderLocked as error:
@@ -95,7 +96,7 @@ def locked(folder: Path) -> Iterator[None]:
 def read_state(folder: Path) -> NetworkState | None:
     """Read the state; None if the folder has no network. Raises BrokerProblem for a damaged file."""
     check_access(folder)
-    path = folder / FILE
+    path = folder / STATE_FILE
     try:
         return msgspec.json.decode(path.read_bytes(), type=NetworkState)
     except FileNotFoundError:
@@ -122,7 +123,7 @@ def require_state(folder: Path) -> NetworkState:
 
 def write_state(folder: Path, state: NetworkState) -> None:
     """Replace the file, durably."""
-    put_file(FolderOnDisk(folder), FILE, msgspec.json.format(msgspec.json.encode(state), indent=2) + b"\n")
+    put_file(FolderOnDisk(folder), STATE_FILE, msgspec.json.format(msgspec.json.encode(state), indent=2) + b"\n")
 
 
 def format_folder_option(folder: Path) -> str:
@@ -133,6 +134,6 @@ def format_folder_option(folder: Path) -> str:
 def format_status_advice(data: Path) -> str:
     """Return the command that shows the operator of this data folder's office which offices are up."""
     folder = data.resolve().parent.parent.parent
-    if (folder / FILE).is_file():
+    if (folder / STATE_FILE).is_file():
         return f"'ipchain network status{format_folder_option(folder)}'"
     return "'ipchain network status --folder NETWORK' on the broker's computer"

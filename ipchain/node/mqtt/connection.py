@@ -33,28 +33,28 @@ class Outbox:
     A full topic drops and counts its oldest frames: protocols retransmit, and newer frames matter more.
     """
 
-    __slots__ = ("_joins", "_not_empty", "_sizes", "_waiting", "lost")
+    __slots__ = ("_batches_frames", "_bytes_by_topic", "_frames_by_topic", "_not_empty", "dropped_count")
 
     def __init__(self, *, joins: bool = True) -> None:
-        self._joins = joins
+        self._batches_frames = joins
         """Whether several frames may share a publish."""
-        self._waiting: dict[str, deque[bytes]] = {}
-        self._sizes: dict[str, int] = {}
+        self._frames_by_topic: dict[str, deque[bytes]] = {}
+        self._bytes_by_topic: dict[str, int] = {}
         self._not_empty = asyncio.Event()
-        self.lost = 0
+        self.dropped_count = 0
         """Frames dropped from a full queue."""
 
     def put(self, topic: str, frame: bytes) -> None:
         """Queue a frame for this topic."""
-        frames = self._waiting.get(topic)
+        frames = self._frames_by_topic.get(topic)
         if frames is None:
-            frames = self._waiting[topic] = deque()
-            self._sizes[topic] = 0
+            frames = self._frames_by_topic[topic] = deque()
+            self._bytes_by_topic[topic] = 0
         frames.append(frame)
-        self._sizes[topic] += len(frame)
-        while len(frames) > MAX_OUTBOX_FRAMES or self._sizes[topic] > MAX_OUTBOX_BYTES:
-            self._sizes[topic] -= len(frames.popleft())
-            self.lost += 1
+        self._bytes_by_topic[topic] += len(frame)
+        while len(frames) > MAX_OUTBOX_FRAMES or self._bytes_by_topic[topic] > MAX_OUTBOX_BYTES:
+            self._bytes_by_topic[topic] -= len(frames.popleft())
+            self.dropped_count += 1
         self._not_empty.set()
 
     async def take(self) -> tuple[str, bytes]:
@@ -62,23 +62,23 @@ class Outbox:
 
         The caller wakes in the next loop iteration, so frames queued in one iteration leave together.
         """
-        while not self._waiting:
+        while not self._frames_by_topic:
             self._not_empty.clear()
             await self._not_empty.wait()
-        topic = next(iter(self._waiting))
-        frames = self._waiting.pop(topic)
-        size = self._sizes.pop(topic)
-        if size <= MAX_FRAME_BYTES and self._joins:
+        topic = next(iter(self._frames_by_topic))
+        frames = self._frames_by_topic.pop(topic)
+        size = self._bytes_by_topic.pop(topic)
+        if size <= MAX_FRAME_BYTES and self._batches_frames:
             return topic, b"".join(frames)
         batch: list[bytes] = []
         free_bytes = MAX_FRAME_BYTES
-        while frames and len(frames[0]) <= free_bytes and (self._joins or not batch):
+        while frames and len(frames[0]) <= free_bytes and (self._batches_frames or not batch):
             free_bytes -= len(frames[0])
             batch.append(frames.popleft())
         if frames:
             # The rest goes last, so that a long queue does not starve other topics.
-            self._waiting[topic] = frames
-            self._sizes[topic] = size - (MAX_FRAME_BYTES - free_bytes)
+            self._frames_by_topic[topic] = frames
+            self._bytes_by_topic[topic] = size - (MAX_FRAME_BYTES - free_bytes)
         return topic, b"".join(batch)
 
 
@@ -94,7 +94,7 @@ _LOG: Final = logging.getLogger("ipchain.mqtt")
 _LOG.addHandler(logging.NullHandler())
 _LOG.propagate = False
 
-Arrived = Callable[[str, bytes, bool], None]
+PublishCallback = Callable[[str, bytes, bool], None]
 """Called with the topic, payload and retain flag of a publish."""
 
 
@@ -146,7 +146,7 @@ class _ClosingClient(Client):
             self._client._sock_close()  # noqa: SLF001 - the public way sends a packet first
 
 
-def create_mqtt_client(login: BrokerLogin, arrived: Arrived, will: tuple[str, bytes] | None = None) -> Client:
+def create_mqtt_client(login: BrokerLogin, arrived: PublishCallback, will: tuple[str, bytes] | None = None) -> Client:
     """Create a client for one connection; call it on the loop that will use it. Raises BrokerProblem.
 
     It sets no client id, because a second client with a known id would disconnect this one. `will` is the topic and
@@ -196,12 +196,13 @@ async def wait_until_lost(client: Client) -> None:
 class Topics:
     """The topics of one office: `<network>/from/<sender>/all` and `<network>/to/<receiver>/<sender>`.
 
-    The broker's ACL binds each topic to its sender. `senders` maps incoming topics to senders, this office included.
+    The broker's ACL binds each topic to its sender. `sender_by_topic` covers the incoming topics, this office's
+    included.
     """
 
-    to_all: str
-    to_one: Mapping[OfficeId, str]
-    senders: Mapping[str, OfficeId]
+    broadcast_topic: str
+    direct_topics: Mapping[OfficeId, str]
+    sender_by_topic: Mapping[str, OfficeId]
     subscriptions: Sequence[str]
     """Every peer's broadcasts and all direct messages, but not its own broadcasts."""
 
@@ -211,9 +212,9 @@ def build_topics(network: str, me: OfficeId, offices: Sequence[OfficeId]) -> Top
     from_all = {f"{network}/from/{office}/all": office for office in offices}
     to_me = {f"{network}/to/{me}/{office}": office for office in offices}
     return Topics(
-        to_all=f"{network}/from/{me}/all",
-        to_one={office: f"{network}/to/{office}/{me}" for office in offices},
-        senders=from_all | to_me,
+        broadcast_topic=f"{network}/from/{me}/all",
+        direct_topics={office: f"{network}/to/{office}/{me}" for office in offices},
+        sender_by_topic=from_all | to_me,
         subscriptions=(*(topic for topic, office in from_all.items() if office != me), f"{network}/to/{me}/+"),
     )
 

@@ -22,7 +22,7 @@ from ipchain.node.mqtt.connection import Topics
 from ipchain.node.wire.frame import Header
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.node_messages import NodeMessage
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.footprint import ECHO_EVERY_S
 
 
@@ -33,36 +33,36 @@ class PortOwner(Protocol):
         """The inbox has a message."""
         ...
 
-    def current_view(self) -> int:
-        """The core's current round; votes far beyond it are refused."""
+    def get_current_view(self) -> int:
+        """Return the core's current round; votes far beyond it are refused."""
         ...
 
-    def records(self) -> int:
-        """The number of durable records, as `wire.last_heard.counted` gives it; 0 in quarantine."""
+    def get_encoded_record_count(self) -> int:
+        """Return the number of durable records, encoded by `encode_record_count`; 0 in quarantine."""
         ...
 
-    def height(self) -> int:
-        """The height of the office's ledger."""
+    def get_height(self) -> int:
+        """Return the height of the office's ledger."""
         ...
 
-    def connected(self) -> None:
+    def on_connected(self) -> None:
         """The port has connected."""
         ...
 
-    def spoke(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
+    def on_message_sent(self, kind: str, header: Header, receivers: tuple[OfficeId, ...]) -> None:
         """A message was signed and queued."""
         ...
 
-    def heard(self, envelope: Envelope) -> None:
+    def on_message_received(self, envelope: Envelope) -> None:
         """A message was received and verified."""
         ...
 
-    def node_message(self, peer: OfficeId, message: NodeMessage) -> None:
+    def handle_node_message(self, peer: OfficeId, message: NodeMessage) -> None:
         """Handle a peer's message that is for the node, not the core. The port has already answered a `Recall`."""
         ...
 
     def note(self, reason: str, /, **facts: str | int) -> None:
-        """Log a reason code with its facts."""
+        """Log a reason code with its fields."""
         ...
 
 
@@ -96,48 +96,50 @@ class NotAuthorised(ComputerError):
         self.topic = topic
 
 
-class Echo:
-    """Sends and recognises one office's echoes. `round_us` is the latest round-trip time."""
+class EchoMonitor:
+    """Sends and recognises one office's echoes. `round_trip_us` is that of the latest echo."""
 
     __slots__ = (
-        "_awaited",
-        "_came_back",
+        "_echo_received",
         "_fastest_us",
+        "_outstanding_echoes",
         "_owner",
         "_sealer",
         "_topics",
-        "_working",
+        "_working_topics",
         "is_slow",
-        "round_us",
+        "round_trip_us",
     )
 
-    def __init__(self, topics: Topics, direct_topic: str, sealer: Sealer, owner: PortOwner) -> None:
-        self._topics = (topics.to_all, direct_topic)
+    def __init__(self, topics: Topics, direct_topic: str, sealer: FrameSealer, owner: PortOwner) -> None:
+        self._topics = (topics.broadcast_topic, direct_topic)
         self._sealer = sealer
         self._owner = owner
-        self._awaited: dict[bytes, tuple[str, int]] = {}
+        self._outstanding_echoes: dict[bytes, tuple[str, int]] = {}
         """Outstanding echoes, with topic and send time."""
-        self._came_back = asyncio.Event()
-        self._working: set[str] = set()
-        self.round_us: Micros = 0
+        self._echo_received = asyncio.Event()
+        self._working_topics: set[str] = set()
+        self.round_trip_us: Micros = 0
         self._fastest_us: float = inf
         self.is_slow = False
         """Whether this connection was found slow."""
 
     def matches(self, frame: bytes) -> bool:
         """Whether the frame is an outstanding echo. Late ones count, because a busy office reads slowly."""
-        sent = self._awaited.get(frame)
+        sent = self._outstanding_echoes.get(frame)
         if sent is None:
             return False
         topic, sent_ns = sent
-        self.round_us = (time.monotonic_ns() - sent_ns) // 1000
-        self._fastest_us = min(self._fastest_us, self.round_us)
-        self._working.add(topic)
-        self._awaited = {echo: outstanding for echo, outstanding in self._awaited.items() if outstanding[0] != topic}
-        self._came_back.set()
+        self.round_trip_us = (time.monotonic_ns() - sent_ns) // 1000
+        self._fastest_us = min(self._fastest_us, self.round_trip_us)
+        self._working_topics.add(topic)
+        self._outstanding_echoes = {
+            echo: outstanding for echo, outstanding in self._outstanding_echoes.items() if outstanding[0] != topic
+        }
+        self._echo_received.set()
         return True
 
-    async def measure(self, client: Client) -> None:
+    async def measure_link(self, client: Client) -> None:
         """Set `is_slow` for a new connection."""
         self._fastest_us = inf
         self.is_slow = not await self._is_echoed(client, self._topics[1]) or await self._samples_are_slow(client)
@@ -146,21 +148,21 @@ class Echo:
         for _ in range(SAMPLES):
             if not await self._is_echoed(client, self._topics[1], randombytes(SAMPLE_BYTES)):
                 break
-            if self.round_us - self._fastest_us < SLOW_US:
+            if self.round_trip_us - self._fastest_us < SLOW_US:
                 return False
         return True
 
-    async def listen(self, client: Client, *, measures: bool = False) -> None:
+    async def run(self, client: Client, *, measures: bool = False) -> None:
         """Send echoes while the connection lasts. Raises NotAuthorised if a topic has never worked."""
         to_all, direct_topic = self._topics
-        self._awaited.clear()  # echoes of an earlier connection are lost
+        self._outstanding_echoes.clear()  # echoes of an earlier connection are lost
         # Subscribe only for this check, or every own broadcast would come back.
         await client.subscribe(to_all)
         await self._send(client, to_all)
         await client.unsubscribe(to_all)
         while True:
             await self._send(client, direct_topic)
-            if measures and not self.is_slow and self.round_us - self._fastest_us > LATE_US:
+            if measures and not self.is_slow and self.round_trip_us - self._fastest_us > LATE_US:
                 self.is_slow = await self._samples_are_slow(client)
             await asyncio.sleep(ECHO_INTERVAL_S)
 
@@ -170,15 +172,15 @@ class Echo:
             unanswered += 1
             if unanswered == WARN_AFTER_ECHOES:
                 self._owner.note("not-authorised", topic=topic)
-            if unanswered >= FAIL_AFTER_ECHOES and topic not in self._working:
+            if unanswered >= FAIL_AFTER_ECHOES and topic not in self._working_topics:
                 raise NotAuthorised(topic)
 
     async def _is_echoed(self, client: Client, topic: str, sample: bytes = b"") -> bool:
-        self._came_back.clear()
+        self._echo_received.clear()
         frame = sample or self._sealer.seal_to_self()
-        self._awaited[frame] = topic, time.monotonic_ns()
+        self._outstanding_echoes[frame] = topic, time.monotonic_ns()
         await client.publish(topic, frame, timeout=inf)
         with suppress(TimeoutError):
             async with asyncio.timeout(TIMEOUT_S):
-                await self._came_back.wait()
-        return self._came_back.is_set()
+                await self._echo_received.wait()
+        return self._echo_received.is_set()

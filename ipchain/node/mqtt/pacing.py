@@ -44,30 +44,30 @@ _CLASSES: Final = tuple(Traffic)
 
 @dataclass(slots=True)
 class _Queue:
-    """Frames of one traffic class for one peer. `sending` are those in transit, acknowledged up to `offset`."""
+    """Frames of one traffic class for one peer. Those `in_flight` are acknowledged up to `offset`."""
 
     frames: deque[tuple[bytes, set[Hashable]]] = field(default_factory=deque)
     size_bytes: int = 0
     contents: set[Hashable] = field(default_factory=set)
-    sending: list[tuple[bytes, set[Hashable]]] = field(default_factory=list)
+    in_flight: list[tuple[bytes, set[Hashable]]] = field(default_factory=list)
     offset: int = 0
 
     def next_piece(self, max_bytes: int) -> tuple[bytes, int]:
         """Return the next piece, and the total size of the frames that it is part of. Small frames share a piece."""
-        if not self.sending:
+        if not self.in_flight:
             free_bytes = max_bytes
-            while self.frames and (not self.sending or len(self.frames[0][0]) <= free_bytes):
+            while self.frames and (not self.in_flight or len(self.frames[0][0]) <= free_bytes):
                 free_bytes -= len(self.frames[0][0])
-                self.sending.append(self.frames.popleft())
-        joined = b"".join(frame for frame, _ in self.sending)
+                self.in_flight.append(self.frames.popleft())
+        joined = b"".join(frame for frame, _ in self.in_flight)
         return joined[self.offset : self.offset + max_bytes], len(joined)
 
     def acknowledge(self, piece_bytes: int, total: int) -> None:
         self.offset += piece_bytes
         if self.offset == total:
-            self.contents.difference_update(*(contents for _, contents in self.sending))
+            self.contents.difference_update(*(contents for _, contents in self.in_flight))
             self.size_bytes -= total
-            self.sending, self.offset = [], 0
+            self.in_flight, self.offset = [], 0
 
 
 @dataclass(slots=True)
@@ -76,17 +76,17 @@ class _Peer:
 
     agreed_at: float
     queues: list[_Queue] = field(default_factory=lambda: [_Queue() for _ in _CLASSES])
-    received: list[bytearray] = field(default_factory=lambda: [bytearray() for _ in _CLASSES])
+    reassembly_buffers: list[bytearray] = field(default_factory=lambda: [bytearray() for _ in _CLASSES])
     piece_bytes: int = SMALLEST_PIECE_BYTES
-    shortest_s: float = inf
+    min_round_trip_s: float = inf
     awaited_ack: bytes = b""
     sent_at: float = 0
     sent_bytes: int = 0
 
-    def resize(self, round_s: float) -> None:
+    def adjust_piece_size(self, round_s: float) -> None:
         """Move the piece size towards the target delay, by a factor of two at most."""
-        self.shortest_s = min(self.shortest_s, round_s)
-        factor = max(0.5, 2 * TARGET_DELAY_S / (TARGET_DELAY_S + round_s - self.shortest_s))
+        self.min_round_trip_s = min(self.min_round_trip_s, round_s)
+        factor = max(0.5, 2 * TARGET_DELAY_S / (TARGET_DELAY_S + round_s - self.min_round_trip_s))
         # Growth starts from what was sent, which may be the short end of a frame.
         size = self.piece_bytes * factor if factor < 1 else max(self.piece_bytes, self.sent_bytes * factor)
         self.piece_bytes = min(max(int(size), SMALLEST_PIECE_BYTES), LARGEST_PIECE_BYTES)
@@ -98,12 +98,12 @@ class Pacer:
     def __init__(self, send: Callable[[OfficeId | None, bytes], None]) -> None:
         self._send = send
         self._peers: dict[OfficeId, _Peer] = {}
-        self.busy_at = -inf
+        self.last_transfer_at = -inf
         """When a piece of a large frame last arrived or was acknowledged."""
-        self.lost = 0
+        self.dropped_count = 0
         """Frames dropped from a full or stalled queue."""
 
-    def paces(self, office: OfficeId) -> bool:
+    def is_paced(self, office: OfficeId) -> bool:
         """Whether large frames for this peer go through `put`."""
         return office in self._peers
 
@@ -118,7 +118,7 @@ class Pacer:
         if not new_contents:
             return
         if queue.size_bytes + len(frame) > MAX_PACED_BYTES:
-            self.lost += 1
+            self.dropped_count += 1
             return
         queue.frames.append((frame, new_contents))
         queue.contents |= new_contents
@@ -138,7 +138,7 @@ class Pacer:
     def drop_queued(self, office: OfficeId) -> None:
         """Drop the frames for a peer that has disconnected or does not answer."""
         if peer := self._peers.get(office):
-            self.lost += sum(len(queue.frames) + len(queue.sending) for queue in peer.queues)
+            self.dropped_count += sum(len(queue.frames) + len(queue.in_flight) for queue in peer.queues)
             peer.queues = [_Queue() for _ in _CLASSES]
             peer.awaited_ack, peer.piece_bytes = b"", SMALLEST_PIECE_BYTES
 
@@ -156,15 +156,15 @@ class Pacer:
                 self._send(office, HEADER.pack(MAGIC, AGREED, 0, 0, 0))
         elif kind == PIECE:
             if len(packet) - HEADER.size < total:
-                self.busy_at = now
+                self.last_transfer_at = now
             self._send(office, HEADER.pack(MAGIC, ACK, traffic, offset, total))
-            return _reassemble(peer.received[traffic], packet[HEADER.size :], offset, total)
+            return _reassemble(peer.reassembly_buffers[traffic], packet[HEADER.size :], offset, total)
         elif packet == peer.awaited_ack:
             if peer.sent_bytes < total:
-                self.busy_at = now
+                self.last_transfer_at = now
             peer.awaited_ack = b""
             peer.queues[traffic].acknowledge(peer.sent_bytes, total)
-            peer.resize(now - peer.sent_at)
+            peer.adjust_piece_size(now - peer.sent_at)
             self._send_piece(office, now)
         return b""
 

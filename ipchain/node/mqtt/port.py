@@ -25,7 +25,7 @@ from ipchain.identity.keys import Signer
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.node.broker.errors import BrokerProblem
-from ipchain.node.broker.expiry import RENEWAL_ADVICE, Expiry, read_expiry
+from ipchain.node.broker.expiry import RENEWAL_ADVICE, CertificateExpiry, read_expiry
 from ipchain.node.broker.probe import probe
 from ipchain.node.mqtt import pacing
 from ipchain.node.mqtt.connection import (
@@ -38,7 +38,7 @@ from ipchain.node.mqtt.connection import (
     subscribe,
     wait_until_lost,
 )
-from ipchain.node.mqtt.echo import Echo, PortOwner
+from ipchain.node.mqtt.echo import EchoMonitor, PortOwner
 from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header, split_frames, unpack
 from ipchain.node.wire.inbox import Envelope, Inbox
@@ -47,9 +47,9 @@ from ipchain.node.wire.last_heard import Recall, Recalled
 from ipchain.node.wire.limits import MAX_ENTRIES
 from ipchain.node.wire.members import Consortium
 from ipchain.node.wire.node_messages import NODE_MESSAGES, Gone, NodeMessage, StartHints
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import Reason, WireError
-from ipchain.node.wire.sealing import Sealer, Unsendable
+from ipchain.node.wire.sealing import FrameSealer, Unsendable
 from ipchain.office.messages import Relay
 
 OVERLOAD_STEP_US: Final[Micros] = 2 * SECOND
@@ -60,43 +60,43 @@ class LoadShedding(Enum):
     """The steps of load shedding."""
 
     NONE = "it takes everything"
-    LESS_WORK = "nothing new is taken in"
-    LET_GO = "and what waits is dropped, once"
+    REFUSE_REQUESTS = "nothing new is taken in"
+    DROP_INBOX = "and what waits is dropped, once"
 
 
-class Overload:
-    """Decides when to shed load. `relief` is the lasting state: NONE or LESS_WORK.
+class OverloadDetector:
+    """Decides when to shed load. `shedding` is the lasting state: NONE or REFUSE_REQUESTS.
 
-    After LONG_US with an inbox over half full, the office refuses requests and relayed entries; their senders retry.
-    After another LONG_US it drops the whole inbox, and its protocol fetches the decided blocks instead.
+    After OVERLOAD_STEP_US with an inbox over half full, the office refuses requests and relayed entries; their senders
+    retry. After as long again it drops the whole inbox, and its protocol fetches the decided blocks instead.
     """
 
-    __slots__ = ("_full_since", "relief")
+    __slots__ = ("_full_since", "shedding")
 
     def __init__(self) -> None:
         self._full_since: Micros | None = None
-        self.relief = LoadShedding.NONE
+        self.shedding = LoadShedding.NONE
 
-    def look(self, now_us: Micros, *, is_half_full: bool) -> LoadShedding:
-        """Return the step for this monotonic time. LET_GO is returned once, then the interval restarts."""
+    def update(self, now_us: Micros, *, is_half_full: bool) -> LoadShedding:
+        """Return the step for this monotonic time. DROP_INBOX is returned once, then the interval restarts."""
         if not is_half_full:
-            self._full_since, self.relief = None, LoadShedding.NONE
-            return self.relief
+            self._full_since, self.shedding = None, LoadShedding.NONE
+            return self.shedding
         if self._full_since is None:
             self._full_since = now_us
         elif now_us - self._full_since >= OVERLOAD_STEP_US:
             self._full_since = now_us
-            if self.relief is LoadShedding.LESS_WORK:
-                return LoadShedding.LET_GO
-            self.relief = LoadShedding.LESS_WORK
-        return self.relief
+            if self.shedding is LoadShedding.REFUSE_REQUESTS:
+                return LoadShedding.DROP_INBOX
+            self.shedding = LoadShedding.REFUSE_REQUESTS
+        return self.shedding
 
 
 SHORTEST_WAIT_S: Final = 0.2
 LONGEST_WAIT_S: Final = 5.0
 """Bounds of the random, growing delay before reconnecting."""
 
-YIELD_S: Final = 3
+NON_VOTER_DELAY_S: Final = 3
 """Extra delay for a non-voting process: a voting one with the same certificate needs the connection more."""
 
 PROBE_EVERY_ATTEMPTS: Final = 8
@@ -108,8 +108,8 @@ HOLD_AFTER_TRANSFER_S: Final = 2
 REPORT_EVERY_S: Final = 2
 CERTIFICATE_WARNING_EVERY_S: Final = 24 * 3600
 
-DROPS: Final = 3
-DROPS_WITHIN_S: Final = 60
+CONTESTED_DISCONNECTS: Final = 3
+CONTESTED_WITHIN_S: Final = 60
 """This many lost connections in this time suggest that another client uses this office's certificate."""
 
 
@@ -143,34 +143,34 @@ class MqttPort:
 
         A live run passes None, because it emulates the links and asks its offices directly.
         """
-        self._status = status
+        self._encode_status = status
         me = signer.office
-        offices = consortium.current.membership.offices
+        offices = consortium.current_members.membership.offices
         self._me = me
-        self._peers = consortium.current.membership.peers_of(me)
+        self._peers = consortium.current_members.membership.peers_of(me)
         self._network = consortium.network
         self._login = login
         self._owner = owner
         self._topics = build_topics(consortium.network, me, offices)
         self._kinds: dict[type[Message], Kind] = dict(map_newest_kinds(consortium.protocol))
-        self._sealer = Sealer(consortium, signer, instance, owner.records)
-        self.opener = Opener(consortium, me, instance)
+        self._sealer = FrameSealer(consortium, signer, instance, owner.get_encoded_record_count)
+        self.opener = FrameOpener(consortium, me, instance)
         self._inbox = Inbox()
-        self._overload = Overload()
-        self._prompt, self._bulk = Outbox(), Outbox()
-        self._packets = Outbox(joins=False)
-        self._pacer = pacing.Pacer(lambda to, packet: self._packets.put(self._topic_of(to), packet))
-        self._echo = Echo(self._topics, self._topics.to_one[me], self._sealer, owner)
-        self._relayed: dict[SignedTransaction, None] = {}
+        self._overload = OverloadDetector()
+        self._priority_outbox, self._bulk_outbox = Outbox(), Outbox()
+        self._paced_outbox = Outbox(joins=False)
+        self._pacer = pacing.Pacer(lambda to, packet: self._paced_outbox.put(self._topic_of(to), packet))
+        self._echo = EchoMonitor(self._topics, self._topics.direct_topics[me], self._sealer, owner)
+        self._entries_to_relay: dict[SignedTransaction, None] = {}
         """Entries to relay at the end of this loop iteration."""
-        self._is_over = asyncio.Event()
-        self._why: BaseException | None = None
+        self._failed = asyncio.Event()
+        self._error: BaseException | None = None
         self.is_connected = False
-        self.connections = 0
+        self.connection_count = 0
         """How often it connected."""
-        self.unsendable: Counter[str] = Counter()
+        self.unsendable_counts: Counter[str] = Counter()
         """Messages that every peer would have refused, by kind."""
-        self.odd: Counter[str] = Counter()
+        self.ignored_publish_counts: Counter[str] = Counter()
         """Ignored publishes: retained (`kept`), or on an unknown `topic`."""
 
     # ---- host.Port -------------------------------------------------------------------------------
@@ -186,28 +186,28 @@ class MqttPort:
         not relayed, because its followers receive them with the log.
         """
         if not isinstance(message, Relay):
-            if self._relayed and isinstance(message, AppendEntries):
+            if self._entries_to_relay and isinstance(message, AppendEntries):
                 for ordered in message.entries:
                     for entry in ordered.batch.entries:
-                        self._relayed.pop(entry, None)
+                        self._entries_to_relay.pop(entry, None)
             self._send(message, None)
             return
-        if not self._relayed:
+        if not self._entries_to_relay:
             asyncio.get_running_loop().call_soon(self._relay)
-        self._relayed |= dict.fromkeys(message.entries)
+        self._entries_to_relay |= dict.fromkeys(message.entries)
 
     def _relay(self) -> None:
-        entries, self._relayed = tuple(self._relayed), {}
+        entries, self._entries_to_relay = tuple(self._entries_to_relay), {}
         for start in range(0, len(entries), MAX_ENTRIES):
             self._send(Relay(entries[start : start + MAX_ENTRIES]), None)
 
-    def suppose(self, sender: OfficeId, message: Message) -> None:
+    def inject_message(self, sender: OfficeId, message: Message) -> None:
         """Deliver a message to the office as if this stopped peer had sent it."""
         kind = self._kinds[type(message)]
         self._inbox.put(Envelope(sender, False, kind.name, kind.traffic, message, 0, 0, 0))
         self._owner.wake()
 
-    def next(self) -> tuple[OfficeId, Message] | None:
+    def take_message(self) -> tuple[OfficeId, Message] | None:
         """Return the next queued message, consensus first; None if the inbox is empty."""
         envelope = self._inbox.take()
         return None if envelope is None else (envelope.sender, envelope.message)
@@ -218,51 +218,51 @@ class MqttPort:
         A protocol without heartbeats judges its leader by the arrival of blocks, and would replace each leader before
         its block is through. Raft's timers keep running, because they send the heartbeats.
         """
-        is_busy = time.monotonic() - self._pacer.busy_at < HOLD_AFTER_TRANSFER_S
+        is_busy = time.monotonic() - self._pacer.last_transfer_at < HOLD_AFTER_TRANSFER_S
         return self._echo.is_slow and is_busy and Heartbeat not in self._kinds
 
     # ---- metrics ---------------------------------------------------------------------------------
 
     @property
-    def refused(self) -> Counter[tuple[Reason, OfficeId | None]]:
+    def rejected_frame_counts(self) -> Counter[tuple[Reason, OfficeId | None]]:
         """Refused frames, by reason and sender."""
-        return self.opener.refused
+        return self.opener.rejected_counts
 
     @property
-    def dropped(self) -> Counter[tuple[OfficeId, Traffic]]:
+    def inbox_drop_counts(self) -> Counter[tuple[OfficeId, Traffic]]:
         """Verified messages dropped from a full inbox."""
-        return self._inbox.dropped
+        return self._inbox.drop_counts
 
     @property
-    def unsaid(self) -> int:
+    def outbox_drop_count(self) -> int:
         """Frames dropped from a full outbox."""
-        return self._prompt.lost + self._bulk.lost + self._pacer.lost
+        return self._priority_outbox.dropped_count + self._bulk_outbox.dropped_count + self._pacer.dropped_count
 
     @property
-    def waiting(self) -> int:
+    def inbox_size(self) -> int:
         """Messages in the inbox."""
         return len(self._inbox)
 
     @property
-    def keeps_up(self) -> bool:
+    def is_keeping_up(self) -> bool:
         """False while the office is overloaded and refuses client traffic."""
-        return self._overload.relief is LoadShedding.NONE
+        return self._overload.shedding is LoadShedding.NONE
 
     def check_backlog(self) -> None:
         """Shed load if necessary. Call it periodically while the office runs."""
-        kept_up = self.keeps_up
-        relief = self._overload.look(time.monotonic_ns() // 1000, is_half_full=self._inbox.is_half_full)
-        if relief is LoadShedding.LET_GO:
-            self._owner.note("let-go", messages=self._inbox.let_go())
-        elif kept_up and not self.keeps_up:
+        kept_up = self.is_keeping_up
+        relief = self._overload.update(time.monotonic_ns() // 1000, is_half_full=self._inbox.is_half_full)
+        if relief is LoadShedding.DROP_INBOX:
+            self._owner.note("let-go", messages=self._inbox.drop_all())
+        elif kept_up and not self.is_keeping_up:
             self._owner.note("overloaded", waiting=len(self._inbox))
 
     @property
-    def round_us(self) -> int:
+    def round_trip_us(self) -> int:
         """Round-trip time of the latest echo."""
-        return self._echo.round_us
+        return self._echo.round_trip_us
 
-    def certificate_expiry(self) -> Expiry | None:
+    def read_certificate_expiry(self) -> CertificateExpiry | None:
         """Return the expiry of the certificate that the next connection will use; None without a readable one."""
         if self._login.credentials is not None:
             with suppress(BrokerProblem):
@@ -279,10 +279,10 @@ class MqttPort:
     async def run(self) -> None:
         """Stay connected until cancelled. Raises KeyElsewhere, NotAuthorised."""
         jitter = Random()  # noqa: S311 - spreads out offices that lost the same broker
-        lost_at: deque[float] = deque(maxlen=DROPS)
+        lost_at: deque[float] = deque(maxlen=CONTESTED_DISCONNECTS)
         attempts = 0
         while True:
-            connections_before = self.connections
+            connections_before = self.connection_count
             try:
                 await self._run_connection()
             except MqttError as error:
@@ -298,13 +298,13 @@ class MqttPort:
                 self._owner.note("no-connection", why=str(error))
             finally:
                 self.is_connected = False
-            attempts = 1 if self.connections > connections_before else attempts + 1
-            if self.connections > connections_before:
+            attempts = 1 if self.connection_count > connections_before else attempts + 1
+            if self.connection_count > connections_before:
                 lost_at.append(time.monotonic())
-                if len(lost_at) == DROPS and lost_at[-1] - lost_at[0] < DROPS_WITHIN_S:
-                    self._owner.note("connection-contested", lost=DROPS, within_s=DROPS_WITHIN_S)
-                if not self._owner.records():
-                    await asyncio.sleep(YIELD_S)
+                if len(lost_at) == CONTESTED_DISCONNECTS and lost_at[-1] - lost_at[0] < CONTESTED_WITHIN_S:
+                    self._owner.note("connection-contested", lost=CONTESTED_DISCONNECTS, within_s=CONTESTED_WITHIN_S)
+                if not self._owner.get_encoded_record_count():
+                    await asyncio.sleep(NON_VOTER_DELAY_S)
             max_wait_s = min(LONGEST_WAIT_S, SHORTEST_WAIT_S * 2 ** min(attempts, PROBE_EVERY_ATTEMPTS))
             await asyncio.sleep(jitter.uniform(SHORTEST_WAIT_S, max_wait_s))
 
@@ -319,13 +319,13 @@ class MqttPort:
 
     async def _run_connection(self) -> None:
         """Run one connection until it is lost."""
-        will = self._topics.to_all, self._sealer.seal(Gone())
-        async with create_mqtt_client(self._login, self._arrived, will) as client:
+        will = self._topics.broadcast_topic, self._sealer.seal(Gone())
+        async with create_mqtt_client(self._login, self._on_publish, will) as client:
             await subscribe(client, self._topics.subscriptions)
             self.is_connected = True
-            self.connections += 1
+            self.connection_count += 1
             self._owner.note("connected", broker=str(self._login.address))
-            self._owner.connected()
+            self._owner.on_connected()
             try:
                 await run_until_one_ends(wait_until_lost(client), self._publish(client), self._wait_for_failure())
             finally:
@@ -334,15 +334,15 @@ class MqttPort:
                     await client.publish(*will)
 
     async def _publish(self, client: Client) -> None:
-        if self._status is not None:
+        if self._encode_status is not None:
             # Before any message: peers must know of a slow link before they answer with large frames.
-            await self._echo.measure(client)
+            await self._echo.measure_link(client)
         await run_until_one_ends(
             self._report(client),
-            publish_queued(self._packets, client, 0),
-            publish_queued(self._prompt, client, 0),
-            publish_queued(self._bulk, client, 1),
-            self._echo.listen(client, measures=self._status is not None),
+            publish_queued(self._paced_outbox, client, 0),
+            publish_queued(self._priority_outbox, client, 0),
+            publish_queued(self._bulk_outbox, client, 1),
+            self._echo.run(client, measures=self._encode_status is not None),
         )
 
     async def _report(self, client: Client) -> None:
@@ -355,26 +355,26 @@ class MqttPort:
             if self._echo.is_slow and not was_slow:
                 was_slow = True
                 self._owner.note("slow-line")
-            if self._status is not None:
-                expiry = self.certificate_expiry()
+            if self._encode_status is not None:
+                expiry = self.read_certificate_expiry()
                 if expiry is not None and expiry.is_near and now - warned_at > CERTIFICATE_WARNING_EVERY_S:
                     warned_at = now
                     self._owner.note("certificate-expires", why=f"the TLS certificate {expiry}; {RENEWAL_ADVICE}")
                 # Retained, so that an office that has stopped can be told from one that never ran.
                 await client.publish(
-                    format_status_topic(self._network, self._me), self._status(), retain=True, timeout=inf
+                    format_status_topic(self._network, self._me), self._encode_status(), retain=True, timeout=inf
                 )
             await asyncio.sleep(REPORT_EVERY_S)
 
     async def _wait_for_failure(self) -> None:
-        await self._is_over.wait()
-        if self._why is not None:
-            raise self._why
+        await self._failed.wait()
+        if self._error is not None:
+            raise self._error
 
     def _end(self, error: BaseException) -> None:
         """Make `run` raise this error; a callback must not raise into the client library."""
-        self._why = self._why or error
-        self._is_over.set()
+        self._error = self._error or error
+        self._failed.set()
 
     # ---- out -------------------------------------------------------------------------------------
 
@@ -397,45 +397,45 @@ class MqttPort:
                 self._send(Relay(message.entries[middle:]), to)
                 return
             # A setting that does not fit the limits of the wire, such as the size of a batch.
-            self.unsendable[kind.name] += 1
+            self.unsendable_counts[kind.name] += 1
             self._owner.note("unsendable", kind=kind.name, why=error.reason.value, size_bytes=error.size_bytes)
             return
-        outbox = self._bulk if kind.traffic is Traffic.SYNC else self._prompt
+        outbox = self._bulk_outbox if kind.traffic is Traffic.SYNC else self._priority_outbox
         # Entries never overtake: many small messages fill a link as a large one does.
         is_bulky = len(frame) > pacing.SMALLEST_PIECE_BYTES or kind.traffic is not Traffic.CONSENSUS
-        if (is_bulky or isinstance(message, AppendEntries)) and any(map(self._pacer.paces, receivers)):
+        if (is_bulky or isinstance(message, AppendEntries)) and any(map(self._pacer.is_paced, receivers)):
             contents: set[Hashable] = set(message.entries) if isinstance(message, Relay) else {digest_of(message)}
             for peer in receivers:
-                if self._pacer.paces(peer):
+                if self._pacer.is_paced(peer):
                     self._pacer.put(peer, kind.traffic, frame, contents, time.monotonic())
                 else:
                     outbox.put(self._topic_of(peer), frame)
         else:
             outbox.put(self._topic_of(to), frame)
-        self._owner.spoke(type(message).__name__, unpack(frame), receivers)
+        self._owner.on_message_sent(type(message).__name__, unpack(frame), receivers)
 
     def _topic_of(self, to: OfficeId | None) -> str:
-        return self._topics.to_all if to is None else self._topics.to_one[to]
+        return self._topics.broadcast_topic if to is None else self._topics.direct_topics[to]
 
     # ---- in --------------------------------------------------------------------------------------
 
-    def _arrived(self, topic: str, publish: bytes, retained: bool) -> None:  # noqa: FBT001 - as the broker says it
+    def _on_publish(self, topic: str, publish: bytes, retained: bool) -> None:  # noqa: FBT001 - as the broker says it
         try:
             self._open(topic, publish, retained=retained)
         except Exception as error:  # noqa: BLE001 - whatever it is, it is our bug
             self._end(error)
 
     def _open(self, topic: str, publish: bytes, *, retained: bool) -> None:
-        sender = self._topics.senders.get(topic)
+        sender = self._topics.sender_by_topic.get(topic)
         if sender is None or retained:
-            self.odd["kept" if retained else "topic"] += 1
+            self.ignored_publish_counts["kept" if retained else "topic"] += 1
             return
         if publish.startswith(pacing.MAGIC):
             publish = b"" if sender == self._me else self._pacer.receive(sender, publish, time.monotonic())
             if not publish:
                 return
         now_us = time.monotonic_ns() // 1000
-        self.opener.current_view = self._owner.current_view()
+        self.opener.current_view = self._owner.get_current_view()
         for frame in split_frames(publish):
             if sender == self._me and self._echo.matches(frame):
                 continue
@@ -448,15 +448,15 @@ class MqttPort:
                     self._answer_stale_instance(sender, unpack(frame))
                 continue
             if isinstance(opened.message, NODE_MESSAGES):
-                self._owner.heard(opened)
+                self._owner.on_message_received(opened)
                 self._handle_node_message(opened.sender, unpack(frame), opened.message)
                 continue
-            if opened.traffic is Traffic.CLIENT and not self.keeps_up:
-                self._inbox.dropped[opened.sender, opened.traffic] += 1
+            if opened.traffic is Traffic.CLIENT and not self.is_keeping_up:
+                self._inbox.drop_counts[opened.sender, opened.traffic] += 1
                 continue
             # A full queue drops the oldest client message, but the newest of any other class.
             if self._inbox.put(opened) or opened.traffic is Traffic.CLIENT:
-                self._owner.heard(opened)
+                self._owner.on_message_received(opened)
                 self._owner.wake()
 
     def _answer_stale_instance(self, peer: OfficeId, header: Header) -> None:
@@ -465,7 +465,7 @@ class MqttPort:
         The request need not be verified: the reply contains only the peer's own signed header, and goes only to it.
         """
         if header.kind == self._kinds[Recall].code:
-            proof = self.opener.later_than(peer, header.instance)
+            proof = self.opener.find_later_instance_proof(peer, header.instance)
             if proof:
                 self._send(Recalled(header.instance, proof), peer)
 
@@ -475,6 +475,6 @@ class MqttPort:
             self._pacer.drop_queued(peer)
         if isinstance(message, Recall):
             if not header.records:
-                self._send(StartHints(self._owner.height(), self.opener.voter_of(peer)), peer)
-            self._send(Recalled(header.instance, self.opener.latest_of(peer)), peer)
-        self._owner.node_message(peer, message)
+                self._send(StartHints(self._owner.get_height(), self.opener.get_voting_instance(peer)), peer)
+            self._send(Recalled(header.instance, self.opener.get_latest_proof(peer)), peer)
+        self._owner.handle_node_message(peer, message)

@@ -50,7 +50,7 @@ def copy_database(source: Database, folder: NodeFolder, name: str, beside: NodeF
     Raises UsageError when the name is taken, ComputerError when the copy failed.
     """
     try:
-        if name in folder.names():
+        if name in folder.list_files():
             raise UsageError(f"{name} is there already; name a new file for the backup")
         put_database(folder, name, lambda target: _fill_backup(source, target, beside))
     except (DatabaseFault, OSError) as error:
@@ -62,7 +62,7 @@ def _fill_backup(source: Database, target: Database, beside: NodeFolder | None) 
     tables.disable_wal(target)
     tables.mark_as_copy(target)
     if beside is not None:
-        vault.pack(beside, target)
+        vault.pack_deposits(beside, target)
 
 
 def _discard(folder: NodeFolder, temporary_name: str) -> None:
@@ -72,6 +72,6 @@ def _discard(folder: NodeFolder, temporary_name: str) -> None:
 
 
 def _remove_all(folder: NodeFolder, prefix: str) -> None:
-    for name in folder.names():
+    for name in folder.list_files():
         if name.startswith(prefix):
             folder.remove(name)

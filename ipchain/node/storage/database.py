@@ -25,9 +25,9 @@ class DatabaseFaultKind(Enum):
 class DatabaseFault(Exception):
     """A statement failed. Whether it took effect is unknown until the database is opened again."""
 
-    def __init__(self, trouble: DatabaseFaultKind, words: str) -> None:
+    def __init__(self, kind: DatabaseFaultKind, words: str) -> None:
         super().__init__(words)
-        self.trouble = trouble
+        self.kind = kind
 
 
 class Database(Protocol):
@@ -51,12 +51,12 @@ class Database(Protocol):
         ...
 
 
-class Setting(NamedTuple):
+class PragmaSetting(NamedTuple):
     """A pragma, the value to set (None: only check it), and the value that it must read back as."""
 
     name: str
     value: str | None
-    reads: SqlValue
+    expected: SqlValue
     may_be_absent: bool = False
     """True where a database without the feature gives no answer at all."""
 
@@ -64,21 +64,21 @@ class Setting(NamedTuple):
 SETTINGS: Final = (
     # In this order: the lock mode must be known before the write-ahead log is first touched, so that its index
     # stays in memory and no other process can come between.
-    Setting("locking_mode", "EXCLUSIVE", "exclusive"),
-    Setting("mmap_size", "0", 0, may_be_absent=True),
-    Setting("trusted_schema", "OFF", 0),
-    Setting("cell_size_check", "ON", 1),
-    Setting("foreign_keys", "ON", 1),
+    PragmaSetting("locking_mode", "EXCLUSIVE", "exclusive"),
+    PragmaSetting("mmap_size", "0", 0, may_be_absent=True),
+    PragmaSetting("trusted_schema", "OFF", 0),
+    PragmaSetting("cell_size_check", "ON", 1),
+    PragmaSetting("foreign_keys", "ON", 1),
     # The store appends and rarely reads a page twice, so a larger cache would only waste memory.
-    Setting("cache_size", "-512", -512),
-    Setting("temp_store", "MEMORY", 2),
-    Setting("synchronous", "FULL", 2),
-    Setting("fullfsync", "ON", 1),
-    Setting("checkpoint_fullfsync", "ON", 1),
+    PragmaSetting("cache_size", "-512", -512),
+    PragmaSetting("temp_store", "MEMORY", 2),
+    PragmaSetting("synchronous", "FULL", 2),
+    PragmaSetting("fullfsync", "ON", 1),
+    PragmaSetting("checkpoint_fullfsync", "ON", 1),
     # Automatic checkpoints hide their errors, so the store runs and checks its own.
-    Setting("wal_autocheckpoint", "0", 0),
+    PragmaSetting("wal_autocheckpoint", "0", 0),
     # Kept in the file since its creation. To set it here would hide that the file has changed.
-    Setting("journal_mode", None, "wal"),
+    PragmaSetting("journal_mode", None, "wal"),
 )
 
 
@@ -91,6 +91,6 @@ def apply_settings(database: Database) -> str | None:
         if not rows and setting.may_be_absent:
             continue
         actual = rows[0][0] if rows else None
-        if actual != setting.reads:
-            return f"{setting.name} reads back as {actual!r}, not {setting.reads!r}"
+        if actual != setting.expected:
+            return f"{setting.name} reads back as {actual!r}, not {setting.expected!r}"
     return None

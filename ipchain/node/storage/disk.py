@@ -23,7 +23,7 @@ with contextlib.suppress(ImportError):  # other systems import this module with 
     import fcntl
     import pwd
 
-LOCK: Final = "lock"
+LOCK_FILE: Final = "lock"
 
 _GROUP_AND_OTHER_BITS: Final = 0o077
 _STEP_BYTES: Final = 1 << 20
@@ -61,7 +61,7 @@ class FolderOnDisk:
         self._path = path
         self._lock: int | None = None
 
-    def make(self) -> None:
+    def create_folder(self) -> None:
         """Create the folder and its missing parents durably, with mode 0700."""
         path = self._path.absolute()
         missing_folders = [folder for folder in (path, *path.parents) if not folder.exists()]
@@ -69,18 +69,18 @@ class FolderOnDisk:
             folder.mkdir(mode=0o700, exist_ok=True)  # another office may make the same parent right now
             FolderOnDisk(folder.parent).sync()
 
-    def exposure(self, names: Sequence[str]) -> str | None:
+    def describe_exposure(self, names: Sequence[str]) -> str | None:
         """Describe a wrong owner, mode or type of the folder or these files, with the remedy; None if all is well."""
         if problem := describe_exposure(self._path, folder=True):
             return problem
-        existing_names = set(self.names())
+        existing_names = set(self.list_files())
         return next(
             filter(None, (describe_exposure(self._path / name) for name in names if name in existing_names)), None
         )
 
     def lock(self) -> None:
         """Lock the folder, and write our process id into the lock file."""
-        descriptor = os.open(self._path / LOCK, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
+        descriptor = os.open(self._path / LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW | os.O_CLOEXEC, 0o600)
         try:
             fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError as error:
@@ -97,14 +97,14 @@ class FolderOnDisk:
             os.close(self._lock)
             self._lock = None
 
-    def names(self) -> Sequence[str]:
+    def list_files(self) -> Sequence[str]:
         """List the files, sorted; empty if the folder does not exist."""
         try:
             return sorted(path.name for path in self._path.iterdir())
         except FileNotFoundError:
             return ()
 
-    def head(self, name: str, size_bytes: int) -> bytes:
+    def read_prefix(self, name: str, size_bytes: int) -> bytes:
         """Read the first bytes of a file."""
         with self._opened(name, os.O_RDONLY) as descriptor:
             return os.pread(descriptor, size_bytes, 0)
@@ -127,7 +127,7 @@ class FolderOnDisk:
                 FileOnDisk(descriptor).write_at(start, os.pread(descriptor, _STEP_BYTES, start))
             _sync(descriptor)
 
-    def lengthen(self, name: str, size_bytes: int) -> None:
+    def extend_file(self, name: str, size_bytes: int) -> None:
         """Extend a file with zeros. A hole would have to be filled later, which changes the file system too."""
         with self._opened(name, os.O_WRONLY | os.O_APPEND) as descriptor:
             _write_all(descriptor, bytes(max(0, size_bytes - os.fstat(descriptor).st_size)))
@@ -163,7 +163,7 @@ class FolderOnDisk:
         finally:
             os.close(descriptor)
 
-    def free_bytes(self) -> int:
+    def measure_free_bytes(self) -> int:
         """Return the disk space available to a user other than root."""
         usage = os.statvfs(self._path)
         return usage.f_bavail * usage.f_frsize

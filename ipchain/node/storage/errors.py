@@ -31,10 +31,10 @@ class StorageFull(StorageStopped):
 
 
 class RecordDamaged(IpchainError):
-    """A record that was about to be sent differs from what was written. `Store.missing` now lists it."""
+    """A record that was about to be sent differs from what was written. `Store.list_damaged_records` now has it."""
 
-    def __init__(self, place: int, digest: bytes | None) -> None:
+    def __init__(self, position: int, digest: bytes | None) -> None:
         expected = "an unknown hash" if digest is None else digest.hex()
-        super().__init__(f"record {place} is damaged; what was written has {expected}")
-        self.place = place
+        super().__init__(f"record {position} is damaged; what was written has {expected}")
+        self.position = position
         self.digest = digest

@@ -14,7 +14,7 @@ from ipchain.node.storage import tables, witness
 from ipchain.node.storage.database import Database, apply_settings
 from ipchain.node.storage.folder import NodeFolder
 from ipchain.node.storage.witness import WitnessState
-from ipchain.recovery.diagnosis import Diagnosis, StoreFacts, StoreState, diagnose, gather_store_facts
+from ipchain.recovery.diagnosis import Diagnosis, StoreFindings, StoreState, diagnose, gather_store_findings
 from ipchain.recovery.record_chain import ChainCheck, check_chain
 
 Audit = Callable[[Sequence[bytes]], str | None]
@@ -22,28 +22,28 @@ Audit = Callable[[Sequence[bytes]], str | None]
 
 
 class Obstacle(Exception):
-    """A state that stops the opening before the records are checked."""
+    """The store is in a `state` that stops the opening before the records are checked."""
 
-    def __init__(self, case: StoreState, words: str) -> None:
+    def __init__(self, state: StoreState, words: str) -> None:
         super().__init__(words)
-        self.case = case
+        self.state = state
 
 
 @dataclass(frozen=True, slots=True)
-class Examined:
-    """The findings of an examination.
+class StoreExamination:
+    """The findings of examining a store.
 
-    `walked` is the result of checking the record chain, and `statement` the content of the witness file. `has_strays`
-    is true if a table has rows outside the valid positions.
+    `chain_check` is the result of checking the record chain, and `witness_state` the content of the witness file.
+    `has_stray_rows` is true if a table has rows outside the valid positions.
     """
 
-    facts: StoreFacts
-    walked: ChainCheck
-    statement: WitnessState
-    has_strays: bool
+    facts: StoreFindings
+    chain_check: ChainCheck
+    witness_state: WitnessState
+    has_stray_rows: bool
 
     @property
-    def judged(self) -> Diagnosis:
+    def diagnosis(self) -> Diagnosis:
         """The diagnosis."""
         return diagnose(self.facts, str(self.facts))
 
@@ -76,28 +76,28 @@ def examine(
     audit: Audit | None = None,
     *,
     with_records: bool = False,
-) -> Examined:
+) -> StoreExamination:
     """Check pages, records, witness and marks. Raises Obstacle for malformed pages, DatabaseFault and OSError."""
     structure = tables.check_pages(database)
     if structure != "ok":
         raise Obstacle(StoreState.MALFORMED, structure)
-    has_witness = witness.NAME in folder.names()
-    statement = witness.parse_witness(genesis, folder.read(witness.NAME) if has_witness else b"")
+    has_witness = witness.WITNESS_FILE in folder.list_files()
+    statement = witness.parse_witness(genesis, folder.read(witness.WITNESS_FILE) if has_witness else b"")
     extent = tables.find_extent(database)
     chain_check = check_chain(
-        tables.read_entries(database, 1, extent.last),
+        tables.read_entries(database, 1, extent.last_position),
         genesis,
         witness=statement.newest,
         with_bodies=with_records or audit is not None,
     )
     unusable_witness: Literal["damaged", "missing"] = "damaged" if has_witness else "missing"
-    facts = gather_store_facts(
+    facts = gather_store_findings(
         chain_check,
         statement.newest,
         witness="valid" if statement.newest else unusable_witness,
         marks=evidence.list_marks(folder),
         is_copy=tables.is_copy(database),
-        has_strays=extent.has_strays,
-        root=None if audit is None else audit(chain_check.sound_prefix),
+        has_strays=extent.has_stray_rows,
+        root=None if audit is None else audit(chain_check.valid_prefix),
     )
-    return Examined(facts, chain_check, statement, extent.has_strays)
+    return StoreExamination(facts, chain_check, statement, extent.has_stray_rows)

@@ -34,11 +34,11 @@ class FolderLocked(Exception):
 class NodeFolder(Protocol):
     """One folder. Names are plain names of files in it."""
 
-    def make(self) -> None:
+    def create_folder(self) -> None:
         """Create the folder durably, private to its owner. An existing one stays as it is."""
         ...
 
-    def exposure(self, names: Sequence[str]) -> str | None:
+    def describe_exposure(self, names: Sequence[str]) -> str | None:
         """Describe how other users can reach the folder or these files, with the remedy; None if they cannot."""
         ...
 
@@ -50,7 +50,7 @@ class NodeFolder(Protocol):
         """Release the lock."""
         ...
 
-    def names(self) -> Sequence[str]:
+    def list_files(self) -> Sequence[str]:
         """List the files, sorted; empty if the folder does not exist."""
         ...
 
@@ -58,7 +58,7 @@ class NodeFolder(Protocol):
         """Read a whole file."""
         ...
 
-    def head(self, name: str, size_bytes: int) -> bytes:
+    def read_prefix(self, name: str, size_bytes: int) -> bytes:
         """Read the first `size_bytes` of a file, or all of a shorter one."""
         ...
 
@@ -70,7 +70,7 @@ class NodeFolder(Protocol):
         """Write the same bytes again and sync, because bytes that were read may exist only in the page cache."""
         ...
 
-    def lengthen(self, name: str, size_bytes: int) -> None:
+    def extend_file(self, name: str, size_bytes: int) -> None:
         """Extend an existing file with zeros to this size, and sync. A longer one stays as it is."""
         ...
 
@@ -94,7 +94,7 @@ class NodeFolder(Protocol):
         """Return when creations, renamings and removals are durable."""
         ...
 
-    def free_bytes(self) -> int:
+    def measure_free_bytes(self) -> int:
         """Return the disk space available to this user."""
         ...
 
@@ -103,5 +103,5 @@ class NodeFolder(Protocol):
         ...
 
 
-Home = Callable[[Path], NodeFolder]
+FolderFactory = Callable[[Path], NodeFolder]
 """Builds the `NodeFolder` for a path, without touching the disk."""

@@ -21,55 +21,55 @@ from ipchain.node.storage.record_codec import decode_stored_record
 from ipchain.node.storage.store import Store
 from ipchain.office.messages import BlockRecord
 
-PAGE: Final = 16
+BLOCKS_PER_PAGE: Final = 16
 """Blocks that are read at once."""
 
-PAGES: Final = 4
+MAX_CACHED_PAGES: Final = 4
 """The number of cached pages."""
 
-RECORDS_PAGE: Final = 512
+RECORDS_PER_PAGE: Final = 512
 """Records that are read at once by an office that starts."""
 
 
 class StoredLedger:
     """The blocks in a store, by height. Implements `Archive`."""
 
-    __slots__ = ("_pages", "_positions", "_store", "_thread")
+    __slots__ = ("_block_positions", "_cached_pages", "_store", "_thread")
 
     def __init__(self, store: Store, thread: ThreadPoolExecutor) -> None:
         self._store = store
         self._thread = thread
-        self._positions = array("Q")
-        self._pages: dict[int, tuple[BlockRecord, ...]] = {}
+        self._block_positions = array("Q")
+        self._cached_pages: dict[int, tuple[BlockRecord, ...]] = {}
         """The cached pages by number, oldest first."""
 
-    def entered(self, after: int, records: Sequence[Record]) -> None:
+    def index_blocks(self, after: int, records: Sequence[Record]) -> None:
         """Index the blocks among these durable records, which follow the position `after`."""
         for position, record in enumerate(records, after + 1):
             if type(record) is BlockRecord:
                 invariant(
-                    record.header.height == len(self._positions) + 1,
+                    record.header.height == len(self._block_positions) + 1,
                     "stored-ledger.no-gap",
                     height=record.header.height,
-                    held=len(self._positions),
+                    held=len(self._block_positions),
                 )
-                self._positions.append(position)
+                self._block_positions.append(position)
 
     @property
     def height(self) -> Height:
         """The number of durable blocks."""
-        return len(self._positions)
+        return len(self._block_positions)
 
     def read(self, height: Height) -> BlockRecord:
         """Read the block at this height; 1 <= height <= self.height. Raises RecordDamaged and StorageStopped."""
-        page_number, offset = divmod(height - 1, PAGE)
-        page = self._pages.get(page_number, ())
+        page_number, offset = divmod(height - 1, BLOCKS_PER_PAGE)
+        page = self._cached_pages.get(page_number, ())
         if offset >= len(page):  # not read yet, or when the ledger was shorter
-            self._pages.pop(page_number, None)
-            if len(self._pages) >= PAGES:
-                del self._pages[next(iter(self._pages))]
-            positions = self._positions[page_number * PAGE : (page_number + 1) * PAGE]
-            page = self._pages[page_number] = self._thread.submit(self._read, positions).result()
+            self._cached_pages.pop(page_number, None)
+            if len(self._cached_pages) >= MAX_CACHED_PAGES:
+                del self._cached_pages[next(iter(self._cached_pages))]
+            positions = self._block_positions[page_number * BLOCKS_PER_PAGE : (page_number + 1) * BLOCKS_PER_PAGE]
+            page = self._cached_pages[page_number] = self._thread.submit(self._read, positions).result()
         return page[offset]
 
     def _read(self, positions: Sequence[int]) -> tuple[BlockRecord, ...]:
@@ -118,10 +118,10 @@ class StoredRecords(Sequence[Record]):
         index %= self._count
         offset = index - self._first
         if not 0 <= offset < len(self._bodies):
-            self._first, offset = index - index % RECORDS_PAGE, index % RECORDS_PAGE
-            last = min(self._first + RECORDS_PAGE, self._count)
-            self._bodies = self._thread.submit(self._store.read_again, self._first + 1, last).result()
+            self._first, offset = index - index % RECORDS_PER_PAGE, index % RECORDS_PER_PAGE
+            last = min(self._first + RECORDS_PER_PAGE, self._count)
+            self._bodies = self._thread.submit(self._store.read_without_chain_check, self._first + 1, last).result()
         record = decode_stored_record(self._bodies[offset])
         if type(record) is BlockRecord and record.header.height > self._ledger.height:
-            self._ledger.entered(index, (record,))
+            self._ledger.index_blocks(index, (record,))
         return record

@@ -24,17 +24,17 @@ from ipchain.node.storage import reserve as room
 from ipchain.node.storage import tables, vault, witness
 from ipchain.node.storage.atomic_files import copy_database, put_database, put_file
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
-from ipchain.node.storage.disk import LOCK, FolderOnDisk
-from ipchain.node.storage.examination import Audit, Examined, Obstacle, check_database, check_settings, examine
-from ipchain.node.storage.folder import FolderLocked, Home, NodeFolder
-from ipchain.node.storage.quarantine_marks import DATABASE, LOG
+from ipchain.node.storage.disk import LOCK_FILE, FolderOnDisk
+from ipchain.node.storage.examination import Audit, Obstacle, StoreExamination, check_database, check_settings, examine
+from ipchain.node.storage.folder import FolderFactory, FolderLocked, NodeFolder
+from ipchain.node.storage.quarantine_marks import DATABASE_FILE, WAL_FILE
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.node.storage.store import Parts, Store
-from ipchain.node.storage.witness import Slot, Witness
-from ipchain.recovery.diagnosis import Action, Diagnosis, StoreFacts, StoreRefused, StoreState, diagnose
+from ipchain.node.storage.store import Store, StoreComponents
+from ipchain.node.storage.witness import WitnessFile, WitnessSlot
+from ipchain.recovery.diagnosis import Diagnosis, RecoveryAction, StoreFindings, StoreRefused, StoreState, diagnose
 from ipchain.recovery.record_chain import StoreIdentity, check_chain
 
-PRIVATE_FILES = (DATABASE, LOG, witness.NAME, room.NAME, LOCK)
+PRIVATE_FILES = (DATABASE_FILE, WAL_FILE, witness.WITNESS_FILE, room.RESERVE_FILE, LOCK_FILE)
 """The files whose owner and mode are checked."""
 
 _SQLITE_MAGIC = b"SQLite format 3\0"
@@ -43,20 +43,20 @@ _SQLITE_MAGIC = b"SQLite format 3\0"
 
 @dataclass(frozen=True, slots=True)
 class OpenedStore:
-    """An open store, the diagnosis of its state (`found`), and its records.
+    """An open store, the diagnosis of its state, and its records.
 
-    `sound` is the number of intact records at its beginning: all, or those before the first faulty one. `records` are
-    their canonical bytes in the order of writing, unless the store was opened without them.
+    `intact_count` is the number of intact records at its beginning: all, or those before the first faulty one.
+    `records` are their canonical bytes in the order of writing, unless the store was opened without them.
     """
 
     store: Store
-    found: Diagnosis
-    sound: int
+    diagnosis: Diagnosis
+    intact_count: int
     records: tuple[bytes, ...]
 
 
 def create_store(
-    folder: Path, identity: StoreIdentity, *, limits: ReserveLimits | None = None, home: Home = FolderOnDisk
+    folder: Path, identity: StoreIdentity, *, limits: ReserveLimits | None = None, home: FolderFactory = FolderOnDisk
 ) -> None:
     """Create the empty store of a new member, and its folder if necessary.
 
@@ -66,13 +66,13 @@ def create_store(
     node_folder = home(folder)
     genesis = identity.genesis
     with _convert_to_refusals(), ExitStack() as cleanup:
-        node_folder.make()
+        node_folder.create_folder()
         _lock_folder(node_folder, cleanup)
         _check_nothing_was_here(node_folder, genesis)
         room.ensure_reserve(node_folder, limits or ReserveLimits())
-        if witness.NAME not in node_folder.names():
-            put_file(node_folder, witness.NAME, witness.encode_witness(genesis, Slot(0, genesis)))
-        put_database(node_folder, DATABASE, lambda database: tables.create_schema(database, genesis))
+        if witness.WITNESS_FILE not in node_folder.list_files():
+            put_file(node_folder, witness.WITNESS_FILE, witness.encode_witness(genesis, WitnessSlot(0, genesis)))
+        put_database(node_folder, DATABASE_FILE, lambda database: tables.create_schema(database, genesis))
 
 
 def open_store(
@@ -81,7 +81,7 @@ def open_store(
     *,
     audit: Audit | None = None,
     limits: ReserveLimits | None = None,
-    home: Home = FolderOnDisk,
+    home: FolderFactory = FolderOnDisk,
     with_records: bool = True,
 ) -> OpenedStore:
     """Open an existing store. Depending on the diagnosis, it either opens or raises StoreRefused.
@@ -93,43 +93,43 @@ def open_store(
     genesis = identity.genesis
     reserve_limits = limits or ReserveLimits()
     with _convert_to_refusals(), ExitStack() as undo:
-        if DATABASE not in node_folder.names():
+        if DATABASE_FILE not in node_folder.list_files():
             raise Obstacle(StoreState.ABSENT, str(folder))
         _lock_folder(node_folder, undo)
         room.ensure_reserve(node_folder, reserve_limits)
         with _keep_evidence_on_failure(node_folder):
             _check_is_database(node_folder)
         node_folder.sync()
-        for name in (LOG, witness.NAME):  # in this order: a witness must not get ahead of the log
-            if name in node_folder.names():
+        for name in (WAL_FILE, witness.WITNESS_FILE):  # in this order: a witness must not get ahead of the log
+            if name in node_folder.list_files():
                 node_folder.rewrite(name)
-        database = node_folder.connect(DATABASE)
+        database = node_folder.connect(DATABASE_FILE)
         undo.callback(database.close)
         with _keep_evidence_on_failure(node_folder):
             check_settings(database)
             check_database(database, genesis)
             examined = examine(node_folder, database, genesis, audit, with_records=with_records)
-            diagnosis = examined.judged
+            diagnosis = examined.diagnosis
             _apply_recovery_rule(node_folder, database, examined, diagnosis)
         # If this fails, the log may have the contents of deposits, so it is not copied as evidence.
         if tables.is_copy(database):
-            vault.unpack(database, node_folder)
+            vault.unpack_deposits(database, node_folder)
         opened = _build_opened_store(home, node_folder, database, genesis, reserve_limits, examined, diagnosis)
         undo.pop_all()
         return opened
 
 
-def copy_store(folder: Path, to: Path, *, home: Home = FolderOnDisk) -> None:
+def copy_store(folder: Path, to: Path, *, home: FolderFactory = FolderOnDisk) -> None:
     """Back up a closed store into a new file; `Store.backup` does it for an open one.
 
     Raises UsageError if the file exists, StoreRefused or ComputerError if there is nothing to copy.
     """
     node_folder = home(folder)
     with _convert_to_refusals(), ExitStack() as cleanup:
-        if DATABASE not in node_folder.names():
+        if DATABASE_FILE not in node_folder.list_files():
             raise Obstacle(StoreState.ABSENT, str(folder))
         _lock_folder(node_folder, cleanup)
-        source = node_folder.connect(DATABASE, read_only=True)
+        source = node_folder.connect(DATABASE_FILE, read_only=True)
         cleanup.callback(source.close)
         copy_database(source, home(to.absolute().parent), to.name, node_folder)
 
@@ -140,7 +140,7 @@ def restore_store(
     identity: StoreIdentity,
     *,
     limits: ReserveLimits | None = None,
-    home: Home = FolderOnDisk,
+    home: FolderFactory = FolderOnDisk,
 ) -> None:
     """Restore a backup in place of a lost store. The restored store is in quarantine permanently.
 
@@ -149,80 +149,82 @@ def restore_store(
     node_folder, backup_folder = home(folder), home(backup.parent)
     genesis = identity.genesis
     with _convert_to_refusals(), ExitStack() as cleanup:
-        node_folder.make()
+        node_folder.create_folder()
         _lock_folder(node_folder, cleanup)
-        if DATABASE in node_folder.names():
+        if DATABASE_FILE in node_folder.list_files():
             raise UsageError(f"there is a store in {folder}; move it away first")
-        if LOG in node_folder.names():
+        if WAL_FILE in node_folder.list_files():
             # A log without its database would be replayed into the restored one.
-            evidence.keep_copies(node_folder)
-            node_folder.remove(LOG)
+            evidence.save_evidence_copies(node_folder)
+            node_folder.remove(WAL_FILE)
             node_folder.sync()
         room.ensure_reserve(node_folder, limits or ReserveLimits())
         source = backup_folder.connect(backup.name, read_only=True)
         cleanup.callback(source.close)
         check_database(source, genesis)
-        put_database(node_folder, DATABASE, lambda target: _restore(source, target, genesis))
+        put_database(node_folder, DATABASE_FILE, lambda target: _restore(source, target, genesis))
 
 
 # ---- how it is opened ---------------------------------------------------------------------------
 
 
-def _apply_recovery_rule(node_folder: NodeFolder, database: Database, examined: Examined, diagnosis: Diagnosis) -> None:
+def _apply_recovery_rule(
+    node_folder: NodeFolder, database: Database, examined: StoreExamination, diagnosis: Diagnosis
+) -> None:
     """Cut, repair, quarantine or refuse the store, as the diagnosis demands."""
-    chain_check = examined.walked
-    match diagnosis.row.action:
-        case Action.START:
+    chain_check = examined.chain_check
+    match diagnosis.rule.action:
+        case RecoveryAction.START:
             pass
-        case Action.CUT:
-            first_faulty = chain_check.faults[0].place
-            _in_one_transaction(database, lambda: tables.cut(database, first_faulty))
-            chain_check.cut(first_faulty)
+        case RecoveryAction.TRUNCATE:
+            first_faulty = chain_check.faults[0].position
+            _in_one_transaction(database, lambda: tables.truncate_from(database, first_faulty))
+            chain_check.truncate_from(first_faulty)
             _rewrite_repaired_rows(database, examined)
-        case Action.MEND:
+        case RecoveryAction.REWRITE_HASHES:
             _rewrite_repaired_rows(database, examined)
-        case Action.REPAIR:
-            evidence.keep_copies(node_folder)
-        case Action.QUARANTINE:
-            if diagnosis.case is StoreState.QUARANTINED:
+        case RecoveryAction.REPAIR:
+            evidence.save_evidence_copies(node_folder)
+        case RecoveryAction.QUARANTINE:
+            if diagnosis.state is StoreState.QUARANTINED:
                 evidence.rewrite_marks(node_folder)
                 return
-            evidence.keep_copies(node_folder)
-            if diagnosis.case is not StoreState.WITNESS_DAMAGED:  # which the peers' confirmation can clear
-                evidence.write_mark(node_folder, diagnosis.case, f"{diagnosis}\n")
-        case Action.HALT | Action.REFUSE:
-            evidence.keep_copies(node_folder)
+            evidence.save_evidence_copies(node_folder)
+            if diagnosis.state is not StoreState.WITNESS_DAMAGED:  # which the peers' confirmation can clear
+                evidence.write_mark(node_folder, diagnosis.state, f"{diagnosis}\n")
+        case RecoveryAction.HALT | RecoveryAction.REFUSE:
+            evidence.save_evidence_copies(node_folder)
             raise StoreRefused(diagnosis)
         case _:
-            assert_never(diagnosis.row.action)
+            assert_never(diagnosis.rule.action)
 
 
 def _build_opened_store(
-    home: Home,
+    home: FolderFactory,
     node_folder: NodeFolder,
     database: Database,
     genesis: bytes,
     limits: ReserveLimits,
-    examined: Examined,
+    examined: StoreExamination,
     diagnosis: Diagnosis,
 ) -> OpenedStore:
-    chain_check = examined.walked
-    records = () if chain_check.bodies is None else chain_check.sound_prefix
-    intact_count, chain_check.bodies = chain_check.sound, None
+    chain_check = examined.chain_check
+    records = () if chain_check.bodies is None else chain_check.valid_prefix
+    intact_count, chain_check.bodies = chain_check.valid_prefix_length, None
     witness_writer = None
-    if diagnosis.row.action is not Action.QUARANTINE:
-        witness_writer = Witness(node_folder, genesis, examined.statement.next_slot)
-    if witness_writer is not None and diagnosis.may_promise:
-        witness_writer.write(Slot(chain_check.last, chain_check.head))
-        room.preallocate_log(node_folder, LOG, limits)
-    parts = Parts(home, node_folder, database, witness_writer, genesis, limits, diagnosis, chain_check)
+    if diagnosis.rule.action is not RecoveryAction.QUARANTINE:
+        witness_writer = WitnessFile(node_folder, genesis, examined.witness_state.next_slot)
+    if witness_writer is not None and diagnosis.may_vote:
+        witness_writer.write(WitnessSlot(chain_check.last_position, chain_check.head))
+        room.preallocate_log(node_folder, WAL_FILE, limits)
+    parts = StoreComponents(home, node_folder, database, witness_writer, genesis, limits, diagnosis, chain_check)
     return OpenedStore(Store(parts), diagnosis, intact_count, records)
 
 
-def _rewrite_repaired_rows(database: Database, examined: Examined) -> None:
-    rows = [(mend.seal, mend.body) for mend in examined.walked.mends]
-    if rows or examined.has_strays:
-        _in_one_transaction(database, lambda: tables.replace(database, rows, examined.walked.last))
+def _rewrite_repaired_rows(database: Database, examined: StoreExamination) -> None:
+    rows = [(mend.correct_link, mend.body) for mend in examined.chain_check.hash_repairs]
+    if rows or examined.has_stray_rows:
+        _in_one_transaction(database, lambda: tables.replace(database, rows, examined.chain_check.last_position))
 
 
 def _restore(source: Database, target: Database, genesis: bytes) -> None:
@@ -231,10 +233,10 @@ def _restore(source: Database, target: Database, genesis: bytes) -> None:
     tables.mark_as_copy(target)
     structure = tables.check_pages(target)
     chain_check = check_chain(
-        tables.read_entries(target, 1, tables.find_extent(target).last), genesis, with_bodies=False
+        tables.read_entries(target, 1, tables.find_extent(target).last_position), genesis, with_bodies=False
     )
     if structure != "ok" or chain_check.faults:
-        faulty_positions = ", ".join(str(fault.place) for fault in chain_check.faults[:10])
+        faulty_positions = ", ".join(str(fault.position) for fault in chain_check.faults[:10])
         raise Obstacle(
             StoreState.MALFORMED, f"the backup is damaged: {structure}; faulty: {faulty_positions or 'none'}"
         )
@@ -252,7 +254,7 @@ def _in_one_transaction(database: Database, change: Callable[[], None]) -> None:
 
 def _lock_folder(node_folder: NodeFolder, cleanup: ExitStack) -> None:
     """Check owner and mode, then lock the folder until `cleanup` closes."""
-    problem = node_folder.exposure(PRIVATE_FILES)
+    problem = node_folder.describe_exposure(PRIVATE_FILES)
     if problem is not None:
         raise Obstacle(StoreState.EXPOSED, problem)
     node_folder.lock()
@@ -261,19 +263,19 @@ def _lock_folder(node_folder: NodeFolder, cleanup: ExitStack) -> None:
 
 def _check_is_database(node_folder: NodeFolder) -> None:
     """Reject a file that is no database. SQLite takes an empty file for a new one, and deletes the log beside it."""
-    if node_folder.head(DATABASE, len(_SQLITE_MAGIC)) != _SQLITE_MAGIC:
-        raise Obstacle(StoreState.MALFORMED, f"{DATABASE} does not begin like a database")
+    if node_folder.read_prefix(DATABASE_FILE, len(_SQLITE_MAGIC)) != _SQLITE_MAGIC:
+        raise Obstacle(StoreState.MALFORMED, f"{DATABASE_FILE} does not begin like a database")
 
 
 def _check_nothing_was_here(node_folder: NodeFolder, genesis: bytes) -> None:
     """Raise UsageError unless the folder holds at most the leftovers of an interrupted `create_store`."""
-    names = node_folder.names()
-    if DATABASE in names:
+    names = node_folder.list_files()
+    if DATABASE_FILE in names:
         raise UsageError("there is a store already; leave out --new, and it is opened")
-    untouched = witness.NAME not in names or node_folder.read(witness.NAME) == witness.encode_witness(
-        genesis, Slot(0, genesis)
+    untouched = witness.WITNESS_FILE not in names or node_folder.read(witness.WITNESS_FILE) == witness.encode_witness(
+        genesis, WitnessSlot(0, genesis)
     )
-    if LOG in names or evidence.list_marks(node_folder) or not untouched:
+    if WAL_FILE in names or evidence.list_marks(node_folder) or not untouched:
         raise UsageError("there are remains of a store; an office that lost its disk needs a new consensus key")
 
 
@@ -284,7 +286,7 @@ def _keep_evidence_on_failure(node_folder: NodeFolder) -> Iterator[None]:
         yield
     except (Obstacle, DatabaseFault, OSError) as error:
         try:
-            evidence.keep_copies(node_folder)
+            evidence.save_evidence_copies(node_folder)
         except OSError as copy_error:
             error.add_note(f"no evidence could be kept: {copy_error}")
         raise
@@ -296,18 +298,18 @@ def _convert_to_refusals() -> Iterator[None]:
     try:
         yield
     except Obstacle as error:
-        raise _build_refusal(error.case, error) from error
+        raise _build_refusal(error.state, error) from error
     except FolderLocked as error:
         raise _build_refusal(StoreState.LOCKED, error) from error
     except DatabaseFault as error:
         cases = {DatabaseFaultKind.FULL: StoreState.NO_ROOM, DatabaseFaultKind.BUSY: StoreState.LOCKED}
-        raise _build_refusal(cases.get(error.trouble, StoreState.MALFORMED), error) from error
+        raise _build_refusal(cases.get(error.kind, StoreState.MALFORMED), error) from error
     except OSError as error:
         raise _build_refusal(
-            StoreState.NO_ROOM if error.errno in room.ERRNOS else StoreState.MALFORMED, error
+            StoreState.NO_ROOM if error.errno in room.DISK_FULL_ERRNOS else StoreState.MALFORMED, error
         ) from error
 
 
 def _build_refusal(case: StoreState, error: Exception) -> StoreRefused:
     message = "; ".join([str(error), *getattr(error, "__notes__", ())])
-    return StoreRefused(diagnose(StoreFacts(obstacle=case), message))
+    return StoreRefused(diagnose(StoreFindings(obstacle=case), message))

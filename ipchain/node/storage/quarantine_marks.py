@@ -13,10 +13,10 @@ from ipchain.node.storage import witness
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.folder import NodeFolder
 
-DATABASE: Final = "ledger.db"
-LOG: Final = "ledger.db-wal"
+DATABASE_FILE: Final = "ledger.db"
+WAL_FILE: Final = "ledger.db-wal"
 
-SET_BACK: Final = "set-back"
+ROLLED_BACK_MARK: Final = "set-back"
 """The only mark that comes from peers' answers rather than from examining the store."""
 
 _MARK: Final = "quarantine."
@@ -26,7 +26,9 @@ _COPY: Final = "evidence."
 def list_marks(folder: NodeFolder) -> tuple[str, ...]:
     """List the states that this folder is marked with, sorted."""
     return tuple(
-        name.removeprefix(_MARK) for name in folder.names() if name.startswith(_MARK) and not name.endswith(".making")
+        name.removeprefix(_MARK)
+        for name in folder.list_files()
+        if name.startswith(_MARK) and not name.endswith(".making")
     )
 
 
@@ -41,10 +43,10 @@ def rewrite_marks(folder: NodeFolder) -> None:
         put_file(folder, f"{_MARK}{state}", folder.read(f"{_MARK}{state}"))
 
 
-def keep_copies(folder: NodeFolder) -> None:
+def save_evidence_copies(folder: NodeFolder) -> None:
     """Copy the log and the witness, unless there is a copy, or nothing to copy."""
-    names = folder.names()
-    for name in (LOG, witness.NAME):
+    names = folder.list_files()
+    for name in (WAL_FILE, witness.WITNESS_FILE):
         if name in names and f"{_COPY}{name}" not in names:
             content = folder.read(name)
             if content:

@@ -20,15 +20,15 @@ from ipchain.node.storage import tables
 from ipchain.node.storage.atomic_files import copy_database
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind
 from ipchain.node.storage.errors import RecordDamaged, StorageFull, StorageStopped
-from ipchain.node.storage.folder import Home, NodeFolder
+from ipchain.node.storage.folder import FolderFactory, NodeFolder
 from ipchain.node.storage.reserve import ReserveLimits
-from ipchain.node.storage.witness import Slot, Witness
+from ipchain.node.storage.witness import WitnessFile, WitnessSlot
 from ipchain.recovery.diagnosis import Diagnosis, StoreState
 from ipchain.recovery.record_chain import (
     CHECKPOINT_INTERVAL,
     KIND_CODES,
     ChainCheck,
-    Fault,
+    DamagedRecord,
     RecordLink,
     check_chain,
     digest_of_body,
@@ -38,62 +38,62 @@ from ipchain.recovery.record_kinds import StoredRecord
 
 
 @dataclass(frozen=True, slots=True)
-class Missing:
+class MissingRecord:
     """The position of a damaged record, and the hash of what was written there; None if no copy of it is verified."""
 
-    place: int
+    position: int
     digest: bytes | None
 
 
 @dataclass(frozen=True, slots=True)
-class Parts:
-    """What `opening` hands to a store. `found` is the diagnosis, `walked` the result of checking the record chain."""
+class StoreComponents:
+    """What `opening` passes to a store. `chain_check` is the result of checking the record chain."""
 
-    home: Home
+    folder_factory: FolderFactory
     folder: NodeFolder
     database: Database
-    witness: Witness | None
+    witness: WitnessFile | None
     """None in quarantine, where the witness stays as it was found."""
     genesis: bytes
     limits: ReserveLimits
-    found: Diagnosis
-    walked: ChainCheck
+    diagnosis: Diagnosis
+    chain_check: ChainCheck
 
 
 class Store:
-    """An open store, made by `opening.open_store`. A record's position (`place`) counts from 1."""
+    """An open store, created by `opening.open_store`. Record positions count from 1."""
 
     __slots__ = (
-        "_ended",
+        "_chain_checkpoints",
+        "_components",
+        "_fatal_error",
         "_faults",
         "_head",
         "_is_closed",
         "_is_reserve_used",
-        "_last",
         "_may_promise",
-        "_pages",
-        "_parts",
-        "_stations",
+        "_record_count",
+        "_wal_page_count",
     )
 
-    def __init__(self, parts: Parts) -> None:
-        self._parts = parts
-        self._last = parts.walked.last
-        self._head = parts.walked.head
-        self._stations = parts.walked.stations
-        self._may_promise = parts.found.may_promise
-        self._faults = {fault.place: fault for fault in parts.walked.faults}
-        self._pages = 0
+    def __init__(self, parts: StoreComponents) -> None:
+        self._components = parts
+        self._record_count = parts.chain_check.last_position
+        self._head = parts.chain_check.head
+        self._chain_checkpoints = parts.chain_check.checkpoints
+        self._may_promise = parts.diagnosis.may_vote
+        self._faults = {fault.position: fault for fault in parts.chain_check.faults}
+        self._wal_page_count = 0
         self._is_reserve_used = False
         self._is_closed = False
-        self._ended: StorageStopped | None = None
+        self._fatal_error: StorageStopped | None = None
 
     # ---- state -----------------------------------------------------------------------------------
 
     @property
-    def last(self) -> int:
+    def record_count(self) -> int:
         """How many records there are."""
-        return self._last
+        return self._record_count
 
     @property
     def may_promise(self) -> bool:
@@ -101,18 +101,21 @@ class Store:
         return self._may_promise
 
     @property
-    def takes_work(self) -> bool:
+    def has_disk_space(self) -> bool:
         """False when the disk is nearly full: finish current work, but accept no more. Costs one system call."""
-        return not self._is_reserve_used and self._parts.folder.free_bytes() >= self._parts.limits.low_bytes
+        return (
+            not self._is_reserve_used
+            and self._components.folder.measure_free_bytes() >= self._components.limits.min_free_bytes
+        )
 
     @property
     def must_halt(self) -> bool:
         """True once the reserve was used: the last append was written, the next one will not be."""
         return self._is_reserve_used
 
-    def missing(self) -> tuple[Missing, ...]:
+    def list_damaged_records(self) -> tuple[MissingRecord, ...]:
         """List the damaged records, in order."""
-        return tuple(Missing(position, self._faults[position].digest) for position in sorted(self._faults))
+        return tuple(MissingRecord(position, self._faults[position].digest) for position in sorted(self._faults))
 
     # ---- append ----------------------------------------------------------------------------------
 
@@ -127,13 +130,13 @@ class Store:
         invariant(
             self._may_promise or all(record.kind != "safety" for record in records),
             "store.no-promise-in-quarantine",
-            found=self._parts.found.case.value,
+            found=self._components.diagnosis.state.value,
         )
         if not records:
             return
         sealed: list[tuple[RecordLink, bytes]] = []
         head = self._head
-        for position, record in enumerate(records, self._last + 1):
+        for position, record in enumerate(records, self._record_count + 1):
             link = seal_record(head, position, KIND_CODES[record.kind], record.body)
             sealed.append((link, record.body))
             head = link.chain
@@ -141,11 +144,13 @@ class Store:
             self._commit_with_reserve(sealed)
             # After the commit and before any message: an earlier witness would report a false loss after a power cut,
             # and a later one would miss a real loss.
-            if self._parts.witness is not None:
-                self._parts.witness.write(Slot(self._last + len(sealed), head))
-            self._last += len(sealed)
+            if self._components.witness is not None:
+                self._components.witness.write(WitnessSlot(self._record_count + len(sealed), head))
+            self._record_count += len(sealed)
             self._head = head
-            self._stations |= {link.place: link.chain for link, _ in sealed if link.place % CHECKPOINT_INTERVAL == 0}
+            self._chain_checkpoints |= {
+                link.position: link.chain for link, _ in sealed if link.position % CHECKPOINT_INTERVAL == 0
+            }
             self._checkpoint_if_due(sealed)
         except (DatabaseFault, OSError) as error:
             raise self._stop(_build_stop_error("append", error)) from error
@@ -159,18 +164,18 @@ class Store:
             self._commit(sealed)
         except DatabaseFault as fault:
             self._use_reserve(fault)
-            if self._parts.database.in_transaction:
-                self._parts.database.run("ROLLBACK")
+            if self._components.database.in_transaction:
+                self._components.database.run("ROLLBACK")
             self._commit(sealed)
 
     def _use_reserve(self, fault: DatabaseFault) -> None:
         """Free the reserve, once; no new append begins afterwards. Re-raises any fault other than a full disk."""
-        if fault.trouble is not DatabaseFaultKind.FULL or not room.release_reserve(self._parts.folder):
+        if fault.kind is not DatabaseFaultKind.FULL or not room.release_reserve(self._components.folder):
             raise fault
         self._is_reserve_used = True
 
     def _commit(self, sealed: Sequence[tuple[RecordLink, bytes]]) -> None:
-        database = self._parts.database
+        database = self._components.database
         database.run("BEGIN IMMEDIATE")
         tables.insert(database, sealed)
         database.run("COMMIT")
@@ -180,30 +185,30 @@ class Store:
 
         If the disk is full, the log stays: the records are as safe there.
         """
-        self._pages += 2 + sum(len(body) for _, body in sealed) // tables.PAGE_BYTES
-        if self._pages < self._parts.limits.checkpoint_pages:
+        self._wal_page_count += 2 + sum(len(body) for _, body in sealed) // tables.PAGE_BYTES
+        if self._wal_page_count < self._components.limits.checkpoint_pages:
             return
         try:
-            tables.checkpoint(self._parts.database, "PASSIVE")
+            tables.checkpoint(self._components.database, "PASSIVE")
         except DatabaseFault as fault:
             self._use_reserve(fault)
-        self._pages = 0
+        self._wal_page_count = 0
 
     # ---- read ------------------------------------------------------------------------------------
 
     def read(self, first: int, last: int) -> tuple[bytes, ...]:
-        """Read the records from `first` to `last`, verifying their chain. 1 <= first <= last <= self.last.
+        """Read the records from `first` to `last`, verifying their chain. 1 <= first <= last <= self.record_count.
 
-        Use it for whatever leaves the node. Raises RecordDamaged; the record is then listed by `missing`, and the store
-        makes no promise until it was repaired and opened again.
+        Use it for whatever leaves the node. Raises RecordDamaged; the record is then listed by `list_damaged_records`,
+        and the store makes no promise until it was repaired and opened again.
         """
         self._check_alive()
-        is_in_range = 1 <= first <= last <= self._last
-        invariant(is_in_range, "store.reads-what-is-there", first=first, last=last, held=self._last)
+        is_in_range = 1 <= first <= last <= self._record_count
+        invariant(is_in_range, "store.reads-what-is-there", first=first, last=last, held=self._record_count)
         after = (first - 1) // CHECKPOINT_INTERVAL * CHECKPOINT_INTERVAL
         try:
-            entries = tables.read_entries(self._parts.database, after + 1, last)
-            chain_check = check_chain(entries, self._stations[after], after=after)
+            entries = tables.read_entries(self._components.database, after + 1, last)
+            chain_check = check_chain(entries, self._chain_checkpoints[after], after=after)
         except DatabaseFault as error:
             raise self._stop(_build_stop_error("read", error)) from error
         self._record_faults(chain_check.faults)
@@ -211,15 +216,15 @@ class Store:
         bodies = chain_check.bodies[first - after - 1 :]
         intact_bodies = tuple(body for body in bodies if body is not None)
         if len(intact_bodies) < len(bodies):
-            first_fault = next(fault for fault in chain_check.faults if fault.place >= first)
-            raise RecordDamaged(first_fault.place, first_fault.digest)
+            first_fault = next(fault for fault in chain_check.faults if fault.position >= first)
+            raise RecordDamaged(first_fault.position, first_fault.digest)
         return intact_bodies
 
-    def read_again(self, first: int, last: int) -> tuple[bytes, ...]:
+    def read_without_chain_check(self, first: int, last: int) -> tuple[bytes, ...]:
         """Read like `read`, but check only each record's own hash. Use it soon after opening verified the chain."""
         self._check_alive()
         try:
-            rows = tuple(tables.read_bodies(self._parts.database, first, last))
+            rows = tuple(tables.read_bodies(self._components.database, first, last))
         except DatabaseFault as error:
             raise self._stop(_build_stop_error("read", error)) from error
         if len(rows) != last + 1 - first or any(digest_of_body(body) != digest for digest, body in rows):
@@ -233,13 +238,13 @@ class Store:
         """
         self._check_alive()
         try:
-            body = tables.find_body(self._parts.database, digest)
+            body = tables.find_body(self._components.database, digest)
         except DatabaseFault as error:
             raise self._stop(_build_stop_error("find", error)) from error
         return body if digest_of_body(body) == digest else None
 
-    def _record_faults(self, faults: Sequence[Fault]) -> None:
-        self._faults |= {fault.place: fault for fault in faults}
+    def _record_faults(self, faults: Sequence[DamagedRecord]) -> None:
+        self._faults |= {fault.position: fault for fault in faults}
         self._may_promise = self._may_promise and not faults
 
     # ---- repair ----------------------------------------------------------------------------------
@@ -247,18 +252,18 @@ class Store:
     def repair(self, place: int, body: bytes) -> bool:
         """Restore the damaged record at this position. Returns False, and does nothing, unless `body` has its hash.
 
-        The bytes come from a peer, so wrong ones raise no error. When `missing` is empty, close and open again:
-        that verifies the whole store.
+        The bytes come from a peer, so wrong ones raise no error. When `list_damaged_records` is empty, close and open
+        again: that verifies the whole store.
         """
         self._check_alive()
         fault = self._faults.get(place)
         if fault is None or fault.digest is None or fault.kind is None or digest_of_body(body) != fault.digest:
             return False
-        database = self._parts.database
+        database = self._components.database
         try:
             database.run("BEGIN IMMEDIATE")
             link = RecordLink(place, fault.kind, fault.digest, fault.before, fault.chain)
-            tables.replace(database, [(link, body)], self._last)
+            tables.replace(database, [(link, body)], self._record_count)
             database.run("COMMIT")
         except (DatabaseFault, OSError) as error:
             raise self._stop(_build_stop_error("repair", error)) from error
@@ -271,16 +276,16 @@ class Store:
         Only for a store whose two witness slots are damaged and that has no other fault.
         """
         self._check_alive()
-        diagnosis = self._parts.found
+        diagnosis = self._components.diagnosis
         invariant(
-            diagnosis.case is StoreState.WITNESS_DAMAGED and not self._faults,
+            diagnosis.state is StoreState.WITNESS_DAMAGED and not self._faults,
             "store.rewrites-only-a-damaged-witness",
-            found=diagnosis.case.value,
+            found=diagnosis.state.value,
             faults=len(self._faults),
         )
         try:
-            witness = Witness(self._parts.folder, self._parts.genesis, 0)
-            witness.rewrite(Slot(self._last, self._head))
+            witness = WitnessFile(self._components.folder, self._components.genesis, 0)
+            witness.rewrite(WitnessSlot(self._record_count, self._head))
             witness.close()
         except OSError as error:
             raise self._stop(_build_stop_error("witness", error)) from error
@@ -290,8 +295,8 @@ class Store:
         self._check_alive()
         self._may_promise = False
         try:
-            evidence.keep_copies(self._parts.folder)
-            evidence.write_mark(self._parts.folder, evidence.SET_BACK, f"{explanation}\n")
+            evidence.save_evidence_copies(self._components.folder)
+            evidence.write_mark(self._components.folder, evidence.ROLLED_BACK_MARK, f"{explanation}\n")
         except OSError as error:
             raise self._stop(_build_stop_error("mark", error)) from error
 
@@ -303,7 +308,9 @@ class Store:
         The copy opens as restored: it can follow, but not vote. Raises ComputerError; the store stays usable.
         """
         self._check_alive()
-        copy_database(self._parts.database, self._parts.home(to.parent), to.name, self._parts.folder)
+        copy_database(
+            self._components.database, self._components.folder_factory(to.parent), to.name, self._components.folder
+        )
 
     def close(self) -> None:
         """Checkpoint and close. Raises StorageStopped if the checkpoint fails; nothing is lost then.
@@ -314,29 +321,29 @@ class Store:
             return
         self._is_closed = True
         try:
-            if self._ended is None:
-                tables.checkpoint(self._parts.database, "TRUNCATE")
-                self._ended = StorageStopped("the store is closed")
+            if self._fatal_error is None:
+                tables.checkpoint(self._components.database, "TRUNCATE")
+                self._fatal_error = StorageStopped("the store is closed")
         except (DatabaseFault, OSError) as error:
             raise self._stop(_build_stop_error("close", error)) from error
         finally:
-            self._parts.database.close()
-            if self._parts.witness is not None:
-                self._parts.witness.close()
-            self._parts.folder.unlock()
+            self._components.database.close()
+            if self._components.witness is not None:
+                self._components.witness.close()
+            self._components.folder.unlock()
 
     def _check_alive(self) -> None:
-        if self._ended is not None:
-            raise self._ended
+        if self._fatal_error is not None:
+            raise self._fatal_error
 
     def _stop(self, error: StorageStopped) -> StorageStopped:
         """Make every later call raise this error."""
-        self._ended = error
+        self._fatal_error = error
         return error
 
 
 def _build_stop_error(operation: str, error: Exception) -> StorageStopped:
-    is_full = isinstance(error, DatabaseFault) and error.trouble is DatabaseFaultKind.FULL
-    if is_full or (isinstance(error, OSError) and error.errno in room.ERRNOS):
+    is_full = isinstance(error, DatabaseFault) and error.kind is DatabaseFaultKind.FULL
+    if is_full or (isinstance(error, OSError) and error.errno in room.DISK_FULL_ERRNOS):
         return StorageFull(f"{operation}: {error}")
     return StorageStopped(f"{operation}: {error}")

@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from ipchain.node.storage.database import Database, DatabaseFault, DatabaseFaultKind, SqlValue
 from ipchain.office import footprint
-from ipchain.recovery.record_chain import RecordLink, RecordRow, RowPair, SecondCopy
+from ipchain.recovery.record_chain import HashCopyRow, RecordLink, RecordRow, RowPair
 
 APPLICATION_ID: Final = 0x69704348
 """'ipCH' in the header of the file."""
@@ -58,15 +58,15 @@ ROWS_AT_ONCE: Final = 64
 """Per statement: sqlite3 releases the GIL at every step, and waits long for it beside a busy office."""
 
 
-class Extent(NamedTuple):
+class TableExtent(NamedTuple):
     """The last position, and whether one of the tables has rows outside the valid positions."""
 
-    last: int
-    has_strays: bool
+    last_position: int
+    has_stray_rows: bool
 
 
 def create_schema(database: Database, genesis: bytes) -> None:
-    """Make an empty file into an empty store."""
+    """Turn an empty file into an empty store."""
     database.run(f"PRAGMA page_size={PAGE_BYTES}")
     enable_wal(database)
     database.run("PRAGMA synchronous=FULL")
@@ -85,7 +85,7 @@ def mark_as_copy(database: Database) -> None:
     database.run(_PUT_FACT, (_COPY, b"\1"))
 
 
-def put_facts(database: Database, facts: Iterable[tuple[str, bytes]]) -> None:
+def put_named_values(database: Database, facts: Iterable[tuple[str, bytes]]) -> None:
     """Store values by name, in one transaction."""
     database.run("BEGIN IMMEDIATE")
     for fact in facts:
@@ -93,13 +93,13 @@ def put_facts(database: Database, facts: Iterable[tuple[str, bytes]]) -> None:
     database.run("COMMIT")
 
 
-def count_facts(database: Database, prefix: str) -> int:
-    """Count the facts whose names begin with this prefix."""
+def count_named_values(database: Database, prefix: str) -> int:
+    """Count the values whose names begin with this prefix."""
     ((count,),) = database.run("SELECT count(*) FROM facts WHERE name GLOB ?", (f"{prefix}*",))
     return _coerce_int(count)
 
 
-def read_facts(database: Database, prefix: str) -> Iterator[bytes]:
+def read_named_values(database: Database, prefix: str) -> Iterator[bytes]:
     """Yield the values whose names extend this prefix. Only a few are in memory at a time."""
     last: SqlValue = prefix
     while rows := database.run(_SELECT_FACTS, (last, f"{prefix}*", ROWS_AT_ONCE)):
@@ -107,8 +107,8 @@ def read_facts(database: Database, prefix: str) -> Iterator[bytes]:
         last = rows[-1][0]
 
 
-def purge_facts(database: Database, prefix: str) -> None:
-    """Delete the facts with this prefix, also from unused space and the log. An empty marker stays until that is done.
+def purge_named_values(database: Database, prefix: str) -> None:
+    """Delete the values with this prefix, also from unused space and the log. An empty marker stays until then.
 
     VACUUM would need the size of the whole ledger again. Stale copies can lie only in free pages and in the pages of
     this table, so the free pages are taken into the table, and then all its pages are freed, which zeroes them.
@@ -154,7 +154,7 @@ def read_file_identity(database: Database) -> tuple[SqlValue, SqlValue]:
 
 
 def has_expected_tables(database: Database) -> bool:
-    """True when the file has exactly our tables: nothing planted, such as a trigger, and nothing gone."""
+    """Return whether the file has exactly the expected tables, and no added object such as a trigger."""
     rows = database.run("SELECT CAST(name AS BLOB), CAST(sql AS BLOB) FROM sqlite_master")
     return {row[0]: row[1] for row in rows} == {name.encode(): sql.encode() for name, sql in TABLES.items()}
 
@@ -175,7 +175,7 @@ def check_pages(database: Database) -> str:
     return str(rows[0][0]) if rows else "no answer"
 
 
-def find_extent(database: Database) -> Extent:
+def find_extent(database: Database) -> TableExtent:
     """Find the last position. Raises DatabaseFault if both tables are damaged.
 
     A table is trusted if its positions are 1 to n without a gap. A damaged row number breaks that in one of them.
@@ -184,7 +184,7 @@ def find_extent(database: Database) -> Extent:
     trusted_counts = [count for count, is_gapless in sizes if is_gapless]
     if not trusted_counts:
         raise DatabaseFault(DatabaseFaultKind.MALFORMED, "both tables have gaps in their places")
-    return Extent(max(trusted_counts), has_strays=len(trusted_counts) < len(sizes))
+    return TableExtent(max(trusted_counts), has_stray_rows=len(trusted_counts) < len(sizes))
 
 
 def read_entries(database: Database, first: int, last: int) -> Iterator[RowPair]:
@@ -194,8 +194,8 @@ def read_entries(database: Database, first: int, last: int) -> Iterator[RowPair]
     """
     for start in range(first, last + 1, _CHUNK):
         span = (start, min(start + _CHUNK - 1, last))
-        records = {row.place: row for row in map(_parse_record_row, database.run(_SELECT_RECORDS, span))}
-        seals = {row.place: row for row in map(_parse_seal_row, database.run(_SELECT_SEALS, span))}
+        records = {row.position: row for row in map(_parse_record_row, database.run(_SELECT_RECORDS, span))}
+        seals = {row.position: row for row in map(_parse_seal_row, database.run(_SELECT_SEALS, span))}
         for position in range(span[0], span[1] + 1):
             yield RowPair(position, records.get(position), seals.get(position))
 
@@ -221,8 +221,10 @@ def insert(database: Database, sealed: Sequence[tuple[RecordLink, bytes]]) -> No
     """Add rows at the end."""
     for start in range(0, len(sealed), ROWS_AT_ONCE):
         chunk = sealed[start : start + ROWS_AT_ONCE]
-        records = [value for link, body in chunk for value in (link.place, link.kind, link.digest, link.before, body)]
-        seals = [value for link, _ in chunk for value in (link.place, link.kind, link.digest, link.chain)]
+        records = [
+            value for link, body in chunk for value in (link.position, link.kind, link.digest, link.before, body)
+        ]
+        seals = [value for link, _ in chunk for value in (link.position, link.kind, link.digest, link.chain)]
         database.run(_INSERT_RECORDS + ", (?, ?, ?, ?, ?)" * (len(chunk) - 1), records)
         database.run(_INSERT_SEALS + ", (?, ?, ?, ?)" * (len(chunk) - 1), seals)
 
@@ -232,12 +234,12 @@ def replace(database: Database, sealed: Sequence[tuple[RecordLink, bytes]], last
     for table in ("records", "seals"):
         database.run(f"DELETE FROM {table} WHERE place < 1 OR place > ?", (last,))  # noqa: S608 - a literal above
     for link, _ in sealed:
-        database.run("DELETE FROM records WHERE place = ?", (link.place,))
-        database.run("DELETE FROM seals WHERE place = ?", (link.place,))
+        database.run("DELETE FROM records WHERE place = ?", (link.position,))
+        database.run("DELETE FROM seals WHERE place = ?", (link.position,))
     insert(database, sealed)
 
 
-def cut(database: Database, first: int) -> None:
+def truncate_from(database: Database, first: int) -> None:
     """Delete the record at this position and all later ones."""
     database.run("DELETE FROM records WHERE place >= ?", (first,))
     database.run("DELETE FROM seals WHERE place >= ?", (first,))
@@ -262,9 +264,9 @@ def _parse_record_row(row: tuple[SqlValue, ...]) -> RecordRow:
     )
 
 
-def _parse_seal_row(row: tuple[SqlValue, ...]) -> SecondCopy:
+def _parse_seal_row(row: tuple[SqlValue, ...]) -> HashCopyRow:
     position, kind, digest, chain = row
-    return SecondCopy(_coerce_int(position), _coerce_int(kind), _coerce_bytes(digest), _coerce_bytes(chain))
+    return HashCopyRow(_coerce_int(position), _coerce_int(kind), _coerce_bytes(digest), _coerce_bytes(chain))
 
 
 def _coerce_int(value: SqlValue) -> int:

@@ -23,7 +23,7 @@ _TEMPORARY_NAME: Final = f"{PREFIX}making"
 _CHECKSUM: Final = "checksum."
 
 UNPACKING_BYTES: Final = 4 * tables.PAGE_BYTES
-"""The room that `unpack` needs for a deposit: its file, and its pages in the write-ahead log."""
+"""The room that `unpack_deposits` needs for a deposit: its file, and its pages in the write-ahead log."""
 
 
 class FolderVault(MutableMapping[DepositKey, DepositContents]):
@@ -31,7 +31,7 @@ class FolderVault(MutableMapping[DepositKey, DepositContents]):
 
     def __init__(self, folder: NodeFolder) -> None:
         self._folder = folder
-        self._names = {name for name in folder.names() if name.startswith(PREFIX)}
+        self._names = {name for name in folder.list_files() if name.startswith(PREFIX)}
         if _TEMPORARY_NAME in self._names:
             self._shred(_TEMPORARY_NAME)
 
@@ -82,7 +82,7 @@ class FolderVault(MutableMapping[DepositKey, DepositContents]):
         self._names.discard(name)
 
 
-class GuardedVault(FolderVault):
+class ChecksummedVault(FolderVault):
     """A vault that detects damage: it keeps each checksum in the name of an empty file, `checksum.NAME.DIGEST`.
 
     A deposit whose file is lost still counts as `in` the vault.
@@ -105,7 +105,7 @@ class GuardedVault(FolderVault):
     def has_file(self, key: DepositKey) -> bool:
         """True if there is a file, however damaged."""
         try:
-            self._folder.head(_derive_file_name(key), 0)
+            self._folder.read_prefix(_derive_file_name(key), 0)
         except OSError as error:
             return not isinstance(error, FileNotFoundError)
         return True
@@ -126,12 +126,12 @@ class GuardedVault(FolderVault):
                 self._folder.remove(f"{_CHECKSUM}{name}.{checksum}")
 
 
-def count_changed(folder: NodeFolder) -> int:
+def count_damaged_deposits(folder: NodeFolder) -> int:
     """Count the deposits of a stopped office that are missing or do not match their checksum."""
     return sum(_compute_checksum(_read(folder, name)) != checksum for name, checksum in _read_checksums(folder).items())
 
 
-def pack(folder: NodeFolder, backup: Database) -> None:
+def pack_deposits(folder: NodeFolder, backup: Database) -> None:
     """Add the contents in this folder to a backup. Those that are erased meanwhile are left out.
 
     Contents that fail their checksum lose their access code: the ledger cannot show a restored code to be damaged.
@@ -142,35 +142,37 @@ def pack(folder: NodeFolder, backup: Database) -> None:
         is_changed = name in checksums and checksums[name] != _compute_checksum((key, contents))
         return encode((key, DepositContents(contents.opening) if is_changed else contents))
 
-    names = [name for name in folder.names() if name.startswith(PREFIX) and name != _TEMPORARY_NAME]
+    names = [name for name in folder.list_files() if name.startswith(PREFIX) and name != _TEMPORARY_NAME]
     if names:
-        tables.put_facts(
+        tables.put_named_values(
             backup, ((name, encode_deposit(name, *deposit)) for name in names if (deposit := _read(folder, name)))
         )
 
 
 def read_packed_deposits(backup: Database) -> Iterator[tuple[DepositKey, DepositContents]]:
     """Yield the readable contents that a backup carries."""
-    for raw in tables.read_facts(backup, PREFIX):
+    for raw in tables.read_named_values(backup, PREFIX):
         with suppress(EncodingError, MemoryError):
             yield decode(raw, tuple[DepositKey, DepositContents])
 
 
-def unpack(database: Database, folder: NodeFolder) -> None:
+def unpack_deposits(database: Database, folder: NodeFolder) -> None:
     """Move the contents that a backup carries into files, and leave no trace of them in the database."""
-    count = tables.count_facts(database, PREFIX)
+    count = tables.count_named_values(database, PREFIX)
     if not count:
         return
-    if folder.free_bytes() < count * UNPACKING_BYTES:
+    if folder.measure_free_bytes() < count * UNPACKING_BYTES:
         raise OSError(errno.ENOSPC, f"the deposits of the backup need {count * UNPACKING_BYTES >> 10:,} KiB of disk")
     vault = FolderVault(folder)
     for key, contents in read_packed_deposits(database):
         vault.setdefault(key, contents)
-    tables.purge_facts(database, PREFIX)
+    tables.purge_named_values(database, PREFIX)
 
 
 def _read_checksums(folder: NodeFolder) -> dict[str, str]:
-    name_parts = (name.removeprefix(_CHECKSUM).rpartition(".") for name in folder.names() if name.startswith(_CHECKSUM))
+    name_parts = (
+        name.removeprefix(_CHECKSUM).rpartition(".") for name in folder.list_files() if name.startswith(_CHECKSUM)
+    )
     return {name: checksum for name, _, checksum in name_parts if name.startswith(PREFIX)}
 
 

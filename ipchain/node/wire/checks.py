@@ -1,7 +1,7 @@
 """The checks of an incoming frame, in a fixed order with the cheap ones first.
 
 Nothing is decoded or trusted before the signature is verified, and no decoder sees a payload before it is scanned. Each
-check returns a reason to reject the frame, or None, and may store results in `Incoming` for later checks.
+check returns a reason to reject the frame, or None, and may store results in `IncomingFrame` for later checks.
 
 Not here: running the checks (`opener`).
 """
@@ -21,8 +21,8 @@ from ipchain.node.wire.fields import is_in_range
 from ipchain.node.wire.frame import (
     EVERYONE,
     HEADER_BYTES,
-    LEAST_FRAME_BYTES,
     MAGIC,
+    MIN_FRAME_BYTES,
     PURPOSE,
     VERSION,
     Header,
@@ -55,10 +55,10 @@ class SignatureFailures:
     only the broker ties it to its topic.
     """
 
-    __slots__ = ("_bad_at", "muted_until")
+    __slots__ = ("_failure_times", "muted_until")
 
     def __init__(self) -> None:
-        self._bad_at: deque[Micros] = deque(maxlen=BAD_SIGNATURES)
+        self._failure_times: deque[Micros] = deque(maxlen=BAD_SIGNATURES)
         self.muted_until: Micros | None = None
         """The first moment at which the peer is heard again; None when it is not muted."""
 
@@ -68,48 +68,61 @@ class SignatureFailures:
             self.muted_until = None
         return self.muted_until is not None
 
-    def bad_signature(self, now_us: Micros) -> None:
+    def record_failure(self, now_us: Micros) -> None:
         """Count an invalid signature. BAD_SIGNATURES of them within BAD_SIGNATURES_WITHIN_US mute the peer."""
-        self._bad_at.append(now_us)
-        if len(self._bad_at) == BAD_SIGNATURES and now_us - self._bad_at[0] < BAD_SIGNATURES_WITHIN_US:
+        self._failure_times.append(now_us)
+        if len(self._failure_times) == BAD_SIGNATURES and now_us - self._failure_times[0] < BAD_SIGNATURES_WITHIN_US:
             self.muted_until = now_us + MUTE_US
-            self._bad_at.clear()
+            self._failure_times.clear()
 
 
-class Peer:
+class PeerState:
     """The receiver's state for one peer."""
 
-    __slots__ = ("buckets", "failures", "latest", "longest", "newest", "repeats", "voter")
+    __slots__ = (
+        "buckets",
+        "highest_epoch_and_records",
+        "latest_proof",
+        "newest_instance_and_proof",
+        "replay_window",
+        "signature_failures",
+        "voting_instance",
+    )
 
     def __init__(self, budgets: Budgets) -> None:
         self.buckets = PeerBuckets(budgets)
-        self.repeats = ReplayWindow()
-        self.failures = SignatureFailures()
-        self.longest = (0, -1)
+        self.replay_window = ReplayWindow()
+        self.signature_failures = SignatureFailures()
+        self.highest_epoch_and_records = (0, -1)
         """The latest epoch of its frames, and their highest record count in it."""
-        self.latest = b""
+        self.latest_proof = b""
         """The proof of the first frame with those values."""
-        self.newest = ((-1, False), b"")
+        self.newest_instance_and_proof = ((-1, False), b"")
         """Its highest instance number, whether that instance was seen voting, and the proof of both."""
-        self.voter = 0
+        self.voting_instance = 0
         """Its highest instance that was seen voting."""
 
-    def keep(self, header: Header, frame: bytes) -> None:
+    def remember_frame(self, header: Header, frame: bytes) -> None:
         """Keep a validly signed frame if it has a higher record count or instance number than all before."""
-        if (header.epoch, header.records) > self.longest:
-            self.longest, self.latest = (header.epoch, header.records), build_frame_proof(frame)
-        if (rank := (header.instance, header.records > 0)) > self.newest[0]:
-            self.newest = rank, build_frame_proof(frame)
-            self.voter = header.instance if header.records else self.voter
+        if (header.epoch, header.records) > self.highest_epoch_and_records:
+            self.highest_epoch_and_records, self.latest_proof = (header.epoch, header.records), build_frame_proof(frame)
+        if (rank := (header.instance, header.records > 0)) > self.newest_instance_and_proof[0]:
+            self.newest_instance_and_proof = rank, build_frame_proof(frame)
+            self.voting_instance = header.instance if header.records else self.voting_instance
 
 
-class Receiver:
+class ReceiverState:
     """The state of the receiving office. Frames can change only `peers`."""
 
     __slots__ = ("consortium", "current_view", "decoders", "instance", "kinds", "me", "network_tag", "peers")
 
     def __init__(
-        self, consortium: Consortium, me: OfficeId, instance: int, current_view: int, peers: Mapping[OfficeId, Peer]
+        self,
+        consortium: Consortium,
+        me: OfficeId,
+        instance: int,
+        current_view: int,
+        peers: Mapping[OfficeId, PeerState],
     ) -> None:
         self.consortium = consortium
         self.me = me
@@ -123,7 +136,7 @@ class Receiver:
         }
 
 
-class Incoming:
+class IncomingFrame:
     """One frame during the checks. Each field below the line is set by its check."""
 
     __slots__ = (
@@ -139,7 +152,7 @@ class Incoming:
         self.kind: Kind
         self.epoch_members: EpochMembers
         self.sender: OfficeId
-        self.peer: Peer
+        self.peer: PeerState
         self.payload: bytes
         self.message: Message
 
@@ -147,17 +160,17 @@ class Incoming:
 # ---- until the signature is verified ------------------------------------------------------------
 
 
-def length(_: Receiver, frame: Incoming) -> Reason | None:
+def length(_: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The length is within the limits."""
-    return None if LEAST_FRAME_BYTES <= len(frame.data) <= MAX_FRAME_BYTES else Reason.LENGTH
+    return None if MIN_FRAME_BYTES <= len(frame.data) <= MAX_FRAME_BYTES else Reason.LENGTH
 
 
-def magic(_: Receiver, frame: Incoming) -> Reason | None:
+def magic(_: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The frame starts with `MAGIC`."""
     return None if frame.data.startswith(MAGIC) else Reason.MAGIC
 
 
-def version(receiver: Receiver, frame: Incoming) -> Reason | None:
+def version(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """Layout, kind and kind version are known, and the frame is complete."""
     frame.header = header = unpack(frame.data)
     if header.version != VERSION:
@@ -174,13 +187,13 @@ def version(receiver: Receiver, frame: Incoming) -> Reason | None:
     return None
 
 
-def network(receiver: Receiver, frame: Incoming) -> Reason | None:
+def network(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The tag is that of this network; the signature confirms it later."""
     return None if frame.header.network_tag == receiver.network_tag else Reason.NETWORK
 
 
-def sender_known(receiver: Receiver, frame: Incoming) -> Reason | None:
-    """The sender's seat exists in the frame's epoch."""
+def sender_known(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
+    """The sender's index is that of a member in the frame's epoch."""
     epoch_members = receiver.consortium.epochs.get(frame.header.epoch)
     if epoch_members is None:
         return Reason.EPOCH_UNKNOWN
@@ -193,7 +206,7 @@ def sender_known(receiver: Receiver, frame: Incoming) -> Reason | None:
     return None
 
 
-def topic_matches_sender(receiver: Receiver, frame: Incoming) -> Reason | None:
+def topic_matches_sender(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The frame came under its sender's topic, and is addressed to this office or to everyone."""
     if frame.topic != frame.sender:
         return Reason.TOPIC
@@ -203,35 +216,35 @@ def topic_matches_sender(receiver: Receiver, frame: Incoming) -> Reason | None:
     return None
 
 
-def budget(_: Receiver, frame: Incoming) -> Reason | None:
+def budget(_: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The sender is not muted and within its rate limits."""
-    if frame.peer.failures.is_muted(frame.now_us):
+    if frame.peer.signature_failures.is_muted(frame.now_us):
         return Reason.MUTED
-    return None if frame.peer.buckets.pay(frame.kind.traffic, len(frame.data), frame.now_us) else Reason.BUDGET
+    return None if frame.peer.buckets.try_charge(frame.kind.traffic, len(frame.data), frame.now_us) else Reason.BUDGET
 
 
-def duplicate_cache(_: Receiver, frame: Incoming) -> Reason | None:
+def duplicate_cache(_: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The frame was not seen before."""
-    return frame.peer.repeats.seen(frame.header, frame.data, is_will=frame.kind.message is Gone)
+    return frame.peer.replay_window.check_replay(frame.header, frame.data, is_will=frame.kind.message is Gone)
 
 
-def signature(receiver: Receiver, frame: Incoming) -> Reason | None:
+def signature(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The sender signed exactly these bytes."""
     data = frame.data
     frame.payload = data[HEADER_BYTES:-SIGNATURE_BYTES]
     signed_bytes = build_frame_statement(receiver.consortium.protocol, frame.header, data[:HEADER_BYTES], frame.payload)
     if not frame.epoch_members.verifier.verify(frame.sender, PURPOSE, signed_bytes, data[-SIGNATURE_BYTES:]):
-        frame.peer.failures.bad_signature(frame.now_us)
+        frame.peer.signature_failures.record_failure(frame.now_us)
         return Reason.SIGNATURE
     if frame.header.epoch != receiver.consortium.epoch:
         return None  # `epoch` rejects it; a replaced key must not shut out its successor with a high instance number
-    frame.peer.keep(frame.header, data)
+    frame.peer.remember_frame(frame.header, data)
     # Only after the signature check: otherwise forgeries could use up the numbers of honest frames.
-    frame.peer.repeats.use_up(frame.header, is_will=frame.kind.message is Gone)
+    frame.peer.replay_window.mark_used(frame.header, is_will=frame.kind.message is Gone)
     return _reject_own_frame(receiver, frame)
 
 
-def _reject_own_frame(receiver: Receiver, frame: Incoming) -> Reason | None:
+def _reject_own_frame(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """Reject frames signed by this office, with a reason that depends on their instance number."""
     if frame.sender != receiver.me:
         return None
@@ -244,17 +257,17 @@ def _reject_own_frame(receiver: Receiver, frame: Incoming) -> Reason | None:
 # ---- the sender is authentic, the payload is not yet checked ------------------------------------
 
 
-def scan(_: Receiver, frame: Incoming) -> Reason | None:
+def scan(_: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The payload is safe to decode. The scan is charged to the sender."""
     values = prescan.count_payload_values(frame.payload)
     if isinstance(values, Reason):
-        frame.peer.buckets.scanned(MAX_ITEMS)
+        frame.peer.buckets.charge_scan(MAX_ITEMS)
         return values
-    frame.peer.buckets.scanned(values)
+    frame.peer.buckets.charge_scan(values)
     return None
 
 
-def decode(receiver: Receiver, frame: Incoming) -> Reason | None:
+def decode(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The payload decodes to the kind that the header names, with the right field types."""
     try:
         frame.message = receiver.decoders[frame.kind.message].decode(frame.payload)
@@ -263,12 +276,12 @@ def decode(receiver: Receiver, frame: Incoming) -> Reason | None:
     return None
 
 
-def canonical(_: Receiver, frame: Incoming) -> Reason | None:
+def canonical(_: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The payload is the canonical encoding: a decoder skips unknown fields, a digest does not."""
     return None if encode(frame.message) == frame.payload else Reason.NOT_CANONICAL
 
 
-def ranges(receiver: Receiver, frame: Incoming) -> Reason | None:
+def ranges(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """Every field is within its range, and no vote is too many views ahead."""
     kind, message = frame.kind, frame.message
     if not is_in_range(message):
@@ -278,12 +291,12 @@ def ranges(receiver: Receiver, frame: Incoming) -> Reason | None:
     return None
 
 
-def epoch(receiver: Receiver, frame: Incoming) -> Reason | None:
+def epoch(receiver: ReceiverState, frame: IncomingFrame) -> Reason | None:
     """The frame belongs to the current epoch."""
     return None if frame.header.epoch == receiver.consortium.epoch else Reason.EPOCH
 
 
-Check = Callable[[Receiver, Incoming], Reason | None]
+Check = Callable[[ReceiverState, IncomingFrame], Reason | None]
 
 CHECKS: Final[tuple[Check, ...]] = (
     length,

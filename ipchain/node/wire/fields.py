@@ -37,19 +37,19 @@ from ipchain.office.messages import Relay
 
 
 @dataclass(frozen=True, slots=True)
-class Number:
-    """An integer from `least` to `most`, inclusive. Booleans do not count."""
+class IntegerRange:
+    """An integer from `minimum` to `maximum`, inclusive. Booleans do not count."""
 
-    least: int
-    most: int
+    minimum: int
+    maximum: int
 
     def admits(self, value: object) -> bool:
         """True for such a number."""
-        return type(value) is int and self.least <= value <= self.most
+        return type(value) is int and self.minimum <= value <= self.maximum
 
 
 @dataclass(frozen=True, slots=True)
-class Flag:
+class BooleanRange:
     """True or False."""
 
     def admits(self, value: object) -> bool:
@@ -58,7 +58,7 @@ class Flag:
 
 
 @dataclass(frozen=True, slots=True)
-class Code:
+class OfficeCodeRange:
     """An office's code of two capital letters (WIPO ST.3). Membership is checked elsewhere."""
 
     def admits(self, value: object) -> bool:
@@ -67,45 +67,46 @@ class Code:
 
 
 @dataclass(frozen=True, slots=True)
-class Octets:
-    """Bytes with a length from `least` to `most`, inclusive."""
+class BytesRange:
+    """Bytes with a length from `min_bytes` to `max_bytes`, inclusive."""
 
-    least: int
-    most: int
+    min_bytes: int
+    max_bytes: int
 
     def admits(self, value: object) -> bool:
-        """True for such a binary."""
-        return type(value) is bytes and self.least <= len(value) <= self.most
+        """True for such bytes."""
+        return type(value) is bytes and self.min_bytes <= len(value) <= self.max_bytes
 
 
 @dataclass(frozen=True, slots=True)
-class Many:
-    """An array of `least` to `most` elements, each in the range `each`. With `rising`, they strictly increase."""
+class ArrayRange:
+    """An array of `min_length` to `max_length` elements in `element_range`; strictly ascending with `is_increasing`."""
 
-    each: "Range"
-    least: int
-    most: int
-    rising: bool = False
+    element_range: "Range"
+    min_length: int
+    max_length: int
+    is_increasing: bool = False
 
     def admits(self, value: object) -> bool:
         """True for such an array."""
-        if type(value) is not tuple or not self.least <= len(value) <= self.most:
+        if type(value) is not tuple or not self.min_length <= len(value) <= self.max_length:
             return False
-        if not all(map(self.each.admits, value)):
+        if not all(map(self.element_range.admits, value)):
             return False
-        return not self.rising or all(value[i] < value[i + 1] for i in range(len(value) - 1))
+        return not self.is_increasing or all(value[i] < value[i + 1] for i in range(len(value) - 1))
 
 
 @dataclass(frozen=True, slots=True)
-class Fields:
-    """A struct of this very kind, each field within its own range. `paired`: as many signatures as signers.
+class StructRange:
+    """A struct of exactly this type, each field within its own range.
 
-    Raises InvariantViolation when the ranges are not those of exactly this struct's fields.
+    `has_paired_signatures` requires as many signatures as signers. Raises InvariantViolation when the ranges are not
+    those of exactly this struct's fields.
     """
 
     kind: type[Struct]
     ranges: Mapping[str, "Range"]
-    paired: bool = False
+    has_paired_signatures: bool = False
 
     def __post_init__(self) -> None:
         invariant(
@@ -122,61 +123,61 @@ class Fields:
         for name, allowed in self.ranges.items():
             if not allowed.admits(getattr(value, name)):
                 return False
-        return not self.paired or _has_one_signature_per_signer(value)
+        return not self.has_paired_signatures or _has_one_signature_per_signer(value)
 
 
 @dataclass(frozen=True, slots=True)
-class Either:
+class UnionRange:
     """A struct of one of these kinds."""
 
-    among: tuple[Fields, ...]
+    alternatives: tuple[StructRange, ...]
 
     def admits(self, value: object) -> bool:
         """True for such a struct."""
-        return any(fields.admits(value) for fields in self.among)
+        return any(fields.admits(value) for fields in self.alternatives)
 
 
 def _has_one_signature_per_signer(certificate: object) -> bool:
     return len(getattr(certificate, "signers", ())) == len(getattr(certificate, "signatures", ()))
 
 
-Range = Number | Flag | Code | Octets | Many | Fields | Either
+Range = IntegerRange | BooleanRange | OfficeCodeRange | BytesRange | ArrayRange | StructRange | UnionRange
 """Any constraint on a field."""
 
 
-def _define_fields(kind: type[Struct], **ranges: Range) -> Fields:
-    return Fields(kind, ranges, paired="signers" in ranges)
+def _define_fields(kind: type[Struct], **ranges: Range) -> StructRange:
+    return StructRange(kind, ranges, has_paired_signatures="signers" in ranges)
 
 
-_CODE: Final = Code()
-_FLAG: Final = Flag()
-_DIGEST: Final = Octets(32, 32)
-_SIGNATURE: Final = Octets(SIGNATURE_BYTES, SIGNATURE_BYTES)
-_SIGNATURES: Final = Many(_SIGNATURE, 0, MAX_MEMBERS)
-_SIGNERS: Final = Many(_CODE, 0, MAX_MEMBERS, rising=True)
-_RAFT: Final = Number(0, raft.LARGEST_NUMBER)
-_TERM: Final = Number(1, raft.LARGEST_NUMBER)
-_PBFT: Final = Number(0, pbft.LARGEST)
-_SEQUENCE: Final = Number(1, pbft.LARGEST)
-_LATER_VIEW: Final = Number(1, pbft.LARGEST)  # no view change leads to view 0
-_HEIGHT: Final = Number(1, tendermint.LARGEST)
-_ROUND: Final = Number(0, tendermint.LARGEST)
+_CODE: Final = OfficeCodeRange()
+_FLAG: Final = BooleanRange()
+_DIGEST: Final = BytesRange(32, 32)
+_SIGNATURE: Final = BytesRange(SIGNATURE_BYTES, SIGNATURE_BYTES)
+_SIGNATURES: Final = ArrayRange(_SIGNATURE, 0, MAX_MEMBERS)
+_SIGNERS: Final = ArrayRange(_CODE, 0, MAX_MEMBERS, is_increasing=True)
+_RAFT: Final = IntegerRange(0, raft.LARGEST_NUMBER)
+_TERM: Final = IntegerRange(1, raft.LARGEST_NUMBER)
+_PBFT: Final = IntegerRange(0, pbft.LARGEST)
+_SEQUENCE: Final = IntegerRange(1, pbft.LARGEST)
+_LATER_VIEW: Final = IntegerRange(1, pbft.LARGEST)  # no view change leads to view 0
+_HEIGHT: Final = IntegerRange(1, tendermint.LARGEST)
+_ROUND: Final = IntegerRange(0, tendermint.LARGEST)
 
 # ---- what messages are made of ------------------------------------------------------------------
 
-_ENTRY: Final = _define_fields(SignedTransaction, body=Octets(1, MAX_STRING_BYTES), signature=_SIGNATURE)
+_ENTRY: Final = _define_fields(SignedTransaction, body=BytesRange(1, MAX_STRING_BYTES), signature=_SIGNATURE)
 _BATCH: Final = _define_fields(
-    Batch, proposer=_CODE, proposed_at=Number(0, pbft.LARGEST), entries=Many(_ENTRY, 0, MAX_ENTRIES)
+    Batch, proposer=_CODE, proposed_at=IntegerRange(0, pbft.LARGEST), entries=ArrayRange(_ENTRY, 0, MAX_ENTRIES)
 )
-_LOG_ENTRY: Final = Either(
+_LOG_ENTRY: Final = UnionRange(
     (
         _define_fields(raft.Entry, term=_TERM, batch=_BATCH),
         _define_fields(
             raft.ChangeEntry,
             term=_TERM,
             batch=_BATCH,
-            voters=Many(_CODE, 1, MAX_MEMBERS),
-            outgoing=Many(_CODE, 0, MAX_MEMBERS),
+            voters=ArrayRange(_CODE, 1, MAX_MEMBERS),
+            outgoing=ArrayRange(_CODE, 0, MAX_MEMBERS),
         ),
     )
 )
@@ -206,12 +207,12 @@ _VIEW_CHANGE: Final = _define_fields(
     view=_LATER_VIEW,
     office=_CODE,
     stable=_STABLE,
-    prepared=Many(_PREPARED, 0, MAX_ITEMS),
+    prepared=ArrayRange(_PREPARED, 0, MAX_ITEMS),
     signature=_SIGNATURE,
 )
 
-_HOTSTUFF: Final = Number(0, hotstuff.LARGEST)
-_ABOVE_ROOT: Final = Number(1, hotstuff.LARGEST)  # views and heights begin with 1
+_HOTSTUFF: Final = IntegerRange(0, hotstuff.LARGEST)
+_ABOVE_ROOT: Final = IntegerRange(1, hotstuff.LARGEST)  # views and heights begin with 1
 _NODE: Final = _define_fields(
     hotstuff.Node, epoch=_HOTSTUFF, height=_ABOVE_ROOT, view=_ABOVE_ROOT, parent=_DIGEST, batch=_DIGEST
 )
@@ -229,15 +230,15 @@ _TIMEOUTS: Final = _define_fields(
     view=_ABOVE_ROOT,
     high=_QUORUM,
     signers=_SIGNERS,
-    certified=Many(_HOTSTUFF, 0, MAX_MEMBERS),
+    certified=ArrayRange(_HOTSTUFF, 0, MAX_MEMBERS),
     signatures=_SIGNATURES,
 )
 _COMMIT_PROOF: Final = _define_fields(
-    hotstuff.CommitProof, chain=Number(2, 3), nodes=Many(_NODE, 2, MAX_ITEMS), certificate=_QUORUM
+    hotstuff.CommitProof, chain=IntegerRange(2, 3), nodes=ArrayRange(_NODE, 2, MAX_ITEMS), certificate=_QUORUM
 )
 
-_AUTHORITY: Final = Number(0, authority.LARGEST)
-_FIRST_TURN: Final = Number(1, authority.LARGEST)  # turns and heights begin with 1
+_AUTHORITY: Final = IntegerRange(0, authority.LARGEST)
+_FIRST_TURN: Final = IntegerRange(1, authority.LARGEST)  # turns and heights begin with 1
 _HEADER: Final = _define_fields(
     authority.Header,
     epoch=_AUTHORITY,
@@ -249,7 +250,7 @@ _HEADER: Final = _define_fields(
     signer=_CODE,
     signature=_SIGNATURE,
 )
-_BUILT: Final = _define_fields(authority.Built, headers=Many(_HEADER, 1, MAX_ITEMS))
+_BUILT: Final = _define_fields(authority.Built, headers=ArrayRange(_HEADER, 1, MAX_ITEMS))
 
 _SEAL: Final = _define_fields(hub.Seal, height=_SEQUENCE, digest=_DIGEST, hub=_CODE, signature=_SIGNATURE)
 _POLKA: Final = _define_fields(
@@ -267,15 +268,17 @@ _PRECOMMITTED: Final = _define_fields(
 # ---- messages -----------------------------------------------------------------------------------
 
 _MESSAGES: Final = (
-    _define_fields(Relay, entries=Many(_ENTRY, 1, MAX_ENTRIES)),
+    _define_fields(Relay, entries=ArrayRange(_ENTRY, 1, MAX_ENTRIES)),
     _define_fields(Recall),
-    _define_fields(Recalled, life=_RAFT, shown=Octets(0, FRAME_PROOF_BYTES)),
-    _define_fields(RecordWanted, digest=Octets(16, 16)),
-    _define_fields(RecordGiven, body=Octets(1, MAX_STRING_BYTES)),
+    _define_fields(Recalled, life=_RAFT, shown=BytesRange(0, FRAME_PROOF_BYTES)),
+    _define_fields(RecordWanted, digest=BytesRange(16, 16)),
+    _define_fields(RecordGiven, body=BytesRange(1, MAX_STRING_BYTES)),
     _define_fields(Gone),
-    _define_fields(EndorsementWanted, statement=Octets(1, MAX_STRING_BYTES)),
+    _define_fields(EndorsementWanted, statement=BytesRange(1, MAX_STRING_BYTES)),
     _define_fields(EndorsementGiven, statement=_DIGEST, signature=_SIGNATURE),
-    _define_fields(PeerReport, time_us=Number(0, 2**62), height=_PBFT, block=_DIGEST, editions=Number(1, 2**16)),
+    _define_fields(
+        PeerReport, time_us=IntegerRange(0, 2**62), height=_PBFT, block=_DIGEST, editions=IntegerRange(1, 2**16)
+    ),
     _define_fields(StartHints, height=_RAFT, voter=_RAFT),
     # Raft: terms and indices.
     _define_fields(raft.PreVote, term=_TERM, last_index=_RAFT, last_term=_RAFT),
@@ -287,7 +290,7 @@ _MESSAGES: Final = (
         term=_TERM,
         previous_index=_RAFT,
         previous_term=_RAFT,
-        entries=Many(_LOG_ENTRY, 0, MAX_ENTRIES),
+        entries=ArrayRange(_LOG_ENTRY, 0, MAX_ENTRIES),
         commit=_RAFT,
     ),
     _define_fields(raft.AppendAccepted, term=_RAFT, match=_RAFT),
@@ -309,18 +312,18 @@ _MESSAGES: Final = (
     _define_fields(
         pbft.NewView,
         view=_LATER_VIEW,
-        view_changes=Many(_VIEW_CHANGE, 1, MAX_MEMBERS),
-        carried=Many(_CARRIED, 0, MAX_ITEMS),
+        view_changes=ArrayRange(_VIEW_CHANGE, 1, MAX_MEMBERS),
+        carried=ArrayRange(_CARRIED, 0, MAX_ITEMS),
         signature=_SIGNATURE,
     ),
     _define_fields(
         pbft.NewViewInBrief,
         view=_LATER_VIEW,
-        view_changes=Many(_DIGEST, 1, MAX_MEMBERS),
-        carried=Many(_CARRIED, 0, MAX_ITEMS),
+        view_changes=ArrayRange(_DIGEST, 1, MAX_MEMBERS),
+        carried=ArrayRange(_CARRIED, 0, MAX_ITEMS),
         signature=_SIGNATURE,
     ),
-    _define_fields(pbft.ViewChangesWanted, view=_LATER_VIEW, digests=Many(_DIGEST, 1, MAX_MEMBERS)),
+    _define_fields(pbft.ViewChangesWanted, view=_LATER_VIEW, digests=ArrayRange(_DIGEST, 1, MAX_MEMBERS)),
     _define_fields(pbft.ViewChangeGiven, view_change=_VIEW_CHANGE),
     _define_fields(pbft.Status, view=_PBFT, active=_FLAG, low=_PBFT, executed=_PBFT, asks=_FLAG),
     _define_fields(pbft.CatchUp, view=_PBFT, active=_FLAG, low=_PBFT, first=_SEQUENCE),
@@ -334,7 +337,7 @@ _MESSAGES: Final = (
         hotstuff.Proposal,
         node=_NODE,
         justify=_QUORUM,
-        timeouts=Many(_TIMEOUTS, 0, 1),
+        timeouts=ArrayRange(_TIMEOUTS, 0, 1),
         signature=_SIGNATURE,
         batch=_BATCH,
     ),
@@ -366,7 +369,7 @@ _MESSAGES: Final = (
         digest=_DIGEST,
         signature=_SIGNATURE,
         batch=_BATCH,
-        shown=Many(_POLKA, 0, 1),
+        shown=ArrayRange(_POLKA, 0, 1),
     ),
     _define_fields(tendermint.Prevote, height=_HEIGHT, round=_ROUND, digest=_DIGEST, signature=_SIGNATURE),
     _define_fields(tendermint.Precommit, height=_HEIGHT, round=_ROUND, digest=_DIGEST, signature=_SIGNATURE),
@@ -378,7 +381,7 @@ _MESSAGES: Final = (
     _define_fields(tendermint.BodyGiven, height=_HEIGHT, batch=_BATCH),
 )
 
-FIELDS: Final[Mapping[type[Struct], Fields]] = {fields.kind: fields for fields in _MESSAGES}
+FIELDS: Final[Mapping[type[Struct], StructRange]] = {fields.kind: fields for fields in _MESSAGES}
 """The ranges of every kind of message; those of inner structs are nested in them."""
 
 

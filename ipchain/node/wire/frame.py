@@ -28,16 +28,15 @@ EVERYONE: Final = 0xFFFF
 
 _PAYLOAD_BYTES: Final = Layout(">I")
 HEADER_BYTES: Final = FRAME_HEADER.size
-LEAST_FRAME_BYTES: Final = FRAME_BYTES + 1
-MOST_PAYLOAD_BYTES: Final = MAX_FRAME_BYTES - FRAME_BYTES
+MIN_FRAME_BYTES: Final = FRAME_BYTES + 1
+MAX_PAYLOAD_BYTES: Final = MAX_FRAME_BYTES - FRAME_BYTES
 
 
 class Header(NamedTuple):
-    """The fields before the payload, in order.
+    """The fields before the payload, in order. `sender` and `recipient` are indexes into the membership of `epoch`.
 
-    `sender` and `recipient` are seats in the membership of `epoch`. `instance` grows with every start of the sender,
-    `sequence` with every frame. `records` is the size of the sender's store (`last_heard.counted`); the message depends
-    on no later record.
+    `instance` grows with every start of the sender, `sequence` with every frame. `records` is the size of the sender's
+    store (`last_heard.encode_record_count`); the message depends on no later record.
     """
 
     magic: bytes
@@ -97,7 +96,7 @@ def split_frames(publish: bytes) -> Iterator[bytes]:
     if end > MAX_FRAME_BYTES:
         yield publish
         return
-    while end - start >= LEAST_FRAME_BYTES and publish.startswith(MAGIC, start):
+    while end - start >= MIN_FRAME_BYTES and publish.startswith(MAGIC, start):
         (payload_bytes,) = _PAYLOAD_BYTES.unpack_from(publish, start + HEADER_BYTES - _PAYLOAD_BYTES.size)
         frame_end = start + HEADER_BYTES + payload_bytes + SIGNATURE_BYTES
         if payload_bytes == 0 or frame_end > end:

@@ -27,27 +27,27 @@ class FrameSigner:
     already reject the old key although this office has not read that block yet.
     """
 
-    __slots__ = ("_entered", "_first", "_keys", "_ring", "_seat", "office")
+    __slots__ = ("_consensus_signer", "_initial_signer", "_keys", "_recovered_key", "_ring", "office")
 
     def __init__(self, first: Signer, ring: KeyRing, keys: KeyRegistry, entered: bytes = b"") -> None:
         self.office = first.office
-        self._first = first
-        self._seat = ConsensusSigner(first.office, ring, keys)
+        self._initial_signer = first
+        self._consensus_signer = ConsensusSigner(first.office, ring, keys)
         self._keys = keys
         self._ring = ring
-        self._entered = entered
+        self._recovered_key = entered
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """Sign a frame with the first key that is not distrusted; `UNSIGNED` if the office has none."""
-        entered_signer = self._ring.signer_for(self._entered)
+        entered_signer = self._ring.get_signer(self._recovered_key)
         if entered_signer is not None:
             signature = entered_signer.sign(purpose, statement)
             if not _is_distrusted(self._keys, self.office, purpose, statement, signature):
                 return signature
-        signature = self._first.sign(purpose, statement)
+        signature = self._initial_signer.sign(purpose, statement)
         if not _is_distrusted(self._keys, self.office, purpose, statement, signature):
             return signature
-        newest = self._seat.newest()
+        newest = self._consensus_signer.find_newest_signer()
         return UNSIGNED if newest is None else newest.sign(purpose, statement)
 
     def about(self, height: Height) -> "FrameSigner":
@@ -58,10 +58,10 @@ class FrameSigner:
 class FrameVerifier:
     """Accepts the key of the consortium file and later keys from the ledger, unless they are distrusted."""
 
-    __slots__ = ("_first", "_keys")
+    __slots__ = ("_initial_verifier", "_keys")
 
     def __init__(self, first: Verifier, keys: KeyRegistry) -> None:
-        self._first = first
+        self._initial_verifier = first
         self._keys = keys
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
@@ -69,10 +69,10 @@ class FrameVerifier:
         keys = self._keys
         since = keys.consensus_key_changed_at.get(office)
         if since is None:
-            return self._first.verify(office, purpose, statement, signature)
+            return self._initial_verifier.verify(office, purpose, statement, signature)
         if _is_distrusted(keys, office, purpose, statement, signature):
             return False
-        return self._first.verify(office, purpose, statement, signature) or any(
+        return self._initial_verifier.verify(office, purpose, statement, signature) or any(
             tenure.from_height >= since
             and is_signed_with_key(tenure.key, keys.history.network, office, purpose, statement, signature)
             for tenure in keys.history.tenures[office, KeyRole.CONSENSUS]
@@ -115,10 +115,12 @@ def _is_distrusted(keys: KeyRegistry, office: OfficeId, purpose: str, statement:
     if office not in keys.consensus_key_changed_at:
         return False
     tenures = keys.history.tenures[office, KeyRole.CONSENSUS]
-    last_break = max((index for index, tenure in enumerate(tenures) if index and not tenure.succeeds), default=0)
+    last_break = max(
+        (index for index, tenure in enumerate(tenures) if index and not tenure.is_signed_by_predecessor), default=0
+    )
     return any(
-        (tenure.revoked or index < last_break)
-        and not tenure.holds_at(keys.height + 1)
+        (tenure.is_revoked or index < last_break)
+        and not tenure.is_valid_at(keys.height + 1)
         and is_signed_with_key(tenure.key, keys.history.network, office, purpose, statement, signature)
         for index, tenure in enumerate(tenures)
     )

@@ -20,22 +20,22 @@ from ipchain.errors import invariant
 from ipchain.identity.roster import Member, Membership
 from ipchain.names import Micros, OfficeId
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.node.wire.opener import Opener
+from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
-from ipchain.node.wire.sealing import Sealer
+from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.equivocation_detector import Notes
 from ipchain.office.messages import Relay
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.office_setup import build_signers_and_verifier
 
-CARRIED_LIKE: Final[Mapping[type[Struct], type[Struct]]] = MappingProxyType(
+SUBSTITUTE_KINDS: Final[Mapping[type[Struct], type[Struct]]] = MappingProxyType(
     {Notes: Relay, Evidence: Relay, Aside: Relay}
 )
 """Messages that exist only in simulations with Byzantine offices, and the kind whose number they borrow."""
 
 
-class Garbling:
+class BitErrorInjector:
     """Corrupts messages in one simulated run, with a sealer and an opener for each office."""
 
     def __init__(self, scenario: Scenario) -> None:
@@ -43,13 +43,13 @@ class Garbling:
         members = Membership(tuple(Member(office) for office in signers))
         consortium = Consortium(scenario.name, scenario.consensus.name, 0, {0: EpochMembers(members, verifier)})
         self._rng = RandomStream(scenario.seed, "noise")
-        self._sealers = {office: Sealer(consortium, signer, 1) for office, signer in signers.items()}
-        self._openers = {office: Opener(consortium, office, 1) for office in signers}
+        self._sealers = {office: FrameSealer(consortium, signer, 1) for office, signer in signers.items()}
+        self._openers = {office: FrameOpener(consortium, office, 1) for office in signers}
 
     def __call__(self, now: Micros, sender: OfficeId, receiver: OfficeId, message: Message) -> str:
         """Flip bits in the message's frame, and return the receiver's reason for rejecting it."""
         kind = type(message)
-        frame = bytearray(self._sealers[sender].seal_anything(message, receiver, CARRIED_LIKE.get(kind, kind)))
+        frame = bytearray(self._sealers[sender].seal_unchecked(message, receiver, SUBSTITUTE_KINDS.get(kind, kind)))
         for bit in self._rng.sample(range(8 * len(frame)), self._rng.between(1, 8)):
             frame[bit >> 3] ^= 1 << (bit & 7)
         opened = self._openers[receiver].open(sender, bytes(frame), now)

@@ -18,11 +18,11 @@ from ipchain.node.wire.limits import MAX_QUEUED, MAX_QUEUED_BYTES
 class Envelope:
     """A message whose sender is known: signed by it, for this office, in this epoch, seen for the first time.
 
-    `to_everyone` is False when the message was meant for this office alone. `size_bytes` is the frame's.
+    `is_broadcast` is False when the message was meant for this office alone. `size_bytes` is the frame's.
     """
 
     sender: OfficeId
-    to_everyone: bool
+    is_broadcast: bool
     kind: str
     traffic: Traffic
     message: Message
@@ -34,57 +34,57 @@ class Envelope:
 class Inbox:
     """Envelopes by class and peer."""
 
-    __slots__ = ("_classes", "dropped")
+    __slots__ = ("_queues_by_traffic", "drop_counts")
 
     def __init__(self) -> None:
-        self._classes = {traffic: _RoundRobin() for traffic in Traffic}
-        self.dropped: Counter[tuple[OfficeId, Traffic]] = Counter()
+        self._queues_by_traffic = {traffic: _RoundRobin() for traffic in Traffic}
+        self.drop_counts: Counter[tuple[OfficeId, Traffic]] = Counter()
         """How many envelopes were lost to full queues, by sender and class."""
 
     def put(self, envelope: Envelope) -> bool:
         """Queue an envelope. False if it or an older one was dropped."""
-        lost = self._classes[envelope.traffic].put(envelope)
+        lost = self._queues_by_traffic[envelope.traffic].put(envelope)
         if lost:
-            self.dropped[envelope.sender, envelope.traffic] += lost
+            self.drop_counts[envelope.sender, envelope.traffic] += lost
         return not lost
 
     def take(self) -> Envelope | None:
         """Return the next envelope to handle; None if the inbox is empty."""
-        for queues in self._classes.values():
+        for queues in self._queues_by_traffic.values():
             envelope = queues.take()
             if envelope is not None:
                 return envelope
         return None
 
     def __len__(self) -> int:
-        return sum(len(queues) for queues in self._classes.values())
+        return sum(len(queues) for queues in self._queues_by_traffic.values())
 
     @property
     def is_half_full(self) -> bool:
         """True if any queue is more than half full."""
-        return any(queues.is_half_full for queues in self._classes.values())
+        return any(queues.is_half_full for queues in self._queues_by_traffic.values())
 
-    def let_go(self) -> int:
+    def drop_all(self) -> int:
         """Drop all queued envelopes and return their number."""
         lost = 0
         while (envelope := self.take()) is not None:
-            self.dropped[envelope.sender, envelope.traffic] += 1
+            self.drop_counts[envelope.sender, envelope.traffic] += 1
             lost += 1
         return lost
 
-    def waiting(self, peer: OfficeId, traffic: Traffic) -> tuple[int, int]:
+    def measure_queue(self, peer: OfficeId, traffic: Traffic) -> tuple[int, int]:
         """Return the number and total size of the queued envelopes of this peer and class."""
-        return self._classes[traffic].waiting(peer)
+        return self._queues_by_traffic[traffic].measure_queue(peer)
 
 
 class _RoundRobin:
     """The queues of one class."""
 
-    __slots__ = ("_next", "_queues")
+    __slots__ = ("_queues", "_turn_order")
 
     def __init__(self) -> None:
         self._queues: dict[OfficeId, _Queue] = {}
-        self._next: deque[OfficeId] = deque()
+        self._turn_order: deque[OfficeId] = deque()
         """The peers with queued messages, in round-robin order."""
 
     def put(self, envelope: Envelope) -> int:
@@ -92,17 +92,17 @@ class _RoundRobin:
         was_empty = not queue.envelopes
         lost = queue.put(envelope)
         if was_empty:
-            self._next.append(envelope.sender)
+            self._turn_order.append(envelope.sender)
         return lost
 
     def take(self) -> Envelope | None:
-        if not self._next:
+        if not self._turn_order:
             return None
-        peer = self._next.popleft()
+        peer = self._turn_order.popleft()
         queue = self._queues[peer]
         envelope = queue.take()
         if queue.envelopes:
-            self._next.append(peer)
+            self._turn_order.append(peer)
         return envelope
 
     def __len__(self) -> int:
@@ -115,7 +115,7 @@ class _RoundRobin:
             for queue in self._queues.values()
         )
 
-    def waiting(self, peer: OfficeId) -> tuple[int, int]:
+    def measure_queue(self, peer: OfficeId) -> tuple[int, int]:
         queue = self._queues.get(peer)
         return (len(queue.envelopes), queue.size_bytes) if queue else (0, 0)
 

@@ -48,9 +48,9 @@ class Traffic(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """One row: the struct, its number and version, and its class.
+    """A kind of message: its struct, its number and version, and its traffic class.
 
-    `view_of` reads the view of a vote: it would be kept until its view comes, so views far ahead are refused.
+    `view_of` reads the view of a vote. A vote would be kept until its view comes, so views far ahead are refused.
     """
 
     code: int

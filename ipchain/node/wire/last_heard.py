@@ -27,16 +27,16 @@ class Recall(Struct, frozen=True, array_like=True, tag=241):
 
 
 class Recalled(Struct, frozen=True, array_like=True, tag=242):
-    """The answer to the process with the instance number `life`. `shown` is the proof, or empty."""
+    """The reply to a `Recall` of the process with the instance number `life`. `shown` is the frame proof, or empty."""
 
     life: int
     shown: bytes
 
 
 class SignedHeader(NamedTuple):
-    """The instance number (`life`) and the `records` field of a frame that the office provably signed."""
+    """The instance number and the `records` field of a frame that the office provably signed."""
 
-    life: int
+    instance: int
     records: int
 
 
@@ -64,6 +64,6 @@ def verify_frame_proof(proof: bytes, consortium: Consortium, me: OfficeId) -> Si
     if header.epoch != consortium.epoch:
         return None
     signed_bytes = build_statement_from_digest(consortium.protocol, header, packed, payload_digest)
-    if not consortium.current.verifier.verify(me, PURPOSE, signed_bytes, signature):
+    if not consortium.current_members.verifier.verify(me, PURPOSE, signed_bytes, signature):
         return None
     return SignedHeader(header.instance, header.records)

@@ -57,8 +57,8 @@ class Consortium:
             )
 
     @property
-    def current(self) -> EpochMembers:
-        """The members now."""
+    def current_members(self) -> EpochMembers:
+        """The members of the current epoch."""
         return self.epochs[self.epoch]
 
     @property

@@ -14,28 +14,30 @@ from ipchain.node.wire import checks
 from ipchain.node.wire.frame import EVERYONE, unpack
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.members import Consortium
-from ipchain.node.wire.rate_limit import STANDARD, Budgets
+from ipchain.node.wire.rate_limit import DEFAULT_BUDGETS, Budgets
 from ipchain.node.wire.reasons import Reason, WireError
 
 
-class Opener:
-    """Opens frames for one office.
+class FrameOpener:
+    """Verifies and decodes frames for one office.
 
-    `instance` is the number this process puts into its own frames (`sealing.next_instance`).
+    `instance` is the number that this process puts into its own frames (`sealing.next_instance`).
     """
 
-    __slots__ = ("_budgets", "_peers", "_receiver", "refused")
+    __slots__ = ("_budgets", "_peers", "_receiver", "rejected_counts")
 
-    def __init__(self, consortium: Consortium, me: OfficeId, instance: int, *, budgets: Budgets = STANDARD) -> None:
-        self.refused: Counter[tuple[Reason, OfficeId | None]] = Counter()
+    def __init__(
+        self, consortium: Consortium, me: OfficeId, instance: int, *, budgets: Budgets = DEFAULT_BUDGETS
+    ) -> None:
+        self.rejected_counts: Counter[tuple[Reason, OfficeId | None]] = Counter()
         """How often each reason was given, by the member under whose topic the frame came."""
         self._budgets = budgets
-        self._peers: dict[OfficeId, checks.Peer] = {}
+        self._peers: dict[OfficeId, checks.PeerState] = {}
         self._receiver = self._receiver_for(consortium, me, instance, 0)
 
     def open(self, topic_sender: str, data: bytes, now_us: Micros) -> Envelope | WireError:
         """Verify and decode one frame. It came under the topic of `topic_sender`, at the monotonic time `now_us`."""
-        frame = checks.Incoming(topic_sender, data, now_us)
+        frame = checks.IncomingFrame(topic_sender, data, now_us)
         receiver = self._receiver
         for check in checks.CHECKS:
             reason = check(receiver, frame)
@@ -44,7 +46,7 @@ class Opener:
         header, kind = frame.header, frame.kind
         return Envelope(
             sender=frame.sender,
-            to_everyone=header.recipient == EVERYONE,
+            is_broadcast=header.recipient == EVERYONE,
             kind=kind.name,
             traffic=kind.traffic,
             message=frame.message,
@@ -55,7 +57,7 @@ class Opener:
 
     def _refuse(self, reason: Reason, topic_sender: str) -> WireError:
         peer = OfficeId(topic_sender) if topic_sender in self._peers else None
-        self.refused[reason, peer] += 1
+        self.rejected_counts[reason, peer] += 1
         return WireError(reason, peer)
 
     # ---- what the host tells it ------------------------------------------------------------------
@@ -73,42 +75,44 @@ class Opener:
         """Use the higher instance number that this process has taken."""
         self._receiver.instance = instance
 
-    def move_to(self, consortium: Consortium) -> None:
+    def switch_epoch(self, consortium: Consortium) -> None:
         """Switch to another epoch. The state of remaining members is kept."""
         receiver = self._receiver
         self._receiver = self._receiver_for(consortium, receiver.me, receiver.instance, receiver.current_view)
 
-    def _receiver_for(self, consortium: Consortium, me: OfficeId, instance: int, view: int) -> checks.Receiver:
-        invariant(me in consortium.current.membership, "wire.office-sits-in-its-consortium", me=me)
-        self._peers = {office: self._peers.get(office) or checks.Peer(self._budgets) for office in consortium.offices}
-        return checks.Receiver(consortium, me, instance, view, self._peers)
+    def _receiver_for(self, consortium: Consortium, me: OfficeId, instance: int, view: int) -> checks.ReceiverState:
+        invariant(me in consortium.current_members.membership, "wire.office-sits-in-its-consortium", me=me)
+        self._peers = {
+            office: self._peers.get(office) or checks.PeerState(self._budgets) for office in consortium.offices
+        }
+        return checks.ReceiverState(consortium, me, instance, view, self._peers)
 
     # ---- what the host may ask -------------------------------------------------------------------
 
-    def muted_until(self, peer: OfficeId) -> Micros | None:
+    def get_muted_until(self, peer: OfficeId) -> Micros | None:
         """Return the time until which this peer is muted; None if it is not."""
-        return self._peers[peer].failures.muted_until
+        return self._peers[peer].signature_failures.muted_until
 
-    def latest_of(self, peer: OfficeId) -> bytes:
+    def get_latest_proof(self, peer: OfficeId) -> bytes:
         """Return the proof of this peer's frame with the highest record count; empty if none was received."""
-        return self._peers[peer].latest
+        return self._peers[peer].latest_proof
 
-    def restore_latest(self, peer: OfficeId, proof: bytes) -> None:
-        """Begin with a verified `latest_of` from before this start."""
+    def restore_latest_proof(self, peer: OfficeId, proof: bytes) -> None:
+        """Begin with a verified result of `get_latest_proof` from before this start."""
         header, peer_state = unpack(proof), self._peers[peer]
-        peer_state.longest, peer_state.latest = (header.epoch, header.records), proof
+        peer_state.highest_epoch_and_records, peer_state.latest_proof = (header.epoch, header.records), proof
 
-    def voter_of(self, peer: OfficeId) -> int:
+    def get_voting_instance(self, peer: OfficeId) -> int:
         """Return the highest instance of this peer that was seen voting; 0 for none."""
-        return self._peers[peer].voter
+        return self._peers[peer].voting_instance
 
-    def later_than(self, peer: OfficeId, instance: int) -> bytes:
-        """Return the proof of a frame from a higher instance of this peer, preferably `latest_of`; empty if none."""
+    def find_later_instance_proof(self, peer: OfficeId, instance: int) -> bytes:
+        """Return the proof of a frame from a higher instance of this peer, preferably the latest; empty if none."""
         peer_state = self._peers[peer]
         return next(
             (
                 proof
-                for proof in (peer_state.latest, peer_state.newest[1])
+                for proof in (peer_state.latest_proof, peer_state.newest_instance_and_proof[1])
                 if proof and unpack(proof).instance > instance
             ),
             b"",

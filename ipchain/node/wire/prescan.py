@@ -17,7 +17,7 @@ from ipchain.node.wire.reasons import Reason
 
 
 def count_payload_values(payload: bytes) -> int | Reason:
-    """Count the values in a payload, or return why it must not be decoded. It takes at most MOST_ITEMS steps.
+    """Count the values in a payload, or return why it must not be decoded. It takes at most MAX_ITEMS steps.
 
     1 <= result <= MOST_ITEMS; arrays are values too.
     """

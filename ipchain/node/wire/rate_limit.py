@@ -37,10 +37,10 @@ class Rate:
 
 @dataclass(frozen=True, slots=True)
 class Budgets:
-    """What every peer is granted. Consensus and client in frames, sync in bytes, checking in microseconds.
+    """The rate limits of each peer: `consensus` and `client` in frames, `sync` in bytes, `checking` in microseconds.
 
-    A burst of sync is what one of its queues holds, so a page of decisions is not cut off; one of checking is a
-    second's worth. Raises InvariantViolation when a burst would not admit the largest frame.
+    The burst of `sync` is the capacity of one of its queues, so a page of decisions is not cut off; that of `checking`
+    is one second's allowance. Raises InvariantViolation when a burst would not admit the largest frame.
     """
 
     consensus: Rate = Rate(500, 1_000)
@@ -62,48 +62,48 @@ def estimate_checking_us(size_bytes: int) -> Micros:
 class PeerBuckets:
     """All buckets of one peer."""
 
-    __slots__ = ("_checking", "_of_class")
+    __slots__ = ("_bucket_by_traffic", "_checking_bucket")
 
     def __init__(self, budgets: Budgets) -> None:
-        self._checking = Bucket(budgets.checking)
-        self._of_class = {
-            Traffic.CONSENSUS: Bucket(budgets.consensus),
-            Traffic.SYNC: Bucket(budgets.sync),
-            Traffic.CLIENT: Bucket(budgets.client),
+        self._checking_bucket = TokenBucket(budgets.checking)
+        self._bucket_by_traffic = {
+            Traffic.CONSENSUS: TokenBucket(budgets.consensus),
+            Traffic.SYNC: TokenBucket(budgets.sync),
+            Traffic.CLIENT: TokenBucket(budgets.client),
         }
 
-    def pay(self, traffic: Traffic, size_bytes: int, now_us: Micros) -> bool:
+    def try_charge(self, traffic: Traffic, size_bytes: int, now_us: Micros) -> bool:
         """Charge a frame to its traffic class and to the checking time. False, and no charge, if either is short."""
-        bucket = self._of_class[traffic]
+        bucket = self._bucket_by_traffic[traffic]
         tokens = size_bytes if traffic is Traffic.SYNC else 1
         cost_us = estimate_checking_us(size_bytes)
-        if not (bucket.holds(tokens, now_us) and self._checking.holds(cost_us, now_us)):
+        if not (bucket.has_tokens(tokens, now_us) and self._checking_bucket.has_tokens(cost_us, now_us)):
             return False
         bucket.take(tokens)
-        self._checking.take(cost_us)
+        self._checking_bucket.take(cost_us)
         return True
 
-    def scanned(self, values: int) -> None:
+    def charge_scan(self, values: int) -> None:
         """Charge for scanning this many values. The count is known only afterwards, so the bucket may go negative."""
-        self._checking.take(values * VALUE_CHECK_US)
+        self._checking_bucket.take(values * VALUE_CHECK_US)
 
 
-class Bucket:
+class TokenBucket:
     """Tokens of one kind. Counts in millionths of a token, so that no microsecond is lost to rounding."""
 
-    __slots__ = ("_capacity", "_filled_at", "_level", "_per_us")
+    __slots__ = ("_capacity", "_filled_at", "_level", "_refill_per_us")
 
     def __init__(self, rate: Rate) -> None:
-        self._per_us = rate.per_second  # millionths of a token in each microsecond
+        self._refill_per_us = rate.per_second  # millionths of a token in each microsecond
         self._capacity = self._level = rate.burst * SECOND
         self._filled_at: Micros | None = None
 
-    def holds(self, tokens: int, now_us: Micros) -> bool:
+    def has_tokens(self, tokens: int, now_us: Micros) -> bool:
         """Refill the bucket, and return whether it has this many tokens. An earlier time than the last adds none."""
         if self._filled_at is None:
             self._filled_at = now_us
         elif now_us > self._filled_at:
-            self._level = min(self._capacity, self._level + (now_us - self._filled_at) * self._per_us)
+            self._level = min(self._capacity, self._level + (now_us - self._filled_at) * self._refill_per_us)
             self._filled_at = now_us
         return self._level >= tokens * SECOND
 
@@ -112,5 +112,5 @@ class Bucket:
         self._level -= tokens * SECOND
 
 
-STANDARD: Final = Budgets()
+DEFAULT_BUDGETS: Final = Budgets()
 """The default limits."""

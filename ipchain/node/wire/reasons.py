@@ -50,7 +50,7 @@ class Reason(StrEnum):
     EPOCH = "epoch"
 
 
-MEANING: Final[Mapping[Reason, str]] = {
+REASON_DESCRIPTIONS: Final[Mapping[Reason, str]] = {
     Reason.LENGTH: "shorter than the smallest frame or longer than the largest",
     Reason.MAGIC: "does not begin as our frames do",
     Reason.VERSION: "a layout of frames this program does not know",

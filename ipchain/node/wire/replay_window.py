@@ -22,58 +22,58 @@ _WINDOW_MASK: Final = (1 << REMEMBERED_FRAMES) - 1
 
 
 class ReplayWindow:
-    """What is remembered of one peer's frames."""
+    """The recent digests and the used sequence numbers of one peer's frames."""
 
-    __slots__ = ("_frames", "_highest", "_used", "_will", "newest_instance")
+    __slots__ = ("_highest_sequence", "_last_will_sequence", "_recent_digests", "_used_bitmap", "newest_instance")
 
     def __init__(self) -> None:
-        self._frames: dict[bytes, None] = {}
+        self._recent_digests: dict[bytes, None] = {}
         """Digests, the oldest first."""
         self.newest_instance = -1
         """The highest instance of a validly signed frame; -1 before the first."""
-        self._highest = -1
-        self._will = -1
+        self._highest_sequence = -1
+        self._last_will_sequence = -1
         """The sequence of the last `Gone` of the newest instance; -1 for none."""
-        self._used = 0
+        self._used_bitmap = 0
         """Bit i is set when the number i below the highest was used."""
 
-    def seen(self, header: Header, frame: bytes, *, is_will: bool = False) -> Reason | None:
+    def check_replay(self, header: Header, frame: bytes, *, is_will: bool = False) -> Reason | None:
         """Return why this frame is a replay, or None, and remember its digest."""
         digest = hashlib.blake2b(frame, digest_size=_DIGEST_BYTES).digest()
-        if digest in self._frames:
+        if digest in self._recent_digests:
             return Reason.DUPLICATE
-        self._frames[digest] = None
-        if len(self._frames) > REMEMBERED_FRAMES:
-            del self._frames[next(iter(self._frames))]
-        return self._number_used(header, is_will=is_will)
+        self._recent_digests[digest] = None
+        if len(self._recent_digests) > REMEMBERED_FRAMES:
+            del self._recent_digests[next(iter(self._recent_digests))]
+        return self._check_sequence(header, is_will=is_will)
 
-    def _number_used(self, header: Header, *, is_will: bool) -> Reason | None:
+    def _check_sequence(self, header: Header, *, is_will: bool) -> Reason | None:
         if header.instance != self.newest_instance:
             return Reason.OLD_SESSION if header.instance < self.newest_instance else None
         if is_will:
-            return None if header.sequence > self._will else Reason.DUPLICATE
-        below = self._highest - header.sequence
+            return None if header.sequence > self._last_will_sequence else Reason.DUPLICATE
+        below = self._highest_sequence - header.sequence
         if below < 0:
             return None
         if below >= REMEMBERED_FRAMES:
             return Reason.OLD_SEQUENCE
-        return Reason.DUPLICATE if self._used >> below & 1 else None
+        return Reason.DUPLICATE if self._used_bitmap >> below & 1 else None
 
-    def use_up(self, header: Header, *, is_will: bool = False) -> None:
+    def mark_used(self, header: Header, *, is_will: bool = False) -> None:
         """Mark the number of the last frame as used, after its signature was verified."""
-        self._frames.popitem()  # the bitmap replaces the digest
+        self._recent_digests.popitem()  # the bitmap replaces the digest
         instance, sequence = header.instance, header.sequence
         if instance > self.newest_instance:
             self.newest_instance = instance
-            self._highest = sequence
-            self._used = 1
-            self._will = -1
-        elif sequence > self._highest:
-            step = sequence - self._highest
+            self._highest_sequence = sequence
+            self._used_bitmap = 1
+            self._last_will_sequence = -1
+        elif sequence > self._highest_sequence:
+            step = sequence - self._highest_sequence
             # A step may be as large as a frame says; shifted by that much, a number would not fit in memory.
-            self._used = (self._used << step & _WINDOW_MASK | 1) if step < REMEMBERED_FRAMES else 1
-            self._highest = sequence
-        elif self._highest - sequence < REMEMBERED_FRAMES:
-            self._used |= 1 << self._highest - sequence
+            self._used_bitmap = (self._used_bitmap << step & _WINDOW_MASK | 1) if step < REMEMBERED_FRAMES else 1
+            self._highest_sequence = sequence
+        elif self._highest_sequence - sequence < REMEMBERED_FRAMES:
+            self._used_bitmap |= 1 << self._highest_sequence - sequence
         if is_will:
-            self._will = sequence
+            self._last_will_sequence = sequence

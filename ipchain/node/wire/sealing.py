@@ -19,7 +19,7 @@ from ipchain.node.wire.fields import is_in_range
 from ipchain.node.wire.frame import (
     EVERYONE,
     MAGIC,
-    MOST_PAYLOAD_BYTES,
+    MAX_PAYLOAD_BYTES,
     PURPOSE,
     VERSION,
     Header,
@@ -46,31 +46,31 @@ class Unsendable(IpchainError):
         self.size_bytes = size_bytes
 
 
-class Sealer:
+class FrameSealer:
     """Signs the frames of one process and numbers them from 1.
 
     `instance` must exceed that of every earlier process of this office (`next_instance`). `records` returns the current
     size of the store, which every frame states (`last_heard`).
     """
 
-    __slots__ = ("_consortium", "_kinds", "_records", "_sequence", "_signer", "_tag", "instance")
+    __slots__ = ("_consortium", "_get_record_count", "_kinds", "_network_tag", "_sequence", "_signer", "instance")
 
     def __init__(
         self, consortium: Consortium, signer: Signer, instance: int, records: Callable[[], int] = lambda: 0
     ) -> None:
         self._signer = signer
-        self._records = records
+        self._get_record_count = records
         self.instance = instance
         self._sequence = 0
-        self.move_to(consortium)
+        self.switch_epoch(consortium)
 
-    def move_to(self, consortium: Consortium) -> None:
+    def switch_epoch(self, consortium: Consortium) -> None:
         """Seal all further frames for this consortium's epoch."""
         office = self._signer.office
-        invariant(office in consortium.current.membership, "wire.office-sits-in-its-consortium", me=office)
+        invariant(office in consortium.current_members.membership, "wire.office-sits-in-its-consortium", me=office)
         self._consortium = consortium
         self._kinds: Mapping[type[Struct], Kind] = map_newest_kinds(consortium.protocol)
-        self._tag = network_tag(consortium.network)
+        self._network_tag = network_tag(consortium.network)
 
     def seal(self, message: Message, to: OfficeId | None = None) -> bytes:
         """Seal the next frame, for one member or, with None, for all. Raises Unsendable, and then uses no number."""
@@ -79,19 +79,21 @@ class Sealer:
         refusal = _find_refusal(message, payload)
         if refusal is not None:
             raise Unsendable(kind.name, refusal, len(payload))
-        seat_of = self._consortium.current.membership.seat_of
+        seat_of = self._consortium.current_members.membership.seat_of
         return self._seal_next(kind, payload, EVERYONE if to is None else seat_of[to])
 
-    def seal_anything(self, message: Message, to: OfficeId, like: type[Struct]) -> bytes:
+    def seal_unchecked(self, message: Message, to: OfficeId, like: type[Struct]) -> bytes:
         """Seal the next frame with the kind of `like` and without checks, as a Byzantine office could."""
-        return self._seal_next(self._kinds[like], encode(message), self._consortium.current.membership.seat_of[to])
+        return self._seal_next(
+            self._kinds[like], encode(message), self._consortium.current_members.membership.seat_of[to]
+        )
 
     def seal_to_self(self) -> bytes:
         """Seal an empty frame to this office, to test that the broker forwards its messages.
 
         It also shows another process with the same key which of them has the higher instance.
         """
-        me = self._consortium.current.membership.seat_of[self._signer.office]
+        me = self._consortium.current_members.membership.seat_of[self._signer.office]
         return self._seal_next(self._kinds[Relay], encode(Relay(())), me)
 
     def _seal_next(self, kind: Kind, payload: bytes, recipient: int) -> bytes:
@@ -101,13 +103,13 @@ class Sealer:
             version=VERSION,
             kind=kind.code,
             kind_version=kind.version,
-            network_tag=self._tag,
+            network_tag=self._network_tag,
             epoch=self._consortium.epoch,
-            sender=self._consortium.current.membership.seat_of[self._signer.office],
+            sender=self._consortium.current_members.membership.seat_of[self._signer.office],
             recipient=recipient,
             instance=self.instance,
             sequence=self._sequence,
-            records=self._records(),
+            records=self._get_record_count(),
             payload_bytes=len(payload),
         )
         return seal(header, payload, self._consortium.protocol, self._signer)
@@ -120,7 +122,7 @@ def seal(header: Header, payload: bytes, protocol: str, signer: Signer) -> bytes
 
 
 def _find_refusal(message: Message, payload: bytes) -> Reason | None:
-    if len(payload) > MOST_PAYLOAD_BYTES:
+    if len(payload) > MAX_PAYLOAD_BYTES:
         return Reason.LENGTH
     if not is_in_range(message):
         return Reason.RANGE

@@ -13,18 +13,18 @@ from ipchain.names import HOUR
 from ipchain.report.advice import wording
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import (
+    AmountBar,
     AuthorText,
-    Bar,
     Block,
-    Bullets,
+    BulletList,
+    ComparisonGrid,
     Content,
-    Finding,
-    Grid,
     GridRow,
     Heading,
-    Lines,
     Link,
     Paragraph,
+    SectionFinding,
+    SentenceLines,
     Strong,
     Table,
 )
@@ -32,13 +32,13 @@ from ipchain.report.document.markdown import render_markdown
 from ipchain.report.document.terminal import BLANK, build_labelled_line
 from ipchain.report.folder import PAGE
 from ipchain.report.page.frame import PageHeader, PageSection
-from ipchain.report.page.sheet import Sheet, export_sheet_figures, render_sheet_page
+from ipchain.report.page.sheet import SheetPage, export_sheet_figures, render_sheet_page
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.needs.rules import OWN_RULE
 from ipchain.scenario.needs.table import NEEDS, VotingNeed, WitnessNeed, advice_sentence
-from ipchain.scenario.needs.trials import MOTIONS
+from ipchain.scenario.needs.trials import MOTION_COUNT
 from ipchain.sentences.catalogue import Language, language_or_english
-from ipchain.sentences.sentence import Count, Sentence, format_fact
+from ipchain.sentences.sentence import Count, Sentence, format_argument
 from ipchain.sentences.translation import translate_text
 from ipchain.sentences.visible_text import encode_json_file
 
@@ -62,12 +62,12 @@ def render_advice_files(advice: Advice, language: Language) -> Iterator[tuple[st
     yield from ((path, text.encode()) for path, text in advice.replays.items())
 
 
-def _render_summary(sheet: Sheet, language: Language) -> Iterator[Block]:
-    yield Heading(AuthorText(translate_text(sheet.top.question, language)), level=2)
-    yield Lines([*map(Strong, sheet.top.answer), *(text for _, text in sheet.top.lines)])
+def _render_summary(sheet: SheetPage, language: Language) -> Iterator[Block]:
+    yield Heading(AuthorText(translate_text(sheet.header.question, language)), level=2)
+    yield SentenceLines([*map(Strong, sheet.header.answer), *(text for _, text in sheet.header.lines)])
     for title, lines in sheet.notes:
         yield Heading(title)
-        yield Bullets(lines)
+        yield BulletList(lines)
     yield Paragraph(advice_sentence("simulated").text(language))
 
 
@@ -76,12 +76,12 @@ class _SheetBuilder:
         self._advice = advice
         self._language = language
 
-    def build(self) -> Sheet:
+    def build(self) -> SheetPage:
         advice = self._advice
         text = self._format
         answer = text(wording.describe_recommendation(advice))
-        return Sheet(
-            top=PageHeader(
+        return SheetPage(
+            header=PageHeader(
                 tab=answer,
                 question=advice.title or text(advice_sentence("question")),
                 answer=[answer],
@@ -99,25 +99,25 @@ class _SheetBuilder:
                 ),
                 (text(advice_sentence("title-unknown")), [text(caveat) for caveat in wording.list_caveats(advice)]),
             ],
-            folds=[
+            collapsed_sections=[
                 PageSection("costs", text(advice_sentence("title-costs")), list(self._build_costs()), is_open=True),
                 PageSection("exclusions", text(advice_sentence("title-exclusions")), list(self._build_exclusions())),
             ],
-            foot=text(wording.describe_run_count(advice)),
-            sheet_head=advice.name,
+            footer=text(wording.describe_run_count(advice)),
+            print_header=advice.name,
         )
 
     def _format(self, *sentences: Sentence) -> str:
         """Join the sentences into one text, capitalising each."""
-        capitalised = (format_fact(sentence, "capital", self._language) for sentence in sentences)
+        capitalised = (format_argument(sentence, "capital", self._language) for sentence in sentences)
         return Localizer(self._language).sentences(*capitalised)
 
-    def _build_grid(self, name: str, question: Question, notes: Iterator[Sentence]) -> Grid:
+    def _build_grid(self, name: str, question: Question, notes: Iterator[Sentence]) -> ComparisonGrid:
         head = [
             self._format(wording.describe_tested_need(self._advice, result.need)) for result in question.rows[0].results
         ]
         rows = [self._build_row(row, is_chosen=row.name == question.choice) for row in question.rows]
-        return Grid(name, self._format(advice_sentence(f"title-{name}")), head, rows, self._format(*notes))
+        return ComparisonGrid(name, self._format(advice_sentence(f"title-{name}")), head, rows, self._format(*notes))
 
     def _build_row(self, row: Row, *, is_chosen: bool) -> GridRow:
         remarks = []
@@ -132,9 +132,9 @@ class _SheetBuilder:
     def _build_cell(self, row: Row, result: Result) -> blocks.GridCell:
         bar = None
         if yearly_cost := row.year.get(self._advice.smallest, {}).get(result.need):
-            bar = Bar(yearly_cost.filings, yearly_cost.idle, result.bound)
+            bar = AmountBar(yearly_cost.filings, yearly_cost.idle, result.bound)
         elif NEEDS[result.need].unit == "share":
-            bar = Bar(result.value or 0, limit=result.bound)
+            bar = AmountBar(result.value or 0, limit=result.bound)
 
         is_ok = None
         if result.need in self._advice.needs and (
@@ -165,25 +165,25 @@ class _SheetBuilder:
     def _describe_leader(self) -> Sentence:
         advice = self._advice
         central = advice.central or advice.largest
-        if advice.is_searched and advice.smallest in (advice.validators or advice.filings):
+        if advice.has_searched_rules and advice.smallest in (advice.validators or advice.filings):
             return advice_sentence("note-smallest-leads", smallest=advice.smallest, central=central)
         return advice_sentence("note-largest-leads", largest=advice.largest, central=central)
 
     def _list_decision_notes(self) -> Iterator[Sentence]:
         yield advice_sentence("note-exact")
-        if self._advice.is_searched:
+        if self._advice.has_searched_rules:
             yield advice_sentence("note-adopted")
 
         needs = (NEEDS[name] for name in self._advice.needs)
-        if any(isinstance(need, VotingNeed) and need.figure for need in needs):
-            yield advice_sentence("note-voted", count=MOTIONS)
+        if any(isinstance(need, VotingNeed) and need.metric for need in needs):
+            yield advice_sentence("note-voted", count=MOTION_COUNT)
 
         first_row = self._advice.decisions.rows[0]
         if first_row.name == OWN_RULE:
             rule = tuple(f"{key} {value}" for key, value in first_row.rule.items())
             yield advice_sentence("note-own-rule", keys=rule)
 
-        chosen = self._advice.decisions.chosen
+        chosen = self._advice.decisions.chosen_row
         if chosen and chosen.settings:
             votes = tuple(f"{office} {weight}" for office, weight in chosen.settings.items())
             yield advice_sentence("note-votes", votes=votes)
@@ -192,7 +192,7 @@ class _SheetBuilder:
         """Yield the section on each office's yearly costs under the chosen candidate; nothing if none fits."""
         advice = self._advice
         language = self._language
-        chosen = advice.register.chosen
+        chosen = advice.register.chosen_row
         if chosen is None:
             return
 
@@ -214,7 +214,7 @@ class _SheetBuilder:
 
         _, _, storage_text, traffic_text, *_ = rows[advice.smallest]
         finding = advice_sentence("costs", office=advice.smallest, storage=storage_text, traffic=traffic_text)
-        yield Finding(self._format(finding))
+        yield SectionFinding(self._format(finding))
 
         columns = ("office", "filings", "storage", "traffic", "idle", "processor")
         head = [self._format(advice_sentence(f"column-{column}")) for column in columns]
@@ -253,7 +253,7 @@ class _SheetBuilder:
             if result.replay
         ]
         if rows:
-            yield Finding(text(advice_sentence("exclusions", count=len(rows))))
+            yield SectionFinding(text(advice_sentence("exclusions", count=len(rows))))
             head = [text(advice_sentence(f"column-{column}")) for column in ("candidate", "need", "finding", "replay")]
             yield Table(head, rows, "exclusions", text(advice_sentence("title-exclusions")), ("", "", "one"))
 

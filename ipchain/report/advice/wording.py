@@ -8,7 +8,7 @@ from ipchain.experiment.advice.advice import Advice, Close, Result
 from ipchain.experiment.advice.replays import describe_candidate
 from ipchain.scenario.needs.model import MAX_VALIDATORS, MODELS_BY_PREFERENCE
 from ipchain.scenario.needs.rules import parse_rule_name
-from ipchain.scenario.needs.table import NEEDS, NeedTrial, PowerNeed, VotingNeed, WitnessNeed, advice_sentence
+from ipchain.scenario.needs.table import NEEDS, PowerNeed, SimulatedNeed, VotingNeed, WitnessNeed, advice_sentence
 from ipchain.scenario.needs.trials import LONGEST_WAIT_US
 from ipchain.sentences.amounts import Amount, Unit, format_truncated_number
 from ipchain.sentences.sentence import Count, Sentence
@@ -52,12 +52,12 @@ def _describe_conflicts(advice: Advice) -> Sentence:
 
 def describe_need(advice: Advice, need: str) -> Sentence:
     """Describe a need as the needs file states it, or name its metric if the file does not state it."""
-    return NEEDS[need].said(advice.needs[need]) if need in advice.needs else advice_sentence(f"figure-{need}")
+    return NEEDS[need].describe(advice.needs[need]) if need in advice.needs else advice_sentence(f"figure-{need}")
 
 
 def describe_tested_need(advice: Advice, need: str) -> Sentence:
     """Describe a need together with the need that makes it stricter, if the file has one."""
-    stricter_need = next((name for name in advice.needs if NEEDS[name].sharpens == need), None)
+    stricter_need = next((name for name in advice.needs if NEEDS[name].refined_need == need), None)
     if stricter_need:
         return advice_sentence("sharpened", need=describe_need(advice, need), also=describe_need(advice, stricter_need))
     return describe_need(advice, need)
@@ -81,7 +81,7 @@ def list_key_facts(advice: Advice) -> list[tuple[Sentence, Sentence]]:
         key = "register-fits" if register.choice else "decisions-fit"
         lines.append((advice_sentence("label-rest"), advice_sentence(key, name=describe_candidate(partial_choice))))
 
-    chosen = register.chosen
+    chosen = register.chosen_row
     if chosen and chosen.remedies:
         remedies = tuple(advice_sentence(f"remedy-{remedy}") for remedy in chosen.remedies)
         text = advice_sentence("only-if", name=describe_candidate(chosen.name), remedies=remedies)
@@ -137,7 +137,7 @@ def describe_sensitivity(advice: Advice) -> Iterator[Sentence]:
     """Describe which changes to the needs would lead to another choice, or to none."""
     unmeetable_needs = []
     for change in (*advice.register.changes, *advice.decisions.changes):
-        need = NEEDS[change.need].said(change.value)
+        need = NEEDS[change.need].describe(change.value)
         if change.choice:
             yield advice_sentence("change", need=need, name=describe_candidate(change.choice))
         else:
@@ -146,7 +146,7 @@ def describe_sensitivity(advice: Advice) -> Iterator[Sentence]:
         yield advice_sentence("walls", needs=tuple(unmeetable_needs))
     if not advice.register.changes and not advice.decisions.changes:
         yield advice_sentence("no-change")
-    if advice.is_searched:
+    if advice.has_searched_rules:
         yield advice_sentence("changes-range")
 
 
@@ -156,7 +156,7 @@ def list_caveats(advice: Advice) -> Iterator[Sentence]:
     yield advice_sentence("unknown-faults" if "dishonest" in advice.needs else "unknown-how-often")
     yield advice_sentence("unknown-money")
     yield advice_sentence("unknown-size", size=f"{format_truncated_number(Fraction(advice.entry_bytes, 1000))} KB")
-    if advice.bandwidth_bps and any(isinstance(NEEDS[name], NeedTrial) for name in advice.needs):
+    if advice.bandwidth_bps and any(isinstance(NEEDS[name], SimulatedNeed) for name in advice.needs):
         yield advice_sentence(
             "unknown-lines", speed=f"{format_truncated_number(Fraction(advice.bandwidth_bps, 10**6))} Mbit/s"
         )
@@ -167,7 +167,7 @@ def list_caveats(advice: Advice) -> Iterator[Sentence]:
     if len(advice.filings) > MAX_VALIDATORS:
         yield advice_sentence("unknown-sample")
 
-    rule = advice.decisions.chosen
+    rule = advice.decisions.chosen_row
     if rule and rule.fewest_to_decide:
         yield advice_sentence("unknown-turnout", count=rule.fewest_to_decide)
     if any(isinstance(NEEDS[name], VotingNeed) for name in advice.needs):
@@ -177,11 +177,13 @@ def list_caveats(advice: Advice) -> Iterator[Sentence]:
         }
         yield advice_sentence("unknown-voters", **voters)
     if not advice.fits:
-        yield advice_sentence("unknown-other-rules" if advice.is_searched else "unknown-others")
+        yield advice_sentence("unknown-other-rules" if advice.has_searched_rules else "unknown-others")
 
     allowed_us = advice.needs.get("wait_in_trouble")
     needs = {name: NEEDS[name] for name in advice.needs}
-    has_fault_trials = any(isinstance(need, NeedTrial) and need.allowed != name for name, need in needs.items())
+    has_fault_trials = any(
+        isinstance(need, SimulatedNeed) and need.wait_limit_need != name for name, need in needs.items()
+    )
     if allowed_us and not has_fault_trials:
         yield advice_sentence("unknown-no-trouble")
     elif isinstance(allowed_us, int) and allowed_us > LONGEST_WAIT_US:
@@ -193,7 +195,7 @@ def describe_chosen_settings(advice: Advice) -> Iterator[Sentence]:
     if advice.validators and advice.register.choice.partition("-")[0] not in {"", "hub"}:
         yield advice_sentence("note-validators", offices=advice.validators)
 
-    chosen = advice.register.chosen
+    chosen = advice.register.chosen_row
     if chosen and chosen.settings:
         timers = tuple(f"{key} {value}" for key, value in chosen.settings.items())
         yield advice_sentence("note-settings", settings=timers)
@@ -237,13 +239,13 @@ def _get_unit(need: str) -> Unit:
     definition = NEEDS.get(need)
     if isinstance(definition, PowerNeed | VotingNeed):
         return definition.unit
-    return "time" if isinstance(definition, NeedTrial) else "bytes"
+    return "time" if isinstance(definition, SimulatedNeed) else "bytes"
 
 
 def describe_run_count(advice: Advice) -> Sentence:
     """Say how many runs the advice is based on."""
-    chosen = advice.register.chosen
+    chosen = advice.register.chosen_row
     is_timed = chosen and any(
-        isinstance(NEEDS[result.need], NeedTrial) and result.value is not None for result in chosen.results
+        isinstance(NEEDS[result.need], SimulatedNeed) and result.value is not None for result in chosen.results
     )
     return advice_sentence("foot" if is_timed else "foot-one-seed", runs=Count(advice.runs), seed=advice.seed)

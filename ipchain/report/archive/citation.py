@@ -33,7 +33,7 @@ class Citation:
     runs: Mapping[str, Provenance]
 
     @property
-    def date(self) -> str:
+    def newest_run_date(self) -> str:
         """The day of the newest run."""
         return max(run.began_at for run in self.runs.values())[:10]
 
@@ -60,7 +60,7 @@ def format_bibtex(citation: Citation) -> str:
     fields = {
         "author": " and ".join(authors) or "Anonymous",
         "title": f"{{{_escape_tex(citation.title)}}}",
-        "year": _escape_tex(citation.date[:4]),
+        "year": _escape_tex(citation.newest_run_date[:4]),
         "howpublished": "ipchain archive",
         "note": _escape_tex(citation.note),
     }
@@ -77,7 +77,7 @@ def format_cff(citation: Citation) -> str:
         "type: dataset",
         f"title: {_quote_yaml(citation.title)}",
         f"abstract: {_quote_yaml(citation.note + '.')}",
-        f"date-released: {_quote_yaml(citation.date)}",
+        f"date-released: {_quote_yaml(citation.newest_run_date)}",
         "authors:",
         *(f"  - name: {_quote_yaml(name)}" for name in citation.authors or ("anonymous",)),
         "references:",

@@ -12,8 +12,8 @@ from ipchain.scenario.files import is_file_name
 FORMAT: Final = "ipchain.archive/1"
 MANIFEST: Final = "archive.json"
 RUNS: Final = "runs"
-MOST_FILES: Final = 200_000
-MOST_BYTES: Final = 1 << 30
+MAX_ARCHIVE_FILES: Final = 200_000
+MAX_ARCHIVE_BYTES: Final = 1 << 30
 """The limit on the unpacked size. `--allow-large` lifts both limits."""
 
 _MAX_PATH_DEPTH: Final = 16

@@ -14,7 +14,15 @@ import msgspec
 
 from ipchain.errors import UsageError
 from ipchain.problems import truncate
-from ipchain.report.archive.manifest import FORMAT, MANIFEST, MOST_BYTES, MOST_FILES, RUNS, Manifest, is_plain_path
+from ipchain.report.archive.manifest import (
+    FORMAT,
+    MANIFEST,
+    MAX_ARCHIVE_BYTES,
+    MAX_ARCHIVE_FILES,
+    RUNS,
+    Manifest,
+    is_plain_path,
+)
 from ipchain.report.folder import PROVENANCE, translate_os_errors
 from ipchain.report.result_folder import DamagedRun
 
@@ -28,7 +36,7 @@ class _Schema(msgspec.Struct):
     schema: str
 
 
-def unpack(path: Path, into: Path, *, allow_large: bool = False) -> dict[str, Path]:
+def unpack_archive(path: Path, into: Path, *, allow_large: bool = False) -> dict[str, Path]:
     """Verify and unpack into an empty folder; return the run folders by name. Raises UsageError and ComputerError."""
     with path.open("rb") as file:
         try:
@@ -53,10 +61,10 @@ class _Reader:
         manifest = self._read_manifest()
         members = {name: self._get_member(name) for name in manifest.files_sha256}
         size_bytes = sum(member.file_size for member in members.values())
-        if not allow_large and (size_bytes > MOST_BYTES or len(members) > MOST_FILES):
+        if not allow_large and (size_bytes > MAX_ARCHIVE_BYTES or len(members) > MAX_ARCHIVE_FILES):
             raise UsageError(
                 f"{self._path} unpacks to {size_bytes >> 20:,} MiB in {len(members):,} files; more than "
-                f"{MOST_BYTES >> 20:,} MiB or {MOST_FILES:,} files need --allow-large"
+                f"{MAX_ARCHIVE_BYTES >> 20:,} MiB or {MAX_ARCHIVE_FILES:,} files need --allow-large"
             )
 
         for name, member in members.items():

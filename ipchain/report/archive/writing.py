@@ -58,7 +58,7 @@ def _is_finished_run(folder: Path) -> bool:
 
 def build_citation(folders: Mapping[str, Path], title: str = "", authors: Sequence[str] = ()) -> Citation:
     """Build the citation, by default with the scenarios' titles and authors. Raises UsageError for a damaged folder."""
-    runs = {name: ResultFolder(folder).provenance(Provenance) for name, folder in folders.items()}
+    runs = {name: ResultFolder(folder).read_provenance(Provenance) for name, folder in folders.items()}
     scenarios = [read_scenario(folder, name) for name, folder in folders.items()]
     return Citation(
         title.strip() or "; ".join(dict.fromkeys(scenario.title for scenario in scenarios)),

@@ -31,17 +31,17 @@ from ipchain.report.page.words import Localizer
 PERCENT_TICKS: Final = ((0, "0"), (0.25, "25"), (0.5, "50"), (0.75, "75"), (1, "100"))
 
 
-class Curve(Struct, frozen=True):
-    """One distribution: a sorted subset of its values, their ranks from 1, and the total number of `samples`."""
+class DistributionCurve(Struct, frozen=True):
+    """One distribution: a sorted subset of its values, their ranks from 1, and the total number of samples."""
 
     name: str
     values_us: Sequence[Micros]
     ranks: Sequence[int]
-    samples: int
+    sample_count: int
 
 
 def draw_ecdf(
-    distributions: Sequence[Curve], marks: Sequence[tuple[str, Micros]], axis_title: str, words: Localizer
+    distributions: Sequence[DistributionCurve], marks: Sequence[tuple[str, Micros]], axis_title: str, words: Localizer
 ) -> tuple[tuple[int, float], Markup]:
     """Draw the curves, with labelled vertical lines at the `marks`. Return the drawing's size and its content."""
     axis = find_time_range(distributions)
@@ -70,23 +70,23 @@ def draw_ecdf(
     return (WIDTH, panel.bottom + AXIS_HEIGHT + 4 + legend_height), group([*parts, legend_svg])
 
 
-def find_time_range(distributions: Sequence[Curve]) -> LogRange:
+def find_time_range(distributions: Sequence[DistributionCurve]) -> LogRange:
     """Return a range with round bounds that covers the positive end values of all curves."""
     values = [value for curve in distributions for value in (*curve.values_us[:1], *curve.values_us[-1:]) if value > 0]
     return choose_log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
 
 
-def draw_curve(curve: Curve, index: int, x_scale: LogScale, y_scale: LinearScale) -> Markup:
+def draw_curve(curve: DistributionCurve, index: int, x_scale: LogScale, y_scale: LinearScale) -> Markup:
     """Draw one curve as steps: at each value it rises to the share of samples not above that value."""
     if not curve.values_us:
         return Markup()
     # `build_step_path` moves horizontally first, so each point has the share that applies from its value on.
-    points: list[XY] = [(x_scale.at(curve.values_us[0]), y_scale.at(0))]
+    points: list[XY] = [(x_scale.to_coordinate(curve.values_us[0]), y_scale.to_coordinate(0))]
     points += [
-        (x_scale.at(value), y_scale.at(rank / curve.samples))
+        (x_scale.to_coordinate(value), y_scale.to_coordinate(rank / curve.sample_count))
         for value, rank in zip(curve.values_us, curve.ranks, strict=True)
     ]
-    points.append((x_scale.stop, y_scale.at(1)))
+    points.append((x_scale.stop, y_scale.to_coordinate(1)))
     return element("path", d=build_step_path(points), class_=f"line {series_class(index)}")
 
 
@@ -102,7 +102,7 @@ def _place_mark_labels(marks: Sequence[tuple[str, Micros]], scale: LogScale) -> 
     for name, value in marks:
         label = f"{name}: {format_three_digit_duration(value)}"
         width = estimate_text_width(label)
-        x = scale.at(value)
+        x = scale.to_coordinate(value)
         left = min(max(x - width / 2, 0), WIDTH - width)
         row = next((row for row, end in enumerate(row_ends) if end <= left), len(row_ends))
         if row == len(row_ends):

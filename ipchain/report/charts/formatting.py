@@ -74,7 +74,7 @@ def format_rounded_amount(
     if "." in text and (not has_zeros or (not symbol and magnitude == int(magnitude))):
         text = text.rstrip("0").rstrip(".")
     if symbol and (magnitude or unit == "share"):
-        text = words.units(f"{text} {symbol}").replace(" ", "\N{NO-BREAK SPACE}")
+        text = words.localize_units(f"{text} {symbol}").replace(" ", "\N{NO-BREAK SPACE}")
 
     rounds_to_zero = not any(digit in text for digit in "123456789")
     if value < 0 and not rounds_to_zero:

@@ -17,7 +17,7 @@ from ipchain.report.charts.svg import (
     text,
     wrap_to_fit,
 )
-from ipchain.report.document.blocks import Bar, Grid, GridCell
+from ipchain.report.document.blocks import AmountBar, ComparisonGrid, GridCell
 
 VERDICT_SIGNS: Final = {
     True: "\N{CHECK MARK}\N{NO-BREAK SPACE}",
@@ -34,18 +34,20 @@ _MAX_NAME_WIDTH: Final = 260
 _MIN_COLUMN_WIDTH: Final = 90
 
 
-def draw_bar(amount: Bar, format_length: Callable[[float], str]) -> Markup:
+def draw_bar(amount: AmountBar, format_length: Callable[[float], str]) -> Markup:
     """Draw a bar, 16 units high, with a ring for each run. `format_length` converts a value to an SVG length."""
-    if len(amount.runs) <= _MAX_RINGS_ON_BAR:
+    if len(amount.run_values) <= _MAX_RINGS_ON_BAR:
         top, ring_y, radius = 4, 8, 2.5
     else:  # many rings would hide the end of the bar, so they are smaller and lie below it
         top, ring_y, radius = 2, 13, 1.5
 
     parts = [element("rect", y=top, width=format_length(amount.value), height=8, class_="amount")]
-    if amount.pale:
+    if amount.pale_extension:
         start = format_length(amount.value)
-        parts.append(element("rect", x=start, y=top, width=format_length(amount.pale), height=8, class_="amount pale"))
-    ring_xs = dict.fromkeys(map(format_length, amount.runs))
+        parts.append(
+            element("rect", x=start, y=top, width=format_length(amount.pale_extension), height=8, class_="amount pale")
+        )
+    ring_xs = dict.fromkeys(map(format_length, amount.run_values))
     parts += (element("circle", cx=x, cy=ring_y, r=radius, class_="run") for x in ring_xs)
     if amount.limit is not None:
         limit_x = format_length(amount.limit)
@@ -53,12 +55,12 @@ def draw_bar(amount: Bar, format_length: Callable[[float], str]) -> Markup:
     return EMPTY.join(parts)
 
 
-def draw_grid(grid: Grid) -> Markup:
+def draw_grid(grid: ComparisonGrid) -> Markup:
     """Draw the grid as one SVG, as wide as its columns need."""
     names = [
         wrap_to_fit(f"{row.name} ({row.remark})" if row.remark else row.name, _MAX_NAME_WIDTH) for row in grid.rows
     ]
-    columns = [[row.results[column] for row in grid.rows] for column in range(len(grid.head))]
+    columns = [[row.results[column] for row in grid.rows] for column in range(len(grid.headings))]
     text_widths = [
         max((estimate_text_width(_format_cell(cell), DESKTOP_FONT_SIZE) for cell in cells), default=0)
         for cells in columns
@@ -71,13 +73,13 @@ def draw_grid(grid: Grid) -> Markup:
         widths.append(max(_MIN_COLUMN_WIDTH, text_width + bar_width))
     *lefts, right = accumulate((width + _GAP for width in widths), initial=_PADDING)
 
-    headings = [wrap_to_fit(heading, width) for heading, width in zip(("", *grid.head), widths, strict=True)]
+    headings = [wrap_to_fit(heading, width) for heading, width in zip(("", *grid.headings), widths, strict=True)]
     top = _LINE_HEIGHT * max(map(len, headings)) + _PADDING
     parts: list[Markup] = []
     for left, heading in zip(lefts, headings, strict=True):
         parts += _draw_lines(left, top - _PADDING - _LINE_HEIGHT * len(heading), heading, "quiet")
 
-    scales = [_BAR_WIDTH / grid.longest(column) for column in range(len(columns))]
+    scales = [_BAR_WIDTH / grid.find_scale_maximum(column) for column in range(len(columns))]
     for row, name in zip(grid.rows, names, strict=True):
         height = _LINE_HEIGHT * len(name) + 2 * _PADDING
         if row.is_chosen:
@@ -91,7 +93,7 @@ def draw_grid(grid: Grid) -> Markup:
 
 
 def _format_cell(cell: GridCell) -> str:
-    return VERDICT_SIGNS[cell.ok] + cell.text
+    return VERDICT_SIGNS[cell.is_ok] + cell.text
 
 
 def _draw_lines(left: float, top: float, lines: list[str], class_: str) -> Iterator[Markup]:
@@ -99,7 +101,7 @@ def _draw_lines(left: float, top: float, lines: list[str], class_: str) -> Itera
 
 
 def _draw_cell(cell: GridCell, left: float, top: float, text_width: float, scale: float) -> Iterator[Markup]:
-    yield from _draw_lines(left, top, [_format_cell(cell)], "failed" if cell.ok is False else "")
+    yield from _draw_lines(left, top, [_format_cell(cell)], "failed" if cell.is_ok is False else "")
     if cell.bar:
         bar_svg = draw_bar(cell.bar, lambda amount: f"{amount * scale:.1f}")
         yield element("g", bar_svg, transform=f"translate({left + text_width + 2 * _PADDING:.0f} {top:.0f})")

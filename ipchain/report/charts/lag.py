@@ -35,9 +35,9 @@ from ipchain.report.charts.svg import (
     line,
     text,
 )
-from ipchain.report.data.lag import Lag, OfficeLag
-from ipchain.report.data.series import Band, Series
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.data.lag import LagData, OfficeLag
+from ipchain.report.data.series import FaultBand, TimeSeries
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
 MAX_STRIPS: Final = 16
@@ -51,13 +51,13 @@ class _Strip(Struct, frozen=True):
     """The data of one office's strip. `peak` is (time, value), and `says` is the peak's value as text."""
 
     office: str
-    series: Series
+    series: TimeSeries
     peak: tuple[int, int]
     says: str
     lag: OfficeLag
 
 
-def draw_lag_in_entries(lag: Lag, words: Localizer) -> Figure:
+def draw_lag_in_entries(lag: LagData, words: Localizer) -> ChartBlock:
     """Chart how many entries each office was behind, over the run."""
     strips = []
     rows = []
@@ -83,7 +83,7 @@ def draw_lag_in_entries(lag: Lag, words: Localizer) -> Figure:
     )
 
 
-def draw_lag_in_time(lag: Lag, words: Localizer) -> Figure:
+def draw_lag_in_time(lag: LagData, words: Localizer) -> ChartBlock:
     """Chart the age of the oldest entry that each office was missing, over the run."""
     strips = []
     rows = []
@@ -111,7 +111,7 @@ def draw_lag_in_time(lag: Lag, words: Localizer) -> Figure:
 # ---- findings -----------------------------------------------------------------------------------
 
 
-def _summarise_entry_lag(lag: Lag, words: Localizer) -> str:
+def _summarise_entry_lag(lag: LagData, words: Localizer) -> str:
     if not lag.final_entries:
         return words.say("charts.lag_nothing")
     worst = max(lag.offices, key=lambda office_lag: office_lag.most)
@@ -136,7 +136,7 @@ def _summarise_entry_lag(lag: Lag, words: Localizer) -> str:
     return words.say("charts.lag_caught_up", office=office, behind=behind, fault=fault, after=words.length(recovery_us))
 
 
-def _summarise_time_lag(lag: Lag, words: Localizer) -> str:
+def _summarise_time_lag(lag: LagData, words: Localizer) -> str:
     worst = max(lag.offices, key=lambda office_lag: office_lag.oldest_us)
     if not worst.oldest_us:
         return words.say("charts.lag_time_never")
@@ -148,7 +148,7 @@ def _summarise_time_lag(lag: Lag, words: Localizer) -> str:
     )
 
 
-def find_causing_fault(office_lag: OfficeLag, bands: Sequence[Band]) -> Band | None:
+def find_causing_fault(office_lag: OfficeLag, bands: Sequence[FaultBand]) -> FaultBand | None:
     """Find the fault that caused an office's peak lag: the last to begin before the peak and overlap that lag.
 
     Return None if there is no such fault, or if the lag at other times reached half of the peak.
@@ -179,13 +179,13 @@ def _build_figure(
     id_: str,
     title: str,
     finding: str,
-    lag: Lag,
+    lag: LagData,
     strips: Sequence[_Strip],
     *,
     stepped: bool,
     table: Table,
     words: Localizer,
-) -> Figure:
+) -> ChartBlock:
     visible_strips = strips
     if len(strips) > MAX_STRIPS:
         worst_indexes = sorted(range(len(strips)), key=lambda index: -strips[index].peak[1])[:MAX_STRIPS]
@@ -194,7 +194,7 @@ def _build_figure(
 
     strip_height = 46 if len(visible_strips) <= 6 else 30
     right = WIDTH - 12 - max(estimate_text_width(strip.says) for strip in visible_strips)
-    x_scale = Panel(LEFT_MARGIN, right, 0, 0).over_time(0, lag.ended_us)
+    x_scale = Panel(LEFT_MARGIN, right, 0, 0).build_time_scale(0, lag.ended_us)
     fault_labels = draw_fault_labels(lag.bands, x_scale, 0)
     top = fault_labels.height + LINE_HEIGHT
     panel = Panel(LEFT_MARGIN, right, top, top + strip_height * len(visible_strips))
@@ -216,18 +216,18 @@ def _build_figure(
     if any(strip.lag.down for strip in visible_strips):
         notes.append(words.say("charts.lag_down"))
     notes.append(phrases.describe_fault_periods(words, lag.bands))
-    is_thinned = any(strip.series.is_thinned for strip in visible_strips)
+    is_thinned = any(strip.series.is_downsampled for strip in visible_strips)
     notes.append(phrases.describe_downsampling(words, thinned=is_thinned, slots=lag.slots))
     note = words.sentences(*notes)
 
     svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT), *parts)
-    return Figure(id_, title, finding, svg, table, note)
+    return ChartBlock(id_, title, finding, svg, table, note)
 
 
 def _draw_strip(strip: _Strip, x_scale: LinearScale, y_scale: LinearScale, *, stepped: bool) -> Markup:
     middle = (y_scale.start + y_scale.stop) / 2
     points: list[XY] = [
-        (x_scale.at(at_us), y_scale.at(value))
+        (x_scale.to_coordinate(at_us), y_scale.to_coordinate(value))
         for at_us, value in zip(strip.series.at_us, strip.series.values, strict=True)
     ]
     points.append((x_scale.stop, points[-1][1]))
@@ -237,7 +237,7 @@ def _draw_strip(strip: _Strip, x_scale: LinearScale, y_scale: LinearScale, *, st
         element("path", d=path, class_="line s0"),
         line(x_scale.start, y_scale.start, x_scale.stop, y_scale.start, "base"),
         *(
-            line(x_scale.at(first), y_scale.start, x_scale.at(last), y_scale.start, "down")
+            line(x_scale.to_coordinate(first), y_scale.start, x_scale.to_coordinate(last), y_scale.start, "down")
             for first, last in strip.lag.down
         ),
         text(0, middle, strip.office, "name"),
@@ -246,6 +246,6 @@ def _draw_strip(strip: _Strip, x_scale: LinearScale, y_scale: LinearScale, *, st
 
     peak_at_us, peak_value = strip.peak
     if peak_value:
-        peak = build_shape_path([(x_scale.at(peak_at_us), y_scale.at(peak_value))], SHAPES["dot"])
+        peak = build_shape_path([(x_scale.to_coordinate(peak_at_us), y_scale.to_coordinate(peak_value))], SHAPES["dot"])
         parts.append(element("path", d=peak, class_=format_marker_class("dot", "s0")))
     return group(parts)

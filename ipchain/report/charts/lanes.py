@@ -14,7 +14,7 @@ from unicodedata import east_asian_width
 from msgspec import Struct
 
 from ipchain.names import Micros
-from ipchain.report.data.ledgers import Arrow, LedgersData, Span
+from ipchain.report.data.ledgers import DiagramPeriod, LedgersData, PacketArrow
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_run_time
 
@@ -66,7 +66,7 @@ class Box(Struct, frozen=True):
 
 
 @dataclass(slots=True)
-class Drawing:
+class LaneDrawing:
     """Everything that the template draws. `lines` go below the boxes and `paths` above; both are (SVG path, tone)."""
 
     width: int = WIDTH
@@ -121,11 +121,11 @@ class _Axis:
         self._reservations: dict[Micros, list[tuple[object, int, int]]] = {}
         self.x: dict[Micros, int] = {}
 
-    def add(self, moment: Micros, track: object = None, before: int = 0, after: int = 0) -> None:
+    def reserve(self, moment: Micros, track: object = None, before: int = 0, after: int = 0) -> None:
         """Reserve space before and after an event, on one track."""
         self._reservations.setdefault(moment, []).append((track, before, after))
 
-    def place(self, end_us: Micros) -> int:
+    def position_events(self, end_us: Micros) -> int:
         """Position all events, and return the width of the diagram."""
         x = LEFT
         track_ends: dict[object, int] = {}
@@ -144,29 +144,29 @@ class _Axis:
         return width
 
 
-class Captions(Struct, frozen=True):
+class LaneCaptions(Struct, frozen=True):
     """The diagram's texts in one language.
 
-    `said` translates a text, and `listed` joins a list. `answer` labels a response, `faults` the row of faults, and
-    `title_of` gives the label of a right's row.
+    `said` translates a text. `answer` labels a response, `faults_label` the row of faults, and `format_title_label`
+    gives the label of a right's row.
     """
 
     said: Callable[[LocalizedText], str]
     answer: str
-    faults: str
-    title_of: Callable[[str], str]
-    listed: Callable[[Iterable[str]], str]
+    faults_label: str
+    format_title_label: Callable[[str], str]
+    join_list: Callable[[Iterable[str]], str]
 
 
-def lay_out_lanes(data: LedgersData, captions: Captions) -> Drawing:
+def lay_out_lanes(data: LedgersData, captions: LaneCaptions) -> LaneDrawing:
     """Lay out the diagram in one language."""
-    return _Picture(data, captions).drawing
+    return _DrawingBuilder(data, captions).drawing
 
 
-class _Picture:
+class _DrawingBuilder:
     """Builds the drawing in two passes over the data: the first reserves space on the axis, and the second draws."""
 
-    def __init__(self, data: LedgersData, captions: Captions) -> None:
+    def __init__(self, data: LedgersData, captions: LaneCaptions) -> None:
         self._data = data
         self._captions = captions
         self._translate = captions.said
@@ -177,7 +177,7 @@ class _Picture:
 
         disc_labels = list(self._list_disc_labels())
         self._reserve_space(disc_labels)
-        self.drawing = Drawing(width=self._axis.place(self._end_us))
+        self.drawing = LaneDrawing(width=self._axis.position_events(self._end_us))
 
         self._draw_times()
         self._draw_lanes()
@@ -196,28 +196,28 @@ class _Picture:
         axis = self._axis
         for moment, ledger, is_above, lines, _ in disc_labels:
             half_width = max(map(estimate_text_width, lines), default=0) // 2
-            axis.add(moment, (ledger, is_above), half_width, half_width)
+            axis.reserve(moment, (ledger, is_above), half_width, half_width)
 
         for arrow in self._data.arrows:
             gap = self._get_gap_track(arrow)
-            axis.add(arrow.sent_us, (arrow.sender,), 14, 0)
-            axis.add(arrow.sent_us, gap, estimate_text_width(self._translate(arrow.label)) - 6, 0)
+            axis.reserve(arrow.sent_us, (arrow.sender,), 14, 0)
+            axis.reserve(arrow.sent_us, gap, estimate_text_width(self._translate(arrow.label)) - 6, 0)
             for moment in filter(None, (arrow.taken_us, arrow.settled_us)):
                 after = estimate_text_width(self._captions.answer) - 8 if self._has_response_label(arrow, moment) else 0
-                axis.add(moment, gap, 0, after)
+                axis.reserve(moment, gap, 0, after)
 
         for fault in self._data.faults:
             label_width = max(map(estimate_text_width, self._wrap_fault_label(fault)), default=0)
-            axis.add(fault.from_us, fault.ledgers, 0, label_width + 4)
+            axis.reserve(fault.from_us, fault.ledgers, 0, label_width + 4)
             if fault.until_us < self._end_us:
-                axis.add(fault.until_us, fault.ledgers)
+                axis.reserve(fault.until_us, fault.ledgers)
 
         for row in self._data.titles:
             if all(span.tone == "title" for span in row.spans):
                 continue
             for span in row.spans:
                 label_width = estimate_text_width(self._translate(span.label))
-                axis.add(span.from_us, row.right.en, 0, min(label_width * 10 // 9 + 18, 170))
+                axis.reserve(span.from_us, row.right.en, 0, min(label_width * 10 // 9 + 18, 170))
 
     def _list_disc_labels(self) -> Iterator[_DiscLabel]:
         last_lane = self._data.lanes[-1].name
@@ -237,7 +237,7 @@ class _Picture:
             lines = wrap_label(self._translate(arrow.result), _LABEL_WIDTH, 3)
             yield arrow.taken_us or arrow.sent_us, arrow.receiver, is_above, lines, tone
 
-    def _wrap_fault_label(self, fault: Span) -> list[str]:
+    def _wrap_fault_label(self, fault: DiagramPeriod) -> list[str]:
         """Wrap the short label in a fault's shading. Two lines fit between lanes, and one on a lane."""
         if fault.word is None:
             return []
@@ -246,13 +246,13 @@ class _Picture:
             return wrap_label(label, 64, 2)
         return wrap_label(label, 120, 1)
 
-    def _get_gap_track(self, arrow: Arrow) -> object:
+    def _get_gap_track(self, arrow: PacketArrow) -> object:
         """Return the track between the sender's lane and the next lane towards the receiver."""
         sender_y = self._lane_y[arrow.sender]
         receiver_y = self._lane_y[arrow.receiver]
         return sender_y + (_LANE_SPACING if receiver_y > sender_y else -_LANE_SPACING) // 2
 
-    def _has_response_label(self, arrow: Arrow, moment: Micros | None) -> bool:
+    def _has_response_label(self, arrow: PacketArrow, moment: Micros | None) -> bool:
         """Return whether to label this response. Only the first gets a label, if no other packet is in transit."""
         first, *others = self._data.arrows
         is_alone = not others or others[0].sent_us > (first.settled_us or 0)
@@ -287,13 +287,13 @@ class _Picture:
             y = self._lane_y[lane.name]
             drawing.lines.append((f"M{LEFT} {y}H{drawing.width - 2}", "lane"))
             drawing.labels.append(Label(0, y - 14, wrap_label(lane.name, LEFT - 30, 1), "name", "start"))
-            offices = wrap_label(self._captions.listed(map(self._translate, lane.offices)), LEFT - 8, 4)
+            offices = wrap_label(self._captions.join_list(map(self._translate, lane.offices)), LEFT - 8, 4)
             drawing.labels.append(Label(0, y + 3, offices, "offices", "start"))
 
     def _draw_disc(self, moment: Micros, ledger: str, sign: str, tone: str) -> None:
         self.drawing.discs.append(Disc(self._axis.x[moment], self._lane_y[ledger], sign, tone))
 
-    def _draw_arrow(self, arrow: Arrow) -> None:
+    def _draw_arrow(self, arrow: PacketArrow) -> None:
         """Draw a packet with its label, and the response if there was one."""
         x = self._axis.x
         sender_y = self._lane_y[arrow.sender]
@@ -327,7 +327,7 @@ class _Picture:
         """Draw a row of bars for the holders of each right, starting at `y`. Return the y below the last row."""
         drawing = self.drawing
         for row in self._data.titles:
-            name = wrap_label(self._captions.title_of(self._translate(row.right)), LEFT - 4, 1)
+            name = wrap_label(self._captions.format_title_label(self._translate(row.right)), LEFT - 4, 1)
             drawing.labels.append(Label(0, y + 16, name, "row", "start"))
             for span in row.spans:
                 box = self._draw_bar(span, y, span.tone)
@@ -343,7 +343,7 @@ class _Picture:
         """
         drawing = self.drawing
         if self._data.faults:
-            drawing.labels.append(Label(0, y + 16, (self._captions.faults,), "row", "start"))
+            drawing.labels.append(Label(0, y + 16, (self._captions.faults_label,), "row", "start"))
 
         row_ends: list[int] = []
         for fault in self._data.faults:
@@ -370,7 +370,7 @@ class _Picture:
             self._draw_shading(fault, bar)
         return y + len(row_ends) * (_BAR_HEIGHT + 6) + 4
 
-    def _draw_shading(self, fault: Span, bar: Box) -> None:
+    def _draw_shading(self, fault: DiagramPeriod, bar: Box) -> None:
         """Shade the lane of the faulty ledger, or the gap between two lanes for a fault of their relayers."""
         upper_y, *lower_ys = sorted(self._lane_y[name] for name in fault.ledgers)
         if lower_ys:
@@ -384,7 +384,7 @@ class _Picture:
         self.drawing.boxes.append(Box(bar.x, top, bar.width, height, "shade"))
         self.drawing.labels.append(Label(bar.x + 6, baseline, self._wrap_fault_label(fault), "in-shade", "start"))
 
-    def _draw_bar(self, span: Span, y: int, tone: str) -> Box:
+    def _draw_bar(self, span: DiagramPeriod, y: int, tone: str) -> Box:
         left = self._find_x(span.from_us)
         box = Box(left, y, max(4, self._find_x(span.until_us) - left - 2), _BAR_HEIGHT, tone)
         self.drawing.boxes.append(box)

@@ -11,7 +11,7 @@ from markupsafe import Markup
 from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.report.charts import phrases
-from ipchain.report.charts.ecdf import Curve, draw_ecdf
+from ipchain.report.charts.ecdf import DistributionCurve, draw_ecdf
 from ipchain.report.charts.formatting import format_duration_tick
 from ipchain.report.charts.marks import SHAPES, format_marker_class
 from ipchain.report.charts.plot import (
@@ -47,21 +47,21 @@ from ipchain.report.data.latency import (
     MAX_CURVE_POINTS,
     MAX_PLOTTED_REQUESTS,
     SLOWEST_ALWAYS_PLOTTED,
-    Fate,
-    Group,
-    Latency,
-    Spread,
+    LatencyData,
+    LatencyDistribution,
+    LatencyGroup,
+    RequestOutcome,
 )
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
-_GROUP_NAME_KEYS: Final[dict[Group, str]] = {
+_GROUP_NAME_KEYS: Final[dict[LatencyGroup, str]] = {
     "all": "charts.latency_all",
     "outside-faults": "charts.latency_outside",
     "during-faults": "charts.latency_during",
 }
 
-_OUTCOME_STYLES: Final[tuple[tuple[Fate, str, str, str], ...]] = (
+_OUTCOME_STYLES: Final[tuple[tuple[RequestOutcome, str, str, str], ...]] = (
     ("final", "dot", "s0", "charts.fate_final"),
     ("refused", "cross", "s1", "charts.fate_refused"),
     ("open", "up", "s3", "charts.fate_open"),
@@ -72,14 +72,16 @@ MAX_ROWS: Final = 40
 """The most groups to draw; the table lists all."""
 
 
-def draw_latency_distribution(latency: Latency, words: Localizer) -> Figure:
+def draw_latency_distribution(latency: LatencyData, words: Localizer) -> ChartBlock:
     """Chart the cumulative distribution of latency: for all requests, outside faults, and during faults."""
     spreads = [spread for spread in latency.spreads if spread.group in _GROUP_NAME_KEYS and spread.samples]
     title = words.say("charts.latency_distribution_title")
     finding = _summarise_distribution(latency, words)
 
     distributions = [
-        Curve(words.say(_GROUP_NAME_KEYS[spread.group]), spread.curve_us, spread.curve_ranks, spread.samples)
+        DistributionCurve(
+            words.say(_GROUP_NAME_KEYS[spread.group]), spread.curve_us, spread.curve_ranks, spread.samples
+        )
         for spread in spreads
     ]
     overall = latency.spreads[0]
@@ -100,10 +102,10 @@ def draw_latency_distribution(latency: Latency, words: Localizer) -> Figure:
     if latency.warm_up_us:
         notes.append(words.say("charts.note_warm_up", length=words.length(latency.warm_up_us)))
     note = words.sentences(*notes)
-    return Figure("latency-distribution", title, finding, svg, _build_percentile_table(spreads, words), note)
+    return ChartBlock("latency-distribution", title, finding, svg, _build_percentile_table(spreads, words), note)
 
 
-def draw_latency_breakdown(latency: Latency, words: Localizer) -> Figure:
+def draw_latency_breakdown(latency: LatencyData, words: Localizer) -> ChartBlock:
     """Chart the median, 95th percentile and maximum of latency: with and without faults, by verb, and by office."""
     spreads = [spread for spread in latency.spreads if spread.samples]
     title = words.say("charts.latency_cut_title")
@@ -113,10 +115,10 @@ def draw_latency_breakdown(latency: Latency, words: Localizer) -> Figure:
         words.say("charts.note_first_rows", shown=MAX_ROWS, of=len(spreads)) if len(spreads) > MAX_ROWS else "",
     )
     svg = build_svg("latency-cuts", title, finding, *_draw_breakdown(spreads[:MAX_ROWS], words))
-    return Figure("latency-cuts", title, finding, svg, _build_percentile_table(spreads, words), note)
+    return ChartBlock("latency-cuts", title, finding, svg, _build_percentile_table(spreads, words), note)
 
 
-def draw_latency_over_time(latency: Latency, words: Localizer) -> Figure:
+def draw_latency_over_time(latency: LatencyData, words: Localizer) -> ChartBlock:
     """Plot each request's latency against its due time, marked by its outcome."""
     points = latency.points
     title = words.say("charts.latency_points_title")
@@ -133,13 +135,13 @@ def draw_latency_over_time(latency: Latency, words: Localizer) -> Figure:
         )
     note = words.sentences(sampling_note, phrases.describe_fault_periods(words, latency.bands))
     svg = build_svg("latency-points", title, finding, *_draw_scatter(latency, words))
-    return Figure("latency-points", title, finding, svg, _build_outcome_table(latency, words), note)
+    return ChartBlock("latency-points", title, finding, svg, _build_outcome_table(latency, words), note)
 
 
 # ---- sentences and tables -----------------------------------------------------------------------
 
 
-def _summarise_distribution(latency: Latency, words: Localizer) -> str:
+def _summarise_distribution(latency: LatencyData, words: Localizer) -> str:
     overall = latency.spreads[0]
     if overall.p50_us is None or overall.p95_us is None:
         return words.say("charts.latency_nothing")
@@ -161,7 +163,7 @@ def _summarise_distribution(latency: Latency, words: Localizer) -> str:
     return words.sentences(summary, comparison)
 
 
-def _summarise_offices(latency: Latency, words: Localizer) -> str:
+def _summarise_offices(latency: LatencyData, words: Localizer) -> str:
     offices = [(spread.p95_us, spread.name) for spread in latency.spreads if spread.group == "office" if spread.p95_us]
     if not offices:
         return words.say("charts.latency_nothing")
@@ -179,14 +181,14 @@ def _summarise_offices(latency: Latency, words: Localizer) -> str:
     )
 
 
-def _name_group(spread: Spread, words: Localizer) -> str:
+def _name_group(spread: LatencyDistribution, words: Localizer) -> str:
     key = _GROUP_NAME_KEYS.get(spread.group)
     if key is not None:
         return words.say(key)
     return words.word("verb", spread.name) if spread.group == "verb" else spread.name
 
 
-def _build_percentile_table(spreads: Sequence[Spread], words: Localizer) -> Table:
+def _build_percentile_table(spreads: Sequence[LatencyDistribution], words: Localizer) -> Table:
     def format_latency(value: Micros | None) -> str:
         return words.say("charts.too_few") if value is None else words.length(value)
 
@@ -199,7 +201,7 @@ def _build_percentile_table(spreads: Sequence[Spread], words: Localizer) -> Tabl
     return Table(tuple(words.say(key) for key in head), tuple(rows))
 
 
-def _build_outcome_table(latency: Latency, words: Localizer) -> Table:
+def _build_outcome_table(latency: LatencyData, words: Localizer) -> Table:
     counts = {
         "final": latency.points.of - latency.refused - latency.open,
         "refused": latency.refused,
@@ -214,7 +216,7 @@ def _build_outcome_table(latency: Latency, words: Localizer) -> Table:
 # ---- drawings -----------------------------------------------------------------------------------
 
 
-def _draw_breakdown(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[int, float], Markup]:
+def _draw_breakdown(spreads: Sequence[LatencyDistribution], words: Localizer) -> tuple[tuple[int, float], Markup]:
     """Draw a row per group: a thick line from the median to the 95th percentile, and a thin one to the maximum."""
     values = [value for spread in spreads for value in (spread.p50_us, spread.most_us) if value]
     axis = choose_log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
@@ -234,7 +236,9 @@ def _draw_breakdown(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[
     ]
     for row, spread in enumerate(spreads):
         y = panel.top + 26 * row + 13
-        p50_x, p95_x, max_x = (scale.at(value or 0) for value in (spread.p50_us, spread.p95_us, spread.most_us))
+        p50_x, p95_x, max_x = (
+            scale.to_coordinate(value or 0) for value in (spread.p50_us, spread.p95_us, spread.most_us)
+        )
         if row and spread.group != spreads[row - 1].group and "faults" not in spread.group:
             parts.append(line(0, y - 13, panel.right, y - 13, "grid"))
         parts.extend(
@@ -256,11 +260,11 @@ def _draw_breakdown(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[
     return (WIDTH, panel.bottom + AXIS_HEIGHT), group(parts)
 
 
-def _draw_scatter(latency: Latency, words: Localizer) -> tuple[tuple[int, float], Markup]:
+def _draw_scatter(latency: LatencyData, words: Localizer) -> tuple[tuple[int, float], Markup]:
     points = latency.points
     latencies_us = [value for value in points.took_us if value > 0]
     axis = choose_log_range(min(latencies_us, default=MILLISECOND), max(latencies_us, default=SECOND))
-    x_scale = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, 0, 0).over_time(0, latency.ended_us)
+    x_scale = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, 0, 0).build_time_scale(0, latency.ended_us)
     fault_labels = draw_fault_labels(latency.bands, x_scale, 0)
     top = fault_labels.height + TITLE_HEIGHT
     panel = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, top, top + 220)
@@ -280,7 +284,7 @@ def _draw_scatter(latency: Latency, words: Localizer) -> tuple[tuple[int, float]
     legend_entries = []
     for outcome, shape, class_, key in _OUTCOME_STYLES:
         positions: list[XY] = [
-            (x_scale.at(due_us), y_scale.at(latency_us))
+            (x_scale.to_coordinate(due_us), y_scale.to_coordinate(latency_us))
             for due_us, latency_us, point_outcome in zip(points.due_us, points.took_us, points.fates, strict=True)
             if point_outcome == outcome
         ]

@@ -22,7 +22,7 @@ from ipchain.report.charts.plot import (
     draw_time_axis,
 )
 from ipchain.report.charts.scale import LinearScale
-from ipchain.report.charts.share_bar import Portion, draw_share_bar
+from ipchain.report.charts.share_bar import BarSegment, draw_share_bar
 from ipchain.report.charts.svg import (
     build_step_path,
     build_svg,
@@ -34,8 +34,8 @@ from ipchain.report.charts.svg import (
     text,
     truncate_to_fit,
 )
-from ipchain.report.data.leaders import Leaders
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.data.leaders import LeadershipData
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
 _LANE_HEIGHT = 28
@@ -49,7 +49,7 @@ _ROUND_KEYS: Final[Mapping[RoundWord, tuple[str, str, str]]] = {
 """For each protocol's word for a round: the sentence keys of the note, the table column and the legend."""
 
 
-def draw_leaders_over_time(leaders: Leaders, words: Localizer) -> Figure:
+def draw_leaders_over_time(leaders: LeadershipData, words: Localizer) -> ChartBlock:
     """Chart which office was the leader when."""
     title = words.say("charts.leaders_title")
     finding = _summarise(leaders, words)
@@ -62,27 +62,27 @@ def draw_leaders_over_time(leaders: Leaders, words: Localizer) -> Figure:
         phrases.describe_fault_periods(words, leaders.bands),
     )
     svg = build_svg("leaders-lanes", title, finding, *_draw_lanes(leaders, words))
-    return Figure("leaders-lanes", title, finding, svg, _build_table(leaders, words), note)
+    return ChartBlock("leaders-lanes", title, finding, svg, _build_table(leaders, words), note)
 
 
-def draw_leadership_shares(leaders: Leaders, words: Localizer) -> Figure:
+def draw_leadership_shares(leaders: LeadershipData, words: Localizer) -> ChartBlock:
     """Chart each office's share of the time as leader, and the share without a leader."""
     portions = [
-        Portion(office, led_us, words.length(led_us))
+        BarSegment(office, led_us, words.length(led_us))
         for office, led_us in zip(leaders.offices, leaders.led_us, strict=True)
     ]
-    portions.append(Portion(words.say("charts.nobody"), leaders.vacant_us, words.length(leaders.vacant_us)))
+    portions.append(BarSegment(words.say("charts.nobody"), leaders.vacant_us, words.length(leaders.vacant_us)))
     return draw_share_bar("leaders-shares", words.say("charts.leaders_shares_title"), portions, words)
 
 
-def _summarise(leaders: Leaders, words: Localizer) -> str:
+def _summarise(leaders: LeadershipData, words: Localizer) -> str:
     times_in_lead = [(led_us, office) for led_us, office in zip(leaders.led_us, leaders.offices, strict=True) if led_us]
     if not times_in_lead:
         return words.say("charts.leaders_none")
 
     # On a tie, take the first office of the scenario.
     longest_us, office = max(times_in_lead, key=lambda pair: pair[0])
-    share = words.share(longest_us / max(1, leaders.ended_us))
+    share = words.format_percentage(longest_us / max(1, leaders.ended_us))
     if len(times_in_lead) == 1:
         summary = words.say("charts.leaders_one", office=office, share=share)
     else:
@@ -100,7 +100,7 @@ def _summarise(leaders: Leaders, words: Localizer) -> str:
     return words.sentences(summary, vacancy)
 
 
-def _build_table(leaders: Leaders, words: Localizer) -> Table:
+def _build_table(leaders: LeadershipData, words: Localizer) -> Table:
     round_word = words.say(_ROUND_KEYS[leaders.round_word][1])
     nobody = words.say("charts.nobody")
     rows: list[tuple[Micros, Micros, str, str]] = [
@@ -128,10 +128,10 @@ def _build_table(leaders: Leaders, words: Localizer) -> Table:
     )
 
 
-def _draw_lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], Markup]:
+def _draw_lanes(leaders: LeadershipData, words: Localizer) -> tuple[tuple[int, float], Markup]:
     nobody = words.say("charts.nobody")
     left = 12 + max(LEFT_MARGIN - 12, estimate_text_width(nobody))
-    x_scale = Panel(left, WIDTH - RIGHT_MARGIN, 0, 0).over_time(0, leaders.ended_us)
+    x_scale = Panel(left, WIDTH - RIGHT_MARGIN, 0, 0).build_time_scale(0, leaders.ended_us)
     fault_labels = draw_fault_labels(leaders.bands, x_scale, 0)
     rounds_panel = Panel(
         left, WIDTH - RIGHT_MARGIN, fault_labels.height + TITLE_HEIGHT, fault_labels.height + TITLE_HEIGHT + 50
@@ -155,8 +155,8 @@ def _draw_lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], 
 
     row_of = {office: row for row, office in enumerate(leaders.offices)}
     for reign in leaders.reigns:
-        start_x = x_scale.at(reign.since_us)
-        end_x = x_scale.at(reign.until_us)
+        start_x = x_scale.to_coordinate(reign.since_us)
+        end_x = x_scale.to_coordinate(reign.until_us)
         y = top + _LANE_HEIGHT * (row_of[reign.office] + 0.5)
         parts.append(rect(start_x, y - 10, end_x - start_x, 20, "fill s0"))
         label = words.number(reign.round)
@@ -165,27 +165,34 @@ def _draw_lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], 
 
     y = top + _LANE_HEIGHT * (len(lanes) - 0.5)
     parts.extend(
-        rect(x_scale.at(since_us), y - 10, x_scale.at(until_us) - x_scale.at(since_us), 20, "fill s7")
+        rect(
+            x_scale.to_coordinate(since_us),
+            y - 10,
+            x_scale.to_coordinate(until_us) - x_scale.to_coordinate(since_us),
+            20,
+            "fill s7",
+        )
         for since_us, until_us in leaders.vacancies
     )
     return (WIDTH, panel.bottom + AXIS_HEIGHT), group(parts)
 
 
-def _draw_rounds(leaders: Leaders, x_scale: LinearScale, panel: Panel, words: Localizer) -> Markup:
+def _draw_rounds(leaders: LeadershipData, x_scale: LinearScale, panel: Panel, words: Localizer) -> Markup:
     """Draw the highest term or view that any office had entered, as a step line."""
     title = words.say(_ROUND_KEYS[leaders.round_word][2])
     parts = [text(0, panel.top - LINE_HEIGHT, title, "quiet")]
     if leaders.rounds.values:
         highest_round = max(1, leaders.rounds.values[-1])
         y_scale = LinearScale(0, highest_round, panel.bottom, panel.top + 6)
-        points = [(x_scale.at(0), y_scale.at(0))]
+        points = [(x_scale.to_coordinate(0), y_scale.to_coordinate(0))]
         points += [
-            (x_scale.at(at_us), y_scale.at(value))
+            (x_scale.to_coordinate(at_us), y_scale.to_coordinate(value))
             for at_us, value in zip(leaders.rounds.at_us, leaders.rounds.values, strict=True)
         ]
         points.append((x_scale.stop, points[-1][1]))
         parts.append(element("path", d=build_step_path(points), class_="line s0"))
         parts.extend(
-            text(panel.left - 6, y_scale.at(value), words.number(value), "tick", "end") for value in (0, highest_round)
+            text(panel.left - 6, y_scale.to_coordinate(value), words.number(value), "tick", "end")
+            for value in (0, highest_round)
         )
     return group(parts)

@@ -10,23 +10,23 @@ from typing import Final
 from msgspec import Struct
 
 
-class Family(Struct, frozen=True):
-    """Messages with the same purpose. `series` selects the colour and dashes, and `key` is the name's sentence key."""
+class MessageFamily(Struct, frozen=True):
+    """Messages with the same purpose. `series_index` selects the colour and dashes; `name_key` is a sentence key."""
 
     id: str
-    series: int
-    key: str
+    series_index: int
+    name_key: str
 
 
 FAMILIES: Final = (
-    Family("entry", 2, "charts.family_entry"),
-    Family("proposal", 0, "charts.family_proposal"),
-    Family("answer", 5, "charts.family_answer"),
-    Family("commit", 4, "charts.family_commit"),
-    Family("heartbeat", 6, "charts.family_heartbeat"),
-    Family("election", 1, "charts.family_election"),
-    Family("catch-up", 3, "charts.family_catch_up"),
-    Family("other", 7, "charts.family_other"),
+    MessageFamily("entry", 2, "charts.family_entry"),
+    MessageFamily("proposal", 0, "charts.family_proposal"),
+    MessageFamily("answer", 5, "charts.family_answer"),
+    MessageFamily("commit", 4, "charts.family_commit"),
+    MessageFamily("heartbeat", 6, "charts.family_heartbeat"),
+    MessageFamily("election", 1, "charts.family_election"),
+    MessageFamily("catch-up", 3, "charts.family_catch_up"),
+    MessageFamily("other", 7, "charts.family_other"),
 )
 
 _FAMILY_BY_KIND: Final = MappingProxyType(
@@ -78,35 +78,36 @@ def find_family_index(kind: str) -> int:
     return next(index for index, family in enumerate(FAMILIES) if family.id == family_id)
 
 
-class Mark(Struct, frozen=True):
+class EventMarker(Struct, frozen=True):
     """The marker for an event at an office.
 
-    `name` is the sentence key of its name. `tells` is the key of its description, whose placeholders are `facts`.
+    `name` is the sentence key of its name. `description_key` is that of its description, which has these
+    `placeholders`.
     """
 
     id: str
     shape: str
-    series: int
+    series_index: int
     name: str
-    tells: str
-    facts: tuple[str, ...] = ()
+    description_key: str
+    placeholders: tuple[str, ...] = ()
 
 
 MARKS: Final = (
-    Mark("request", "down", 2, "charts.mark_request", "charts.tells_request", ("verb", "request")),
-    Mark("vote", "ring", 5, "charts.mark_vote", "charts.tells_vote", ("phase", "round", "sequence")),
-    Mark("quorum", "diamond", 4, "charts.mark_quorum", "charts.tells_quorum", ("height",)),
-    Mark("block", "square", 0, "charts.mark_block", "charts.tells_block", ("height",)),
-    Mark("entered", "bar", 6, "charts.mark_entered", "charts.tells_entered", ("round",)),
-    Mark("leader", "star", 1, "charts.mark_leader", "charts.tells_leader", ("round",)),
-    Mark("stepped-down", "plus", 1, "charts.mark_stepped_down", "charts.tells_stepped_down", ("round",)),
-    Mark("started", "right", 2, "charts.mark_started", "charts.tells_started", ("height",)),
-    Mark("stopped", "cross", 7, "charts.mark_stopped", "charts.tells_stopped"),
-    Mark("paused", "bars", 3, "charts.mark_paused", "charts.tells_paused"),
-    Mark("resumed", "right", 3, "charts.mark_resumed", "charts.tells_resumed"),
-    Mark("halted", "cross", 1, "charts.mark_halted", "charts.tells_halted", ("why",)),
-    Mark("rejected", "up", 1, "charts.mark_rejected", "charts.tells_rejected", ("sender", "kind", "reason")),
-    Mark("contradicted", "up", 7, "charts.mark_contradicted", "charts.tells_contradicted", ("against",)),
+    EventMarker("request", "down", 2, "charts.mark_request", "charts.tells_request", ("verb", "request")),
+    EventMarker("vote", "ring", 5, "charts.mark_vote", "charts.tells_vote", ("phase", "round", "sequence")),
+    EventMarker("quorum", "diamond", 4, "charts.mark_quorum", "charts.tells_quorum", ("height",)),
+    EventMarker("block", "square", 0, "charts.mark_block", "charts.tells_block", ("height",)),
+    EventMarker("entered", "bar", 6, "charts.mark_entered", "charts.tells_entered", ("round",)),
+    EventMarker("leader", "star", 1, "charts.mark_leader", "charts.tells_leader", ("round",)),
+    EventMarker("stepped-down", "plus", 1, "charts.mark_stepped_down", "charts.tells_stepped_down", ("round",)),
+    EventMarker("started", "right", 2, "charts.mark_started", "charts.tells_started", ("height",)),
+    EventMarker("stopped", "cross", 7, "charts.mark_stopped", "charts.tells_stopped"),
+    EventMarker("paused", "bars", 3, "charts.mark_paused", "charts.tells_paused"),
+    EventMarker("resumed", "right", 3, "charts.mark_resumed", "charts.tells_resumed"),
+    EventMarker("halted", "cross", 1, "charts.mark_halted", "charts.tells_halted", ("why",)),
+    EventMarker("rejected", "up", 1, "charts.mark_rejected", "charts.tells_rejected", ("sender", "kind", "reason")),
+    EventMarker("contradicted", "up", 7, "charts.mark_contradicted", "charts.tells_contradicted", ("against",)),
 )
 """In the order of the legend. Each mark's facts are in the order of `Marks.says`."""
 

@@ -13,7 +13,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.report.charts.svg import XY
-from ipchain.report.data.picture import Place
+from ipchain.report.data.picture import OfficeLocation
 
 WIDTH: Final = 720
 MAX_OFFICES_ON_SMALL_MAP, MAX_OFFICES_WITH_LABELS, MAX_OFFICES_WITH_CODES = 6, 14, 40
@@ -36,7 +36,7 @@ _LABEL_DISTANCE: Final = 18
 _Box = tuple[float, float, float, float]
 
 
-class Label(Struct, frozen=True):
+class LabelPosition(Struct, frozen=True):
     """Where a label begins, relative to its office, and how it is aligned."""
 
     x: int
@@ -44,7 +44,7 @@ class Label(Struct, frozen=True):
     anchor: str
 
 
-class Layout(Struct, frozen=True):
+class MapLayout(Struct, frozen=True):
     """The position of each office, and how to draw the land: dots `stride` degrees apart, at `scale`.
 
     The land is drawn once at each of `origins`, so that the map can wrap around the date line.
@@ -58,7 +58,7 @@ class Layout(Struct, frozen=True):
 
 
 @lru_cache(maxsize=32)
-def lay_out_map(places: tuple[Place, ...]) -> Layout:
+def lay_out_map(places: tuple[OfficeLocation, ...]) -> MapLayout:
     """Fit the map to these offices, and move them apart unless there are more than `MAX_OFFICES_WITH_CODES`."""
     count = len(places)
     height = _SMALL_HEIGHT if count <= MAX_OFFICES_ON_SMALL_MAP else _LARGE_HEIGHT
@@ -87,7 +87,7 @@ def lay_out_map(places: tuple[Place, ...]) -> Layout:
         points = _spread_apart(points, 30, height)
 
     origin_xs = (origin_x + degrees * scale for degrees in (-360, 0, 360))
-    return Layout(
+    return MapLayout(
         points={place.office: point for place, point in zip(places, points, strict=True)},
         height=height,
         stride=min(STRIDES, key=lambda stride: abs(stride * scale - _DOT_DISTANCE)),
@@ -146,7 +146,7 @@ def _spread_apart(points: Sequence[XY], distance: float, height: int) -> list[XY
 
 def choose_label_positions(
     points: Mapping[str, XY], widths: Mapping[str, float], height: int, size: XY, link_points: Sequence[XY]
-) -> dict[str, Label]:
+) -> dict[str, LabelPosition]:
     """Choose for each office the side on which its label covers the least.
 
     `widths` and `height` are those of the labels, `size` is that of the map, and `link_points` lie on the drawn links.
@@ -154,7 +154,7 @@ def choose_label_positions(
     obstacles = [(x - 15, y - 15, x + 15, y + 15) for x, y in points.values()]
     obstacles += [(x - 3, y - 3, x + 3, y + 3) for x, y in link_points]
     boxes: dict[str, _Box] = {}
-    chosen: dict[str, Label] = {}
+    chosen: dict[str, LabelPosition] = {}
     for _ in range(3):
         for office, point in points.items():
             occupied = [*obstacles, *(box for neighbour, box in boxes.items() if neighbour != office)]
@@ -165,7 +165,7 @@ def choose_label_positions(
     return chosen
 
 
-def _list_label_positions(point: XY, width: float, height: int) -> Iterator[tuple[Label, _Box]]:
+def _list_label_positions(point: XY, width: float, height: int) -> Iterator[tuple[LabelPosition, _Box]]:
     above = -_LABEL_DISTANCE - height + 2
     middle = -height // 2
     below = _LABEL_DISTANCE - 2
@@ -180,7 +180,7 @@ def _list_label_positions(point: XY, width: float, height: int) -> Iterator[tupl
         (-12, above + 4, "end"),
     ):
         left = point[0] + x - {"start": 0, "middle": width / 2, "end": width}[anchor]
-        yield Label(x, y + 12, anchor), (left, point[1] + y, left + width, point[1] + y + height)
+        yield LabelPosition(x, y + 12, anchor), (left, point[1] + y, left + width, point[1] + y + height)
 
 
 def _score_position(box: _Box, occupied: Sequence[_Box], size: XY) -> float:

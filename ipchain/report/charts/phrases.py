@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from ipchain.report.charts.svg import truncate_to_fit
-from ipchain.report.data.series import Band
+from ipchain.report.data.series import FaultBand
 from ipchain.report.page.words import Localizer
 
 _MAX_NAMED_FAULTS: Final = 8
@@ -20,12 +20,12 @@ def format_request_count(words: Localizer, count: int) -> str:
     return words.say("charts.requests", count=count)
 
 
-def describe_fault_periods(words: Localizer, bands: Sequence[Band]) -> str:
+def describe_fault_periods(words: Localizer, bands: Sequence[FaultBand]) -> str:
     """Say when each fault was active, for a chart's note. Empty if there are no faults."""
     if not bands:
         return ""
     descriptions = tuple(_describe_fault(words, band) for band in bands[:_MAX_NAMED_FAULTS])
-    sentence = words.say("charts.note_faults", faults=words.list(descriptions))
+    sentence = words.say("charts.note_faults", faults=words.join_list(descriptions))
     omitted_count = len(bands) - len(descriptions)
     return words.sentences(sentence, words.say("charts.note_more_faults", count=omitted_count) if omitted_count else "")
 
@@ -40,7 +40,7 @@ def shorten_name(name: str) -> str:
     return truncate_to_fit(name, 40, 1.0)
 
 
-def _describe_fault(words: Localizer, band: Band) -> str:
+def _describe_fault(words: Localizer, band: FaultBand) -> str:
     name = shorten_name(band.fault)
     since = words.time(band.since_us)
     if band.until_us is None:

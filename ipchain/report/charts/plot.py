@@ -26,7 +26,7 @@ from ipchain.report.charts.svg import (
     text,
     truncate_to_fit,
 )
-from ipchain.report.data.series import Band
+from ipchain.report.data.series import FaultBand
 
 WIDTH: Final = 640
 LEFT_MARGIN: Final = 66
@@ -57,7 +57,7 @@ class Panel(Struct, frozen=True):
     top: float
     bottom: float
 
-    def over_time(self, low: Micros, high: Micros) -> LinearScale:
+    def build_time_scale(self, low: Micros, high: Micros) -> LinearScale:
         """Return the scale that maps this time range onto the panel's width."""
         return LinearScale(low, max(high, low + 1), self.left, self.right)
 
@@ -76,7 +76,7 @@ def draw_x_axis(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], 
     parts: list[Markup] = []
     next_free_x = -float("inf")
     for value, label in ticks:
-        x = scale.at(value)
+        x = scale.to_coordinate(value)
         parts.append(line(x, panel.top, x, panel.bottom, "grid"))
         half_width = estimate_text_width(label) / 2
         if x - half_width >= next_free_x and x + half_width <= WIDTH:
@@ -92,7 +92,7 @@ def draw_y_axis(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], 
     """Draw the y axis: labelled ticks, grid lines, and a title above the panel."""
     parts: list[Markup] = []
     for value, label in ticks:
-        y = scale.at(value)
+        y = scale.to_coordinate(value)
         parts.append(line(panel.left, y, panel.right, y, "grid"))
         parts.append(text(panel.left - 6, y, label, "tick", "end"))
     if title:
@@ -107,7 +107,7 @@ class FaultLabels(Struct, frozen=True):
     height: float
 
 
-def draw_fault_labels(bands: Sequence[Band], scale: LinearScale, top: float) -> FaultLabels:
+def draw_fault_labels(bands: Sequence[FaultBand], scale: LinearScale, top: float) -> FaultLabels:
     """Label each fault above its start, in up to three rows. A label that does not fit is omitted.
 
     A chart's note says when the faults were active, so the name still appears there.
@@ -119,7 +119,7 @@ def draw_fault_labels(bands: Sequence[Band], scale: LinearScale, top: float) -> 
         if _is_out_of_range(band, scale):
             continue
         name = truncate_to_fit(band.fault, (scale.stop - scale.start) / 2)
-        x = min(scale.at(band.since_us), WIDTH - estimate_text_width(name))
+        x = min(scale.to_coordinate(band.since_us), WIDTH - estimate_text_width(name))
         row = next((row for row in range(_MAX_LABEL_ROWS) if row_ends[row] <= x), None)
         if row is None or not name:
             continue
@@ -129,14 +129,14 @@ def draw_fault_labels(bands: Sequence[Band], scale: LinearScale, top: float) -> 
     return FaultLabels(group(parts) if parts else EMPTY, rows_used * LINE_HEIGHT)
 
 
-def draw_fault_shading(bands: Sequence[Band], scale: LinearScale, top: float, bottom: float) -> Markup:
+def draw_fault_shading(bands: Sequence[FaultBand], scale: LinearScale, top: float, bottom: float) -> Markup:
     """Shade the period of each fault, with edges so that it is also visible without colour."""
     parts: list[Markup] = []
     for band in bands:
         if _is_out_of_range(band, scale):
             continue
-        start_x = scale.at(band.since_us)
-        end_x = scale.stop if band.until_us is None else scale.at(band.until_us)
+        start_x = scale.to_coordinate(band.since_us)
+        end_x = scale.stop if band.until_us is None else scale.to_coordinate(band.until_us)
         parts.append(rect(start_x, top, end_x - start_x, bottom - top, "band"))
         parts.append(line(start_x, top, start_x, bottom, "band-edge"))
         if band.until_us is not None and band.until_us <= scale.high:
@@ -144,7 +144,7 @@ def draw_fault_shading(bands: Sequence[Band], scale: LinearScale, top: float, bo
     return group(parts) if parts else EMPTY
 
 
-def _is_out_of_range(band: Band, scale: LinearScale) -> bool:
+def _is_out_of_range(band: FaultBand, scale: LinearScale) -> bool:
     return band.since_us > scale.high or (band.until_us is not None and band.until_us < scale.low)
 
 

@@ -23,7 +23,7 @@ from ipchain.report.charts.plot import (
 )
 from ipchain.report.charts.scale import LinearScale, list_count_ticks
 from ipchain.report.charts.svg import build_svg, estimate_text_width, group, rect, text, truncate_to_fit
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
 MAX_ROWS: Final = 24
@@ -48,12 +48,12 @@ class OfficePower(Struct, frozen=True):
     shapley_shubik: Fraction
 
     @property
-    def gap(self) -> Fraction:
+    def excess_power(self) -> Fraction:
         """How far its Banzhaf index exceeds its share of the votes."""
         return self.banzhaf - self.share
 
 
-def draw_power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Localizer) -> Figure:
+def draw_power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Localizer) -> ChartBlock:
     """Chart three bars for each office. `offices` must not be empty, and is in the voting body's order."""
     finding = _summarise(offices, words)
     visible_offices = offices
@@ -64,23 +64,32 @@ def draw_power_bars(id_: str, title: str, offices: Sequence[OfficePower], words:
 
     head = ("charts.office", "charts.power_share", "charts.power_banzhaf", "charts.power_shapley")
     rows = tuple(
-        (power.office, words.share(power.share), words.share(power.banzhaf), words.share(power.shapley_shubik))
+        (
+            power.office,
+            words.format_percentage(power.share),
+            words.format_percentage(power.banzhaf),
+            words.format_percentage(power.shapley_shubik),
+        )
         for power in offices
     )
     table = Table(tuple(words.say(key) for key in head), rows)
     svg = build_svg(id_, title, finding, *_draw_bars(visible_offices, words))
-    return Figure(id_, title, finding, svg, table, note)
+    return ChartBlock(id_, title, finding, svg, table, note)
 
 
 def _summarise(offices: Sequence[OfficePower], words: Localizer) -> str:
     """Name the office whose power differs most from its votes, and the dummies: offices with votes but no power."""
     dummies = tuple(power.office for power in offices if power.share and not power.banzhaf)
-    dummies_note = words.say("charts.power_dummies", offices=words.list(dummies)) if dummies else ""
-    outlier = max(offices, key=lambda power: abs(power.gap))
-    if not outlier.gap:
+    dummies_note = words.say("charts.power_dummies", offices=words.join_list(dummies)) if dummies else ""
+    outlier = max(offices, key=lambda power: abs(power.excess_power))
+    if not outlier.excess_power:
         return words.say("charts.power_as_votes")
-    facts = {"office": outlier.office, "share": words.share(outlier.share), "power": words.share(outlier.banzhaf)}
-    summary = words.say("charts.power_more" if outlier.gap > 0 else "charts.power_less", **facts)
+    facts = {
+        "office": outlier.office,
+        "share": words.format_percentage(outlier.share),
+        "power": words.format_percentage(outlier.banzhaf),
+    }
+    summary = words.say("charts.power_more" if outlier.excess_power > 0 else "charts.power_less", **facts)
     return words.sentences(summary, dummies_note)
 
 
@@ -104,8 +113,8 @@ def _draw_bars(offices: Sequence[OfficePower], words: Localizer) -> tuple[tuple[
         parts.append(text(0, name_y, truncate_to_fit(power.office, WIDTH), "name"))
         for index, (attribute, class_, _) in enumerate(_BARS):
             percent = 100 * float(getattr(power, attribute))
-            parts.append(rect(panel.left, top + 4 + 11 * index, scale.at(percent) - panel.left, 10, class_))
-        parts.append(text(WIDTH, top + _ROW_HEIGHT / 2, words.share(power.banzhaf), "value", "end"))
+            parts.append(rect(panel.left, top + 4 + 11 * index, scale.to_coordinate(percent) - panel.left, 10, class_))
+        parts.append(text(WIDTH, top + _ROW_HEIGHT / 2, words.format_percentage(power.banzhaf), "value", "end"))
 
     legend_entries = [(make_box_swatch(class_), words.say(key)) for _, class_, key in _BARS]
     legend_svg, legend_height = draw_legend(legend_entries, panel.bottom + AXIS_HEIGHT + 4)

@@ -40,7 +40,7 @@ class LinearScale(Struct, frozen=True):
         """Raise InvariantViolation for an empty range."""
         invariant(self.low < self.high, "report.scale-has-width", low=self.low, high=self.high)
 
-    def at(self, value: float) -> float:
+    def to_coordinate(self, value: float) -> float:
         """Return the coordinate of a value, clamped to the range."""
         clamped = min(max(value, self.low), self.high)
         return self.start + (clamped - self.low) / (self.high - self.low) * (self.stop - self.start)
@@ -58,7 +58,7 @@ class LogScale(Struct, frozen=True):
         """Raise InvariantViolation for a range that is empty or not positive."""
         invariant(0 < self.low < self.high, "report.scale-has-width", low=self.low, high=self.high)
 
-    def at(self, value: float) -> float:
+    def to_coordinate(self, value: float) -> float:
         """Return the coordinate of a value. It is clamped to the range first, so zero is allowed."""
         clamped = min(max(value, self.low), self.high)
         return self.start + log10(clamped / self.low) / log10(self.high / self.low) * (self.stop - self.start)

@@ -38,7 +38,7 @@ from ipchain.report.charts.svg import (
     text,
     truncate_to_fit,
 )
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
 _HEIGHT: Final = 220
@@ -51,7 +51,7 @@ _SHAPES: Final = ("square", "up", "diamond", "ring", "down", "plus", "right")
 _Box = tuple[float, float, float, float]
 
 
-class Dimension(Struct, frozen=True):
+class ScatterAxis(Struct, frozen=True):
     """An axis. `is_log` takes effect only if all its means are positive."""
 
     name: str
@@ -59,7 +59,7 @@ class Dimension(Struct, frozen=True):
     is_log: bool = False
 
 
-class Range(Struct, frozen=True):
+class MeanWithInterval(Struct, frozen=True):
     """A mean, with its interval if it has one."""
 
     mean: float
@@ -67,24 +67,30 @@ class Range(Struct, frozen=True):
     high: float | None = None
 
     @property
-    def ends(self) -> tuple[float, float]:
+    def bounds(self) -> tuple[float, float]:
         """The interval, or the mean twice."""
         return (self.mean, self.mean) if self.low is None or self.high is None else (self.low, self.high)
 
 
-class Point(Struct, frozen=True):
+class ScatterPoint(Struct, frozen=True):
     """A cell of the comparison. `name` appears in the table, and `label` beside the point if there is room."""
 
     name: str
     label: str
-    x: Range
-    y: Range
+    x: MeanWithInterval
+    y: MeanWithInterval
     has_failed: bool = False
 
 
 def draw_scatter(
-    id_: str, title: str, x: Dimension, y: Dimension, lines: Mapping[str, Sequence[Point]], along: str, words: Localizer
-) -> Figure:
+    id_: str,
+    title: str,
+    x: ScatterAxis,
+    y: ScatterAxis,
+    lines: Mapping[str, Sequence[ScatterPoint]],
+    along: str,
+    words: Localizer,
+) -> ChartBlock:
     """Plot at least one point, joining those of each line in order. `along` names the parameter that varies."""
     points = [point for line_points in lines.values() for point in line_points]
     x_ranges = [point.x for point in points]
@@ -105,7 +111,10 @@ def draw_scatter(
     for (shape, colour), line_points in zip(styles, lines.values(), strict=True):
         parts += _draw_series(line_points, x_scale, y_scale, shape, colour)
     if len(points) <= _MAX_LABELS:
-        labels = [(point.label, (x_scale.at(point.x.mean), y_scale.at(point.y.mean))) for point in points]
+        labels = [
+            (point.label, (x_scale.to_coordinate(point.x.mean), y_scale.to_coordinate(point.y.mean)))
+            for point in points
+        ]
         parts += _draw_labels(labels, panel)
 
     legend_entries = [
@@ -134,7 +143,7 @@ def draw_scatter(
         words.say("charts.scatter_log") if isinstance(y_scale, LogScale) else "",
     )
     svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT + legend_height), *parts, legend_svg)
-    return Figure(id_, title, finding, svg, Table((words.say("charts.cell"), x.name, y.name), rows), note)
+    return ChartBlock(id_, title, finding, svg, Table((words.say("charts.cell"), x.name, y.name), rows), note)
 
 
 def _shorten_for_legend(name: str) -> str:
@@ -147,10 +156,10 @@ def _shorten_for_legend(name: str) -> str:
 
 
 def _build_axis(
-    dimension: Dimension, ranges: Sequence[Range], start: float, stop: float, words: Localizer
+    dimension: ScatterAxis, ranges: Sequence[MeanWithInterval], start: float, stop: float, words: Localizer
 ) -> tuple[Scale, list[tuple[float, str]]]:
     """Return a scale with round bounds, and its labelled ticks. A linear scale includes zero."""
-    ends = [end for range_ in ranges for end in (range_.mean, *range_.ends)]
+    ends = [end for range_ in ranges for end in (range_.mean, *range_.bounds)]
     scale: Scale
     if dimension.is_log and all(range_.mean > 0 for range_ in ranges):
         first = floor(log10(min(end for end in ends if end > 0)))
@@ -167,13 +176,15 @@ def _build_axis(
     return scale, [(tick, format_rounded_amount(words, tick, dimension.unit, 3, has_zeros=False)) for tick in ticks]
 
 
-def _draw_series(points: Sequence[Point], x_scale: Scale, y_scale: Scale, shape: str, colour: str) -> Iterator[Markup]:
+def _draw_series(
+    points: Sequence[ScatterPoint], x_scale: Scale, y_scale: Scale, shape: str, colour: str
+) -> Iterator[Markup]:
     """Draw one line with its intervals and markers, and a cross on each failed cell."""
-    positions = [(x_scale.at(point.x.mean), y_scale.at(point.y.mean)) for point in points]
+    positions = [(x_scale.to_coordinate(point.x.mean), y_scale.to_coordinate(point.y.mean)) for point in points]
     yield element("path", d=build_polyline_path(positions), class_=f"line {colour}")
     for point, (x, y) in zip(points, positions, strict=True):
-        left, right = map(x_scale.at, point.x.ends)
-        bottom, top = map(y_scale.at, point.y.ends)
+        left, right = map(x_scale.to_coordinate, point.x.bounds)
+        bottom, top = map(y_scale.to_coordinate, point.y.bounds)
         yield line(left, y, right, y, f"interval {colour}") + line(x, bottom, x, top, f"interval {colour}")
     yield element("path", d=build_shape_path(positions, SHAPES[shape]), class_=format_marker_class(shape, colour))
     if failed := [position for point, position in zip(points, positions, strict=True) if point.has_failed]:

@@ -9,7 +9,7 @@ from msgspec import Struct
 from ipchain.report.charts.ecdf import series_class
 from ipchain.report.charts.plot import WIDTH, draw_legend, make_box_swatch
 from ipchain.report.charts.svg import build_svg, estimate_text_width, group, line, rect, text
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
 MIN_LEGEND_SHARE: Final = 0.005
@@ -18,37 +18,41 @@ MIN_LEGEND_SHARE: Final = 0.005
 _HEIGHT = 40
 
 
-class Portion(Struct, frozen=True):
-    """One portion of the bar. `amount` is 0 or more, in any unit, and `says` is that amount as text."""
+class BarSegment(Struct, frozen=True):
+    """One segment of the bar. `amount` is 0 or more, in any unit, and `says` is that amount as text."""
 
     name: str
     amount: int
     says: str
 
 
-def draw_share_bar(id_: str, title: str, portions: Sequence[Portion], words: Localizer) -> Figure:
+def draw_share_bar(id_: str, title: str, portions: Sequence[BarSegment], words: Localizer) -> ChartBlock:
     """Chart the portions as one stacked bar, the largest first. Their total must be positive."""
     largest_first = sorted(portions, key=lambda portion: -portion.amount)
     total = max(1, sum(portion.amount for portion in portions))
     majority_count = _count_for_majority(largest_first, total)
     largest_names = [portion.name for portion in largest_first if portion.amount == largest_first[0].amount]
-    share = words.share(largest_first[0].amount / total)
+    share = words.format_percentage(largest_first[0].amount / total)
 
     if len(largest_names) == 1:
         finding = words.say("charts.shares_finding", name=largest_names[0], share=share, count=majority_count)
     elif len(largest_names) == len(largest_first):
         finding = words.say("charts.shares_even", share=share, count=majority_count)
     else:
-        finding = words.say("charts.shares_several", names=words.list(largest_names), share=share, count=majority_count)
+        finding = words.say(
+            "charts.shares_several", names=words.join_list(largest_names), share=share, count=majority_count
+        )
 
     table = Table(
         (words.say("charts.whose"), words.say("charts.amount"), words.say("charts.share")),
-        tuple((portion.name, portion.says, words.share(portion.amount / total)) for portion in largest_first),
+        tuple(
+            (portion.name, portion.says, words.format_percentage(portion.amount / total)) for portion in largest_first
+        ),
     )
-    return Figure(id_, title, finding, build_svg(id_, title, finding, *_draw_bar(largest_first, total)), table)
+    return ChartBlock(id_, title, finding, build_svg(id_, title, finding, *_draw_bar(largest_first, total)), table)
 
 
-def _count_for_majority(largest_first: Sequence[Portion], total: int) -> int:
+def _count_for_majority(largest_first: Sequence[BarSegment], total: int) -> int:
     """Return the smallest number of portions that together exceed half of the total."""
     running_sum = 0
     for count, portion in enumerate(largest_first, start=1):
@@ -58,7 +62,7 @@ def _count_for_majority(largest_first: Sequence[Portion], total: int) -> int:
     return len(largest_first)
 
 
-def _draw_bar(portions: Sequence[Portion], total: int) -> tuple[tuple[int, float], Markup]:
+def _draw_bar(portions: Sequence[BarSegment], total: int) -> tuple[tuple[int, float], Markup]:
     parts: list[Markup] = []
     x = 0.0
     legend_entries = []

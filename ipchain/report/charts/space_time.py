@@ -54,31 +54,31 @@ from ipchain.report.charts.svg import (
 )
 from ipchain.report.data.messages import (
     ARRIVED,
-    LOST_AT_ONCE,
     LOST_AT_RECEIVER,
-    LOST_UNDER_WAY,
+    LOST_IN_FLIGHT,
+    LOST_ON_SEND,
     MAX_STATIC_MESSAGES,
-    Messages,
+    MessageExcerpt,
 )
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
 ARROWHEAD_LENGTH = 5.0
 """Length of an arrow's head; its width is two thirds of it."""
 
 
-class Arrow(Struct, frozen=True):
-    """A message in the diagram. A lost one ends in a cross, and one that `leaves` the window has no head."""
+class MessageArrow(Struct, frozen=True):
+    """A message in the diagram. A lost one ends in a cross. A clipped one leaves the plot, and has no head."""
 
     x1: float
     y1: float
     x2: float
     y2: float
     is_lost: bool = False
-    leaves: bool = False
+    is_clipped: bool = False
 
 
-def build_shaft_path(arrows: Sequence[Arrow]) -> str:
+def build_shaft_path(arrows: Sequence[MessageArrow]) -> str:
     """Build one SVG path with the shafts of all arrows."""
     return "".join(
         f"M{format_coordinate(arrow.x1)} {format_coordinate(arrow.y1)}"
@@ -87,18 +87,18 @@ def build_shaft_path(arrows: Sequence[Arrow]) -> str:
     )
 
 
-def build_arrowhead_path(arrows: Sequence[Arrow]) -> str:
+def build_arrowhead_path(arrows: Sequence[MessageArrow]) -> str:
     """Build one SVG path with a triangle at the end of each arrow that arrives."""
-    return "".join(_build_arrowhead(arrow) for arrow in arrows if not arrow.is_lost and not arrow.leaves)
+    return "".join(_build_arrowhead(arrow) for arrow in arrows if not arrow.is_lost and not arrow.is_clipped)
 
 
-def build_loss_path(arrows: Sequence[Arrow]) -> str:
+def build_loss_path(arrows: Sequence[MessageArrow]) -> str:
     """Build one SVG path with a cross at the end of each arrow that is lost."""
-    ends = [(arrow.x2, arrow.y2) for arrow in arrows if arrow.is_lost and not arrow.leaves]
+    ends = [(arrow.x2, arrow.y2) for arrow in arrows if arrow.is_lost and not arrow.is_clipped]
     return build_shape_path(ends, SHAPES["cross"])
 
 
-def _build_arrowhead(arrow: Arrow) -> str:
+def _build_arrowhead(arrow: MessageArrow) -> str:
     length = hypot(arrow.x2 - arrow.x1, arrow.y2 - arrow.y1)
     if not length:
         return ""
@@ -121,7 +121,7 @@ LANE_GAP: Final = 70
 """The distance between two lanes, unless their total height would leave that range."""
 
 
-def draw_space_time(run: Messages, words: Localizer) -> Figure:
+def draw_space_time(run: MessageExcerpt, words: Localizer) -> ChartBlock:
     """Draw the first window of the diagram, with its caption and a table of the same events."""
     title = words.say("charts.space_time_title")
     finding = _describe_losses(run, words)
@@ -132,7 +132,7 @@ def draw_space_time(run: Messages, words: Localizer) -> Figure:
         phrases.describe_fault_periods(words, run.bands),
     )
     svg = build_svg(SPACE_TIME_FIGURE_ID, title, finding, *_draw_window(run, words))
-    return Figure(SPACE_TIME_FIGURE_ID, title, finding, svg, _build_table(run, words), note)
+    return ChartBlock(SPACE_TIME_FIGURE_ID, title, finding, svg, _build_table(run, words), note)
 
 
 class LaneLayout(Struct, frozen=True):
@@ -142,7 +142,7 @@ class LaneLayout(Struct, frozen=True):
     lanes: tuple[float, ...]
 
 
-def lay_out_lanes(run: Messages, top: float) -> LaneLayout:
+def lay_out_lanes(run: MessageExcerpt, top: float) -> LaneLayout:
     """Space the offices' lanes evenly below `top`."""
     min_height, max_height = TOTAL_LANE_HEIGHT_RANGE
     lane_count = len(run.offices)
@@ -152,7 +152,7 @@ def lay_out_lanes(run: Messages, top: float) -> LaneLayout:
     return LaneLayout(panel, tuple(top + gap * (index + 0.5) for index in range(lane_count)))
 
 
-def measure_header_height(run: Messages) -> float:
+def measure_header_height(run: MessageExcerpt) -> float:
     """Return the height to reserve above the lanes for the names of faults. It is the same in every window."""
     return 2.0 * LINE_HEIGHT if run.bands or run.start_us is not None else 6.0
 
@@ -160,7 +160,7 @@ def measure_header_height(run: Messages) -> float:
 # ---- sentences and table ------------------------------------------------------------------------
 
 
-def _describe_losses(run: Messages, words: Localizer) -> str:
+def _describe_losses(run: MessageExcerpt, words: Localizer) -> str:
     """Say how many messages were sent in the first window, and how many of them were lost."""
     start_us, end_us = run.first
     if not run.recorded:
@@ -178,7 +178,7 @@ def _describe_losses(run: Messages, words: Localizer) -> str:
     return words.sentences(finding, stopped_note)
 
 
-def _describe_window_start(run: Messages, words: Localizer) -> str:
+def _describe_window_start(run: MessageExcerpt, words: Localizer) -> str:
     if run.start_us is None:
         return words.say("charts.space_time_from_start")
     start_time = format_time_in_ms(run.start_us)
@@ -187,7 +187,7 @@ def _describe_window_start(run: Messages, words: Localizer) -> str:
     return words.say("charts.space_time_from_fault", fault=phrases.shorten_name(run.start_fault), at=start_time)
 
 
-def _describe_coverage(run: Messages, words: Localizer) -> str:
+def _describe_coverage(run: MessageExcerpt, words: Localizer) -> str:
     """Say how many of the run's events the page contains."""
     included_count = len(run.messages.at_us) + len(run.marks.at_us)
     total_count = run.messages_of + run.marks_of
@@ -196,16 +196,16 @@ def _describe_coverage(run: Messages, words: Localizer) -> str:
     return words.say("charts.space_time_kept", events=included_count, of=total_count)
 
 
-def _build_table(run: Messages, words: Localizer) -> Table:
+def _build_table(run: MessageExcerpt, words: Localizer) -> Table:
     """Tabulate the messages and marks of the first window in time order."""
     heading_keys = ("charts.at", "charts.office", "charts.what", "charts.to", "charts.fate")
     rows = sorted((*_list_message_rows(run, words), *_list_mark_rows(run, words)), key=lambda row: row[0])
     return Table(tuple(words.say(key) for key in heading_keys), tuple(cells for _, cells in rows))
 
 
-def _list_message_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
+def _list_message_rows(run: MessageExcerpt, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
     for sent_us, sender, receiver, kind, delay_us, fate in list_first_window_messages(run):
-        if fate == LOST_AT_ONCE:
+        if fate == LOST_ON_SEND:
             outcome = words.say(FATE_KEYS[fate])
         else:
             outcome = words.say(FATE_KEYS[fate], at=format_time_in_us(sent_us + delay_us))
@@ -215,7 +215,7 @@ def _list_message_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros
         )
 
 
-def _list_mark_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
+def _list_mark_rows(run: MessageExcerpt, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
     for at_us, office, mark_id, details in list_first_window_marks(run):
         yield at_us, (format_time_in_us(at_us), run.offices[office], describe_mark(mark_id, details, words), "", "")
 
@@ -223,13 +223,13 @@ def _list_mark_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, t
 def describe_mark(mark_id: str, details: Sequence[str], words: Localizer) -> str:
     """Describe an event at an office. `details` fill the placeholders of the mark's sentence, in order."""
     mark = MARK_BY_ID[mark_id]
-    facts = dict(zip(mark.facts, details, strict=True))
+    facts = dict(zip(mark.placeholders, details, strict=True))
     if "verb" in facts:
         facts["verb"] = words.word("verb", facts["verb"])
-    return words.say(mark.tells, **facts)
+    return words.say(mark.description_key, **facts)
 
 
-def list_first_window_messages(run: Messages) -> list[tuple[Micros, int, int, int, Micros, int]]:
+def list_first_window_messages(run: MessageExcerpt) -> list[tuple[Micros, int, int, int, Micros, int]]:
     """List the messages sent in the first window, up to its limit, as (time, sender, receiver, kind, delay, fate)."""
     start_us, end_us = run.first
     table = run.messages
@@ -237,7 +237,7 @@ def list_first_window_messages(run: Messages) -> list[tuple[Micros, int, int, in
     return [row for row in rows if start_us <= row[0] < end_us][:MAX_STATIC_MESSAGES]
 
 
-def list_first_window_marks(run: Messages) -> list[tuple[Micros, int, str, tuple[str, ...]]]:
+def list_first_window_marks(run: MessageExcerpt) -> list[tuple[Micros, int, str, tuple[str, ...]]]:
     """List the marks of the first window as (time, office, mark id, details)."""
     start_us, end_us = run.first
     marks = run.marks
@@ -248,12 +248,12 @@ def list_first_window_marks(run: Messages) -> list[tuple[Micros, int, str, tuple
 # ---- drawing ------------------------------------------------------------------------------------
 
 
-def _draw_window(run: Messages, words: Localizer) -> tuple[tuple[int, float], Markup]:
+def _draw_window(run: MessageExcerpt, words: Localizer) -> tuple[tuple[int, float], Markup]:
     """Draw the first window, and return its size and its SVG content."""
     top = measure_header_height(run)
     layout = lay_out_lanes(run, top)
     panel = layout.panel
-    scale = panel.over_time(*run.first)
+    scale = panel.build_time_scale(*run.first)
 
     parts = [
         draw_fault_labels(run.bands, scale, 0).svg,
@@ -269,24 +269,24 @@ def _draw_window(run: Messages, words: Localizer) -> tuple[tuple[int, float], Ma
     return (WIDTH, legend_top + legend_height), group([*parts, legend_svg])
 
 
-def _draw_failure_line(run: Messages, scale: LinearScale, panel: Panel, words: Localizer) -> Markup:
+def _draw_failure_line(run: MessageExcerpt, scale: LinearScale, panel: Panel, words: Localizer) -> Markup:
     """Draw a vertical line at the first failed check. A fault needs none: the edge of its band shows its start."""
     if run.start_us is None or not run.start_check:
         return EMPTY
-    x = scale.at(run.start_us)
+    x = scale.to_coordinate(run.start_us)
     label = words.say("charts.first_failure")
     return group((line(x, LINE_HEIGHT, x, panel.bottom, "failure"), text(x + 4, 1.5 * LINE_HEIGHT, label, "failed")))
 
 
-def _draw_lane(run: Messages, office_index: int, y: float, scale: LinearScale) -> Markup:
+def _draw_lane(run: MessageExcerpt, office_index: int, y: float, scale: LinearScale) -> Markup:
     parts = [line(scale.start, y, scale.stop, y, "base"), text(0, y, run.offices[office_index], "name")]
     for since_us, until_us, class_ in find_downtimes(run, office_index):
         if since_us < scale.high and until_us > scale.low:
-            parts.append(line(scale.at(since_us), y, scale.at(until_us), y, class_))
+            parts.append(line(scale.to_coordinate(since_us), y, scale.to_coordinate(until_us), y, class_))
     return group(parts)
 
 
-def find_downtimes(run: Messages, office_index: int) -> Iterator[tuple[Micros, Micros, str]]:
+def find_downtimes(run: MessageExcerpt, office_index: int) -> Iterator[tuple[Micros, Micros, str]]:
     """Yield (start, end, CSS class) for each period in which the page's marks show the office stopped or paused."""
     down_since_us: Micros | None = None
     for at_us, mark_office, mark_id in zip(run.marks.at_us, run.marks.offices, run.marks.marks, strict=True):
@@ -301,16 +301,16 @@ def find_downtimes(run: Messages, office_index: int) -> Iterator[tuple[Micros, M
         yield down_since_us, run.ended_us, "down"
 
 
-def _draw_arrows(run: Messages, scale: LinearScale, layout: LaneLayout) -> Iterator[Markup]:
+def _draw_arrows(run: MessageExcerpt, scale: LinearScale, layout: LaneLayout) -> Iterator[Markup]:
     """Yield up to three paths for each family of messages: shafts, heads, and crosses for lost messages."""
-    arrows_by_family: dict[int, list[Arrow]] = {}
+    arrows_by_family: dict[int, list[MessageArrow]] = {}
     for sent_us, sender, receiver, kind, delay_us, fate in list_first_window_messages(run):
         arrow = _place_arrow(sent_us, delay_us, fate, layout.lanes[sender], layout.lanes[receiver], scale)
         arrows_by_family.setdefault(find_family_index(run.kinds[kind]), []).append(arrow)
 
     for family_index in sorted(arrows_by_family):
         arrows = arrows_by_family[family_index]
-        series = FAMILIES[family_index].series
+        series = FAMILIES[family_index].series_index
         yield element("path", d=build_shaft_path(arrows), class_=f"thin s{series}")
         yield element("path", d=build_arrowhead_path(arrows), class_=f"fill s{series}")
         if any(arrow.is_lost for arrow in arrows):
@@ -319,35 +319,35 @@ def _draw_arrows(run: Messages, scale: LinearScale, layout: LaneLayout) -> Itera
 
 def _place_arrow(
     sent_us: Micros, delay_us: Micros, fate: int, sender_y: float, receiver_y: float, scale: LinearScale
-) -> Arrow:
+) -> MessageArrow:
     """Place an arrow between two lanes. It stops short if the message was lost in transit or leaves the window."""
-    sent_x = scale.at(sent_us)
-    if fate == LOST_AT_ONCE:
+    sent_x = scale.to_coordinate(sent_us)
+    if fate == LOST_ON_SEND:
         stub_y = sender_y + (receiver_y - sender_y) / 4
-        return Arrow(sent_x, sender_y, min(sent_x + 4, scale.stop), stub_y, is_lost=True)
+        return MessageArrow(sent_x, sender_y, min(sent_x + 4, scale.stop), stub_y, is_lost=True)
 
     # It is not known how far the message had travelled when the link was cut, so it is drawn half-way.
-    end_y = (sender_y + receiver_y) / 2 if fate == LOST_UNDER_WAY else receiver_y
+    end_y = (sender_y + receiver_y) / 2 if fate == LOST_IN_FLIGHT else receiver_y
     end_us = sent_us + delay_us
     if end_us <= scale.high:
-        return Arrow(sent_x, sender_y, scale.at(end_us), end_y, is_lost=fate != ARRIVED)
+        return MessageArrow(sent_x, sender_y, scale.to_coordinate(end_us), end_y, is_lost=fate != ARRIVED)
 
     visible_share = (scale.high - sent_us) / delay_us
-    return Arrow(sent_x, sender_y, scale.stop, sender_y + (end_y - sender_y) * visible_share, leaves=True)
+    return MessageArrow(sent_x, sender_y, scale.stop, sender_y + (end_y - sender_y) * visible_share, is_clipped=True)
 
 
-def _draw_marks(run: Messages, scale: LinearScale, layout: LaneLayout) -> Iterator[Markup]:
+def _draw_marks(run: MessageExcerpt, scale: LinearScale, layout: LaneLayout) -> Iterator[Markup]:
     points_by_mark: dict[str, list[XY]] = {}
     for at_us, office, mark_id, _ in list_first_window_marks(run):
-        points_by_mark.setdefault(mark_id, []).append((scale.at(at_us), layout.lanes[office]))
+        points_by_mark.setdefault(mark_id, []).append((scale.to_coordinate(at_us), layout.lanes[office]))
 
     for mark in MARKS:
         if mark.id in points_by_mark:
             path = build_shape_path(points_by_mark[mark.id], SHAPES[mark.shape])
-            yield element("path", d=path, class_=format_marker_class(mark.shape, f"s{mark.series}"))
+            yield element("path", d=path, class_=format_marker_class(mark.shape, f"s{mark.series_index}"))
 
 
-def _list_legend_entries(run: Messages, words: Localizer) -> list[tuple[LegendSwatch, str]]:
+def _list_legend_entries(run: MessageExcerpt, words: Localizer) -> list[tuple[LegendSwatch, str]]:
     """List the message families and the marks that occur in the first window."""
     family_indices = {find_family_index(run.kinds[kind]) for _, _, _, kind, *_ in list_first_window_messages(run)}
     mark_ids = {mark_id for _, _, mark_id, _ in list_first_window_marks(run)}
@@ -355,9 +355,9 @@ def _list_legend_entries(run: Messages, words: Localizer) -> list[tuple[LegendSw
     entries: list[tuple[LegendSwatch, str]] = []
     for index, family in enumerate(FAMILIES):
         if index in family_indices:
-            entries.append((make_line_swatch(f"line s{family.series}"), words.say(family.key)))
+            entries.append((make_line_swatch(f"line s{family.series_index}"), words.say(family.name_key)))
     entries += [
-        (make_shape_swatch(mark.shape, f"s{mark.series}"), words.say(mark.name))
+        (make_shape_swatch(mark.shape, f"s{mark.series_index}"), words.say(mark.name))
         for mark in MARKS
         if mark.id in mark_ids
     ]

@@ -22,14 +22,14 @@ from ipchain.report.charts.message_families import (
 )
 from ipchain.report.charts.plot import AXIS_HEIGHT, LINE_HEIGHT, TICK_GAP, WIDTH
 from ipchain.report.charts.space_time import FATE_KEYS, SPACE_TIME_FIGURE_ID, lay_out_lanes, measure_header_height
-from ipchain.report.data.messages import LOST_AT_ONCE, Messages
+from ipchain.report.data.messages import LOST_ON_SEND, MessageExcerpt
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.visible_text import escape_controls
 
 _ESCAPES = {ord("<"): "\\u003c", ord(">"): "\\u003e", ord("&"): "\\u0026"}
 
 
-def encode_space_time_data(run: Messages, words: Localizer) -> Markup:
+def encode_space_time_data(run: MessageExcerpt, words: Localizer) -> Markup:
     """Encode the diagram's data, layout and labels. Times are in microseconds."""
     mark_indices = {mark.id: index for index, mark in enumerate(MARKS)}
     layout = lay_out_lanes(run, measure_header_height(run))
@@ -37,7 +37,7 @@ def encode_space_time_data(run: Messages, words: Localizer) -> Markup:
         "figure": SPACE_TIME_FIGURE_ID,
         "offices": [escape_controls(office) for office in run.offices],
         "kinds": [[escape_controls(kind), find_family_index(kind)] for kind in run.kinds],
-        "families": [[f"s{family.series}", words.say(family.key)] for family in FAMILIES],
+        "families": [[f"s{family.series_index}", words.say(family.name_key)] for family in FAMILIES],
         "marks": _encode_mark_kinds(words),
         "stops": [mark_indices[mark_id] for mark_id in STOP_MARKS],
         "goesOn": sorted(mark_indices[mark_id] for mark_id in RESUME_MARKS),
@@ -56,7 +56,7 @@ def encode_space_time_data(run: Messages, words: Localizer) -> Markup:
         "right": layout.panel.right,
         "top": layout.panel.top,
         "bottom": layout.panel.bottom,
-        "fates": [words.say(key) if key == FATE_KEYS[LOST_AT_ONCE] else words.say(key, at="{0}") for key in FATE_KEYS],
+        "fates": [words.say(key) if key == FATE_KEYS[LOST_ON_SEND] else words.say(key, at="{0}") for key in FATE_KEYS],
         "words": _localize_controls(words),
     }
     return Markup(json.encode(document).decode().translate(_ESCAPES))  # noqa: S704 - no markup is left in it
@@ -66,13 +66,15 @@ def _encode_mark_kinds(words: Localizer) -> list[list[str]]:
     """Encode each kind of mark as [shape, CSS class, name, sentence with numbered placeholders]."""
     rows = []
     for mark in MARKS:
-        css_class = format_marker_class(mark.shape, f"s{mark.series}")
-        placeholders = {fact: f"{{{index}}}" for index, fact in enumerate(mark.facts)}
-        rows.append([SHAPES[mark.shape], css_class, words.say(mark.name), words.say(mark.tells, **placeholders)])
+        css_class = format_marker_class(mark.shape, f"s{mark.series_index}")
+        placeholders = {fact: f"{{{index}}}" for index, fact in enumerate(mark.placeholders)}
+        rows.append(
+            [SHAPES[mark.shape], css_class, words.say(mark.name), words.say(mark.description_key, **placeholders)]
+        )
     return rows
 
 
-def _encode_messages(run: Messages) -> list[int]:
+def _encode_messages(run: MessageExcerpt) -> list[int]:
     """Encode each message as three numbers of a flat list: time since the previous one, packed fields, and delay."""
     office_count = len(run.offices)
     table = run.messages
@@ -86,7 +88,7 @@ def _encode_messages(run: Messages) -> list[int]:
     return values
 
 
-def _encode_events(run: Messages, mark_indices: dict[str, int], words: Localizer) -> list[list[int | str]]:
+def _encode_events(run: MessageExcerpt, mark_indices: dict[str, int], words: Localizer) -> list[list[int | str]]:
     """Encode each event as [time since the previous one, office, kind of mark, *details]."""
     marks = run.marks
     rows = zip(_delta_encode(marks.at_us), marks.offices, marks.marks, marks.says, strict=True)
@@ -99,7 +101,7 @@ def _encode_events(run: Messages, mark_indices: dict[str, int], words: Localizer
 def _localize_details(mark_id: str, details: tuple[str, ...], words: Localizer) -> list[str]:
     return [
         escape_controls(words.word("verb", detail) if name == "verb" else detail)
-        for name, detail in zip(MARK_BY_ID[mark_id].facts, details, strict=True)
+        for name, detail in zip(MARK_BY_ID[mark_id].placeholders, details, strict=True)
     ]
 
 

@@ -28,15 +28,15 @@ from ipchain.report.charts.plot import (
 )
 from ipchain.report.charts.scale import LinearScale, list_count_ticks
 from ipchain.report.charts.svg import XY, build_step_path, build_svg, close_area_path, element, group
-from ipchain.report.data.throughput import Throughput
-from ipchain.report.document.blocks import Figure, Table
+from ipchain.report.data.throughput import ThroughputData
+from ipchain.report.document.blocks import ChartBlock, Table
 from ipchain.report.page.words import Localizer
 
 _Series = tuple[Sequence[int], str, str]
 """One line of the chart: its request count in each time slot, its CSS class, and the sentence key of its name."""
 
 
-def draw_throughput(throughput: Throughput, words: Localizer) -> Figure:
+def draw_throughput(throughput: ThroughputData, words: Localizer) -> ChartBlock:
     """Draw the rates of due, submitted, final and refused requests, and the backlog."""
     title = words.say("charts.throughput_title")
     finding = _describe_throughput(throughput, words)
@@ -48,10 +48,10 @@ def draw_throughput(throughput: Throughput, words: Localizer) -> Figure:
         phrases.describe_fault_periods(words, throughput.bands),
     )
     svg = build_svg("throughput-rates", title, finding, *_draw_panels(throughput, series, words))
-    return Figure("throughput-rates", title, finding, svg, _build_table(throughput, words), note)
+    return ChartBlock("throughput-rates", title, finding, svg, _build_table(throughput, words), note)
 
 
-def _list_series(throughput: Throughput) -> list[_Series]:
+def _list_series(throughput: ThroughputData) -> list[_Series]:
     """List the lines to draw. Submitted requests get a line only if they differ from the due ones."""
     slots = throughput.slots
     series: list[_Series] = []
@@ -66,7 +66,7 @@ def _list_series(throughput: Throughput) -> list[_Series]:
     return series
 
 
-def _describe_throughput(throughput: Throughput, words: Localizer) -> str:
+def _describe_throughput(throughput: ThroughputData, words: Localizer) -> str:
     if not throughput.due:
         return words.say("charts.throughput_nothing")
 
@@ -83,7 +83,7 @@ def _describe_throughput(throughput: Throughput, words: Localizer) -> str:
     return words.sentences(*sentences)
 
 
-def _describe_peak_backlog(throughput: Throughput, words: Localizer) -> str:
+def _describe_peak_backlog(throughput: ThroughputData, words: Localizer) -> str:
     """Say when the backlog peaked, and name the most recent of the faults that were active then."""
     peak_us = throughput.most_waiting_at_us
     active_bands = [
@@ -101,7 +101,7 @@ def _describe_peak_backlog(throughput: Throughput, words: Localizer) -> str:
     return words.say("charts.throughput_backlog_fault", requests=requests, at=peak_time, fault=fault)
 
 
-def _build_table(throughput: Throughput, words: Localizer) -> Table:
+def _build_table(throughput: ThroughputData, words: Localizer) -> Table:
     heading_keys = (
         "charts.from",
         "charts.due",
@@ -122,10 +122,10 @@ def _build_table(throughput: Throughput, words: Localizer) -> Table:
 
 
 def _draw_panels(
-    throughput: Throughput, series: Sequence[_Series], words: Localizer
+    throughput: ThroughputData, series: Sequence[_Series], words: Localizer
 ) -> tuple[tuple[int, float], Markup]:
     """Draw the rate panel above the backlog panel, and return their size and their SVG content."""
-    time_scale = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, 0, 0).over_time(0, throughput.ended_us)
+    time_scale = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, 0, 0).build_time_scale(0, throughput.ended_us)
     fault_names = draw_fault_labels(throughput.bands, time_scale, 0)
     top = fault_names.height + TITLE_HEIGHT
     rate_panel = Panel(LEFT_MARGIN, WIDTH - RIGHT_MARGIN, top, top + 150)
@@ -165,7 +165,7 @@ def _draw_panels(
     return (WIDTH, legend_top + legend_height), group([*parts, legend_svg])
 
 
-def _compute_rates(throughput: Throughput, counts: Sequence[int]) -> list[float]:
+def _compute_rates(throughput: ThroughputData, counts: Sequence[int]) -> list[float]:
     """Convert counts per slot to counts per second. The last slot may be shorter than the others."""
     full_slots = len(counts) - 1
     last_slot_us = max(1, throughput.ended_us - throughput.slot_us * full_slots)
@@ -174,11 +174,12 @@ def _compute_rates(throughput: Throughput, counts: Sequence[int]) -> list[float]
 
 
 def _place_corners(
-    throughput: Throughput, values: Sequence[float], x_scale: LinearScale, y_scale: LinearScale
+    throughput: ThroughputData, values: Sequence[float], x_scale: LinearScale, y_scale: LinearScale
 ) -> list[XY]:
     """Return the corners of a step line: one at the start of each slot, and one at the right edge."""
     corners: list[XY] = [
-        (x_scale.at(slot * throughput.slot_us), y_scale.at(value)) for slot, value in enumerate(values)
+        (x_scale.to_coordinate(slot * throughput.slot_us), y_scale.to_coordinate(value))
+        for slot, value in enumerate(values)
     ]
     _, last_y = corners[-1]
     return [*corners, (x_scale.stop, last_y)]

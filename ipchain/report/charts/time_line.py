@@ -1,7 +1,7 @@
 """Maps times to positions on the axis of a report's timeline bars, in per cent of the axis' width.
 
 The axis shows either the run's clock or the legal calendar. It is not linear: moments that lie close together are
-spread out, and long waits are compressed. A moment (`When`) is a pair of a legal date and a simulated time.
+spread out, and long waits are compressed. A moment (`DatedTime`) is a pair of a legal date and a simulated time.
 """
 
 from bisect import bisect_right
@@ -12,7 +12,7 @@ from typing import Final
 
 from ipchain.names import Micros
 from ipchain.report.charts.scale import list_time_ticks
-from ipchain.report.data.tracks import When
+from ipchain.report.data.tracks import DatedTime
 
 _MAX_CLOSE_DAYS: Final = 3
 """Dates up to this many days apart are drawn to scale."""
@@ -34,10 +34,10 @@ _MIN_LAST_GAP_SHARE: Final = 0.3
 class TimelineAxis:
     """An axis from the first moment to the last.
 
-    `xs` holds the position of each of the `moments`, and `waits` the start and end positions of the compressed gaps.
+    `positions` has one for each of the `moments`, and `waits` the start and end positions of the compressed gaps.
     """
 
-    def __init__(self, moments: Iterable[When], *, is_calendar: bool) -> None:
+    def __init__(self, moments: Iterable[DatedTime], *, is_calendar: bool) -> None:
         self._is_calendar = is_calendar
         self.moments = sorted(set(moments))
 
@@ -46,10 +46,12 @@ class TimelineAxis:
         widths[-1] = max(widths[-1], _MIN_LAST_GAP_SHARE * sum(widths))
 
         edges = list(accumulate(widths, initial=0.0))
-        self.xs = [round(100 * edge / edges[-1], 2) for edge in edges]
-        self.waits = [span for span, (_, is_compressed) in zip(pairwise(self.xs), gaps, strict=True) if is_compressed]
+        self.positions = [round(100 * edge / edges[-1], 2) for edge in edges]
+        self.waits = [
+            span for span, (_, is_compressed) in zip(pairwise(self.positions), gaps, strict=True) if is_compressed
+        ]
 
-    def _measure_gap(self, start: When, end: When) -> tuple[float, bool]:
+    def _measure_gap(self, start: DatedTime, end: DatedTime) -> tuple[float, bool]:
         """Return the relative width of the gap between two moments, and whether it is compressed."""
         start_day, start_us = start
         end_day, end_us = end
@@ -67,7 +69,7 @@ class TimelineAxis:
             return _COMPRESSED_WAIT_SHARE, True
         return max(_MIN_GAP_SHARE, share), False
 
-    def x(self, when: When) -> float:
+    def x(self, when: DatedTime) -> float:
         """Interpolate the position of a moment. A moment outside the axis is placed at the nearer end."""
         index = bisect_right(self.moments, when)
         if index == 0:
@@ -80,17 +82,17 @@ class TimelineAxis:
         end_day, end_us = self.moments[index]
         gap_days = (end_day - start_day).days
         share = (day - start_day).days / gap_days if gap_days else (time_us - start_us) / max(1, end_us - start_us)
-        start_x, end_x = self.xs[index - 1], self.xs[index]
+        start_x, end_x = self.positions[index - 1], self.positions[index]
         return round(start_x + share * (end_x - start_x), 2)
 
-    def times(self) -> Iterator[tuple[float, Micros]]:
+    def iter_time_ticks(self) -> Iterator[tuple[float, Micros]]:
         """Yield candidate ticks for the clock as (position, time): the end, then each moment, then round times."""
         day, end_us = self.moments[-1]
         moment_times = [time_us for _, time_us in self.moments]
         for time_us in (end_us, *moment_times, *list_time_ticks(0, max(1, end_us), 5)):
             yield self.x((day, time_us)), time_us
 
-    def days(self) -> Iterator[tuple[float, date]]:
+    def iter_day_ticks(self) -> Iterator[tuple[float, date]]:
         """Yield candidate ticks for the calendar as (position, date). A tick is centred on the width of its day.
 
         The date of the last moment comes first, then those of the other moments, then the dates between close ones.
@@ -104,7 +106,7 @@ class TimelineAxis:
 
         tick_ordinals = {day.toordinal() for day in (*moment_days, *days_between)}
         for day in (moment_days[-1], *moment_days[:-1], *days_between):
-            xs = [x for (moment_day, _), x in zip(self.moments, self.xs, strict=False) if moment_day == day]
+            xs = [x for (moment_day, _), x in zip(self.moments, self.positions, strict=False) if moment_day == day]
             if not xs:
                 xs = [self.x((day, 0))]
             next_day_has_tick = day.toordinal() + 1 in tick_ordinals

@@ -42,7 +42,7 @@ def format_advice_junit(summary: ComparisonSummary, advice: Advice, file: str, r
             file=file,
             line=0,
             verdict="holds" if question.choice else "does-not-hold",
-            is_needed=True,
+            is_required=True,
             observed=answer,
             why=(answer, f"reproduce: {reproduce}"),
             output=describe_candidate(question.choice).text() if question.choice else "",

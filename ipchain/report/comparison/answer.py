@@ -13,7 +13,7 @@ from functools import partial
 from typing import Final
 
 from ipchain.answers.model import RegisterState
-from ipchain.report.comparison.contrasts import Contrast, Shift, find_contrasts
+from ipchain.report.comparison.contrasts import MetricShift, VariantContrast, find_contrasts
 from ipchain.report.comparison.questions import answer_question_over_runs
 from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
 from ipchain.report.comparison.variants import VariantNamer
@@ -22,15 +22,15 @@ from ipchain.report.page.words import Localizer
 from ipchain.report.summary import INVARIANT_CHECK_KINDS
 from ipchain.scenario.sections.guarantee_words import (
     AGREE_AFTER_FAULTS,
-    BREACHES,
-    GUARANTEE_BY_BREACH,
+    GUARANTEE_BY_VIOLATION,
     GUARANTEE_DESCRIPTIONS,
     GUARANTEES,
+    VIOLATION_DESCRIPTIONS,
 )
 from ipchain.sentences.amounts import format_measured_rate
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.localized import LocalizedText, in_every_language
-from ipchain.sentences.sentence import format_fact, translate
+from ipchain.sentences.sentence import format_argument, translate
 from ipchain.sentences.translation import translate_text
 
 _SAME_LEDGER: Final = "same-ledger"
@@ -153,8 +153,8 @@ def _find_guarantee(check: CheckTold) -> str | None:
     for name in GUARANTEES:
         if GUARANTEE_DESCRIPTIONS[name] in check.required:
             return name
-    for event, name in GUARANTEE_BY_BREACH.items():
-        if BREACHES[event] in check.required:
+    for event, name in GUARANTEE_BY_VIOLATION.items():
+        if VIOLATION_DESCRIPTIONS[event] in check.required:
             return name
     return _UNNAMED_GUARANTEE
 
@@ -181,7 +181,7 @@ class _AnswerWriter:
         self,
         summary: ComparisonSummary,
         violations: Sequence[_Violations],
-        contrasts: Sequence[Contrast],
+        contrasts: Sequence[VariantContrast],
         words: Localizer,
     ) -> None:
         self._summary = summary
@@ -190,7 +190,7 @@ class _AnswerWriter:
         self._words = words
         self._say = words.say
         self._variants = VariantNamer(summary, words)
-        self._describe_cells = self._variants.where
+        self._describe_cells = self._variants.describe_cells
         self._describe_runs = partial(describe_run_share, words=words)
         self._cells = {cell.name: cell for cell in summary.cells}
         self._broken_cells = {
@@ -220,7 +220,9 @@ class _AnswerWriter:
 
     def write_differences(self) -> tuple[str, ...]:
         """Write one sentence for each pair of variants, and one for each step whose outcome differs."""
-        sentences = [self._describe_contrast(contrast, contrast.shifts, contrast.same) for contrast in self._contrasts]
+        sentences = [
+            self._describe_contrast(contrast, contrast.shifts, contrast.equal_metrics) for contrast in self._contrasts
+        ]
         return (*sentences, *self._describe_differing_outcomes())
 
     def write_caveats(self) -> Iterator[str]:
@@ -236,7 +238,7 @@ class _AnswerWriter:
 
         if bounds := list(self._list_split_rate_bounds()):
             max_share, runs = max(bounds)
-            yield self._say("compared.rare", runs=runs, share=self._words.share(max_share))
+            yield self._say("compared.rare", runs=runs, share=self._words.format_percentage(max_share))
 
         seed_count = len(self._summary.made_from.seeds)
         if seed_count < MIN_RELIABLE_SEEDS:
@@ -257,7 +259,7 @@ class _AnswerWriter:
                 pairs_by_metrics.setdefault(self._name_metrics(contrast.open), []).append(self._name_pair(contrast))
 
         for metric_names, pairs in pairs_by_metrics.items():
-            pair_names = format_fact(tuple(pairs), "s", self._words.language)
+            pair_names = format_argument(tuple(pairs), "s", self._words.language)
             yield self._say("compared.open", pairs=pair_names, figures=metric_names)
 
     def _list_split_rate_bounds(self) -> Iterator[tuple[float, int]]:
@@ -397,7 +399,7 @@ class _AnswerWriter:
                 self._say("compared.ends", outcome=outcome, where=self._describe_cells(cells, step_cells))
                 for outcome, cells in cells_by_outcome.items()
             )
-            outcomes = format_fact(clauses, "s", self._words.language)
+            outcomes = format_argument(clauses, "s", self._words.language)
             if len(step_cells) == len(self._cells):
                 yield self._say("compared.step", step=step, ends=outcomes)
             else:
@@ -425,7 +427,7 @@ class _AnswerWriter:
             return
         axis_keys = [*(axis.key for axis in self._summary.axes), ""]
 
-        def rank(candidate: tuple[Contrast, Shift]) -> tuple[int, int, float]:
+        def rank(candidate: tuple[VariantContrast, MetricShift]) -> tuple[int, int, float]:
             contrast, shift = candidate
             return axis_keys.index(contrast.axis), self._summary.figures.index(shift.figure), -shift.size
 
@@ -440,27 +442,27 @@ class _AnswerWriter:
         yield self._describe_contrast(main_contrast, [main_shift, *other_shifts[:1]], ())
 
     def _describe_contrast(
-        self, contrast: Contrast, shifts: Sequence[Shift], equal_metrics: Sequence[FigureTold]
+        self, contrast: VariantContrast, shifts: Sequence[MetricShift], equal_metrics: Sequence[FigureTold]
     ) -> str:
         """Describe how two variants differ, with a warning if a difference is not statistically significant."""
         clauses = [self._describe_shift(contrast, shift) for shift in shifts]
         if equal_metrics:
             clauses.append(self._say("compared.same", figures=self._name_metrics(equal_metrics)))
-        differences = format_fact(tuple(clauses), "s", self._words.language) or self._say("compared.nothing-shown")
+        differences = format_argument(tuple(clauses), "s", self._words.language) or self._say("compared.nothing-shown")
         sentence = self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
 
         insignificant_seed_counts = [shift.seeds for shift in shifts if not shift.is_significant]
         warning = self._say("compared.doubt", seeds=min(insignificant_seed_counts)) if insignificant_seed_counts else ""
         return self._words.sentences(sentence, warning)
 
-    def _describe_shift(self, contrast: Contrast, shift: Shift) -> str:
+    def _describe_shift(self, contrast: VariantContrast, shift: MetricShift) -> str:
         """Describe the change of one metric, and name its cells unless it occurs in all cells of the contrast."""
         clause = self._describe_shift_size(shift)
         if len(shift.cells) == len(contrast.cells):
             return clause
         return self._say("compared.only-under", what=clause, where=self._describe_cells(shift.cells, contrast.cells))
 
-    def _describe_shift_size(self, shift: Shift) -> str:
+    def _describe_shift_size(self, shift: MetricShift) -> str:
         """Express a change in per cent, as a factor, or, where there is no ratio, by the values before and after."""
         metric_name = name_compared_metric(shift.figure, self._words)
         ratios = shift.ratios
@@ -472,7 +474,7 @@ class _AnswerWriter:
         min_ratio, max_ratio = _PER_CENT_RATIO_RANGE
         if all(min_ratio < ratio < max_ratio for ratio in ratios):
             changes = sorted(abs(ratio - 1) for ratio in ratios)
-            shares = [self._words.units(f"{_format_per_cent(100 * change)} %") for change in changes]
+            shares = [self._words.localize_units(f"{_format_per_cent(100 * change)} %") for change in changes]
             key = "compared.higher" if ratios[0] > 1 else "compared.lower"
             return self._say(key, figure=metric_name, share=self._format_range(shares))
 
@@ -487,9 +489,9 @@ class _AnswerWriter:
 
     def _name_metrics(self, metrics: Sequence[FigureTold]) -> str:
         names = tuple(name_compared_metric(metric, self._words) for metric in metrics)
-        return format_fact(names, "and", self._words.language)
+        return format_argument(names, "and", self._words.language)
 
-    def _name_pair(self, contrast: Contrast) -> str:
+    def _name_pair(self, contrast: VariantContrast) -> str:
         if contrast.axis:
             after = self._variants.name_variants(contrast.axis, [contrast.after])
             before = self._variants.name_variants(contrast.axis, [contrast.before])

@@ -16,10 +16,10 @@ from msgspec.structs import replace
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.comparison_run import hash_resolved_scenario
 from ipchain.experiment.comparisons.estimates import (
-    Bootstrap,
-    CellFigure,
-    Difference,
+    BootstrapSettings,
+    CellMetric,
     Estimates,
+    PairedDifference,
     compute_differences,
     estimate_metrics,
 )
@@ -27,9 +27,9 @@ from ipchain.experiment.comparisons.finished_runs import FinishedRun, Replied, r
 from ipchain.experiment.comparisons.swept import find_varied_settings
 from ipchain.experiment.comparisons.tally import Check, InCell
 from ipchain.experiment.facts.overload import Overload
-from ipchain.metrics.binomial import Count, compute_bounds, describe_bounds
+from ipchain.metrics.binomial import BinomialCount, compute_bounds, describe_bounds
 from ipchain.metrics.bootstrap import Estimate, Precision
-from ipchain.metrics.packets import WINDOW_RULES
+from ipchain.metrics.packets import PROPAGATION_RULES
 from ipchain.metrics.statistics import NoAnswer
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.summary import (
@@ -75,10 +75,10 @@ def summarize_comparison(
     The result is deterministic. `beside` names the folder of an earlier, different comparison of the same name.
     """
     scenario = comparison.scenario
-    settings = comparison.comparing
-    bootstrap = Bootstrap(scenario.seed, settings.confidence, settings.resamples)
+    settings = comparison.plan
+    bootstrap = BootstrapSettings(scenario.seed, settings.confidence, settings.resamples)
     estimates = estimate_metrics(
-        {name: comparison.runs_of(name) for name in comparison.cells},
+        {name: comparison.list_runs(name) for name in comparison.cells},
         settings.figures if figures is None else figures,
         comparison.baseline if baseline is None else baseline,
         bootstrap,
@@ -133,13 +133,13 @@ def collect_comparison_inputs(comparison: Comparison) -> ComparedFrom:
 
 def summarize_metrics(estimates: Estimates) -> tuple[FigureTold, ...]:
     """Summarize each metric, with its estimate in every cell and its differences from the baseline."""
-    return tuple(_summarize_metric(metric, estimates) for metric in estimates.figures)
+    return tuple(_summarize_metric(metric, estimates) for metric in estimates.metrics)
 
 
 def _summarize_metric(metric: Compared, estimates: Estimates) -> FigureTold:
     declaration = ALL_METRICS[metric.metric]
-    cell_estimates = [estimate for estimate in estimates.by_cell if estimate.figure == metric]
-    metric_differences = [difference for difference in estimates.differences if difference.figure == metric]
+    cell_estimates = [estimate for estimate in estimates.by_cell if estimate.metric == metric]
+    metric_differences = [difference for difference in estimates.differences if difference.metric == metric]
     return FigureTold(
         name=metric.name,
         metric=metric.metric,
@@ -206,9 +206,9 @@ def _summarize_questions(comparison: Comparison) -> Iterator[QuestionTold]:
 def _summarize_question(comparison: Comparison, replies: list[tuple[FinishedRun, Replied]]) -> QuestionTold:
     _, first_reply = replies[0]
     is_about_metric = first_reply.kind == "metric"
-    if is_about_metric and first_reply.slots["name"] in WINDOW_RULES:
+    if is_about_metric and first_reply.slots["name"] in PROPAGATION_RULES:
         # A single shared ledger has no such window, so its runs count as zero.
-        zero_reply = replace(first_reply, value=0, answer=make_literal_clause("0").stored())
+        zero_reply = replace(first_reply, value=0, answer=make_literal_clause("0").localize())
         zero_replies = [(run, zero_reply) for run in comparison.runs if not comparison.cells[run.cell].ledgers]
         replies = zero_replies + replies
 
@@ -233,15 +233,15 @@ def _merge_equal_replies(replies: Iterable[tuple[FinishedRun, Replied]]) -> tupl
 
 
 def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTold:
-    runs = comparison.runs_of(name)
+    runs = comparison.list_runs(name)
     cautions = dict.fromkeys(describe_model_caution(ledger.consensus.name) for ledger in split_by_ledger(cell))
     return CellTold(
         name=name,
         choice=dict(cell.cell),
         verdict=comparison.verdict_of(name),
         runs=len(runs),
-        left_over=len(comparison.seeds_of(name)) - len(runs),
-        holding=sum(comparison.word_of(run) == "holds" for run in runs),
+        left_over=len(comparison.list_seeds(name)) - len(runs),
+        holding=sum(comparison.get_run_verdict(run) == "holds" for run in runs),
         model=format_consensus_models(cell),
         governance=cell.governance.model,
         promise=describe_tolerance_by_ledger(cell),
@@ -265,8 +265,8 @@ def _summarize_overload(overloads: Sequence[Overload]) -> OverloadTold | None:
     run_count = len(overloads)
     return OverloadTold(
         runs=run_count,
-        offered=fsum(overload.per_second(overload.offered) for overload in overloads) / run_count,
-        finished=fsum(overload.per_second(overload.finished) for overload in overloads) / run_count,
+        offered=fsum(overload.to_rate_per_second(overload.offered) for overload in overloads) / run_count,
+        finished=fsum(overload.to_rate_per_second(overload.finished) for overload in overloads) / run_count,
         queued=sum(overload.queued for overload in overloads) / run_count,
     )
 
@@ -275,10 +275,10 @@ def _summarize_check(check: Check, expectation: Expectation | None, captions: Ma
     build_summary = partial(
         CheckTold,
         id=check.id,
-        needed=check.needed,
+        needed=check.is_required,
         built_in=check.built_in,
-        runs=format_required_runs(check.runs),
-        verdict=check.word,
+        runs=format_required_runs(check.required_runs),
+        verdict=check.verdict,
         cells=tuple(_summarize_check_in_cell(tally) for tally in check.cells),
     )
 
@@ -286,7 +286,7 @@ def _summarize_check(check: Check, expectation: Expectation | None, captions: Ma
     if check.built_in or expectation is None:
         return build_summary(
             kind="always",
-            severity="must" if check.needed else "should",
+            severity="must" if check.is_required else "should",
             required=str(describe_guarantee(check.id)),
             why="",
             workstream="",
@@ -320,7 +320,7 @@ def _find_subject_and_outcome(expectation: Expectation, captions: Mapping[str, s
 
 
 def _summarize_check_in_cell(tally: InCell) -> CheckInCell:
-    failure_bounds = compute_bounds(Count(len(tally.broke), tally.tested))
+    failure_bounds = compute_bounds(BinomialCount(len(tally.failed_seeds), tally.tested_count))
     example = ""
     if tally.example is not None:
         seed, finding = tally.example
@@ -328,38 +328,38 @@ def _summarize_check_in_cell(tally: InCell) -> CheckInCell:
 
     return CheckInCell(
         cell=tally.cell,
-        verdict=tally.word,
-        held=len(tally.held),
-        broke=len(tally.broke),
-        untested=len(tally.untested),
-        idle=len(tally.idle),
-        left_over=len(tally.left_over),
+        verdict=tally.verdict,
+        held=len(tally.passed_seeds),
+        broke=len(tally.failed_seeds),
+        untested=len(tally.untested_seeds),
+        idle=len(tally.idle_seeds),
+        left_over=len(tally.skipped_seeds),
         at_most=None if failure_bounds is None else float(failure_bounds.high),
         bound="" if failure_bounds is None else describe_bounds(failure_bounds),
-        broke_seeds=tally.broke,
-        untested_seeds=tally.untested,
+        broke_seeds=tally.failed_seeds,
+        untested_seeds=tally.untested_seeds,
         example=example,
     )
 
 
-def _summarize_metric_in_cell(cell_metric: CellFigure) -> FigureInCell:
+def _summarize_metric_in_cell(cell_metric: CellMetric) -> FigureInCell:
     precision = cell_metric.precision if isinstance(cell_metric.precision, Precision) else None
     statistics = cell_metric.summary
     return FigureInCell(
         cell=cell_metric.cell,
-        runs=statistics.samples,
+        runs=statistics.sample_count,
         mean=_summarize_estimate(cell_metric.estimate),
         median=_to_optional_number(statistics.median),
-        least=_to_optional_number(statistics.least),
-        greatest=_to_optional_number(statistics.greatest),
-        deviation=statistics.deviation,
+        least=_to_optional_number(statistics.minimum),
+        greatest=_to_optional_number(statistics.maximum),
+        deviation=statistics.standard_deviation,
         half_width=None if precision is None else float(precision.relative_half_width),
         more_runs=None if precision is None else precision.more_runs,
-        without=cell_metric.without,
+        without=cell_metric.seeds_without_sample,
     )
 
 
-def _summarize_difference(difference: Difference) -> DifferenceTold:
+def _summarize_difference(difference: PairedDifference) -> DifferenceTold:
     paired = difference.paired
     return DifferenceTold(
         cell=difference.cell,
@@ -384,31 +384,33 @@ def _to_optional_number(value: Fraction | None) -> Number | None:
     return None if value is None else to_json_number(value)
 
 
-def _list_single_axis_effects(comparison: Comparison, estimates: Estimates, bootstrap: Bootstrap) -> Iterator[OnlyOne]:
+def _list_single_axis_effects(
+    comparison: Comparison, estimates: Estimates, bootstrap: BootstrapSettings
+) -> Iterator[OnlyOne]:
     """Yield the change of each metric when one axis moves from the baseline's variant and the other axes stay fixed."""
     choices = {name: dict(cell.cell) for name, cell in comparison.cells.items()}
     baseline_choice = choices[estimates.baseline]
     cell_pairs = [
         (axis.key, before, after)
-        for axis in comparison.comparing.axes
+        for axis in comparison.plan.axes
         for before, after in _pair_cells_along_axis(choices, axis.key, baseline_choice[axis.key])
     ]
 
     # The differences from the baseline cell are already known; compute only the others.
     known_differences = {
-        (difference.figure, difference.cell, difference.baseline): difference for difference in estimates.differences
+        (difference.metric, difference.cell, difference.baseline): difference for difference in estimates.differences
     }
     missing_keys = [
         (metric, after, before)
         for _, before, after in cell_pairs
         if before != estimates.baseline
-        for metric in estimates.figures
+        for metric in estimates.metrics
     ]
-    values = {(estimate.figure, estimate.cell): estimate.values for estimate in estimates.by_cell}
+    values = {(estimate.metric, estimate.cell): estimate.values for estimate in estimates.by_cell}
     known_differences.update(zip(missing_keys, compute_differences(values, missing_keys, bootstrap), strict=True))
 
     for axis_key, before, after in cell_pairs:
-        for metric in estimates.figures:
+        for metric in estimates.metrics:
             yield OnlyOne(
                 axis=axis_key,
                 before=choices[before][axis_key],
@@ -435,7 +437,7 @@ def _pair_cells_along_axis(
 def _summarize_warm_up(comparison: Comparison) -> WarmUp:
     lengths_us = [run.warm_up_us for run in comparison.runs] or [0]
     return WarmUp(
-        stated_us=comparison.comparing.warm_up_us,
+        stated_us=comparison.plan.warm_up_us,
         least_us=min(lengths_us),
         greatest_us=max(lengths_us),
         settled=sum(run.settled is True for run in comparison.runs),

@@ -23,7 +23,7 @@ _BOUNDED_UNITS: Final = frozenset({"share", "kappa"})
 
 
 @dataclass(frozen=True, slots=True)
-class Shift:
+class MetricShift:
     """A metric (`figure`) that moves in the same direction in all `cells`.
 
     `before` and `after` hold the means for each cell. `seeds` is the smallest number of paired runs among the cells.
@@ -53,18 +53,18 @@ class Shift:
 
 
 @dataclass(frozen=True, slots=True)
-class Contrast:
+class VariantContrast:
     """The variant `after` compared with the variant `before` in `cells`. If `axis` is empty, the two are cell names.
 
-    The metrics either differ (`shifts`), are equal (`same`), or are inconclusive (`open`).
+    The metrics either differ (`shifts`), are equal (`equal_metrics`), or are inconclusive (`open`).
     """
 
     axis: str
     before: str
     after: str
     cells: tuple[str, ...]
-    shifts: tuple[Shift, ...]
-    same: tuple[FigureTold, ...]
+    shifts: tuple[MetricShift, ...]
+    equal_metrics: tuple[FigureTold, ...]
     open: tuple[FigureTold, ...]
 
 
@@ -77,7 +77,7 @@ _TestedDifference = tuple[DifferenceTold, bool]
 _Direction = Literal["up", "down", "same", "open"]
 
 
-def find_contrasts(summary: ComparisonSummary) -> tuple[Contrast, ...]:
+def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
     """Contrast each variant with the baseline's variant of the same axis, in the order of the scenario file."""
     differences = list(_list_differences(summary))
     p_values = {
@@ -122,8 +122,8 @@ def _list_differences(summary: ComparisonSummary) -> Iterator[tuple[_ContrastKey
 
 def _build_contrast(
     key: _ContrastKey, differences_by_metric: Mapping[str, Sequence[_TestedDifference]], metrics: Sequence[FigureTold]
-) -> Contrast:
-    shifts: list[Shift] = []
+) -> VariantContrast:
+    shifts: list[MetricShift] = []
     equal_metrics: list[FigureTold] = []
     inconclusive_metrics: list[FigureTold] = []
     for metric in metrics:
@@ -147,7 +147,7 @@ def _build_contrast(
             equal_metrics.append(metric)
 
     cells = tuple(difference.cell for difference, _ in differences_by_metric[metrics[0].name])
-    return Contrast(*key, cells, tuple(shifts), tuple(equal_metrics), tuple(inconclusive_metrics))
+    return VariantContrast(*key, cells, tuple(shifts), tuple(equal_metrics), tuple(inconclusive_metrics))
 
 
 def _find_direction(
@@ -176,8 +176,8 @@ def _find_direction(
 
 def _build_shift(
     metric: FigureTold, estimates: Mapping[str, FigureInCell], differences: Sequence[_TestedDifference]
-) -> Shift:
-    return Shift(
+) -> MetricShift:
+    return MetricShift(
         metric,
         cells=tuple(difference.cell for difference, _ in differences),
         before=tuple(estimates[difference.baseline].mean.value or 0 for difference, _ in differences),

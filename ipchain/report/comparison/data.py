@@ -38,14 +38,14 @@ class MetricValues(Struct, frozen=True, kw_only=True):
     values: tuple[tuple[int, Number], ...]
 
 
-class Example(Struct, frozen=True):
+class ExampleObservation(Struct, frozen=True):
     """What a check observed in one run."""
 
     seed: int
     observed: LocalizedText
 
 
-class BrokenRun(Struct, frozen=True, kw_only=True):
+class FailedRun(Struct, frozen=True, kw_only=True):
     """A run that failed a check which every run must pass."""
 
     cell: str
@@ -80,11 +80,11 @@ class ComparisonPageData(Struct, frozen=True, kw_only=True):
     withstands: Annotated[dict[str, LocalizedText], Meta(description="what the model of each cell withstands")]
     cautions: tuple[LocalizedText, ...]
     examples: Annotated[
-        dict[str, dict[str, Example]],
+        dict[str, dict[str, ExampleObservation]],
         Meta(description="what was seen in the first run that broke or was not tested, by check and cell"),
     ]
     numbers: tuple[MetricValues, ...]
-    broken: tuple[BrokenRun, ...]
+    broken: tuple[FailedRun, ...]
     command: str
     plots: tuple[PlotSpec, ...] = ()
 
@@ -115,12 +115,12 @@ def gather_comparison(
             for metric in summary.figures
         },
         withstands={name: _describe_fault_tolerance(cell) for name, cell in comparison.cells.items()},
-        cautions=tuple(describe_model_caution(model).stored() for model in model_names),
+        cautions=tuple(describe_model_caution(model).localize() for model in model_names),
         examples=_collect_examples(comparison),
         numbers=tuple(_list_metric_values(comparison, summary)),
         broken=tuple(_list_failed_runs(comparison, kept_runs)),
         command=command,
-        plots=tuple(_resolve_plot(comparison, plot) for plot in comparison.comparing.plots),
+        plots=tuple(_resolve_plot(comparison, plot) for plot in comparison.plan.plots),
     )
 
 
@@ -141,7 +141,7 @@ def _resolve_plot(comparison: Comparison, plot: Plot) -> PlotSpec:
     axis = plot.along
     cell_order = tuple(cells)
     for setting in find_numeric_settings(comparison.scenario, cells):
-        if setting.is_everywhere and plot.along in {"", setting.axis}:
+        if setting.is_in_all_cells and plot.along in {"", setting.axis}:
             axis = setting.axis
             cell_order = tuple(sorted(cells, key=setting.values.__getitem__))
             break
@@ -151,7 +151,7 @@ def _resolve_plot(comparison: Comparison, plot: Plot) -> PlotSpec:
 def _describe_fault_tolerance(cell: Scenario) -> LocalizedText:
     """Describe which faults the cell's consensus model tolerates, for each ledger if it has several."""
     promises = {
-        ledger.ledger: describe_fault_tolerance(ledger.consensus, ledger.governance).stored()
+        ledger.ledger: describe_fault_tolerance(ledger.consensus, ledger.governance).localize()
         for ledger in split_by_ledger(cell)
     }
     if not cell.ledgers:
@@ -161,8 +161,8 @@ def _describe_fault_tolerance(cell: Scenario) -> LocalizedText:
     )
 
 
-def _collect_examples(comparison: Comparison) -> dict[str, dict[str, Example]]:
-    examples: dict[str, dict[str, Example]] = {}
+def _collect_examples(comparison: Comparison) -> dict[str, dict[str, ExampleObservation]]:
+    examples: dict[str, dict[str, ExampleObservation]] = {}
     for check in comparison.checks:
         for tally in check.cells:
             if tally.example is None:
@@ -170,7 +170,7 @@ def _collect_examples(comparison: Comparison) -> dict[str, dict[str, Example]]:
             seed, finding = tally.example
             if finding.told is not None:
                 observed = localize_sentence(unpack_finding(finding.told))
-                examples.setdefault(check.id, {})[tally.cell] = Example(seed, observed)
+                examples.setdefault(check.id, {})[tally.cell] = ExampleObservation(seed, observed)
     return examples
 
 
@@ -178,22 +178,22 @@ def _list_metric_values(comparison: Comparison, summary: ComparisonSummary) -> I
     for metric in summary.figures:
         for cell in comparison.cells:
             values = []
-            for run in comparison.runs_of(cell):
+            for run in comparison.list_runs(cell):
                 value = run.figure(metric.name)
                 if value is not None:
                     values.append((run.seed, to_json_number(value)))
             yield MetricValues(figure=metric.name, cell=cell, values=tuple(values))
 
 
-def _list_failed_runs(comparison: Comparison, kept_runs: Collection[tuple[str, int]]) -> Iterator[BrokenRun]:
+def _list_failed_runs(comparison: Comparison, kept_runs: Collection[tuple[str, int]]) -> Iterator[FailedRun]:
     scenario = comparison.scenario
     for run in comparison.runs:
-        if comparison.word_of(run) != "does-not-hold":
+        if comparison.get_run_verdict(run) != "does-not-hold":
             continue
         cell = comparison.cells[run.cell]
-        failures = comparison.broken_in(run)
+        failures = comparison.list_failed_checks(run)
         failure_times_us = [failure.first_bad_us for failure in failures if failure.first_bad_us is not None]
-        yield BrokenRun(
+        yield FailedRun(
             cell=run.cell,
             seed=run.seed,
             checks=tuple(failure.id for failure in failures),

@@ -41,7 +41,15 @@ from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.page import build_comparison_sheet
 from ipchain.report.comparison.summary import ComparedFrom, ComparisonSummary
 from ipchain.report.comparison.tables import build_comparison_tables
-from ipchain.report.folder import PAGE, SUMMARY, FolderContents, PlaceTaken, WriteOutcome, write_folder, write_new
+from ipchain.report.folder import (
+    PAGE,
+    SUMMARY,
+    FolderContents,
+    FolderNameTaken,
+    WriteOutcome,
+    write_folder,
+    write_new_folder,
+)
 from ipchain.report.folder_names import choose_folder
 from ipchain.report.outcomes import encode_cell_verdicts
 from ipchain.report.page.sheet import export_sheet_figures, render_sheet_page
@@ -97,7 +105,7 @@ def save_comparison(
 
     while True:
         target = choose_folder(runs_folder, comparison.scenario.name, None, partial(_may_replace, base_summary))
-        earlier_folder_name = target.passed[-1].name if target.passed else ""
+        earlier_folder_name = target.skipped_folders[-1].name if target.skipped_folders else ""
         summary = msgspec.structs.replace(base_summary, beside=earlier_folder_name)
         staged_runs = _find_staged_runs(comparison, staging_folder)
         page_data = gather_comparison(comparison, summary, reproduce, staged_runs, language)
@@ -105,7 +113,7 @@ def save_comparison(
         contents = append_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
         try:
             return SavedComparison(target.folder, write_folder(target, contents), summary, advice)
-        except PlaceTaken:
+        except FolderNameTaken:
             continue
 
 
@@ -123,8 +131,8 @@ def write_analysis(comparison: Comparison, summary: ComparisonSummary, folder: P
     """
     contents = _list_result_files(gather_comparison(comparison, summary, command))
     try:
-        write_new(folder, contents)
-    except PlaceTaken as error:
+        write_new_folder(folder, contents)
+    except FolderNameTaken as error:
         raise UsageError(f"{folder} is there already; name a new folder") from error
 
 
@@ -151,8 +159,10 @@ def read_comparison(folder: Path) -> Comparison:
 
     origin = summary.made_from
     overrides = (*origin.overrides, *list_legacy_overrides(result_folder))
-    text = ScenarioText(origin.scenario, origin.scenario, source, result_folder.inputs(), overrides, allow_large=True)
-    text = msgspec.structs.replace(text, stored_registers=result_folder.stored_registers())
+    text = ScenarioText(
+        origin.scenario, origin.scenario, source, result_folder.read_inputs(), overrides, allow_large=True
+    )
+    text = msgspec.structs.replace(text, stored_registers=result_folder.read_stored_registers())
     return rebuild_comparison(
         load_stored(text, resolved_yaml),
         tuple(runs),

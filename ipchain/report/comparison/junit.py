@@ -49,7 +49,7 @@ def _build_test_case(check: CheckTold, cell_result: CheckInCell, file: str, repr
         file=file,
         line=check.line,
         verdict=cell_result.verdict,
-        is_needed=check.needed and not check.is_idle_in(cell_result),
+        is_required=check.needed and not check.is_idle_in(cell_result),
         observed=observed,
         why=(f"required: {check.required}", f"observed: {observed}", cell_result.example, f"reproduce: {reproduce}"),
     )

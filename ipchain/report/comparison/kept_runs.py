@@ -23,10 +23,10 @@ from ipchain.sentences.catalogue import Language
 
 @dataclass(frozen=True, slots=True)
 class RerunJob:
-    """A run to repeat and keep, as plain values for a worker. `stage` is the staging folder of all cells."""
+    """A run to repeat and keep, as plain values for a worker. All cells share the `staging_folder`."""
 
     text: ScenarioText
-    choice: CellCoordinates
+    cell_coordinates: CellCoordinates
     cell: str
     seed: int
     trace_sha256: str
@@ -34,7 +34,7 @@ class RerunJob:
     strict: bool
     command: tuple[str, ...]
     language: Language | None
-    stage: Path
+    staging_folder: Path
 
 
 def plan_rerun_jobs(
@@ -65,21 +65,21 @@ def plan_rerun_jobs(
 
 
 def rerun_and_store(job: RerunJob) -> None:
-    """Repeat the run and store it as `<stage>/<cell>/seed-<seed>`.
+    """Repeat the run and store it as `<staging_folder>/<cell>/seed-<seed>`.
 
     Raises InvariantViolation if the trace differs, ComputerError if writing fails.
     """
-    cell_folder = job.stage / job.cell
+    cell_folder = job.staging_folder / job.cell
     prepare_runs_folder(cell_folder)
 
     stopwatch = Stopwatch()
-    scenario = replace(load_cell(job.text, job.choice), seed=job.seed)
+    scenario = replace(load_cell(job.text, job.cell_coordinates), seed=job.seed)
     result = run(scenario, signatures="ed25519" if job.signatures == "ed25519" else "ideal", strict=job.strict)
     if result.digest != job.trace_sha256:
         invariant = "run.same-seed-same-trace"
         raise InvariantViolation(invariant, cell=job.cell, seed=job.seed, before=job.trace_sha256, now=result.digest)
 
-    invocation = stopwatch.invocation(*job.command)
+    invocation = stopwatch.build_invocation(*job.command)
     saved_run = write_run_folder(result, cell_folder, invocation, keep_trace=True, language=job.language)
     try:
         saved_run.folder.rename(cell_folder / f"seed-{job.seed:02d}")

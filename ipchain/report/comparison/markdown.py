@@ -22,12 +22,12 @@ from ipchain.report.comparison.wording import (
 from ipchain.report.document.blocks import (
     AuthorText,
     Block,
-    Bullets,
+    BulletList,
     Code,
-    Command,
     Heading,
-    Lines,
     Paragraph,
+    SentenceLines,
+    ShellCommand,
     Strong,
     Table,
     Verbatim,
@@ -55,28 +55,28 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     yield from _build_metric_blocks(summary)
 
     yield Heading("What these figures rest on", level=2)
-    yield Bullets(tuple(list_assumptions(summary)))
+    yield BulletList(tuple(list_assumptions(summary)))
 
     yield Heading("How to reproduce this comparison", level=2)
-    yield Command(reproduce)
+    yield ShellCommand(reproduce)
     origin = summary.made_from
     hashes = ("runs ", Code(summary.runs_sha256)), ("scenario file ", Code(origin.scenario_sha256))
-    yield Bullets((f"ipchain {origin.ipchain}", *hashes))
+    yield BulletList((f"ipchain {origin.ipchain}", *hashes))
 
 
 def _build_answer_blocks(summary: ComparisonSummary) -> Iterator[Block]:
     answer = build_comparison_answer(summary)
-    yield Lines([Strong(sentence.en) for sentence in answer.sentences])
+    yield SentenceLines([Strong(sentence.en) for sentence in answer.sentences])
 
     verdict = Strong(format_verdict_label(summary.verdict, answer.register)), f": {describe_passing_cells(summary)}."
     left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
-    yield Lines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
+    yield SentenceLines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
     yield Paragraph(AuthorText(summary.description))
 
     for title, sentences in (("What differs", answer.differences), ("What is not known yet", answer.unknown)):
         if sentences:
             yield Heading(title, level=2)
-            yield Bullets([sentence.en for sentence in sentences])
+            yield BulletList([sentence.en for sentence in sentences])
 
 
 def _build_cell_table(summary: ComparisonSummary) -> Table:
@@ -89,7 +89,7 @@ def _build_cell_table(summary: ComparisonSummary) -> Table:
 
 
 def _format_cell_verdict(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:
-    violated_ids = summary.broken_in(cell)
+    violated_ids = summary.list_violated_guarantees(cell)
     caveat = "; " + say("broke", checks=", ".join(violated_ids)) if violated_ids else ""
     return f"{format_verdict_label(cell.verdict, register)}{caveat}"
 

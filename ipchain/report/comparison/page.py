@@ -22,21 +22,21 @@ from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummar
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
-    Bullets,
+    BulletList,
     Code,
-    Command,
+    ComparisonGrid,
     Content,
-    Facts,
-    Finding,
-    Grid,
+    DescriptionList,
     GridRow,
     Heading,
     Paragraph,
+    SectionFinding,
+    ShellCommand,
     Table,
 )
 from ipchain.report.page.frame import HeaderQuestion, PageHeader, PageSection
 from ipchain.report.page.setting import choose_transport_key
-from ipchain.report.page.sheet import Sheet, render_sheet_page
+from ipchain.report.page.sheet import SheetPage, render_sheet_page
 from ipchain.report.page.verdict import translate_territorial_note
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
@@ -65,7 +65,7 @@ def render_comparison_page(page_data: ComparisonPageData, language: Language) ->
     return render_sheet_page(build_comparison_sheet(page_data, language), language, page_data.writer)
 
 
-def build_comparison_sheet(page_data: ComparisonPageData, language: Language) -> Sheet:
+def build_comparison_sheet(page_data: ComparisonPageData, language: Language) -> SheetPage:
     """Build the content of the page in one language."""
     words = Localizer(language)
     summary = page_data.summary
@@ -90,16 +90,16 @@ def build_comparison_sheet(page_data: ComparisonPageData, language: Language) ->
         ("setting", "setting.title", _build_setting_blocks(page_data, words)),
         ("reproduce", "comparison.title-reproduce", _build_reproduce_blocks(page_data, words)),
     )
-    return Sheet(
-        top=_build_header(summary, answer, words),
+    return SheetPage(
+        header=_build_header(summary, answer, words),
         tables=(*page_figures.draw_plots(page_data, words), _build_grid(page_data, words)),
         notes=(
             (words.say("comparison.ask-caution"), page_data.cautions),
             (words.say("comparison.ask-unknown"), visible_caveats),
         ),
-        folds=[_build_section(name, words.say(title_key), blocks) for name, title_key, blocks in sections],
-        foot=words.say("comparison.made-by", version=origin.ipchain),
-        sheet_head=f"{origin.scenario} · {summary.runs_sha256[:16]}",
+        collapsed_sections=[_build_section(name, words.say(title_key), blocks) for name, title_key, blocks in sections],
+        footer=words.say("comparison.made-by", version=origin.ipchain),
+        print_header=f"{origin.scenario} · {summary.runs_sha256[:16]}",
         version=origin.ipchain,
     )
 
@@ -180,7 +180,7 @@ def _list_notes(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
     yield from translate_territorial_note(summary.note, words)
 
 
-def _build_grid(page_data: ComparisonPageData, words: Localizer) -> Grid:
+def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGrid:
     """Build the overview grid, with a row for each cell and columns for its checks and metrics."""
     summary = page_data.summary
     metric_columns, metric_note = page_figures.build_metric_columns(page_data, words)
@@ -194,7 +194,9 @@ def _build_grid(page_data: ComparisonPageData, words: Localizer) -> Grid:
         rows.append(GridRow(display_name, [results[cell] for _, results in columns], remark))
 
     axes_note = words.say("comparison.rows", axes=" · ".join(axis.key for axis in summary.axes))
-    return Grid("cells", words.say("comparison.title"), headings, rows, words.sentences(axes_note, metric_note))
+    return ComparisonGrid(
+        "cells", words.say("comparison.title"), headings, rows, words.sentences(axes_note, metric_note)
+    )
 
 
 def _build_difference_blocks(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
@@ -205,24 +207,24 @@ def _build_difference_blocks(summary: ComparisonSummary, answer: ComparisonAnswe
         if difference not in answer.sentences
     ]
     if statements:
-        yield Finding(words.say("comparison.differences-lead", count=len(statements)))
+        yield SectionFinding(words.say("comparison.differences-lead", count=len(statements)))
 
     firm_statements = [statement for statement, warning in statements if not warning]
     tentative_statements = [statement for statement, warning in statements if warning]
     if firm_statements:
-        yield Bullets(firm_statements)
+        yield BulletList(firm_statements)
     yield from _build_titled_list("comparison.perhaps", tentative_statements, words)
 
 
 def _build_titled_list(title_key: str, items: Sequence[Content], words: Localizer) -> tuple[Block, ...]:
-    return (Heading(words.say(title_key)), Bullets(items)) if items else ()
+    return (Heading(words.say(title_key)), BulletList(items)) if items else ()
 
 
 def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:
     """Explain the statistical assumptions, and which faults the consensus model of each cell tolerates."""
     summary = page_data.summary
     assumptions = (
-        words.say("comparison.rests-interval", sure=words.share(Fraction(str(summary.confidence)))),
+        words.say("comparison.rests-interval", sure=words.format_percentage(Fraction(str(summary.confidence)))),
         *map(words.say, ("comparison.rests-seeds", "comparison.rests-test", "comparison.rests-bounds")),
         *_describe_warm_up(summary, words),
         *map(words.say, ("comparison.rests-not-modelled", "comparison.rests-order")),
@@ -237,10 +239,10 @@ def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tup
     ]
 
     return (
-        Finding(words.say("comparison.rests-unit")),
-        Bullets(assumptions),
+        SectionFinding(words.say("comparison.rests-unit")),
+        BulletList(assumptions),
         Heading(words.say("comparison.head-withstands")),
-        Facts(tolerance_rows, "rows"),
+        DescriptionList(tolerance_rows, "rows"),
     )
 
 
@@ -266,8 +268,8 @@ def _build_setting_blocks(page_data: ComparisonPageData, words: Localizer) -> tu
     summary = page_data.summary
     origin = summary.made_from
     facts = (
-        *((words.say("comparison.fact-axis", axis=axis.key), words.list(axis.variants)) for axis in summary.axes),
-        (words.say("page.fact-date"), words.date(date.fromisoformat(page_data.calendar))),
+        *((words.say("comparison.fact-axis", axis=axis.key), words.join_list(axis.variants)) for axis in summary.axes),
+        (words.say("page.fact-date"), words.format_date(date.fromisoformat(page_data.calendar))),
         (words.say("page.fact-transport"), words.say(choose_transport_key(origin.transport))),
         (words.say("page.fact-overrides"), " · ".join(origin.overrides)),
     )
@@ -284,17 +286,17 @@ def _build_setting_blocks(page_data: ComparisonPageData, words: Localizer) -> tu
         (Code("scenario.resolved.yaml"), words.say("comparison.file-resolved")),
     )
     return (
-        Finding(origin.scenario),
+        SectionFinding(origin.scenario),
         Paragraph(summary.description and wrap_author_text(summary.description)),
-        Facts([(label, value) for label, value in facts if value], "facts"),
+        DescriptionList([(label, value) for label, value in facts if value], "facts"),
         Heading(words.say("comparison.hashes-caption")),
-        Facts(digests, "rows"),
+        DescriptionList(digests, "rows"),
         Heading(words.say("comparison.files-caption")),
-        Facts(files, "rows"),
+        DescriptionList(files, "rows"),
     )
 
 
 def _build_reproduce_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:
     seeds = page_checks.list_seeds(page_data.summary.made_from.seeds, words)
     finding = words.say("comparison.played", runs=page_data.summary.runs, seeds=seeds)
-    return Finding(finding), Command(page_data.command, "reproduce-heading")
+    return SectionFinding(finding), ShellCommand(page_data.command, "reproduce-heading")

@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.answers.model import RegisterState
 from ipchain.metrics.binomial import format_share_as_percent
 from ipchain.report.comparison.answer import find_register_states
-from ipchain.report.comparison.data import BrokenRun, ComparisonPageData
+from ipchain.report.comparison.data import ComparisonPageData, FailedRun
 from ipchain.report.comparison.page_figures import GridColumn, build_cell_display_names
 from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold
 from ipchain.report.data.localized import wrap_author_text
@@ -21,10 +21,10 @@ from ipchain.report.document.blocks import (
     Code,
     Content,
     Details,
-    Finding,
     GridCell,
     Link,
     Paragraph,
+    SectionFinding,
     Table,
     add_notes,
     build_badge,
@@ -50,7 +50,7 @@ def build_check_columns(page_data: ComparisonPageData, words: Localizer) -> Iter
     register_fields = {
         cell.name: _build_register_field(page_data, cell, registers[cell.name], words) for cell in summary.cells
     }
-    if any(field.ok is False for field in register_fields.values()):
+    if any(field.is_ok is False for field in register_fields.values()):
         yield words.say("comparison.head-register"), register_fields
 
     failed_expectations = [
@@ -82,10 +82,10 @@ def _build_register_field(
         return GridCell(words.say("comparison.word-untested"))
     if register != "whole":
         link = _find_failed_run_page(page_data, cell.name)
-        return GridCell(words.say(_REGISTER_STATE_KEYS[register]), ok=False, link=link)
+        return GridCell(words.say(_REGISTER_STATE_KEYS[register]), is_ok=False, link=link)
     if cell.overload:
-        return GridCell(words.say("comparison.register-overloaded"), ok=False)
-    return GridCell(words.say("comparison.register-whole"), ok=True)
+        return GridCell(words.say("comparison.register-overloaded"), is_ok=False)
+    return GridCell(words.say("comparison.register-whole"), is_ok=True)
 
 
 def _build_check_column(page_data: ComparisonPageData, check: CheckTold, words: Localizer) -> GridColumn:
@@ -111,7 +111,7 @@ def _find_failed_run_page(page_data: ComparisonPageData, cell: str, check_id: st
     return ""
 
 
-def _format_page_path(run: BrokenRun) -> str:
+def _format_page_path(run: FailedRun) -> str:
     # Cell names have only letters, digits, hyphens and plus signs, so they need no escaping in a path.
     return f"{run.folder}/report.html"
 
@@ -119,9 +119,9 @@ def _format_page_path(run: BrokenRun) -> str:
 def _build_check_field(result: CheckInCell, link: str, words: Localizer) -> GridCell:
     if result.verdict == "does-not-hold":
         text = words.say("comparison.failed-in", count=result.broke, total=result.held + result.broke)
-        return GridCell(text, ok=False, link=link)
+        return GridCell(text, is_ok=False, link=link)
     if result.verdict == "holds":
-        return GridCell(words.say("comparison.word-holds"), ok=True)
+        return GridCell(words.say("comparison.word-holds"), is_ok=True)
     return GridCell(words.say("comparison.word-untested"))
 
 
@@ -131,12 +131,12 @@ def _build_tally_field(results: Sequence[CheckInCell], link: str, words: Localiz
     total = verdict_counts.total()
     if verdict_counts["does-not-hold"]:
         text = words.say("comparison.some-fail", count=verdict_counts["does-not-hold"], total=total)
-        return GridCell(text, ok=False, link=link)
+        return GridCell(text, is_ok=False, link=link)
     if not verdict_counts["holds"]:
         return GridCell(words.say("comparison.word-untested"))
     if verdict_counts["not-tested"]:
         return GridCell(words.say("comparison.some-untested", count=verdict_counts["not-tested"], total=total))
-    return GridCell(words.say("comparison.all-hold", count=total), ok=True)
+    return GridCell(words.say("comparison.all-hold", count=total), is_ok=True)
 
 
 def build_check_section(page_data: ComparisonPageData, words: Localizer) -> Iterator[Block]:
@@ -145,7 +145,9 @@ def build_check_section(page_data: ComparisonPageData, words: Localizer) -> Iter
     checks = [check for check in page_data.summary.checks if any(map(_was_applicable, check.cells))]
     failed_count = sum(map(_has_failed, checks))
     passed_count = sum(map(_holds_wherever_applicable, checks))
-    yield Finding(words.say("comparison.checks-finding", held=passed_count, total=len(checks), failed=failed_count))
+    yield SectionFinding(
+        words.say("comparison.checks-finding", held=passed_count, total=len(checks), failed=failed_count)
+    )
 
     def build_table(name: str, caption: str, table_checks: Sequence[CheckTold]) -> Table:
         rows = []
@@ -188,7 +190,7 @@ def _holds_wherever_applicable(check: CheckTold) -> bool:
 
 
 def _format_share(share: float, words: Localizer) -> str:
-    return words.units(format_share_as_percent(Fraction(share)))
+    return words.localize_units(format_share_as_percent(Fraction(share)))
 
 
 def _describe_requirement(page_data: ComparisonPageData, check: CheckTold, words: Localizer) -> Content:
@@ -197,7 +199,7 @@ def _describe_requirement(page_data: ComparisonPageData, check: CheckTold, words
     if check.runs != "all":
         minimum = check.runs.removeprefix("at least ")
         key = "comparison.in-runs-share" if minimum.endswith("%") else "comparison.in-runs-count"
-        remarks.append(words.say(key, runs=words.units(minimum)))
+        remarks.append(words.say(key, runs=words.localize_units(minimum)))
     if check.line:
         remarks.append(words.say("comparison.line", line=check.line))
 
@@ -267,8 +269,8 @@ def build_failed_runs_section(page_data: ComparisonPageData, words: Localizer) -
         count_by_cell[run.cell] += 1
         if count_by_cell[run.cell] <= _MAX_FAILED_RUNS_PER_CELL:
             seed = Link(str(run.seed), _format_page_path(run)) if run.folder else str(run.seed)
-            failure_time = "" if run.first_bad_us is None else words.moment(run.first_bad_us)
-            rows.append((display_names[run.cell], seed, words.list(run.checks), failure_time, Code(run.command)))
+            failure_time = "" if run.first_bad_us is None else words.format_precise_time(run.first_bad_us)
+            rows.append((display_names[run.cell], seed, words.join_list(run.checks), failure_time, Code(run.command)))
 
     heading_keys = (
         "comparison.head-cell",
@@ -278,7 +280,7 @@ def build_failed_runs_section(page_data: ComparisonPageData, words: Localizer) -
         "comparison.head-again",
     )
     headings = [words.say(key) for key in heading_keys]
-    yield Finding(words.say("comparison.seeds-finding", count=len(failed_runs), total=page_data.summary.runs))
+    yield SectionFinding(words.say("comparison.seeds-finding", count=len(failed_runs), total=page_data.summary.runs))
     yield Table(headings, rows, "runs", words.say("comparison.title-seeds"), ("cell", "", "named"))
     if omitted_count := len(failed_runs) - len(rows):
         yield Paragraph(words.say("page.more-left-out", count=omitted_count, file="data/runs.csv"), "note")
@@ -299,7 +301,7 @@ def list_seeds(seeds: Sequence[int], words: Localizer) -> str:
 
 
 def _join_truncated(names: Sequence[str], words: Localizer) -> str:
-    listed_names = words.list(names[:_MAX_LISTED_NAMES])
+    listed_names = words.join_list(names[:_MAX_LISTED_NAMES])
     omitted_count = len(names) - _MAX_LISTED_NAMES
     if omitted_count > 0:
         return words.say("comparison.and-more", some=listed_names, count=omitted_count)

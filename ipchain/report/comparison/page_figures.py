@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.metrics.statistics import Why
 from ipchain.report.charts.formatting import format_rounded_amount
-from ipchain.report.charts.scatter import Dimension, Point, Range, draw_scatter
+from ipchain.report.charts.scatter import MeanWithInterval, ScatterAxis, ScatterPoint, draw_scatter
 from ipchain.report.comparison.answer import name_compared_metric
 from ipchain.report.comparison.contrasts import select_reported_metrics
 from ipchain.report.comparison.data import ComparisonPageData, PlotSpec
@@ -17,19 +17,19 @@ from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold,
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import UNIT_SUFFIX, format_localized_amount
 from ipchain.report.document.blocks import (
-    Bar,
+    AmountBar,
     Block,
+    ChartBlock,
     Code,
-    Figure,
-    Finding,
     GridCell,
     Heading,
     Paragraph,
+    SectionFinding,
     Table,
     add_notes,
 )
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.sentence import format_fact
+from ipchain.sentences.sentence import format_argument
 
 GridColumn = tuple[str, Mapping[str, GridCell]]
 """A column of the overview grid: its heading, and its field for each cell of the comparison."""
@@ -70,7 +70,7 @@ def build_metric_columns(page_data: ComparisonPageData, words: Localizer) -> tup
     def name_metrics(key: str, metrics: Sequence[FigureTold]) -> str:
         if not metrics:
             return ""
-        return words.say(key, figures=words.list(name_compared_metric(metric, words) for metric in metrics))
+        return words.say(key, figures=words.join_list(name_compared_metric(metric, words) for metric in metrics))
 
     has_several_runs = any(estimate.runs > 1 for metric in column_metrics for estimate in metric.cells)
     note = words.sentences(
@@ -98,7 +98,7 @@ def _build_metric_column(page_data: ComparisonPageData, metric: FigureTold, word
             fields[estimate.cell] = GridCell(words.say("charts.no_samples"))
             continue
         run_values = values_by_cell[estimate.cell] if estimate.runs > 1 else ()
-        bar = Bar(mean, runs=run_values) if has_bars else None
+        bar = AmountBar(mean, run_values=run_values) if has_bars else None
         fields[estimate.cell] = GridCell(format_localized_amount(mean, metric.unit, words, 2, has_zeros=True), bar=bar)
     return _format_title(metric, words), fields
 
@@ -119,10 +119,10 @@ def _differs_between_cells(metric: FigureTold) -> bool:
 
 
 def _format_title(metric: FigureTold, words: Localizer) -> str:
-    return format_fact(name_compared_metric(metric, words), "capital", words.language)
+    return format_argument(name_compared_metric(metric, words), "capital", words.language)
 
 
-def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[Figure]:
+def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[ChartBlock]:
     """Draw the scatter plots that the scenario asks for. A plot is left out if no cell has both of its metrics."""
     metrics = {metric.name: metric for metric in page_data.summary.figures}
     for number, plot in enumerate(page_data.plots, 1):
@@ -136,30 +136,30 @@ def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[Figu
         title = words.say(
             "compared.against", after=_format_title(y_metric, words), before=name_compared_metric(x_metric, words)
         )
-        x_axis = Dimension(_format_title(x_metric, words), x_metric.unit)
-        y_axis = Dimension(_format_title(y_metric, words), y_metric.unit, plot.log)
+        x_axis = ScatterAxis(_format_title(x_metric, words), x_metric.unit)
+        y_axis = ScatterAxis(_format_title(y_metric, words), y_metric.unit, plot.log)
         yield draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
 
 
 def _collect_plot_lines(
     summary: ComparisonSummary, plot: PlotSpec, x_metric: FigureTold, y_metric: FigureTold, words: Localizer
-) -> dict[str, list[Point]]:
+) -> dict[str, list[ScatterPoint]]:
     """Collect the points of each line, by the line's name. A line joins cells that differ only on `plot.along`."""
     display_names = build_cell_display_names(summary, words)
     line_by_cell = build_cell_display_names(summary, words, without=plot.along)
     rows = list(zip(summary.cells, x_metric.cells, y_metric.cells, strict=True))
     rows.sort(key=lambda row: plot.order.index(row[0].name))
 
-    lines: dict[str, list[Point]] = {name: [] for name in line_by_cell.values()}
+    lines: dict[str, list[ScatterPoint]] = {name: [] for name in line_by_cell.values()}
     for cell, x_estimate, y_estimate in rows:
         x_mean, y_mean = x_estimate.mean, y_estimate.mean
         if x_mean.value is None or y_mean.value is None:
             continue
-        point = Point(
+        point = ScatterPoint(
             name=display_names[cell.name],
             label=cell.choice.get(plot.along, ""),
-            x=Range(x_mean.value or 0, x_mean.low, x_mean.high),
-            y=Range(y_mean.value or 0, y_mean.low, y_mean.high),
+            x=MeanWithInterval(x_mean.value or 0, x_mean.low, x_mean.high),
+            y=MeanWithInterval(y_mean.value or 0, y_mean.low, y_mean.high),
             has_failed=cell.verdict == "does-not-hold",
         )
         lines[line_by_cell[cell.name]].append(point)
@@ -173,8 +173,8 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
     metrics = _select_measured(summary.figures)
     if not metrics:
         return
-    confidence = words.units(f"{100 * summary.confidence:g} %")
-    yield Finding(words.say("comparison.figures-finding", count=len(metrics), sure=confidence))
+    confidence = words.localize_units(f"{100 * summary.confidence:g} %")
+    yield SectionFinding(words.say("comparison.figures-finding", count=len(metrics), sure=confidence))
 
     tables = [[_format_row(metric, estimate, words) for estimate in metric.cells] for metric in metrics]
     column_keys = _select_columns(tables, metrics, len(summary.made_from.seeds))
@@ -239,14 +239,14 @@ def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -
         before = variants.label_variant(effect.axis, effect.before)
         after = variants.label_variant(effect.axis, effect.after)
         change = words.say("comparison.change", axis=effect.axis, before=before, after=after)
-        fixed_variants = words.list(variants.label_variant(axis, variant) for axis, variant in effect.same.items())
+        fixed_variants = words.join_list(variants.label_variant(axis, variant) for axis, variant in effect.same.items())
         difference = _format_difference(effect.change, metric.unit, words)
         rows.append((change, fixed_variants, _format_title(metric, words), *difference.values()))
 
     difference_keys = _format_difference(None, "", words).keys()
     heading_keys = ("comparison.head-change", "comparison.head-same", "comparison.head-figure", *difference_keys)
     headings = [words.say(key) for key in heading_keys]
-    yield Finding(words.say("comparison.only-lead"))
+    yield SectionFinding(words.say("comparison.only-lead"))
     yield Table(headings, rows, "changes", words.say("comparison.title-only"), ("named", "named"))
 
 
@@ -300,4 +300,4 @@ def _explain_missing_intervals(metrics: Sequence[FigureTold], words: Localizer) 
     if not reasons:
         return ""
     clauses = tuple(words.say(_NO_INTERVAL_KEYS[reason]) for reason in reasons)
-    return words.say("comparison.no-interval", whys=format_fact(clauses, "s", words.language))
+    return words.say("comparison.no-interval", whys=format_argument(clauses, "s", words.language))

@@ -19,7 +19,7 @@ from ipchain.report.comparison.wording import describe_run_share, format_amount_
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import question_clause
-from ipchain.sentences.sentence import format_fact
+from ipchain.sentences.sentence import format_argument
 
 # Cells whose means differ by no more than this are described together.
 _RELATIVE_TOLERANCE: Final = 0.1
@@ -37,7 +37,7 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
     record = localize_reply(question, reply)
     answer = question_clause(reply.value) if needs_no_explanation else reply.answer
     return Replied(
-        kind=record.kind, slots=record.slots, question=record.question, value=reply.value, answer=answer.stored()
+        kind=record.kind, slots=record.slots, question=record.question, value=reply.value, answer=answer.localize()
     )
 
 
@@ -49,7 +49,9 @@ def answer_question_over_runs(question: QuestionTold, summary: ComparisonSummary
         replies_by_cell.setdefault(reply.cell, []).append(reply)
 
     unasked_cells = _find_unasked_cells(question, summary)
-    unasked_note = words.say("compared.not-asked", where=variants.where(unasked_cells)) if unasked_cells else ""
+    unasked_note = (
+        words.say("compared.not-asked", where=variants.describe_cells(unasked_cells)) if unasked_cells else ""
+    )
     if question.unit and any(isinstance(reply.value, int | float) for reply in question.replies):
         ranges = _describe_metric_ranges(replies_by_cell, question.unit, summary, variants, words)
         return words.sentences(ranges, unasked_note)
@@ -99,7 +101,7 @@ def _describe_group(where: str, run_counts: Counter[str], words: Localizer) -> s
     ]
     if len(answers) > 1:
         clauses = tuple(words.say("compared.so-often", answer=answer, runs=runs) for answer, runs in answers)
-        return words.say("compared.by-seed", where=where, answers=format_fact(clauses, "s", words.language))
+        return words.say("compared.by-seed", where=where, answers=format_argument(clauses, "s", words.language))
 
     answer, runs = answers[0]
     colon = words.say("compared.colon")
@@ -154,13 +156,13 @@ def _describe_metric_ranges(
     if len(groups) > _MAX_GROUPS:
         extreme_groups = _find_extreme_groups(groups, values_by_cell)
         other_cells = [cell for cells in groups if cells not in extreme_groups for cell in cells]
-        ranges = [(format_range(cells), variants.where(cells)) for cells in extreme_groups]
+        ranges = [(format_range(cells), variants.describe_cells(cells)) for cells in extreme_groups]
         ranges.append((format_range(other_cells), words.say("compared.other-cells", count=len(other_cells))))
     else:
-        ranges = [(format_range(cells), variants.where(cells)) for cells in groups]
+        ranges = [(format_range(cells), variants.describe_cells(cells)) for cells in groups]
 
     clauses = tuple(words.say("compared.amount-under", amount=amount, where=where) for amount, where in ranges)
-    amounts = format_fact(clauses, "s", words.language)
+    amounts = format_argument(clauses, "s", words.language)
     return words.say("compared.ranges", amounts=amounts, runs=sum(run_counts.values()))
 
 

@@ -13,7 +13,7 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.what_changed import WhatChanged
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.estimates import Bootstrap, estimate_metrics, list_metric_names
+from ipchain.experiment.comparisons.estimates import BootstrapSettings, estimate_metrics, list_metric_names
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.metrics.bootstrap import CONFIDENCE
 from ipchain.report.comparison.build_summary import summarize_metrics
@@ -21,7 +21,7 @@ from ipchain.report.comparison.summary import FigureTold
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.summary import SIMULATED_NOTE, Summary, VerdictWord
+from ipchain.report.summary import SIMULATED_NOTE, RunVerdictName, Summary
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
 from ipchain.scenario.sections.metric_words import METRICS
@@ -34,27 +34,27 @@ MetricChooser = Callable[[Sequence[str]], tuple[Compared, ...]]
 """Selects metrics from the available names. An empty result means the defaults."""
 
 
-class Side(Struct, frozen=True, kw_only=True):
+class ComparedCell(Struct, frozen=True, kw_only=True):
     """One cell: runs that differ only in their seed."""
 
     name: str
     seeds: tuple[int, ...]
-    verdicts: Annotated[dict[VerdictWord, int], Meta(description="how many runs have which verdict")]
+    verdicts: Annotated[dict[RunVerdictName, int], Meta(description="how many runs have which verdict")]
 
 
-class SideBySide(Struct, frozen=True, kw_only=True):
+class StoredRunComparison(Struct, frozen=True, kw_only=True):
     """The result of comparing stored runs: their cells, and metrics (`figures`) with intervals and differences."""
 
     schema: Literal["ipchain.side-by-side/1"]
     note: str
-    cells: tuple[Side, ...]
+    cells: tuple[ComparedCell, ...]
     baseline: str
     confidence: float
     figures: tuple[FigureTold, ...]
     what_changed: Annotated[WhatChanged | None, Meta(description="of exactly two runs with their events")] = None
 
 
-def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: MetricChooser) -> SideBySide:
+def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: MetricChooser) -> StoredRunComparison:
     """Group runs into cells, and estimate their metrics over the seeds. An empty `baseline` means the first cell.
 
     Raises UsageError for a duplicate run or an unknown baseline.
@@ -69,7 +69,7 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
     available_names = list_metric_names([run for runs in finished_runs.values() for run in runs])
     metrics = choose(available_names) or _select_default_metrics(available_names)
     baseline_cell = baseline or next(iter(cells))
-    estimates = estimate_metrics(finished_runs, metrics, baseline_cell, Bootstrap(0))
+    estimates = estimate_metrics(finished_runs, metrics, baseline_cell, BootstrapSettings(0))
 
     scenario_by_cell = {name: next(iter(runs.values())).made_from.scenario for name, runs in cells.items()}
     pairable_cells = {name for name in cells if scenario_by_cell[name] == scenario_by_cell[baseline_cell]}
@@ -78,7 +78,7 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
         differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
         metric_summaries.append(msgspec.structs.replace(metric, differences=differences))
 
-    return SideBySide(
+    return StoredRunComparison(
         schema=FORMAT,
         note=SIMULATED_NOTE,
         cells=tuple(_summarize_cell(name, runs) for name, runs in cells.items()),
@@ -88,7 +88,7 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
     )
 
 
-def format_cell_verdict_lines(comparison: SideBySide) -> Iterator[Block]:
+def format_cell_verdict_lines(comparison: StoredRunComparison) -> Iterator[Block]:
     """Yield a terminal line for each cell with the verdicts of its runs, coloured if they all agree."""
     width = max(len(escape_controls(cell.name)) for cell in comparison.cells)
     for cell in comparison.cells:
@@ -137,7 +137,7 @@ def _name_cells(summaries: Sequence[Summary]) -> Iterator[str]:
 
 
 def _select_default_metrics(available_names: Sequence[str]) -> tuple[Compared, ...]:
-    defaults = (Compared(name, METRICS[name].stat) for name in DEFAULT_METRICS)
+    defaults = (Compared(name, METRICS[name].default_stat) for name in DEFAULT_METRICS)
     return tuple(metric for metric in defaults if metric.name in available_names)
 
 
@@ -160,8 +160,8 @@ def _to_finished_run(cell: str, summary: Summary) -> FinishedRun:
     )
 
 
-def _summarize_cell(name: str, runs: dict[int, Summary]) -> Side:
-    verdict_counts: dict[VerdictWord, int] = {}
+def _summarize_cell(name: str, runs: dict[int, Summary]) -> ComparedCell:
+    verdict_counts: dict[RunVerdictName, int] = {}
     for run in runs.values():
         verdict_counts[run.verdict] = verdict_counts.get(run.verdict, 0) + 1
-    return Side(name=name, seeds=tuple(sorted(runs)), verdicts=verdict_counts)
+    return ComparedCell(name=name, seeds=tuple(sorted(runs)), verdicts=verdict_counts)

@@ -14,7 +14,7 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.model import RegisterState
 from ipchain.experiment.transports import Transport
-from ipchain.report.summary import INVARIANT_CHECK_KINDS, CheckWord, Hash, VerdictWord
+from ipchain.report.summary import INVARIANT_CHECK_KINDS, CheckVerdictName, Hash, RunVerdictName
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
 
@@ -59,7 +59,7 @@ class CellTold(Struct, frozen=True, kw_only=True):
 
     name: str
     choice: Annotated[dict[str, str], Meta(description="variant by axis")]
-    verdict: VerdictWord
+    verdict: RunVerdictName
     runs: Annotated[int, Meta(description="runs that were made")]
     left_over: Annotated[int, Meta(description="runs that were never made, and count as not tested")]
     holding: Annotated[int, Meta(description="runs in which everything holds that must hold in every run")]
@@ -77,7 +77,7 @@ class CheckInCell(Struct, frozen=True, kw_only=True):
     """The result of one check in one cell: the number of runs that passed (`held`), failed (`broke`), and so on."""
 
     cell: str
-    verdict: CheckWord
+    verdict: CheckVerdictName
     held: int
     broke: int
     untested: int
@@ -102,7 +102,7 @@ class CheckTold(Struct, frozen=True, kw_only=True):
     needed: Annotated[bool, Meta(description="the verdict depends on it")]
     built_in: bool
     runs: Annotated[str, Meta(description="in how many runs it must hold: all, at least 1, at least 95 %")]
-    verdict: CheckWord
+    verdict: CheckVerdictName
     required: str
     why: str
     workstream: str
@@ -241,7 +241,7 @@ class ComparisonSummary(Struct, frozen=True, kw_only=True):
     title: str
     description: str
     made_from: ComparedFrom
-    verdict: VerdictWord
+    verdict: RunVerdictName
     strict: bool
     ended: Annotated[
         Literal["completed", "interrupted", "budget", "failed"],
@@ -262,7 +262,7 @@ class ComparisonSummary(Struct, frozen=True, kw_only=True):
     beside: Annotated[str, Meta(description="folder of an earlier comparison of this name that differs; or empty")] = ""
     questions: Annotated[tuple[QuestionTold, ...], Meta(description="empty if the file asks nothing")] = ()
 
-    def broken_in(self, cell: CellTold) -> tuple[str, ...]:
+    def list_violated_guarantees(self, cell: CellTold) -> tuple[str, ...]:
         """List the guarantees that a run of this cell violated without failing the cell.
 
         The model did not promise them, for example because an office is Byzantine under a model that trusts its

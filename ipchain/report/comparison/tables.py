@@ -53,7 +53,7 @@ def build_runs_table(comparison: Comparison) -> Table:
             run.cell,
             *(variant for _, variant in comparison.cells[run.cell].cell),
             run.seed,
-            comparison.word_of(run),
+            comparison.get_run_verdict(run),
             run.ended,
             run.ended_at_us,
             run.warm_up_us,
@@ -75,7 +75,7 @@ def build_expectations_table(comparison: Comparison) -> Table:
 
 def add_swept_columns(table: Table, comparison: Comparison) -> Table:
     """Append a column for each numeric setting that the comparison sweeps. The table must have a `cell` column."""
-    if comparison.comparing.needs:
+    if comparison.plan.needs:
         return table  # the trials of advice differ in everything, and sweep nothing
 
     settings = tuple(find_numeric_settings(comparison.scenario, comparison.cells))
@@ -90,7 +90,7 @@ def add_swept_columns(table: Table, comparison: Comparison) -> Table:
 
 def _insert_axis_columns(columns: tuple[Column, ...], comparison: Comparison) -> tuple[Column, ...]:
     """Insert a column for each axis after the first column, which names the cell."""
-    axis_columns = (Column(axis.key, "text", "variant of this axis") for axis in comparison.comparing.axes)
+    axis_columns = (Column(axis.key, "text", "variant of this axis") for axis in comparison.plan.axes)
     return (columns[0], *axis_columns, *columns[1:])
 
 

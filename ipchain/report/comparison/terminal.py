@@ -23,7 +23,7 @@ from ipchain.report.comparison.wording import (
 from ipchain.report.document.blocks import Block, Paragraph, Table
 from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
 from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.summary import VerdictWord
+from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import format_wall_time
@@ -47,7 +47,7 @@ def format_comparison_header(planned: PlannedComparison, version: str, mode: str
         planned.scenario.name,
         format_count(len(planned.cells), "cell"),
         format_count(len(planned.seeds), "seed"),
-        format_count(planned.runs, "run"),
+        format_count(planned.run_count, "run"),
         *planned.selection.overrides,
     ]
     return Paragraph(" · ".join(parts), "strong")
@@ -143,7 +143,7 @@ def format_register_warning(summary: ComparisonSummary) -> tuple[Block, ...]:
     return (build_labelled_line(f"  {answer.register.upper():<14}", "bad", text),)
 
 
-def _choose_label_and_tone(verdict: VerdictWord, register: RegisterState) -> tuple[str, Tone]:
+def _choose_label_and_tone(verdict: RunVerdictName, register: RegisterState) -> tuple[str, Tone]:
     """Choose how to show a verdict. A failed register never looks like success, even if the scenario expected it."""
     tone: Tone = VERDICT_TONES[verdict] if register == "whole" else "bad"
     return format_verdict_label(verdict, register), tone
@@ -173,7 +173,7 @@ def _describe_cell_runs(summary: ComparisonSummary, cell: CellTold, register: Re
     text = f"{cell.holding} of {total} {outcome}"
     if cell.left_over:
         text += f", {cell.left_over} never played"
-    if violated_ids := summary.broken_in(cell):
+    if violated_ids := summary.list_violated_guarantees(cell):
         text += "; " + say("broke", checks=", ".join(violated_ids))
     if cell.stalled:
         text += "; " + say("runs-stalled", count=cell.stalled)
@@ -200,7 +200,7 @@ def _format_checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Bloc
         text = f"  {format_count(unfinished_count, 'check')}: nothing broke, and runs were never played"
         yield build_labelled_line("  NOT TESTED    ", "doubt", "", text)
     if passed_count:
-        qualifier = "other " if any(map(summary.broken_in, summary.cells)) else ""
+        qualifier = "other " if any(map(summary.list_violated_guarantees, summary.cells)) else ""
         text = f"  {format_count(passed_count, qualifier + 'check')} in every cell"
         yield build_labelled_line("  HOLDS         ", "good", "", text)
     yield BLANK

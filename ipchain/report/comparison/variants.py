@@ -13,7 +13,7 @@ from typing import Final
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import find_template
-from ipchain.sentences.sentence import format_fact
+from ipchain.sentences.sentence import format_argument
 from ipchain.sentences.translation import translate_text
 
 MAX_LISTED_NAMES: Final = 4
@@ -60,7 +60,7 @@ class VariantNamer:
         ]
         return self.join_with_and(names)
 
-    def where(self, cells: Collection[str], among: Collection[str] = ()) -> str:
+    def describe_cells(self, cells: Collection[str], among: Collection[str] = ()) -> str:
         """Describe exactly these cells out of `among`, by default out of all cells: `under Raft with equal votes`."""
         among = among or self._choices_by_cell
         ordered_cells = [name for name in self._choices_by_cell if name in cells]
@@ -75,7 +75,7 @@ class VariantNamer:
         are_all_remaining = {*cells, *described_cells} == set(self._choices_by_cell)
         if are_all_remaining and not self.have_one_name(cells):
             return self._say("compared.other-cells", count=len(cells))
-        return self.where(cells)
+        return self.describe_cells(cells)
 
     def have_one_name(self, cells: Collection[str], among: Collection[str] = ()) -> bool:
         """Return whether one phrase can name these cells, because their variants combine to no further cell."""
@@ -84,14 +84,14 @@ class VariantNamer:
 
     def join_with_and(self, names: Sequence[str]) -> str:
         """Join names as `a, b and c`. A long list is truncated."""
-        return format_fact(self._truncate(names), "and", self._words.language)
+        return format_argument(self._truncate(names), "and", self._words.language)
 
     def join_with_or(self, names: Sequence[str], key: str = "compared.or") -> str:
         """Join names as `a, b or c`. A long list is truncated."""
         *leading_names, last_name = self._truncate(names)
         if not leading_names:
             return last_name
-        return self._say(key, first=self._words.list(leading_names), last=last_name)
+        return self._say(key, first=self._words.join_list(leading_names), last=last_name)
 
     def _truncate(self, names: Sequence[str]) -> tuple[str, ...]:
         if len(names) > MAX_LISTED_NAMES + 1:
@@ -110,9 +110,11 @@ class VariantNamer:
 
         has_alternatives = any(len(variants) > 1 for variants in selection.values())
         if has_alternatives and len(other_names) > 1:
-            conditions = self._say("compared.together", first=self._words.list(other_names[:-1]), last=other_names[-1])
+            conditions = self._say(
+                "compared.together", first=self._words.join_list(other_names[:-1]), last=other_names[-1]
+            )
         else:
-            conditions = format_fact(tuple(other_names), "and", self._words.language)
+            conditions = format_argument(tuple(other_names), "and", self._words.language)
 
         if protocol_names and conditions:
             return self._say("compared.under-with", protocols=protocol_names[0], variants=conditions)

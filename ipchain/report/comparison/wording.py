@@ -23,7 +23,7 @@ from ipchain.report.comparison.summary import (
 )
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
-from ipchain.report.summary import VerdictWord
+from ipchain.report.summary import RunVerdictName
 from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.sentence import Section
 
@@ -39,7 +39,7 @@ _LONG_TIME_UNITS: Final = ((24 * HOUR, "days"), (HOUR, "h"), (MINUTE, "min"))
 _NO_BREAK: Final = "\N{NO-BREAK SPACE}"
 
 
-def format_verdict_label(verdict: VerdictWord, register: RegisterState) -> str:
+def format_verdict_label(verdict: RunVerdictName, register: RegisterState) -> str:
     """Return the verdict's label. If the verdict is HOLDS but the register failed, return the register's state."""
     if verdict == "holds" and register != "whole":
         return register.upper()
@@ -49,7 +49,7 @@ def format_verdict_label(verdict: VerdictWord, register: RegisterState) -> str:
 def describe_passing_cells(summary: ComparisonSummary) -> str:
     """Say how many cells hold. If any had a violation, a stall or an overload, they only "meet the expectations"."""
     caveats = []
-    if broken_cells := ", ".join(cell.name for cell in summary.cells if summary.broken_in(cell)):
+    if broken_cells := ", ".join(cell.name for cell in summary.cells if summary.list_violated_guarantees(cell)):
         caveats.append(say("broke-in", cells=broken_cells))
     if stalled_cells := ", ".join(cell.name for cell in summary.cells if cell.stalled):
         caveats.append(say("stalled-in", cells=stalled_cells))
@@ -85,7 +85,7 @@ def format_localized_amount(
         for unit_us, unit_name in _LONG_TIME_UNITS:
             if magnitude >= 2 * unit_us:
                 number = format_rounded_amount(words, value / unit_us, "", digits, has_zeros=has_zeros)
-                return words.units(f"{number} {unit_name}").replace(" ", _NO_BREAK)
+                return words.localize_units(f"{number} {unit_name}").replace(" ", _NO_BREAK)
     return format_rounded_amount(words, value, unit, digits, like=like, has_zeros=has_zeros)
 
 

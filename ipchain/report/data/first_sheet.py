@@ -67,7 +67,7 @@ def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
         rows=tuple(_convert_row(run, row) for row in all_rows if (row.kind, row.switch) in visible_keys),
         others=tuple(_convert_row(run, row) for row in collapsed_rows),
         left_out=len(all_rows) - len(visible_rows) - len(collapsed_rows),
-        shorts=tuple(shorten_answer(reply_to(run, question).answer).answer for question in list_questions(scenario)),
+        shorts=tuple(shorten_answer(reply_to(run, question).answer).headline for question in list_questions(scenario)),
     )
 
 

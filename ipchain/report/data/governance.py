@@ -15,7 +15,7 @@ from ipchain.experiment.facts.records import Motion
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
 from ipchain.governance.electorate import Electorate, Rule
-from ipchain.governance.settings import Emergency, Endorse
+from ipchain.governance.settings import Emergency, EndorsementPolicy
 from ipchain.metrics.motions import build_voting_records
 from ipchain.names import Micros
 from ipchain.sentences.localized import LocalizedText
@@ -25,7 +25,7 @@ Share = tuple[int, int]
 """Numerator and denominator."""
 
 
-class House(Struct, frozen=True, kw_only=True):
+class ChamberData(Struct, frozen=True, kw_only=True):
     """One chamber: each member's votes, their total, and the votes `needed` if the quota is a share of all votes."""
 
     name: str
@@ -78,7 +78,7 @@ class MotionData(Struct, frozen=True, kw_only=True):
     obstacle_said: LocalizedText | None
 
 
-class Refusal(Struct, frozen=True, kw_only=True):
+class RefusedMotion(Struct, frozen=True, kw_only=True):
     """A motion that was refused."""
 
     name: str
@@ -109,24 +109,24 @@ class VoterData(Struct, frozen=True, kw_only=True):
     lost: int
 
 
-class Governance(Struct, frozen=True, kw_only=True, omit_defaults=True):
+class GovernanceData(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The constitution and what was decided under it."""
 
     model: str
-    houses: tuple[House, ...]
+    houses: tuple[ChamberData, ...]
     rules: tuple[RuleData, ...]
     motions: tuple[MotionData, ...]
-    refused: tuple[Refusal, ...]
-    endorse: Endorse = ()
+    refused: tuple[RefusedMotion, ...]
+    endorse: EndorsementPolicy = ()
     emergency: Emergency | None = None
     lost: tuple[LostEntry, ...] = ()
     voters: tuple[VoterData, ...] = ()
 
 
-def gather_governance(run: RunFacts) -> Governance:
+def gather_governance(run: RunFacts) -> GovernanceData:
     """Collect the initial constitution and the motions of the run."""
     governance = run.scenario.governance
-    return Governance(
+    return GovernanceData(
         voters=tuple(_list_voters(run)),
         endorse=governance.settings.endorse,
         emergency=governance.settings.emergency,
@@ -142,22 +142,22 @@ def gather_governance(run: RunFacts) -> Governance:
 def _list_voters(run: RunFacts) -> Iterator[VoterData]:
     blocs = run.scenario.voting.blocs if run.scenario.voting else {}
     bloc_by_office = {office: name for name, bloc in blocs.items() for office in bloc.offices}
-    for office, record in build_voting_records(run.motions_of_load).items():
+    for office, record in build_voting_records(run.generated_motions).items():
         yield VoterData(office=office, bloc=bloc_by_office.get(office, ""), **asdict(record))
 
 
 def _list_lost_entries(run: RunFacts) -> Iterator[LostEntry]:
-    for step in run.held.refoundings:
-        for entry in run.held.lost(step):
+    for step in run.refounding_history.refoundings:
+        for entry in run.refounding_history.list_lost_entries(step):
             yield LostEntry(
                 refounding=step, height=entry.height, office=entry.signer, reference=entry.reference, right=entry.right
             )
 
 
-def _list_refused_motions(run: RunFacts) -> Iterator[Refusal]:
+def _list_refused_motions(run: RunFacts) -> Iterator[RefusedMotion]:
     for _, entry in run.entries.values():
         if entry.verb == "propose" and entry.outcome == "refused":
-            yield Refusal(
+            yield RefusedMotion(
                 name=entry.right,
                 office=entry.signer,
                 height=entry.height,
@@ -174,13 +174,13 @@ def _find_default_electorate(constitution: Constitution) -> Electorate:
     return build_electorate(constitution, ordinary_kind)
 
 
-def _list_houses(electorate: Electorate) -> Iterator[House]:
+def _list_houses(electorate: Electorate) -> Iterator[ChamberData]:
     for chamber in electorate.chambers:
-        yield House(
+        yield ChamberData(
             name=chamber.name,
             votes=chamber.weights,
             total=chamber.total,
-            needed=electorate.needed(chamber, chamber.total),
+            needed=electorate.count_needed_votes(chamber, chamber.total),
         )
 
 
@@ -235,7 +235,7 @@ def _convert_motion(run: RunFacts, motion: Motion) -> MotionData:
         early=decision is not None and decision.early,
         ended="" if decision is None else decision.ended,
         in_force_from=motion.in_force_from,
-        enacted=enactment is not None and not obstacle and not run.is_future_height(motion.named_block),
+        enacted=enactment is not None and not obstacle and not run.is_future_height(motion.requested_height),
         obstacle=obstacle,
         obstacle_said=_describe_reason(obstacle),
     )
@@ -244,4 +244,4 @@ def _convert_motion(run: RunFacts, motion: Motion) -> MotionData:
 def _describe_reason(code: str) -> LocalizedText | None:
     """Describe a governance reason code in every language. Return None for an empty or unknown code."""
     sentence = VOTE_REASONS.get(code)
-    return None if sentence is None else sentence.stored()
+    return None if sentence is None else sentence.localize()

@@ -16,7 +16,7 @@ from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.models import BEYOND_FAULT_BOUND, BEYOND_LINK_BOUND, NO_BYZANTINE_OFFICE, describe_model_caution
 
 
-class OfficeNamed(Struct, frozen=True):
+class OfficeInfo(Struct, frozen=True):
     """One participating office: its WIPO ST.3 code, its short name, and its names by language."""
 
     code: str
@@ -26,7 +26,7 @@ class OfficeNamed(Struct, frozen=True):
     invented: bool
 
 
-class PartyNamed(Struct, frozen=True):
+class PartyInfo(Struct, frozen=True):
     """One fictitious party, with its name and home office as the scenario states them."""
 
     id: str
@@ -34,16 +34,16 @@ class PartyNamed(Struct, frozen=True):
     home: str | None
 
 
-class Named(Struct, frozen=True):
-    """The part of a `Head` that the picture needs. A run with several ledgers has only this part."""
+class ScenarioNames(Struct, frozen=True):
+    """The part of a `RunHeader` that the picture needs. A run with several ledgers has only this part."""
 
     language: str
     calendar: date
-    offices: tuple[OfficeNamed, ...]
-    parties: tuple[PartyNamed, ...]
+    offices: tuple[OfficeInfo, ...]
+    parties: tuple[PartyInfo, ...]
 
 
-class Head(Struct, frozen=True, kw_only=True):
+class RunHeader(Struct, frozen=True, kw_only=True):
     """The data for the header of a run's page. `promise` says what the consensus model guarantees."""
 
     scenario: str
@@ -57,8 +57,8 @@ class Head(Struct, frozen=True, kw_only=True):
     signatures: str
     overrides: tuple[str, ...]
     calendar: Annotated[date, Meta(description="legal date at which the run begins, ISO 8601")]
-    offices: tuple[OfficeNamed, ...]
-    parties: tuple[PartyNamed, ...]
+    offices: tuple[OfficeInfo, ...]
+    parties: tuple[PartyInfo, ...]
     model: Annotated[str, Meta(description="the consensus model; see 'ipchain list models'")]
     promise: LocalizedText
     cautions: tuple[LocalizedText, ...]
@@ -70,20 +70,20 @@ class Head(Struct, frozen=True, kw_only=True):
     notices: tuple[LocalizedText, ...] = ()
 
 
-def gather_named(scenario: Scenario) -> Named:
+def gather_scenario_names(scenario: Scenario) -> ScenarioNames:
     """Collect the names of a scenario's offices and parties."""
     offices = tuple(
-        OfficeNamed(office.code, office.name, dict(office.names), office.city, office.invented)
+        OfficeInfo(office.code, office.name, dict(office.names), office.city, office.invented)
         for office in scenario.offices
     )
-    parties = tuple(PartyNamed(party.id, party.name, party.home) for party in scenario.parties)
-    return Named(scenario.language, scenario.calendar, offices, parties)
+    parties = tuple(PartyInfo(party.id, party.name, party.home) for party in scenario.parties)
+    return ScenarioNames(scenario.language, scenario.calendar, offices, parties)
 
 
-def gather_head(run: RunFacts, summary: Summary) -> Head:
+def gather_run_header(run: RunFacts, summary: Summary) -> RunHeader:
     """Collect the header from the scenario and the summary."""
     scenario = run.scenario
-    names = gather_named(scenario)
+    names = gather_scenario_names(scenario)
 
     # The summary has its cautions in English only. Find the translatable sentence for each.
     validator_cautions = describe_validators(scenario)
@@ -101,7 +101,7 @@ def gather_head(run: RunFacts, summary: Summary) -> Head:
         *describe_lost_votes(scenario, run.trace, run.lost_votes),
         *describe_skipped_time(summary.skipped_us, summary.ended_at_us),
     )
-    return Head(
+    return RunHeader(
         scenario=scenario.name,
         title=scenario.title,
         description=" ".join(scenario.description.split()),
@@ -116,7 +116,7 @@ def gather_head(run: RunFacts, summary: Summary) -> Head:
         offices=names.offices,
         parties=names.parties,
         model=summary.model,
-        promise=describe_fault_tolerance(scenario.consensus, scenario.governance).stored(),
+        promise=describe_fault_tolerance(scenario.consensus, scenario.governance).localize(),
         cautions=tuple(localize_sentence(sentences_by_text.get(caution, caution)) for caution in cautions),
         ended=summary.ended,
         ended_at_us=summary.ended_at_us,

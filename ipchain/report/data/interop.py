@@ -25,7 +25,7 @@ MAX_TABLE_OFFICES: Final = 20
 """The most offices in a table of pairs; a larger one is unreadable. `ipchain list pairs` shows them all."""
 
 
-class Exact(Struct, frozen=True):
+class ExactFraction(Struct, frozen=True):
     """An exact fraction."""
 
     numerator: int
@@ -37,7 +37,7 @@ class Exact(Struct, frozen=True):
         return Fraction(self.numerator, self.denominator)
 
 
-class LayerShown(Struct, frozen=True, kw_only=True):
+class LayerCounts(Struct, frozen=True, kw_only=True):
     """One layer of interoperability, such as the semantic: how many items reached it, passed it or were not judged."""
 
     layer: str
@@ -46,7 +46,7 @@ class LayerShown(Struct, frozen=True, kw_only=True):
     unjudged: int
 
 
-class StopShown(Struct, frozen=True, kw_only=True):
+class LayerFailure(Struct, frozen=True, kw_only=True):
     """How many items failed at a layer for one reason. `said` explains the `code`, if that has a sentence."""
 
     layer: str
@@ -55,35 +55,35 @@ class StopShown(Struct, frozen=True, kw_only=True):
     count: int
 
 
-class KappaShown(Struct, frozen=True, kw_only=True):
+class KappaData(Struct, frozen=True, kw_only=True):
     """Cohen's kappa over `items` status codes. If it is undefined, `value` is None and `why` gives the reason."""
 
-    value: Exact | None
+    value: ExactFraction | None
     items: int
     why: str
 
 
-class PairShown(Struct, frozen=True, kw_only=True):
+class OfficePairData(Struct, frozen=True, kw_only=True):
     """How well one office's status codes and records convert to another's.
 
     Coverage (`mapped` out of `used` codes) and kappa are given by the sources (`read_`) and by the model (`model_`).
-    `equal`, `lost` and `unsaid` count the fields of a specimen record after a round trip, as in `RouteShown`.
+    `equal`, `lost` and `unsaid` count the fields of a specimen record after a round trip, as in `RoundTripLoss`.
     """
 
     sender: str
     receiver: str
     read_mapped: int
     read_used: int
-    read_kappa: KappaShown
+    read_kappa: KappaData
     model_mapped: int
     model_used: int
-    model_kappa: KappaShown
+    model_kappa: KappaData
     equal: int
     lost: int
     unsaid: int
 
 
-class RouteShown(Struct, frozen=True, kw_only=True):
+class RoundTripLoss(Struct, frozen=True, kw_only=True):
     """The round-trip loss of the run's own records, from one office to another and back.
 
     Fields came back `equal`, were `lost`, or are `unsaid` because no source says whether they survive. `gone` names the
@@ -98,7 +98,7 @@ class RouteShown(Struct, frozen=True, kw_only=True):
     gone: tuple[LocalizedText, ...]
 
 
-class LabelShown(Struct, frozen=True, kw_only=True):
+class ConflictingLabel(Struct, frozen=True, kw_only=True):
     """One of several status labels that contradict each other. `here` is true if its office takes part in this run."""
 
     meaning: str
@@ -111,14 +111,14 @@ class LabelShown(Struct, frozen=True, kw_only=True):
     here: bool
 
 
-class ReaderShown(Struct, frozen=True, kw_only=True):
+class OfficeStaleness(Struct, frozen=True, kw_only=True):
     """The staleness of one office's copy: the 95th percentile, in microseconds."""
 
     office: str
     p95_us: int
 
 
-class DeadlineShown(Struct, frozen=True, kw_only=True):
+class DeadlineCounts(Struct, frozen=True, kw_only=True):
     """The claims under one sort of legal deadline.
 
     `without` counts those that would be in time without the delay of consensus, and `met` those in time despite it.
@@ -130,7 +130,7 @@ class DeadlineShown(Struct, frozen=True, kw_only=True):
     met: int
 
 
-class InteropShown(Struct, frozen=True, kw_only=True):
+class InteropData(Struct, frozen=True, kw_only=True):
     """The interoperability of one run.
 
     Of `handed` exchanges, `through` passed all layers. The scores `strict` and `weakest` are None if a layer saw no
@@ -141,41 +141,41 @@ class InteropShown(Struct, frozen=True, kw_only=True):
     offices: tuple[str, ...]
     handed: int
     through: int
-    layers: tuple[LayerShown, ...]
-    stops: tuple[StopShown, ...]
-    strict: Exact | None
-    weakest: Exact | None
+    layers: tuple[LayerCounts, ...]
+    stops: tuple[LayerFailure, ...]
+    strict: ExactFraction | None
+    weakest: ExactFraction | None
     link: Annotated[str, Meta(description="the weakest layer; empty where there is none")]
     messages: int
     messages_lost: int
     messages_refused: int
-    pairs: tuple[PairShown, ...]
+    pairs: tuple[OfficePairData, ...]
     records: int
-    routes: tuple[RouteShown, ...]
-    labels: tuple[LabelShown, ...]
+    routes: tuple[RoundTripLoss, ...]
+    labels: tuple[ConflictingLabel, ...]
     bound_us: int
     rights: int
     diverged: int
     behind: tuple[str, ...]
     stale_p95_us: int | None
-    readers: tuple[ReaderShown, ...]
-    deadlines: tuple[DeadlineShown, ...]
-    other_routes: RouteShown | None = None
+    readers: tuple[OfficeStaleness, ...]
+    deadlines: tuple[DeadlineCounts, ...]
+    other_routes: RoundTripLoss | None = None
 
     @property
-    def all_routes(self) -> tuple[RouteShown, ...]:
+    def all_routes(self) -> tuple[RoundTripLoss, ...]:
         """The routes, with the sum of the others if there are any."""
         return (*self.routes, self.other_routes) if self.other_routes else self.routes
 
     @property
-    def round_trip(self) -> tuple[int, int]:
+    def round_trip_counts(self) -> tuple[int, int]:
         """The fields of this run's records that came back equal, and all fields sent, over all routes."""
         equal_fields = sum(route.equal for route in self.all_routes)
         all_fields = sum(route.equal + route.lost + route.unsaid for route in self.all_routes)
         return equal_fields, all_fields
 
     @property
-    def well_formed(self) -> tuple[int, int]:
+    def well_formed_counts(self) -> tuple[int, int]:
         """The items that could be parsed, and all delivered items. A late or badly signed item is still well-formed."""
         stops = {stop.code: stop.count for stop in self.stops if stop.layer == Layer.TECHNICAL.value}
         delivered = self.layers[0].reached - stops.get(NOT_DELIVERED, 0)
@@ -183,19 +183,19 @@ class InteropShown(Struct, frozen=True, kw_only=True):
         return delivered - malformed, delivered
 
     @property
-    def deadline(self) -> tuple[int, int]:
+    def deadline_counts(self) -> tuple[int, int]:
         """The claims that met their deadline, and all that would have without the delay of consensus."""
         in_time = sum(row.met for row in self.deadlines)
         in_time_without_delay = sum(row.without for row in self.deadlines)
         return in_time, in_time_without_delay
 
 
-def gather_interop(result: Result) -> InteropShown:
+def gather_interop(result: Result) -> InteropData:
     """Collect the page's data from the same measurements that gave the run its interoperability metrics."""
     return build_interop_data(measure_interoperability(result), load_standards())
 
 
-def build_interop_data(measurements: Interoperability, standards: Standards) -> InteropShown:
+def build_interop_data(measurements: Interoperability, standards: Standards) -> InteropData:
     """Convert the measurements to page data."""
     offices = measurements.offices
     layers = measurements.layers
@@ -208,21 +208,21 @@ def build_interop_data(measurements: Interoperability, standards: Standards) -> 
     routes = {(home, via): losses[home, via] for home in senders for via in listed_offices if via != home}
     other_trips = [trip for route, trip in losses.items() if route not in routes]
     pairs = [pair for pair in measurements.pairs if pair.sender in listed_offices and pair.receiver in listed_offices]
-    return InteropShown(
+    return InteropData(
         offices=offices,
-        handed=layers.exchanges,
-        through=layers.through,
+        handed=layers.exchange_count,
+        through=layers.passed_count,
         layers=tuple(
-            LayerShown(layer=rate.layer.value, reached=rate.reached, passed=rate.passed, unjudged=rate.unjudged)
+            LayerCounts(layer=rate.layer.value, reached=rate.reached, passed=rate.passed, unjudged=rate.unjudged)
             for rate in layers.rates
         ),
         stops=tuple(
-            StopShown(layer=layer.value, code=code, said=_localize_reason(code), count=count)
-            for (layer, code), count in layers.stops.items()
+            LayerFailure(layer=layer.value, code=code, said=_localize_reason(code), count=count)
+            for (layer, code), count in layers.stop_counts.items()
         ),
         strict=_convert_fraction(score.strict),
-        weakest=_convert_fraction(score.weakest),
-        link=score.link.value if score.link is not None else "",
+        weakest=_convert_fraction(score.lowest_rate),
+        link=score.weakest_layer.value if score.weakest_layer is not None else "",
         messages=measurements.deliveries.sent,
         messages_lost=measurements.deliveries.lost,
         messages_refused=measurements.deliveries.refused,
@@ -232,77 +232,88 @@ def build_interop_data(measurements: Interoperability, standards: Standards) -> 
         other_routes=_convert_route(("", ""), sum_round_trips(other_trips), standards) if other_trips else None,
         labels=_list_label_conflicts(standards, offices),
         bound_us=measurements.divergence.bound_us,
-        rights=measurements.divergence.rights,
-        diverged=len(measurements.divergence.diverged),
-        behind=tuple(sorted({office for behind in measurements.divergence.diverged.values() for office in behind})),
+        rights=measurements.divergence.right_count,
+        diverged=len(measurements.divergence.lagging_offices_by_right),
+        behind=tuple(
+            sorted(
+                {office for behind in measurements.divergence.lagging_offices_by_right.values() for office in behind}
+            )
+        ),
         stale_p95_us=None if staleness.p95_us is None else int(staleness.p95_us),
-        readers=tuple(ReaderShown(office=office, p95_us=int(age)) for office, age in staleness.by_reader.items()),
+        readers=tuple(OfficeStaleness(office=office, p95_us=int(age)) for office, age in staleness.by_reader.items()),
         deadlines=_list_deadlines(measurements),
     )
 
 
-def _list_deadlines(measurements: Interoperability) -> tuple[DeadlineShown, ...]:
-    rows: list[DeadlineShown] = []
+def _list_deadlines(measurements: Interoperability) -> tuple[DeadlineCounts, ...]:
+    rows: list[DeadlineCounts] = []
     for sort in ClaimKind:
-        claims = [claim for claim in measurements.claims if claim.sort is sort]
+        claims = [claim for claim in measurements.claims if claim.kind is sort]
         in_time = count_survival(claims)
         if claims:
-            rows.append(DeadlineShown(sort=sort.value, claims=len(claims), without=in_time.without, met=in_time.met))
+            rows.append(
+                DeadlineCounts(
+                    sort=sort.value,
+                    claims=len(claims),
+                    without=in_time.in_time_without_delay_count,
+                    met=in_time.in_time_count,
+                )
+            )
     return tuple(rows)
 
 
-def _convert_pair(pair: OfficePair) -> PairShown:
-    return PairShown(
+def _convert_pair(pair: OfficePair) -> OfficePairData:
+    return OfficePairData(
         sender=pair.sender,
         receiver=pair.receiver,
-        read_mapped=pair.sources.coverage.mapped,
-        read_used=pair.sources.coverage.used,
-        read_kappa=_convert_kappa(pair.sources.kappa),
-        model_mapped=pair.model.coverage.mapped,
-        model_used=pair.model.coverage.used,
-        model_kappa=_convert_kappa(pair.model.kappa),
-        equal=pair.trip.equal,
-        lost=pair.trip.lost,
-        unsaid=pair.trip.unsaid,
+        read_mapped=pair.sourced_agreement.coverage.mapped_count,
+        read_used=pair.sourced_agreement.coverage.used_count,
+        read_kappa=_convert_kappa(pair.sourced_agreement.kappa),
+        model_mapped=pair.model_agreement.coverage.mapped_count,
+        model_used=pair.model_agreement.coverage.used_count,
+        model_kappa=_convert_kappa(pair.model_agreement.kappa),
+        equal=pair.round_trip.equal_count,
+        lost=pair.round_trip.lost_count,
+        unsaid=pair.round_trip.unknown_count,
     )
 
 
-def _convert_route(route: tuple[str, str], trip: RoundTrip, standards: Standards) -> RouteShown:
-    meanings = (standards.model[name].meaning for name in trip.gone)
-    return RouteShown(
+def _convert_route(route: tuple[str, str], trip: RoundTrip, standards: Standards) -> RoundTripLoss:
+    meanings = (standards.model[name].meaning for name in trip.lost_fields)
+    return RoundTripLoss(
         sender=route[0],
         receiver=route[1],
-        equal=trip.equal,
-        lost=trip.lost,
-        unsaid=trip.unsaid,
+        equal=trip.equal_count,
+        lost=trip.lost_count,
+        unsaid=trip.unknown_count,
         gone=tuple(_localize_field_meaning(meaning) for meaning in meanings),
     )
 
 
-def _list_label_conflicts(standards: Standards, offices: Sequence[str]) -> tuple[LabelShown, ...]:
+def _list_label_conflicts(standards: Standards, offices: Sequence[str]) -> tuple[ConflictingLabel, ...]:
     """List every contradiction in the table of status labels, whether or not its office takes part in the run."""
     return tuple(
-        LabelShown(
+        ConflictingLabel(
             meaning=conflict.meaning,
             label=row.label,
-            where=row.where,
-            word=row.word.value.value,
-            source=row.word.source,
-            as_of=row.word.as_of.isoformat(),
-            confidence=row.word.confidence.value,
-            here=row.where in offices,
+            where=row.used_by,
+            word=row.common_status.value.value,
+            source=row.common_status.source,
+            as_of=row.common_status.as_of.isoformat(),
+            confidence=row.common_status.confidence.value,
+            here=row.used_by in offices,
         )
         for conflict in find_label_conflicts(standards.table)
         for row in conflict.rows
     )
 
 
-def _convert_kappa(kappa: Kappa) -> KappaShown:
-    return KappaShown(value=_convert_fraction(kappa.value), items=kappa.items, why=kappa.why)
+def _convert_kappa(kappa: Kappa) -> KappaData:
+    return KappaData(value=_convert_fraction(kappa.value), items=kappa.item_count, why=kappa.undefined_reason)
 
 
-def _convert_fraction(share: Fraction | None) -> Exact | None:
-    return None if share is None else Exact(share.numerator, share.denominator)
+def _convert_fraction(share: Fraction | None) -> ExactFraction | None:
+    return None if share is None else ExactFraction(share.numerator, share.denominator)
 
 
 def _localize_field_meaning(meaning: Mapping[str, str]) -> LocalizedText:
@@ -311,4 +322,4 @@ def _localize_field_meaning(meaning: Mapping[str, str]) -> LocalizedText:
 
 def _localize_reason(code: str) -> LocalizedText | None:
     sentence = REGISTER_REASONS.get(code) or VOTE_REASONS.get(code)
-    return None if sentence is None else sentence.stored()
+    return None if sentence is None else sentence.localize()

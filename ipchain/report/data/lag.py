@@ -13,10 +13,10 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.entries import Entries, find_longest_lag_us
+from ipchain.metrics.entries import FinalEntries, find_longest_lag_us
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, Point, Series, downsample, list_fault_bands
+from ipchain.report.data.series import FaultBand, Point, TimeSeries, downsample, list_fault_bands
 
 TOTAL_SLOTS: Final = 1_800
 """The total number of time slots for all offices, which gives a drawing of about 60 kB."""
@@ -44,47 +44,47 @@ class OfficeLag(Struct, frozen=True, kw_only=True):
     oldest_at_us: Micros
     longest_us: Micros
     at_end: int
-    entries: Series
-    age: Series
+    entries: TimeSeries
+    age: TimeSeries
     down: tuple[Window, ...]
 
 
-class Lag(Struct, frozen=True):
+class LagData(Struct, frozen=True):
     """The lag of all offices, in the order of the scenario. `slots` is the number of time slots for downsampling."""
 
     ended_us: Micros
     final_entries: int
     slots: int
     offices: tuple[OfficeLag, ...]
-    bands: tuple[Band, ...]
+    bands: tuple[FaultBand, ...]
 
 
-def gather_lag(run: RunFacts) -> Lag:
+def gather_lag(run: RunFacts) -> LagData:
     """Compute the lag of every office from the trace of the run."""
-    entries = run.apply_fold(Entries())
+    entries = run.apply_fold(FinalEntries())
     min_slots, max_slots = SLOTS_PER_OFFICE
     slots = min(max_slots, max(min_slots, TOTAL_SLOTS // len(run.profiles)))
-    return Lag(
+    return LagData(
         ended_us=run.end_us,
-        final_entries=len(entries.anywhere),
+        final_entries=len(entries.first_final_times),
         slots=slots,
         offices=tuple(
-            _measure_office(entries, office, run.end_us, slots, tuple(run.down[office])) for office in run.profiles
+            _measure_office(entries, office, run.end_us, slots, tuple(run.downtimes[office])) for office in run.profiles
         ),
         bands=list_fault_bands(run),
     )
 
 
 def _measure_office(
-    entries: Entries, office: OfficeId, end_us: Micros, slots: int, downtime: tuple[Window, ...]
+    entries: FinalEntries, office: OfficeId, end_us: Micros, slots: int, downtime: tuple[Window, ...]
 ) -> OfficeLag:
-    progress = list(_list_progress(entries.anywhere, entries.moments(office)))
+    progress = list(_list_progress(entries.first_final_times, entries.get_final_times(office)))
     lags = _list_entry_lags(progress)
     peak_index = max(range(len(lags)), key=lambda index: lags[index][1])
     peak_at_us, peak_lag = lags[peak_index]
     behind_since_us, caught_up_us = _find_lag_period(lags, peak_index)
 
-    ages = _list_ages(progress, entries.anywhere, end_us)
+    ages = _list_ages(progress, entries.first_final_times, end_us)
     oldest_at_us, oldest_us = max(ages, key=lambda point: point[1])
     return OfficeLag(
         office=office,

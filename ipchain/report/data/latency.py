@@ -11,10 +11,10 @@ from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99, Sample, SampleFilter, select_sample_values
-from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, sample_time_to_final
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTimeline, RequestTracker, sample_time_to_final
 from ipchain.names import Micros
 from ipchain.report.data.series import (
-    Band,
+    FaultBand,
     list_fault_bands,
     list_windows_during_faults,
     list_windows_outside_faults,
@@ -30,14 +30,14 @@ MAX_PLOTTED_REQUESTS: Final = 2_000
 SLOWEST_ALWAYS_PLOTTED: Final = 200
 """The number of slowest requests that the scatter plot never omits."""
 
-Group = Literal["all", "verb", "office", "during-faults", "outside-faults"]
-Fate = Literal["final", "refused", "open"]
+LatencyGroup = Literal["all", "verb", "office", "during-faults", "outside-faults"]
+RequestOutcome = Literal["final", "refused", "open"]
 
-_Timing = tuple[Micros, Micros, Fate]
+_Timing = tuple[Micros, Micros, RequestOutcome]
 """A request's due time, its latency or waiting time so far, and its outcome."""
 
 
-class Spread(Struct, frozen=True, kw_only=True):
+class LatencyDistribution(Struct, frozen=True, kw_only=True):
     """The latency distribution of one group of requests. `most_us` is the maximum.
 
     `p99_us` is None below 1,000 samples, and all statistics are None without any. `open` counts requests that were
@@ -45,7 +45,7 @@ class Spread(Struct, frozen=True, kw_only=True):
     steps of rank, from 1 to the maximum.
     """
 
-    group: Group
+    group: LatencyGroup
     name: str
     samples: int
     open: int
@@ -57,7 +57,7 @@ class Spread(Struct, frozen=True, kw_only=True):
     curve_ranks: tuple[int, ...]
 
 
-class Points(Struct, frozen=True, kw_only=True):
+class LatencyPoints(Struct, frozen=True, kw_only=True):
     """The scatter plot, by due time: when each request was due, how long it took or had waited, and its outcome.
 
     `of` counts all requests. If there are more than 2,000, the 200 slowest are kept and the others are sampled evenly.
@@ -65,11 +65,11 @@ class Points(Struct, frozen=True, kw_only=True):
 
     due_us: tuple[Micros, ...]
     took_us: tuple[Micros, ...]
-    fates: tuple[Fate, ...]
+    fates: tuple[RequestOutcome, ...]
     of: int
 
 
-class Latency(Struct, frozen=True, kw_only=True):
+class LatencyData(Struct, frozen=True, kw_only=True):
     """The latency of a run. The first of `spreads` covers all requests.
 
     The distributions exclude the warm-up, while `refused` and `open` count the requests of the whole run.
@@ -79,19 +79,19 @@ class Latency(Struct, frozen=True, kw_only=True):
     warm_up_us: Micros
     refused: int
     open: int
-    spreads: tuple[Spread, ...]
-    points: Points
-    bands: tuple[Band, ...]
+    spreads: tuple[LatencyDistribution, ...]
+    points: LatencyPoints
+    bands: tuple[FaultBand, ...]
 
 
-def gather_latency(run: RunFacts) -> Latency:
+def gather_latency(run: RunFacts) -> LatencyData:
     """Collect the latency of all requests."""
-    requests = run.timings
+    requests = run.request_timings
     end_us = run.end_us
     warm_up_us = run.scenario.warm_up_us
     bands = list_fault_bands(run)
     timings = sorted((_time_request(request, end_us) for request in requests), key=lambda timing: timing[0])
-    return Latency(
+    return LatencyData(
         ended_us=end_us,
         warm_up_us=warm_up_us,
         refused=sum(outcome == "refused" for _, _, outcome in timings),
@@ -103,8 +103,8 @@ def gather_latency(run: RunFacts) -> Latency:
 
 
 def _list_distributions(
-    requests: Requests, bands: Sequence[Band], since_us: Micros, end_us: Micros
-) -> tuple[Spread, ...]:
+    requests: RequestTracker, bands: Sequence[FaultBand], since_us: Micros, end_us: Micros
+) -> tuple[LatencyDistribution, ...]:
     samples: list[Sample] = []
     undecided_samples: list[Sample] = []
     for request in requests:
@@ -112,15 +112,17 @@ def _list_distributions(
         if observation is None:
             continue
         latency_us, observed_at_us = observation
-        sample = Sample(request.due, observed_at_us, latency_us, request.verb, request.office)
+        sample = Sample(request.due_at, observed_at_us, latency_us, request.verb, request.office)
         samples.append(sample)
-        if request.decided is None:
+        if request.decided_at is None:
             undecided_samples.append(sample)
 
     entire_run = ((since_us, end_us + 1),)
-    groups: list[tuple[Group, str, SampleFilter]] = [("all", "", SampleFilter(entire_run, end_us))]
+    groups: list[tuple[LatencyGroup, str, SampleFilter]] = [("all", "", SampleFilter(entire_run, end_us))]
     if bands:
-        outside_faults = SampleFilter(list_windows_outside_faults(bands, since_us, end_us), end_us, whole=True)
+        outside_faults = SampleFilter(
+            list_windows_outside_faults(bands, since_us, end_us), end_us, requires_containment=True
+        )
         during_faults = SampleFilter(list_windows_during_faults(bands, since_us, end_us), end_us)
         groups += [("outside-faults", "", outside_faults), ("during-faults", "", during_faults)]
     verbs = sorted({sample.verb for sample in samples})
@@ -138,7 +140,9 @@ def _list_distributions(
     )
 
 
-def _build_distribution(group: Group, name: str, latencies: Sequence[Micros], undecided_count: int) -> Spread:
+def _build_distribution(
+    group: LatencyGroup, name: str, latencies: Sequence[Micros], undecided_count: int
+) -> LatencyDistribution:
     values = sorted(latencies)
     curve_indices = sample_indices(len(values), MAX_CURVE_POINTS)
 
@@ -147,7 +151,7 @@ def _build_distribution(group: Group, name: str, latencies: Sequence[Micros], un
         rank = -(-per_cent * len(values) // 100)  # rounded up
         return values[rank - 1] if values else None
 
-    return Spread(
+    return LatencyDistribution(
         group=group,
         name=name,
         samples=len(values),
@@ -161,14 +165,14 @@ def _build_distribution(group: Group, name: str, latencies: Sequence[Micros], un
     )
 
 
-def _time_request(request: Request, end_us: Micros) -> _Timing:
-    if request.decided is None:
-        return request.due, max(0, end_us - request.due), "open"
-    outcome: Fate = "final" if request.outcome in TAKES_EFFECT else "refused"
-    return request.due, request.decided - request.due, outcome
+def _time_request(request: RequestTimeline, end_us: Micros) -> _Timing:
+    if request.decided_at is None:
+        return request.due_at, max(0, end_us - request.due_at), "open"
+    outcome: RequestOutcome = "final" if request.outcome in EFFECTIVE_OUTCOMES else "refused"
+    return request.due_at, request.decided_at - request.due_at, outcome
 
 
-def _build_scatter_plot(timings: Sequence[_Timing]) -> Points:
+def _build_scatter_plot(timings: Sequence[_Timing]) -> LatencyPoints:
     """Select the requests to plot. `timings` must be sorted by due time."""
     indices: Sequence[int] = range(len(timings))
     if len(timings) > MAX_PLOTTED_REQUESTS:
@@ -179,7 +183,7 @@ def _build_scatter_plot(timings: Sequence[_Timing]) -> Points:
             for position in sample_indices(len(remaining), MAX_PLOTTED_REQUESTS - SLOWEST_ALWAYS_PLOTTED)
         }
         indices = sorted(slowest | sampled)
-    return Points(
+    return LatencyPoints(
         due_us=tuple(timings[index][0] for index in indices),
         took_us=tuple(timings[index][1] for index in indices),
         fates=tuple(timings[index][2] for index in indices),

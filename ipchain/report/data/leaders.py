@@ -9,7 +9,7 @@ from ipchain.consensus.model import RoundWord
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, Point, Series, downsample, list_fault_bands
+from ipchain.report.data.series import FaultBand, Point, TimeSeries, downsample, list_fault_bands
 from ipchain.trace import LeaderChosen, RoundEntered
 
 MAX_PERIODS: Final = 400
@@ -19,7 +19,7 @@ ROUND_SLOTS: Final = 600
 """The number of time slots to which the series of rounds is downsampled."""
 
 
-class Led(Struct, frozen=True):
+class LeaderPeriod(Struct, frozen=True):
     """A period in which one office led one round, which the protocol may call a term or a view."""
 
     office: OfficeId
@@ -28,7 +28,7 @@ class Led(Struct, frozen=True):
     until_us: Micros
 
 
-class Leaders(Struct, frozen=True, kw_only=True):
+class LeadershipData(Struct, frozen=True, kw_only=True):
     """The leadership of a run. `reigns` are the periods with a leader, and `vacancies` those without.
 
     Both are truncated; `reigns_of` and `vacancies_of` are their full counts. `led_us` is how long each office led;
@@ -39,19 +39,19 @@ class Leaders(Struct, frozen=True, kw_only=True):
     ended_us: Micros
     round_word: RoundWord
     offices: tuple[OfficeId, ...]
-    reigns: tuple[Led, ...]
+    reigns: tuple[LeaderPeriod, ...]
     reigns_of: int
     vacancies: tuple[Window, ...]
     vacancies_of: int
     led_us: tuple[Micros, ...]
     vacant_us: Micros
     longest_vacant: Window | None
-    rounds: Series
+    rounds: TimeSeries
     with_leader: int
-    bands: tuple[Band, ...]
+    bands: tuple[FaultBand, ...]
 
 
-def gather_leaders(run: RunFacts) -> Leaders:
+def gather_leaders(run: RunFacts) -> LeadershipData:
     """Collect the leaders of a run from its trace."""
     highest_rounds: list[Point] = []
     for now, event in run.trace.only(LeaderChosen, RoundEntered):
@@ -62,11 +62,11 @@ def gather_leaders(run: RunFacts) -> Leaders:
 
     end_us = run.end_us
     reigns = [
-        Led(reign.office, reign.round, reign.since, end_us if reign.until is None else reign.until)
-        for reign in run.leadership.reigns
+        LeaderPeriod(reign.office, reign.round, reign.since, end_us if reign.until is None else reign.until)
+        for reign in run.leadership.tenures
     ]
-    vacancies = run.leadership.vacancies(end_us)
-    return Leaders(
+    vacancies = run.leadership.list_vacancies(end_us)
+    return LeadershipData(
         ended_us=end_us,
         round_word=MODELS[run.scenario.consensus.model].round_word,
         offices=tuple(run.profiles),
@@ -74,7 +74,7 @@ def gather_leaders(run: RunFacts) -> Leaders:
         reigns_of=len(reigns),
         vacancies=vacancies[:MAX_PERIODS],
         vacancies_of=len(vacancies),
-        led_us=tuple(run.led_us.values()),
+        led_us=tuple(run.time_as_leader_us.values()),
         vacant_us=sum(stop - start for start, stop in vacancies),
         longest_vacant=max(vacancies, key=lambda vacancy: vacancy[1] - vacancy[0], default=None),
         rounds=downsample(highest_rounds, ROUND_SLOTS, end_us),

@@ -16,12 +16,12 @@ from ipchain.answers.model import StepLine
 from ipchain.answers.moves import find_accepted_forgeries
 from ipchain.diagram.model import Diagram
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.packets import Journey
+from ipchain.metrics.packets import PacketJourney
 from ipchain.names import Micros
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
-from ipchain.report.data.head import Named, gather_named
-from ipchain.report.data.must_hold import MustHold, gather_must_hold
+from ipchain.report.data.head import ScenarioNames, gather_scenario_names
+from ipchain.report.data.must_hold import ChecksData, gather_must_hold
 from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.title_places import Tone, list_title_locations
@@ -29,7 +29,7 @@ from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import describe_fault_tolerance, list_offices_abroad
+from ipchain.scenario.parts import describe_fault_tolerance, list_remote_offices
 from ipchain.scenario.sections.faults import Fault, KeyFault, RelayFault
 from ipchain.scenario.sections.steps import Assign, License, Propose, Recognise, Register, Step, Vote
 from ipchain.sentences.catalogue import Language
@@ -48,7 +48,7 @@ _MAX_FAULTS_DRAWN: Final = 12
 _MAX_TITLES_DRAWN: Final = 4
 
 
-class Lane(Struct, frozen=True, kw_only=True):
+class LedgerLane(Struct, frozen=True, kw_only=True):
     """One ledger in the diagram. `promise` says what its consensus model guarantees."""
 
     name: str
@@ -56,7 +56,7 @@ class Lane(Struct, frozen=True, kw_only=True):
     promise: LocalizedText
 
 
-class Mark(Struct, frozen=True, kw_only=True):
+class LedgerEventMark(Struct, frozen=True, kw_only=True):
     """An event on one ledger. `number` is that of its step, counted from 1, or 0 if it belongs to none.
 
     `peer` is the ledger from which the event came, if any.
@@ -70,7 +70,7 @@ class Mark(Struct, frozen=True, kw_only=True):
     peer: str = ""
 
 
-class Arrow(Struct, frozen=True, kw_only=True):
+class PacketArrow(Struct, frozen=True, kw_only=True):
     """One packet between ledgers, and its acknowledgement. A time is None if that stage was never reached."""
 
     number: int
@@ -84,7 +84,7 @@ class Arrow(Struct, frozen=True, kw_only=True):
     settled_us: Micros | None
 
 
-class Span(Struct, frozen=True, kw_only=True):
+class DiagramPeriod(Struct, frozen=True, kw_only=True):
     """A period in the diagram: a fault of a ledger or of the relayers between two, or the location of a title.
 
     `word` names a fault in one or two words.
@@ -102,7 +102,7 @@ class TitleRow(Struct, frozen=True, kw_only=True):
     """Who held the title to one right over time, and on which ledger."""
 
     right: LocalizedText
-    spans: tuple[Span, ...]
+    spans: tuple[DiagramPeriod, ...]
 
 
 class StepRow(Struct, frozen=True, kw_only=True):
@@ -124,16 +124,16 @@ class LedgersData(Struct, frozen=True, kw_only=True):
     authors_language: str
     summary: Summary
     command: str
-    lanes: tuple[Lane, ...]
-    marks: tuple[Mark, ...]
-    arrows: tuple[Arrow, ...]
-    faults: tuple[Span, ...]
+    lanes: tuple[LedgerLane, ...]
+    marks: tuple[LedgerEventMark, ...]
+    arrows: tuple[PacketArrow, ...]
+    faults: tuple[DiagramPeriod, ...]
     titles: tuple[TitleRow, ...]
     is_drawn_whole: bool
     steps: tuple[StepRow, ...]
-    must_hold: MustHold
+    must_hold: ChecksData
     diagram: Diagram | None = None
-    named: Named | None = None
+    named: ScenarioNames | None = None
     story: Story | None = None
     picture: Picture | None = None
     first_sheet: FirstSheet | None = None
@@ -190,23 +190,25 @@ def add_first_sheet(data: LedgersData, run: RunFacts) -> LedgersData:
     story = gather_story(run, data.summary)
     picture = gather_picture(run, story, answer)
     first_sheet = gather_first_sheet(run, answer)
-    return replace(data, named=gather_named(run.scenario), story=story, picture=picture, first_sheet=first_sheet)
+    return replace(
+        data, named=gather_scenario_names(run.scenario), story=story, picture=picture, first_sheet=first_sheet
+    )
 
 
-def _list_lanes(run: RunFacts) -> Iterator[Lane]:
+def _list_lanes(run: RunFacts) -> Iterator[LedgerLane]:
     for ledger in run.scenario.ledgers:
-        yield Lane(
+        yield LedgerLane(
             name=ledger.name,
-            offices=tuple(run.names.office(code).stored() for code in ledger.offices),
-            promise=describe_fault_tolerance(ledger.consensus, ledger.governance).stored(),
+            offices=tuple(run.names.office(code).localize() for code in ledger.offices),
+            promise=describe_fault_tolerance(ledger.consensus, ledger.governance).localize(),
         )
 
 
 def _build_step_row(run: RunFacts, step: Step, line: StepLine) -> StepRow:
     """Build a step's row. It explains the reason for a refusal, of which the terminal shows only the code."""
     outcome = line.became
-    if code := run.results[line.step].reason:
-        outcome = answer_clause("link-line-why", became=line.became, reason=describe_reason_code(code)).stored()
+    if code := run.step_results[line.step].reason:
+        outcome = answer_clause("link-line-why", became=line.became, reason=describe_reason_code(code)).localize()
     caption = caption_step(step, run.scenario, run.names)
     return StepRow(say=caption, ledgers=_list_ledgers_of_step(run, step), became=outcome)
 
@@ -217,7 +219,7 @@ def _list_ledgers_of_step(run: RunFacts, step: Step) -> tuple[str, ...]:
         return run.steps[step.act.source].ledger, step.ledger
 
     scenario = run.scenario
-    foreign_offices = set(list_offices_abroad(step, scenario))
+    foreign_offices = set(list_remote_offices(step, scenario))
     peers = {link.get_peer(step.ledger) for link in scenario.links if step.ledger in link.between}
     if len(peers) > 1:
         peers.discard(scenario.registry)
@@ -230,14 +232,14 @@ def _list_ledgers_of_step(run: RunFacts, step: Step) -> tuple[str, ...]:
 # ---- faults and titles ---------------------------------------------------------------------------
 
 
-def _list_fault_spans(run: RunFacts) -> Iterator[Span]:
+def _list_fault_spans(run: RunFacts) -> Iterator[DiagramPeriod]:
     for span in run.faults:
-        yield Span(
+        yield DiagramPeriod(
             from_us=span.from_us,
             until_us=span.until_us,
             ledgers=_list_affected_ledgers(run.scenario, span.fault),
             label=caption_fault(span.fault, run.scenario, run.names),
-            word=_name_fault(span.fault, len(span.offices)).stored(),
+            word=_name_fault(span.fault, len(span.affected_offices)).localize(),
         )
 
 
@@ -262,10 +264,10 @@ def _list_title_rows(run: RunFacts) -> Iterator[TitleRow]:
     for right, locations in list_title_locations(run):
         end_times = [*(from_us for from_us, *_ in locations[1:]), run.end_us]
         spans = tuple(
-            Span(from_us=from_us, until_us=until_us, ledgers=ledgers, label=label.stored(), tone=tone)
+            DiagramPeriod(from_us=from_us, until_us=until_us, ledgers=ledgers, label=label.localize(), tone=tone)
             for (from_us, tone, ledgers, label), until_us in zip(locations, end_times, strict=True)
         )
-        yield TitleRow(right=run.names.right(right).stored(), spans=spans)
+        yield TitleRow(right=run.names.right(right).localize(), spans=spans)
 
 
 # ---- arrows --------------------------------------------------------------------------------------
@@ -278,33 +280,33 @@ _SPECIFIC_RESULTS: Final = {
 """By kind of packet, general sentence key and reason for refusal: a more specific sentence key."""
 
 
-def _list_arrows(run: RunFacts, step_numbers: dict[str, int]) -> Iterator[Arrow]:
+def _list_arrows(run: RunFacts, step_numbers: dict[str, int]) -> Iterator[PacketArrow]:
     """Yield an arrow for each packet of a drawn step, and for each revocation of a key."""
     links = {link.id: link for link in run.scenario.links}
-    for journey in run.journeys:
-        is_drawn = journey.step in step_numbers or _is_revocation(journey)
+    for journey in run.packet_journeys:
+        is_drawn = journey.step_id in step_numbers or _is_revocation(journey)
         if not is_drawn or journey.sent.kind == "holder":
             continue
 
         receiver = links[journey.sent.link].get_peer(journey.sender)
         label = answer_clause("mark-revocation" if _is_revocation(journey) else f"mark-packet-{journey.sent.kind}")
-        is_acknowledged = journey.taken_at is not None and journey.settled_as == journey.reason
-        yield Arrow(
-            number=step_numbers.get(journey.step, 0),
+        is_acknowledged = journey.received_at is not None and journey.settled_as == journey.reason
+        yield PacketArrow(
+            number=step_numbers.get(journey.step_id, 0),
             sender=journey.sender,
             receiver=receiver,
-            label=label.stored(),
-            result=_describe_packet_result(run, journey, receiver).stored(),
+            label=label.localize(),
+            result=_describe_packet_result(run, journey, receiver).localize(),
             is_refused=bool(journey.reason),
             sent_us=journey.sent_at,
-            taken_us=journey.taken_at,
+            taken_us=journey.received_at,
             settled_us=journey.settled_at if is_acknowledged else None,
         )
 
 
-def _describe_packet_result(run: RunFacts, journey: Journey, receiver: str) -> Sentence:
+def _describe_packet_result(run: RunFacts, journey: PacketJourney, receiver: str) -> Sentence:
     packet = journey.sent
-    if journey.taken_at is None:
+    if journey.received_at is None:
         key = "mark-unanswered"
     elif journey.reason:
         key = "mark-refused-by"
@@ -316,17 +318,19 @@ def _describe_packet_result(run: RunFacts, journey: Journey, receiver: str) -> S
     return answer_clause(key, office=addressee, code=journey.reason)
 
 
-def _is_revocation(journey: Journey) -> bool:
+def _is_revocation(journey: PacketJourney) -> bool:
     return journey.sent.kind == "key" and journey.sent.reference.endswith("/revoked")
 
 
 # ---- marks ---------------------------------------------------------------------------------------
 
 
-def _list_step_marks(run: RunFacts, step_numbers: dict[str, int], numbers_with_arrow: set[int]) -> Iterator[Mark]:
+def _list_step_marks(
+    run: RunFacts, step_numbers: dict[str, int], numbers_with_arrow: set[int]
+) -> Iterator[LedgerEventMark]:
     """Yield a mark for each step that was decided and sent no packet."""
     for step_id, number in step_numbers.items():
-        step, result = run.steps[step_id], run.results[step_id]
+        step, result = run.steps[step_id], run.step_results[step_id]
         if number in numbers_with_arrow or result.decided_us is None:
             continue
 
@@ -338,7 +342,9 @@ def _list_step_marks(run: RunFacts, step_numbers: dict[str, int], numbers_with_a
             label = answer_clause("mark-thief", what=label)
 
         ledger = _list_ledgers_of_step(run, step)[0]
-        yield Mark(at_us=result.decided_us, ledger=ledger, number=number, label=label.stored(), is_refused=is_refused)
+        yield LedgerEventMark(
+            at_us=result.decided_us, ledger=ledger, number=number, label=label.localize(), is_refused=is_refused
+        )
 
 
 def _describe_step_briefly(run: RunFacts, step: Step) -> Sentence:
@@ -350,25 +356,25 @@ def _describe_step_briefly(run: RunFacts, step: Step) -> Sentence:
     if isinstance(act, Assign):
         return answer_clause("mark-sale", party=run.names.party(act.assignee))
     if isinstance(act, Propose):
-        return make_literal_clause(run.names.written(partial(describe_motion, act.content)))
-    if isinstance(act, Vote) and run.outcome(step.id) != "refused":
+        return make_literal_clause(run.names.build_localized_text(partial(describe_motion, act.content)))
+    if isinstance(act, Vote) and run.get_step_outcome(step.id) != "refused":
         yes_votes = sum(choice == "yes" for _, choice in act.ballots)
-        return answer_clause("mark-vote", count=yes_votes, outcome=run.outcome(step.id))
+        return answer_clause("mark-vote", count=yes_votes, outcome=run.get_step_outcome(step.id))
     if step.verb == "freeze":
         return answer_clause("mark-freeze", office=run.names.office(getattr(act, "at_office", "")))
     return answer_clause("mark-verb", verb=step.verb)
 
 
-def _list_forged_proof_marks(run: RunFacts) -> Iterator[Mark]:
+def _list_forged_proof_marks(run: RunFacts) -> Iterator[LedgerEventMark]:
     """Yield one mark for each end of a link that refused forged proofs, at the time of its first refusal."""
     forgeries = {
         (proof.ledger, proof.reference)
-        for _, proof in run.events(ProofCarried)
+        for _, proof in run.list_events(ProofCarried)
         if proof.how not in {"true", "repeated"}
     }
     links = {link.id: link for link in run.scenario.links}
     refusal_times: dict[tuple[str, str], list[Micros]] = {}
-    for at_us, record in run.events(OnLedger):
+    for at_us, record in run.list_events(OnLedger):
         event = record.seen
         if type(event) is ProofRefused and (record.ledger, event.reference) in forgeries:
             peer = links[event.link].get_peer(record.ledger)
@@ -376,14 +382,16 @@ def _list_forged_proof_marks(run: RunFacts) -> Iterator[Mark]:
 
     for (ledger, peer), times in refusal_times.items():
         label = answer_clause("mark-forged", count=len(times))
-        yield Mark(at_us=times[0], ledger=ledger, number=0, label=label.stored(), is_refused=True, peer=peer)
+        yield LedgerEventMark(
+            at_us=times[0], ledger=ledger, number=0, label=label.localize(), is_refused=True, peer=peer
+        )
 
 
-def _list_incident_marks(run: RunFacts) -> Iterator[Mark]:
+def _list_incident_marks(run: RunFacts) -> Iterator[LedgerEventMark]:
     """Yield a mark where a forged proof was accepted, conflicting proofs halted a link, or a packet timed out."""
     for at_us, ledger, _ in find_accepted_forgeries(run):
         yield _build_incident_mark(at_us, ledger, answer_clause("mark-false-list"))
-    for at_us, record in run.events(OnLedger):
+    for at_us, record in run.list_events(OnLedger):
         event = record.seen
         if type(event) is ProofRefused and event.reason == "two-stories":
             yield _build_incident_mark(at_us, record.ledger, answer_clause("mark-stopped"))
@@ -391,5 +399,5 @@ def _list_incident_marks(run: RunFacts) -> Iterator[Mark]:
             yield _build_incident_mark(at_us, record.ledger, answer_clause("mark-lapsed", code=event.reason))
 
 
-def _build_incident_mark(at_us: Micros, ledger: str, label: Sentence) -> Mark:
-    return Mark(at_us=at_us, ledger=ledger, number=0, label=label.stored(), is_refused=True)
+def _build_incident_mark(at_us: Micros, ledger: str, label: Sentence) -> LedgerEventMark:
+    return LedgerEventMark(at_us=at_us, ledger=ledger, number=0, label=label.localize(), is_refused=True)

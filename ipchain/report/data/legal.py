@@ -31,7 +31,7 @@ MAX_ACTS = 40
 """The most acts on a page; the trace has all."""
 
 
-class GroundShown(Struct, frozen=True, kw_only=True):
+class LegalGroundData(Struct, frozen=True, kw_only=True):
     """The legal ground of an answer: a value in an office's profile, with its source. `leaf` is its key there."""
 
     leaf: str
@@ -56,7 +56,7 @@ class EffectRow(Struct, frozen=True, kw_only=True):
     reason: str
     facts: tuple[tuple[str, str], ...]
     refusal: LocalizedText | None
-    grounds: tuple[GroundShown, ...]
+    grounds: tuple[LegalGroundData, ...]
 
     @property
     def is_unverified(self) -> bool:
@@ -64,7 +64,7 @@ class EffectRow(Struct, frozen=True, kw_only=True):
         return any(ground.confidence == "unverified" for ground in self.grounds)
 
 
-class ActShown(Struct, frozen=True, kw_only=True):
+class ActData(Struct, frozen=True, kw_only=True):
     """One assignment, licence or extension, with its effect at each office. `say` is its caption."""
 
     step: str
@@ -82,12 +82,12 @@ class ActShown(Struct, frozen=True, kw_only=True):
     rows: tuple[EffectRow, ...]
 
     @property
-    def has(self) -> tuple[str, ...]:
+    def effective_offices(self) -> tuple[str, ...]:
         """The offices at which the act has effect."""
         return tuple(row.office for row in self.rows if row.has_effect == "yes")
 
 
-class LifeRow(Struct, frozen=True, kw_only=True):
+class LifecycleRow(Struct, frozen=True, kw_only=True):
     """One right in one register: when others may oppose, since when it is protected, when its status was settled."""
 
     right: str
@@ -104,7 +104,7 @@ class LifeRow(Struct, frozen=True, kw_only=True):
     opposed_while: str
 
 
-class DealShown(Struct, frozen=True, kw_only=True):
+class DealData(Struct, frozen=True, kw_only=True):
     """A deal of several steps. `steps` has the id, outcome and reason for refusal of each."""
 
     deal: str
@@ -112,7 +112,7 @@ class DealShown(Struct, frozen=True, kw_only=True):
     steps: tuple[tuple[str, str, LocalizedText | None], ...]
 
 
-class ClaimShown(Struct, frozen=True, kw_only=True):
+class PriorityClaimData(Struct, frozen=True, kw_only=True):
     """A claim to the priority of the `earlier` filing.
 
     It was submitted on `asked_on`, and the priority period ends on `last_day`. `taken` is true if it was accepted.
@@ -130,18 +130,18 @@ class ClaimShown(Struct, frozen=True, kw_only=True):
     taken: bool
 
 
-class LegalShown(Struct, frozen=True, kw_only=True):
+class LegalData(Struct, frozen=True, kw_only=True):
     """The legal results of one run. A pair of integers is (count, total).
 
     `left_out` counts the acts that did not fit. `whole_deals` counts the finished deals that were not left half done.
     """
 
-    acts: tuple[ActShown, ...]
+    acts: tuple[ActData, ...]
     left_out: int
-    lives: tuple[LifeRow, ...]
-    deals: tuple[DealShown, ...]
+    lives: tuple[LifecycleRow, ...]
+    deals: tuple[DealData, ...]
     whole_deals: tuple[int, int]
-    claims: tuple[ClaimShown, ...]
+    claims: tuple[PriorityClaimData, ...]
     surviving_claims: tuple[int, int]
     true_conflicts: tuple[tuple[str, str], ...]
     noticed: int
@@ -151,10 +151,10 @@ class LegalShown(Struct, frozen=True, kw_only=True):
     day: Annotated[date | None, Meta(description="the legal date of which this speaks")] = None
 
 
-def gather_legal(run: RunFacts, story: Story) -> LegalShown:
+def gather_legal(run: RunFacts, story: Story) -> LegalData:
     """Collect the legal results. Steps have the captions of the story."""
     acts = tuple(_list_acts(run, story))
-    lives = [life for right in run.law.rights for life in run.law.lives(right)]
+    lives = [life for right in run.legal_state.rights for life in run.legal_state.list_life_cycles(right)]
     lives.sort(key=lambda life: (life.right, life.office))
 
     # Finding licence conflicts decodes every entry, so skip it unless a step grants a licence. Only steps can.
@@ -163,38 +163,38 @@ def gather_legal(run: RunFacts, story: Story) -> LegalShown:
     conflicts = find_licence_conflicts(records, find_latest_start_date(run.scenario))
 
     finished_deals = [deal for deal in run.deals if deal.ending != "open"]
-    return LegalShown(
+    return LegalData(
         acts=acts[:MAX_ACTS],
         left_out=max(0, len(acts) - MAX_ACTS),
         lives=tuple(map(_build_life_row, lives)),
         deals=tuple(map(_convert_deal, run.deals)),
         whole_deals=(sum(deal.ending != "half-done" for deal in finished_deals), len(finished_deals)),
-        claims=tuple(map(_convert_claim, run.claims)),
-        surviving_claims=count_surviving_claims(run.claims),
-        true_conflicts=conflicts.true,
-        noticed=len(conflicts.noticed),
-        refused_for_conflict=conflicts.refused,
+        claims=tuple(map(_convert_claim, run.priority_claims)),
+        surviving_claims=count_surviving_claims(run.priority_claims),
+        true_conflicts=conflicts.true_conflicts,
+        noticed=len(conflicts.detected_conflicts),
+        refused_for_conflict=conflicts.refused_requests,
         false_rejections=conflicts.false_rejections,
         coexisting=run.identical_marks,
-        day=run.day,
+        day=run.end_date,
     )
 
 
-def _list_acts(run: RunFacts, story: Story) -> Iterator[ActShown]:
-    if not run.effects:
+def _list_acts(run: RunFacts, story: Story) -> Iterator[ActData]:
+    if not run.legal_effects:
         return
-    effect_records = ((run.end_us, effect) for step_effects in run.effects.values() for effect in step_effects)
+    effect_records = ((run.end_us, effect) for step_effects in run.legal_effects.values() for effect in step_effects)
     effects = collect_legal_effects((*run.trace.only(EntryExecuted, Requested), *effect_records))
     contested_steps = {reference for key in story.keys for reference in key.contested}
     captions = {step.id: step.say for step in story.steps}
 
-    for step_id in effects.acts():
+    for step_id in effects.list_acts():
         if step_id not in run.steps:
             continue
-        step, result = run.steps[step_id], run.results[step_id]
-        office_effects = effects.of(step_id)
-        first_effect = office_effects[0].shown
-        yield ActShown(
+        step, result = run.steps[step_id], run.step_results[step_id]
+        office_effects = effects.list_reports(step_id)
+        first_effect = office_effects[0].report
+        yield ActData(
             step=step_id,
             say=captions[step_id],
             verb=first_effect.verb,
@@ -213,13 +213,13 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActShown]:
 
 def _list_freezing_offices(run: RunFacts, right: str) -> tuple[str, ...]:
     """List the offices whose latest order on the right is a freezing order."""
-    final_entries = (entry for _, entry in run.executions.get(right, ()) if entry.outcome == "final")
-    latest_orders = {entry.signer: entry.verb for entry in final_entries if get_act_kind(entry.verb).is_order}
+    final_entries = (entry for _, entry in run.executions_by_right.get(right, ()) if entry.outcome == "final")
+    latest_orders = {entry.signer: entry.verb for entry in final_entries if get_act_kind(entry.verb).is_court_signable}
     return tuple(sorted(office for office, verb in latest_orders.items() if verb == "freeze"))
 
 
 def _build_effect_row(timed_effect: ReportedEffect, run: RunFacts) -> EffectRow:
-    effect = timed_effect.shown
+    effect = timed_effect.report
     return EffectRow(
         office=effect.office,
         route=effect.route,
@@ -227,7 +227,7 @@ def _build_effect_row(timed_effect: ReportedEffect, run: RunFacts) -> EffectRow:
         has_effect=effect.has_effect,
         since=_parse_optional_date(effect.since),
         gap_days=timed_effect.gap_days,
-        held_us=timed_effect.held_after_us,
+        held_us=timed_effect.executed_after_us,
         reason=effect.reason,
         facts=effect.facts,
         refusal=next((localize_reason(value) for name, value in effect.facts if name == "refusal"), None),
@@ -235,17 +235,19 @@ def _build_effect_row(timed_effect: ReportedEffect, run: RunFacts) -> EffectRow:
     )
 
 
-def _build_ground(traced_ground: tuple[str, ...], effect: EffectShown, run: RunFacts) -> GroundShown:
+def _build_ground(traced_ground: tuple[str, ...], effect: EffectShown, run: RunFacts) -> LegalGroundData:
     """Build a legal ground, and add the article that the trace lacks.
 
     The article comes from the scenario's law or, after a change of law, from the office's installed profile.
     """
     leaf, value, source, as_of, confidence, _note = traced_ground
-    ground = GroundShown(leaf=leaf, value=value, source=source, as_of=date.fromisoformat(as_of), confidence=confidence)
+    ground = LegalGroundData(
+        leaf=leaf, value=value, source=source, as_of=date.fromisoformat(as_of), confidence=confidence
+    )
     kind = _find_kind_of_right(run, effect.right)
     installed_profiles = (load_profile(effect.office),) if effect.office in list_offices_with_file() else ()
 
-    for profile in (run.files[effect.office], *installed_profiles):
+    for profile in (run.all_profiles[effect.office], *installed_profiles):
         fact = profile.legal.fact(leaf, kind)
         if fact and fact.source == source:
             borrowed_from = fact.borrowed_from.value if fact.borrowed_from else ""
@@ -255,16 +257,16 @@ def _build_ground(traced_ground: tuple[str, ...], effect: EffectShown, run: RunF
 
 def _find_kind_of_right(run: RunFacts, right: str) -> Kind | None:
     """Find the kind of a right in the registers, or else in the scenario's filings and holdings."""
-    if right in run.law.rights:
-        return run.law.rights[right].kind
-    declaration = run.names.filings.get(right) or run.names.held.get(right)
+    if right in run.legal_state.rights:
+        return run.legal_state.rights[right].kind
+    declaration = run.names.filings.get(right) or run.names.imported_rights.get(right)
     return Kind(declaration.kind) if declaration else None
 
 
-def _build_life_row(life: LifeShown) -> LifeRow:
+def _build_life_row(life: LifeShown) -> LifecycleRow:
     filed_on = date.fromisoformat(life.filed_on)
     settled_on = _parse_optional_date(life.settled_on)
-    return LifeRow(
+    return LifecycleRow(
         right=life.right,
         office=life.office,
         mode=life.mode,
@@ -280,23 +282,23 @@ def _build_life_row(life: LifeShown) -> LifeRow:
     )
 
 
-def _convert_deal(deal: DealStatus) -> DealShown:
+def _convert_deal(deal: DealStatus) -> DealData:
     steps = tuple((step, outcome, localize_reason(reason)) for step, outcome, reason in deal.steps)
-    return DealShown(deal=deal.deal, ending=deal.ending, steps=steps)
+    return DealData(deal=deal.deal, ending=deal.ending, steps=steps)
 
 
-def _convert_claim(claim: PriorityClaim) -> ClaimShown:
-    return ClaimShown(
+def _convert_claim(claim: PriorityClaim) -> PriorityClaimData:
+    return PriorityClaimData(
         step=claim.reference,
         office=OfficeId(claim.office),
         right=claim.right,
-        earlier=claim.earlier,
+        earlier=claim.earlier_right,
         first_filed_on=claim.first_filed_on,
         last_day=claim.last_day,
-        asked_on=claim.asked_on,
+        asked_on=claim.submitted_on,
         judged_on=claim.judged_on,
         margin_days=claim.margin_days,
-        taken=claim.taken,
+        taken=claim.is_accepted,
     )
 
 

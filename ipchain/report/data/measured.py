@@ -20,7 +20,7 @@ from ipchain.scenario.sections.metric_words import DEFINITIONS, YEARLY_METRIC_NA
 from ipchain.sentences.localized import LocalizedText
 
 
-class Metric(Struct, frozen=True, kw_only=True):
+class MetricData(Struct, frozen=True, kw_only=True):
     """One metric of the run. `stats` is empty if there was no sample."""
 
     name: str
@@ -30,7 +30,7 @@ class Metric(Struct, frozen=True, kw_only=True):
     stats: tuple[tuple[str, int | float], ...]
 
 
-class Assumed(Struct, frozen=True, kw_only=True):
+class RunAssumptions(Struct, frozen=True, kw_only=True):
     """The assumptions of the run. Durations are in microseconds, shares in millionths."""
 
     paper: str
@@ -54,7 +54,7 @@ class Assumed(Struct, frozen=True, kw_only=True):
     busy_ppm: Annotated[tuple[tuple[str, int], ...], Meta(description="how busy each processor was")] = ()
 
 
-class Paid(Struct, frozen=True, kw_only=True):
+class OfficeResourceUse(Struct, frozen=True, kw_only=True):
     """The resources that one office used, in bytes or microseconds: in the run, and extrapolated to a year."""
 
     office: str
@@ -63,26 +63,26 @@ class Paid(Struct, frozen=True, kw_only=True):
     processor_time: Annotated[tuple[int, int] | None, Meta(description="null: no costs were spent")] = None
 
 
-class How(Struct, frozen=True, kw_only=True):
+class MeasurementData(Struct, frozen=True, kw_only=True):
     """How a run was measured: its metrics, its assumptions, and the resources that each office used."""
 
     warm_up_us: Micros
     requests: int
     messages: int
-    assumed: Assumed
-    metrics: tuple[Metric, ...]
-    paid: tuple[Paid, ...] = ()
+    assumed: RunAssumptions
+    metrics: tuple[MetricData, ...]
+    paid: tuple[OfficeResourceUse, ...] = ()
 
 
-def gather_measured(result: Result, summary: Summary, requests: int) -> How:
+def gather_measurements(result: Result, summary: Summary, requests: int) -> MeasurementData:
     """Collect the metrics of the run. `requests` counts all submitted requests, of steps and of the background load."""
-    return How(
+    return MeasurementData(
         warm_up_us=result.scenario.warm_up_us,
         requests=requests,
         messages=sum(summary.messages.values()),
         assumed=_collect_assumptions(result),
         metrics=tuple(
-            Metric(
+            MetricData(
                 name=metric.name,
                 unit=metric.unit,
                 definition=localize_sentence(DEFINITIONS.get(metric.name, metric.definition)),
@@ -95,27 +95,27 @@ def gather_measured(result: Result, summary: Summary, requests: int) -> How:
     )
 
 
-def _list_resource_use(result: Result) -> Iterator[Paid]:
+def _list_resource_use(result: Result) -> Iterator[OfficeResourceUse]:
     for office, usage in tabulate_office_payments(result).items():
         totals: list[tuple[int, int] | None] = []
         for run_metric, yearly_metric in YEARLY_METRIC_NAMES.items():
             totals.append((usage[run_metric], usage[yearly_metric]) if run_metric in usage else None)
         storage, traffic, processor_time = totals
         if storage and traffic:
-            yield Paid(office=office, storage=storage, traffic=traffic, processor_time=processor_time)
+            yield OfficeResourceUse(office=office, storage=storage, traffic=traffic, processor_time=processor_time)
 
 
-def _collect_assumptions(result: Result) -> Assumed:
+def _collect_assumptions(result: Result) -> RunAssumptions:
     scenario, network = result.scenario, result.scenario.network
     model = MODELS[scenario.consensus.model]
     members = len(scenario.consensus.members)
     thresholds = compute_minimum_counts(model.name, scenario.powers)
-    return Assumed(
+    return RunAssumptions(
         paper=model.paper,
         trust=model.trust,
         members=members,
-        quorum=thresholds.quorum,
-        tolerated=min(model.tolerated(members), thresholds.halt - 1),
+        quorum=thresholds.quorum_size,
+        tolerated=min(model.tolerated(members), thresholds.min_to_halt - 1),
         profile=network.profile,
         topology=network.topology,
         delay_us=network.delay_us,

@@ -17,7 +17,7 @@ from ipchain.errors import invariant
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import compute_sample_statistic
 from ipchain.names import Micros, OfficeId
-from ipchain.report.data.series import Band, list_fault_bands
+from ipchain.report.data.series import FaultBand, list_fault_bands
 from ipchain.simulation import service_queue
 from ipchain.trace import (
     NEVER,
@@ -52,9 +52,9 @@ MAX_WINDOW_IN_DELAYS: Final = 60
 
 # The fates of a message.
 ARRIVED: Final = 0
-LOST_AT_ONCE: Final = 1
+LOST_ON_SEND: Final = 1
 """Lost when sent: the link was cut, or the loss was random."""
-LOST_UNDER_WAY: Final = 2
+LOST_IN_FLIGHT: Final = 2
 """The link was cut while the message was in flight."""
 LOST_AT_RECEIVER: Final = 3
 """The message arrived at an office that was stopped."""
@@ -62,10 +62,10 @@ LOST_AT_RECEIVER: Final = 3
 _get_time: Final = itemgetter(0)
 
 
-class Sendings(Struct, frozen=True):
+class MessageColumns(Struct, frozen=True):
     """Messages in the order of sending, as columns of equal length. Offices and kinds are given by their index.
 
-    `fates` holds `ARRIVED` or a `LOST_` constant. `took_us` is the time in flight, and 0 for a message lost at once.
+    `fates` holds `ARRIVED` or a `LOST_` constant. `took_us` is the time in flight, and 0 for a message lost when sent.
     """
 
     at_us: tuple[Micros, ...]
@@ -76,7 +76,7 @@ class Sendings(Struct, frozen=True):
     fates: tuple[int, ...]
 
 
-class Marks(Struct, frozen=True):
+class EventColumns(Struct, frozen=True):
     """The events at the offices in time order, as columns. `says` holds the details, which depend on the kind of mark.
 
     block: height. vote: phase, round, sequence. quorum: height. leader, entered, stepped-down: round. started: height.
@@ -89,7 +89,7 @@ class Marks(Struct, frozen=True):
     says: tuple[tuple[str, ...], ...]
 
 
-class Messages(Struct, frozen=True, kw_only=True):
+class MessageExcerpt(Struct, frozen=True, kw_only=True):
     """An excerpt of a run's messages and events. If the run did not keep its messages, `recorded` is False.
 
     `start_us` is the time of the first failure or fault, or None if there was neither. `first` is the initial window.
@@ -100,8 +100,8 @@ class Messages(Struct, frozen=True, kw_only=True):
     recorded: bool
     offices: tuple[OfficeId, ...]
     kinds: tuple[str, ...]
-    messages: Sendings
-    marks: Marks
+    messages: MessageColumns
+    marks: EventColumns
     messages_of: int
     marks_of: int
     since_us: Micros
@@ -110,10 +110,10 @@ class Messages(Struct, frozen=True, kw_only=True):
     start_fault: str
     start_check: str
     first: tuple[Micros, Micros]
-    bands: tuple[Band, ...]
+    bands: tuple[FaultBand, ...]
 
 
-def gather_messages(run: RunFacts) -> Messages:
+def gather_messages(run: RunFacts) -> MessageExcerpt:
     """Collect the messages and events around the first failure or fault."""
     offices = tuple(run.profiles)
     office_indices = {office: index for index, office in enumerate(offices)}
@@ -131,7 +131,7 @@ def gather_messages(run: RunFacts) -> Messages:
     counts_by_kind = run.trace.counts if traffic else {}
     message_count = sum(counts_by_kind.values())
     nearby_traffic = _slice_traffic_around(traffic, message_count, focus_us)
-    may_wait = run.result.live is not None or service_queue.is_needed(run.scenario) or run.scenario.skip_quiet
+    may_wait = run.result.live is not None or service_queue.needs_service_queue(run.scenario) or run.scenario.skip_quiet
     log = _MessageLog(office_indices, may_wait=may_wait, is_partial=nearby_traffic.start > 0)
     log.kinds = {kind: index for index, kind in enumerate(counts_by_kind)}
     for now, event in traffic[nearby_traffic]:
@@ -155,12 +155,12 @@ def gather_messages(run: RunFacts) -> Messages:
     until_us = run.end_us if reaches_the_end else max(map(_get_time, (*rows[-1:], *marks[-1:])))
     times = list(map(_get_time, rows or marks))
     delays = [row[4] for row in rows]
-    return Messages(
+    return MessageExcerpt(
         ended_us=run.end_us,
         recorded=bool(log.rows) or not run.trace.counts,
         offices=offices,
         kinds=tuple(log.kinds),
-        messages=Sendings(*(tuple(map(itemgetter(column), rows)) for column in range(6))),
+        messages=MessageColumns(*(tuple(map(itemgetter(column), rows)) for column in range(6))),
         marks=_build_mark_columns(marks, office_indices),
         messages_of=message_count,
         marks_of=len(office_events),
@@ -176,8 +176,8 @@ def gather_messages(run: RunFacts) -> Messages:
 
 def _build_mark_columns(
     marks: Sequence[tuple[Micros, str, OfficeId, tuple[str, ...]]], office_indices: Mapping[OfficeId, int]
-) -> Marks:
-    return Marks(
+) -> EventColumns:
+    return EventColumns(
         at_us=tuple(at_us for at_us, _, _, _ in marks),
         offices=tuple(office_indices[office] for _, _, office, _ in marks),
         marks=tuple(kind for _, kind, _, _ in marks),
@@ -227,7 +227,7 @@ def _measure_extent(event: Sent | Lost | PackedMessages) -> tuple[int, Micros]:
     return 0, NEVER
 
 
-def _find_first_failure(run: RunFacts, bands: tuple[Band, ...]) -> tuple[Micros | None, str, str]:
+def _find_first_failure(run: RunFacts, bands: tuple[FaultBand, ...]) -> tuple[Micros | None, str, str]:
     """Find the first failed check or fault, and return its time, fault id and check id. On a tie the check wins."""
     failures = [
         (verdict.first_bad_at, verdict.id)
@@ -266,12 +266,12 @@ def _choose_first_window(
 
 
 class _MessageLog:
-    """The messages of a run with their fates. There is one row per receiver, with the columns of `Sendings`.
+    """The messages of a run with their outcomes. There is one row per receiver, with the fields of `MessageColumns`.
 
     A message to a stopped office is usually lost at its arrival time. With `may_wait` it can be lost later: a live run
-    handles it slightly late, a simulated office may have a queue (`simulation.service_queue`), and a skip of quiet
-    time postpones it. If several messages wait, the last one is taken as lost. With `is_partial`, the log begins in
-    the middle of the run.
+    handles it slightly late, a simulated office may have a queue (`simulation.service_queue`), and a skip of quiet time
+    postpones it. If several messages wait, the last one is taken as lost. With `is_partial`, the log begins in the
+    middle of the run.
     """
 
     def __init__(
@@ -298,7 +298,7 @@ class _MessageLog:
                 insort(self._arrivals.setdefault((sender, receiver, kind), []), (arrival, len(self.rows)))
                 self.rows.append((now, sender, receiver, kind, arrival - now, ARRIVED))
             else:
-                self.rows.append((now, sender, receiver, kind, 0, LOST_AT_ONCE))
+                self.rows.append((now, sender, receiver, kind, 0, LOST_ON_SEND))
 
     def _record_loss(self, now: Micros, sender: int, receiver: int, kind: int, cause: str) -> None:
         """Find the lost message and update its row.
@@ -317,7 +317,7 @@ class _MessageLog:
         invariant(0 <= index < len(arrivals), "report.lost-message-was-sent", at=now, sender=sender, receiver=receiver)
         _, row_index = arrivals.pop(index)
         sent_us = self.rows[row_index][0]
-        fate = LOST_AT_RECEIVER if cause == "stopped" else LOST_UNDER_WAY
+        fate = LOST_AT_RECEIVER if cause == "stopped" else LOST_IN_FLIGHT
         self.rows[row_index] = (sent_us, sender, receiver, kind, now - sent_us, fate)
 
 

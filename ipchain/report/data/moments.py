@@ -13,11 +13,11 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.experiment.facts.split import Split
+from ipchain.experiment.facts.split import LedgerFork
 from ipchain.names import Micros
 from ipchain.report.data.series import sample_indices
-from ipchain.report.data.story import StepShown, Story
-from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US, Subject, TrackBuilder, When
+from ipchain.report.data.story import StepData, Story
+from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US, DatedTime, TrackBuilder, TrackSubject
 from ipchain.trace import EntryExecuted
 
 MAX_SCENES: Final = 40
@@ -34,17 +34,17 @@ _RANK_ESSENTIAL: Final = 4
 _NOTABLE_OUTCOMES: Final = frozenset({"refused", "rejected", "invalid", "evidence", ""})  # empty: undecided
 
 
-class Moment(Struct, frozen=True):
-    """A candidate for a scene. `index` is that of the story's step, fault or key.
+class SceneCandidate(Struct, frozen=True):
+    """A moment that may become a scene. `index` is that of the story's step, fault or key.
 
-    `shown_us` is the time by which the event had reached the offices, or 0. The scene is postponed until then.
+    `visible_at_us` is the time by which the event had reached the offices, or 0. The scene is postponed until then.
     """
 
-    when: When
+    when: DatedTime
     kind: SceneKind
     index: int = 0
     rank: int = _RANK_ROUTINE
-    shown_us: Micros = 0
+    visible_at_us: Micros = 0
 
     @property
     def is_about_question(self) -> bool:
@@ -53,22 +53,22 @@ class Moment(Struct, frozen=True):
 
 
 def list_moments(
-    story: Story, tracks: TrackBuilder, subject: Subject, split: Split | None, question_steps: set[str]
-) -> list[Moment]:
+    story: Story, tracks: TrackBuilder, subject: TrackSubject, split: LedgerFork | None, question_steps: set[str]
+) -> list[SceneCandidate]:
     """List all candidates for a scene in time order. `question_steps` are the ids of the steps in question."""
     run = tracks.run
     moments = [*_list_fault_moments(story, tracks), *_list_step_moments(story, tracks, question_steps)]
-    if subject.kind == "leader" and not run.parts:
+    if subject.kind == "leader" and not run.ledgers:
         moments += _list_leader_changes(tracks)
     if tracks.is_calendar:
         moments += _list_legal_dates(subject, tracks)
     if split is not None:
         moments.append(_build_split_moment(split.at_us, subject, tracks))
-    moments.append(Moment((run.day, run.end_us), "end", rank=_RANK_ESSENTIAL))
+    moments.append(SceneCandidate((run.end_date, run.end_us), "end", rank=_RANK_ESSENTIAL))
     return _schedule(moments, tracks)
 
 
-def select_moments(moments: list[Moment]) -> list[Moment]:
+def select_moments(moments: list[SceneCandidate]) -> list[SceneCandidate]:
     """Select at most `MAX_SCENES` moments, highest rank first. A rank that does not fit is sampled evenly."""
     selected: list[int] = []
     for rank in sorted({moment.rank for moment in moments}, reverse=True):
@@ -81,23 +81,23 @@ def select_moments(moments: list[Moment]) -> list[Moment]:
     return [moments[index] for index in sorted(selected)]
 
 
-def _list_fault_moments(story: Story, tracks: TrackBuilder) -> Iterator[Moment]:
+def _list_fault_moments(story: Story, tracks: TrackBuilder) -> Iterator[SceneCandidate]:
     """Yield the start and end of each fault, and the end of each office's key."""
     for index, fault in enumerate(story.faults):
         if fault.began_us is not None:
-            yield Moment(tracks.add_date(fault.began_us), "fault", index, _RANK_FAULT)
+            yield SceneCandidate(tracks.add_date(fault.began_us), "fault", index, _RANK_FAULT)
         if fault.ended_us is not None:
-            yield Moment(tracks.add_date(fault.ended_us), "fault-ends", index, _RANK_NOTABLE)
+            yield SceneCandidate(tracks.add_date(fault.ended_us), "fault-ends", index, _RANK_NOTABLE)
     for index, key in enumerate(story.keys):
-        yield Moment(tracks.add_date(key.at_us), "key", index, _RANK_NOTABLE)
+        yield SceneCandidate(tracks.add_date(key.at_us), "key", index, _RANK_NOTABLE)
 
 
-def _list_step_moments(story: Story, tracks: TrackBuilder, question_steps: set[str]) -> Iterator[Moment]:
+def _list_step_moments(story: Story, tracks: TrackBuilder, question_steps: set[str]) -> Iterator[SceneCandidate]:
     if not story.steps:
         return
     execution_times: dict[str, list[Micros]] = {}
-    for at_us, event in tracks.run.events(EntryExecuted):
-        if event.reference in tracks.decided:
+    for at_us, event in tracks.run.list_events(EntryExecuted):
+        if event.reference in tracks.decision_times:
             execution_times.setdefault(event.reference, []).append(at_us)
 
     for index, step in enumerate(story.steps):
@@ -106,50 +106,50 @@ def _list_step_moments(story: Story, tracks: TrackBuilder, question_steps: set[s
         rank = _rank_step(step, question_steps)
         has_to_wait = step.decided_us is None or step.decided_us - step.due_us > MAX_PROMPT_DELAY_US
         if has_to_wait:
-            yield Moment((tracks.calendar.on(step.due_us), step.due_us), "asked", index, rank)
+            yield SceneCandidate((tracks.calendar.date_at(step.due_us), step.due_us), "asked", index, rank)
         if step.decided_us is not None:
             cutoff_us = step.decided_us + MAX_PROMPT_DELAY_US
             replicated_us = max((at_us for at_us in execution_times.get(step.id, ()) if at_us <= cutoff_us), default=0)
             kind: SceneKind = "decided" if has_to_wait else "step"
-            yield Moment(tracks.decided[step.id], kind, index, rank, replicated_us)
+            yield SceneCandidate(tracks.decision_times[step.id], kind, index, rank, replicated_us)
 
 
-def _rank_step(step: StepShown, question_steps: set[str]) -> int:
+def _rank_step(step: StepData, question_steps: set[str]) -> int:
     if step.id in question_steps:
         return _RANK_QUESTION
     return _RANK_NOTABLE if step.outcome in _NOTABLE_OUTCOMES else _RANK_ROUTINE
 
 
-def _list_leader_changes(tracks: TrackBuilder) -> list[Moment]:
+def _list_leader_changes(tracks: TrackBuilder) -> list[SceneCandidate]:
     """List the changes of leader other than by rotation. List none if they are too frequent to be of interest."""
     takeovers = [
         reign
-        for previous_reign, reign in pairwise(tracks.run.leadership.reigns)
-        if not reign.follows and reign.office != previous_reign.office
+        for previous_reign, reign in pairwise(tracks.run.leadership.tenures)
+        if not reign.began_by_rotation and reign.office != previous_reign.office
     ]
     if len(takeovers) > MAX_SCENES // 4:
         return []
-    return [Moment(tracks.add_date(reign.since), "leader") for reign in takeovers]
+    return [SceneCandidate(tracks.add_date(reign.since), "leader") for reign in takeovers]
 
 
-def _list_legal_dates(subject: Subject, tracks: TrackBuilder) -> Iterator[Moment]:
+def _list_legal_dates(subject: TrackSubject, tracks: TrackBuilder) -> Iterator[SceneCandidate]:
     """Yield the dates inside a jump of the calendar on which the subject changes."""
     for when in sorted({change.when for change in subject.list_changes()}):
         _, at_us = when
         is_inside_jump = when != tracks.add_date(at_us)
-        if is_inside_jump and when not in tracks.decided.values():
-            yield Moment(when, "date")
+        if is_inside_jump and when not in tracks.decision_times.values():
+            yield SceneCandidate(when, "date")
 
 
-def _build_split_moment(split_us: Micros, subject: Subject, tracks: TrackBuilder) -> Moment:
+def _build_split_moment(split_us: Micros, subject: TrackSubject, tracks: TrackBuilder) -> SceneCandidate:
     """Build the moment at which the ledger split, to be shown once the offices have taken their sides."""
     change_times = (change.when[1] for change in subject.list_changes())
     settled_us = max((at_us for at_us in change_times if at_us <= split_us + MAX_PROMPT_DELAY_US), default=0)
-    return Moment(tracks.add_date(split_us), "split", rank=_RANK_ESSENTIAL, shown_us=settled_us)
+    return SceneCandidate(tracks.add_date(split_us), "split", rank=_RANK_ESSENTIAL, visible_at_us=settled_us)
 
 
-def _schedule(moments: list[Moment], tracks: TrackBuilder) -> list[Moment]:
-    """Sort the moments, and postpone each to its `shown_us`, but not past the next fault or into another day."""
+def _schedule(moments: list[SceneCandidate], tracks: TrackBuilder) -> list[SceneCandidate]:
+    """Sort the moments, and postpone each to its `visible_at_us`, but not past the next fault or into another day."""
     boundaries = sorted(moment.when[1] for moment in moments if moment.kind in {"fault", "fault-ends", "end"})
     latest = tracks.add_date(0)
     scheduled = []
@@ -157,7 +157,7 @@ def _schedule(moments: list[Moment], tracks: TrackBuilder) -> list[Moment]:
         day, at_us = moment.when
         next_boundary = bisect_right(boundaries, at_us)
         if next_boundary < len(boundaries):
-            at_us = min(moment.shown_us, boundaries[next_boundary] - 1)
+            at_us = min(moment.visible_at_us, boundaries[next_boundary] - 1)
         latest = max(latest, moment.when, (day, at_us))
         scheduled.append(replace(moment, when=latest))
     return scheduled

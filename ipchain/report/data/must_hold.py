@@ -7,20 +7,20 @@ from msgspec import Meta, Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.localized import localize_sentence, localize_with_names, wrap_author_text
-from ipchain.report.summary import CheckWord, Counts, Evidence, Judged, Summary, VerdictWord
+from ipchain.report.summary import CheckVerdictName, Counts, Evidence, Judged, RunVerdictName, Summary
 from ipchain.scenario.completing.requirements import describe_guarantee
 from ipchain.scenario.completing.requirements import describe_requirement as requirement
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.localized import LocalizedText
 
 
-class Shown(Struct, frozen=True, kw_only=True):
+class CheckData(Struct, frozen=True, kw_only=True):
     """One check and its result. `needed` is true if the verdict depends on it: a `must`, or any in strict mode."""
 
     id: str
     kind: str
     needed: bool
-    verdict: CheckWord
+    verdict: CheckVerdictName
     required: LocalizedText
     observed: LocalizedText
     checks: Annotated[int, Meta(description="how often the statement was evaluated")]
@@ -34,26 +34,26 @@ class Shown(Struct, frozen=True, kw_only=True):
     evidence: tuple[Evidence, ...]
 
 
-class MustHold(Struct, frozen=True, kw_only=True):
+class ChecksData(Struct, frozen=True, kw_only=True):
     """The verdict on a run, and the checks on which it rests."""
 
-    verdict: VerdictWord
+    verdict: RunVerdictName
     strict: bool
     counts: Counts
-    checks: tuple[Shown, ...]
+    checks: tuple[CheckData, ...]
 
     @property
-    def expectations(self) -> tuple[Shown, ...]:
+    def expectations(self) -> tuple[CheckData, ...]:
         """The checks that the scenario states."""
         return tuple(check for check in self.checks if not check.built_in)
 
     @property
-    def guarantees(self) -> tuple[Shown, ...]:
+    def guarantees(self) -> tuple[CheckData, ...]:
         """The built-in checks."""
         return tuple(check for check in self.checks if check.built_in)
 
 
-def gather_must_hold(run: RunFacts, summary: Summary) -> MustHold:
+def gather_must_hold(run: RunFacts, summary: Summary) -> ChecksData:
     """Collect the checks of a run, with their requirements and observations in every language."""
     expectations = {expectation.id: expectation for expectation in run.scenario.expect}
 
@@ -65,7 +65,7 @@ def gather_must_hold(run: RunFacts, summary: Summary) -> MustHold:
             return wrap_author_text(check.required)
         return localize_with_names(run.scenario, partial(requirement, expectation))
 
-    return MustHold(
+    return ChecksData(
         verdict=summary.verdict,
         strict=summary.strict,
         counts=summary.expectations,
@@ -76,8 +76,8 @@ def gather_must_hold(run: RunFacts, summary: Summary) -> MustHold:
     )
 
 
-def _build_check(check: Judged, required: LocalizedText, observed: LocalizedText, *, strict: bool) -> Shown:
-    return Shown(
+def _build_check(check: Judged, required: LocalizedText, observed: LocalizedText, *, strict: bool) -> CheckData:
+    return CheckData(
         id=check.id,
         kind=check.kind,
         needed=decides_verdict(check.severity, strict=strict),

@@ -14,12 +14,20 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.model import Answer
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.split import Split
+from ipchain.experiment.facts.split import LedgerFork
 from ipchain.names import Micros
-from ipchain.report.data.moments import Moment, SceneKind, list_moments, select_moments
+from ipchain.report.data.moments import SceneCandidate, SceneKind, list_moments, select_moments
 from ipchain.report.data.story import Story
-from ipchain.report.data.subjects import Asking, SubjectChooser
-from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US, Lines, Subject, Track, TrackBuilder, When, find_change_at
+from ipchain.report.data.subjects import QuestionOverlay, SubjectChooser
+from ipchain.report.data.tracks import (
+    MAX_PROMPT_DELAY_US,
+    DatedTime,
+    LinkFaultData,
+    Track,
+    TrackBuilder,
+    TrackSubject,
+    find_change_at,
+)
 from ipchain.report.timeline.conditions import Pair, list_links
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
@@ -31,7 +39,7 @@ MAX_FULL_MESH_OFFICES: Final = 5
 """The map draws every link within a ledger of up to this many offices, and a larger ledger as a star."""
 
 
-class Place(Struct, frozen=True):
+class OfficeLocation(Struct, frozen=True):
     """The location of an office in millionths of a degree, north and east positive."""
 
     office: str
@@ -42,7 +50,7 @@ class Place(Struct, frozen=True):
 class Scene(Struct, frozen=True, kw_only=True):
     """The state of the network at one moment of the run. `leader` is empty if there is none."""
 
-    when: When
+    when: DatedTime
     kind: SceneKind
     index: Annotated[int, Meta(description="of the story's step, fault or key")]
     subject: Annotated[int, Meta(description="index of what the offices show")] = 0
@@ -58,17 +66,17 @@ class Picture(Struct, frozen=True, kw_only=True):
     fit. `is_calendar` is true if the run spans several legal days; its time axis is then the calendar.
     """
 
-    places: tuple[Place, ...]
+    places: tuple[OfficeLocation, ...]
     links: Annotated[tuple[Pair, ...] | None, Meta(description="null: a line between every two offices")]
-    lines: tuple[Lines, ...]
+    lines: tuple[LinkFaultData, ...]
     conditions: dict[str, Track]
-    subjects: tuple[Subject, ...]
+    subjects: tuple[TrackSubject, ...]
     scenes: tuple[Scene, ...]
     left_out: int
     opening: Annotated[int, Meta(description="the scene that is shown first")]
     is_calendar: bool
     lacks: Annotated[dict[str, int], Meta(description="after a split: entries that only other ledgers hold")]
-    asking: Annotated[Asking | None, Meta(description="null in a run that an earlier release stored")] = None
+    asking: Annotated[QuestionOverlay | None, Meta(description="null in a run that an earlier release stored")] = None
     ledgers: Annotated[dict[str, tuple[str, ...]], Meta(description="the offices of each, if there are several")] = {}
 
 
@@ -76,11 +84,11 @@ def gather_picture(run: RunFacts, story: Story, answer: Answer | None, question_
     """Build the picture for one of the questions under the scenario's `ask` key."""
     scenario = run.scenario
     question = list_questions(scenario)[question_index]
-    if question.as_of is not None and question.as_of > run.day:
+    if question.as_of is not None and question.as_of > run.end_date:
         run = run.as_of(question.as_of)
 
     tracks = TrackBuilder(run)
-    ledgers = [TrackBuilder(part) for part in run.parts.values()] or [tracks]
+    ledgers = [TrackBuilder(part) for part in run.ledgers.values()] or [tracks]
     split = _find_split(ledgers, answer)
     chooser = SubjectChooser(tracks, ledgers, question, split)
     subject, asking = chooser.choose()
@@ -93,7 +101,7 @@ def gather_picture(run: RunFacts, story: Story, answer: Answer | None, question_
     entry_counts = [_EntryCounts(ledger.run) for ledger in ledgers]
     scenes = tuple(_build_scene(moment, story, run, entry_counts) for moment in moments)
 
-    link_faults: list[Lines] = []
+    link_faults: list[LinkFaultData] = []
     conditions: dict[str, Track] = {}
     for ledger in ledgers:
         link_faults += ledger.list_link_faults()
@@ -101,7 +109,9 @@ def gather_picture(run: RunFacts, story: Story, answer: Answer | None, question_
     link_faults += _list_relayer_faults(run)
 
     return Picture(
-        places=tuple(Place(office.code, office.latitude_udeg, office.longitude_udeg) for office in scenario.offices),
+        places=tuple(
+            OfficeLocation(office.code, office.latitude_udeg, office.longitude_udeg) for office in scenario.offices
+        ),
         links=_list_map_links(scenario),
         lines=tuple(link_faults),
         conditions=conditions,
@@ -116,23 +126,23 @@ def gather_picture(run: RunFacts, story: Story, answer: Answer | None, question_
     )
 
 
-def _find_split(ledgers: Sequence[TrackBuilder], answer: Answer | None) -> Split | None:
+def _find_split(ledgers: Sequence[TrackBuilder], answer: Answer | None) -> LedgerFork | None:
     """Find the first fork between honest offices that lasts to the end of the run, if the answer reports a split."""
     if answer is None or answer.register != "split":
         return None
     for ledger in ledgers:
-        split = ledger.run.split
-        if split is not None and len(split.sides) > 1:
+        split = ledger.run.fork
+        if split is not None and len(split.branches) > 1:
             return split
     return None
 
 
-def _count_entries_of_other_sides(split: Split | None) -> dict[str, int]:
+def _count_entries_of_other_sides(split: LedgerFork | None) -> dict[str, int]:
     """Count, for each office, the entries that only the other sides of the split hold."""
     if split is None:
         return {}
-    all_entries = frozenset[str]().union(*(side.entries for side in split.sides))
-    return {office: len(all_entries - side.entries) for side in split.sides for office in side.offices}
+    all_entries = frozenset[str]().union(*(side.entries for side in split.branches))
+    return {office: len(all_entries - side.entries) for side in split.branches for office in side.offices}
 
 
 # ---- the map -------------------------------------------------------------------------------------
@@ -158,7 +168,7 @@ def _find_link_ends(scenario: Scenario, ledger_names: Sequence[str]) -> Pair:
     return min(offices), max(offices)
 
 
-def _list_relayer_faults(run: RunFacts) -> Iterator[Lines]:
+def _list_relayer_faults(run: RunFacts) -> Iterator[LinkFaultData]:
     """Yield the faults of the relayers between ledgers. A link is cut only if all its relayers are silent."""
     links = {link.id: link for link in run.scenario.links}
     for span in run.faults:
@@ -166,7 +176,7 @@ def _list_relayer_faults(run: RunFacts) -> Iterator[Lines]:
         if isinstance(fault, RelayFault):
             is_cut = fault.how == "silent" and fault.relayers is None
             ends = _find_link_ends(run.scenario, links[fault.link].between)
-            yield Lines(span.from_us, span.ended_us, is_cut, (ends,))
+            yield LinkFaultData(span.from_us, span.ended_us, is_cut, (ends,))
 
 
 # ---- the scenes ----------------------------------------------------------------------------------
@@ -202,7 +212,7 @@ class _EntryCounts:
         return self._totals_by_height[latest_block.height]
 
 
-def _build_scene(moment: Moment, story: Story, run: RunFacts, entry_counts: Sequence[_EntryCounts]) -> Scene:
+def _build_scene(moment: SceneCandidate, story: Story, run: RunFacts, entry_counts: Sequence[_EntryCounts]) -> Scene:
     _, at_us = moment.when
     missing_entries: dict[str, int] = {}
     for ledger_counts in entry_counts:
@@ -222,14 +232,14 @@ def _find_leader(run: RunFacts, at_us: Micros) -> str:
 
     After a turn that ended regularly, its leader is shown until the next turn begins.
     """
-    if run.parts:
+    if run.ledgers:
         return ""
-    reigns = run.leadership.reigns
+    reigns = run.leadership.tenures
     position = bisect_right(reigns, at_us, key=lambda reign: reign.since)
     if not position:
         return ""
     reign = reigns[position - 1]
-    if reign.until is None or at_us < reign.until or reign.is_over:
+    if reign.until is None or at_us < reign.until or reign.ended_by_rotation:
         return reign.office
     return ""
 
@@ -247,9 +257,9 @@ def _count_waiting_steps(story: Story, at_us: Micros) -> dict[str, int]:
 
 def _choose_opening_scene(
     scenes: Sequence[Scene],
-    moments: Sequence[Moment],
+    moments: Sequence[SceneCandidate],
     question: Question,
-    subject: Subject,
+    subject: TrackSubject,
     conditions: dict[str, Track],
 ) -> int:
     """Return the index of the scene to show first. `moments` has one item for each scene.
@@ -277,7 +287,7 @@ def _choose_opening_scene(
     return scores.index(max(scores)) if any(scores) else last_index
 
 
-def _score_disruption(scene: Scene, subject: Subject, conditions: dict[str, Track]) -> int:
+def _score_disruption(scene: Scene, subject: TrackSubject, conditions: dict[str, Track]) -> int:
     """Score a scene by its faulty offices, disagreement on the owner, waiting steps and lagging offices."""
     current_conditions = (find_change_at(track, scene.when) for track in conditions.values())
     has_faulty_office = any(condition is not None and condition.code for condition in current_conditions)

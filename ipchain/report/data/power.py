@@ -17,8 +17,13 @@ from ipchain.governance.coalitions import count_minimal_blocking, count_minimal_
 from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GameTooLarge
-from ipchain.governance.game import Game, build_blocking_game, build_voting_game
-from ipchain.governance.power import compute_power, compute_vote_power_gap, fewest_to_decide, mean_shapley_shubik
+from ipchain.governance.game import VotingGame, build_blocking_game, build_voting_game
+from ipchain.governance.power import (
+    compute_mean_shapley_shubik,
+    compute_power,
+    compute_vote_power_gap,
+    count_fewest_to_decide,
+)
 from ipchain.identity.roster import Member, Membership
 from ipchain.metrics.concentration import (
     ShareConcentration,
@@ -99,7 +104,10 @@ class Shared(Struct, frozen=True, kw_only=True):
 
 
 class Enough(Struct, frozen=True, kw_only=True):
-    """The fewest offices needed for each action; None if not known. `decide` allows the others to be absent."""
+    """Thresholds: the fewest offices needed for each action; None if not known.
+
+    `decide` allows the others to be absent.
+    """
 
     members: int
     quorum: int
@@ -111,7 +119,7 @@ class Enough(Struct, frozen=True, kw_only=True):
     others: Annotated[int, Meta(description="members that vote, but are not among the `members` that order")] = 0
 
     @property
-    def voters(self) -> int:
+    def voter_count(self) -> int:
         """The number of offices that vote on motions."""
         return self.members + self.others
 
@@ -148,7 +156,7 @@ class PowerShown(Struct, frozen=True, kw_only=True):
         return tuple(sorted(counted.union(self.alone or ())))
 
     @property
-    def knows_blockers(self) -> bool:
+    def are_blockers_known(self) -> bool:
         """Whether `blockers` is complete. It is not if an earlier release stored a body too large to analyse."""
         return self.alone is not None or all(body.turns for body in self.bodies)
 
@@ -169,23 +177,23 @@ def gather_power(run: RunFacts) -> PowerShown:
         "leading": measure_share_concentration(sum_time_led_us(members, run.leadership, run.end_us)),
     }
     hub = _find_hub(scenario.consensus)
-    weaknesses = find_weak_points(members, list_two_way_links(members, scenario.network), thresholds.quorum, hub)
+    weaknesses = find_weak_points(members, list_two_way_links(members, scenario.network), thresholds.quorum_size, hub)
 
     electorates = {electorate for kind in KINDS for electorate in list_electorates_by_turn(constitution, kind)}
     games = [build_blocking_game(electorate) for electorate in electorates]
     smallest_winning_size = None
     with suppress(GameTooLarge):
-        smallest_winning_size = min(map(fewest_to_decide, electorates))
+        smallest_winning_size = min(map(count_fewest_to_decide, electorates))
     return PowerShown(
         bodies=bodies,
         enough=Enough(
-            members=thresholds.members,
-            quorum=thresholds.quorum,
+            members=thresholds.member_count,
+            quorum=thresholds.quorum_size,
             decide=smallest_winning_size,
-            block=min(game.fewest_to_block for game in games),
+            block=min(game.smallest_blocking_size for game in games),
             propose=None if block_concentration is None else block_concentration.nakamoto_half,
-            halt=thresholds.halt,
-            rewrite=thresholds.rewrite,
+            halt=thresholds.min_to_halt,
+            rewrite=thresholds.min_to_fork,
             others=len(scenario.governance.constitution.other_members),
         ),
         shared=tuple(
@@ -195,11 +203,11 @@ def gather_power(run: RunFacts) -> PowerShown:
         ),
         weak=WeakSpots(
             lines=len(list_two_way_links(members, scenario.network)),
-            articulation=weaknesses.articulation,
+            articulation=weaknesses.articulation_points,
             bridges=weaknesses.bridges,
-            alone=weaknesses.alone,
-            offices=weaknesses.offices,
-            cut=weaknesses.lines,
+            alone=weaknesses.single_points_of_failure,
+            offices=weaknesses.min_office_cut,
+            cut=weaknesses.min_link_cut,
         ),
         alone=tuple(sorted({office for game in games for office in game.veto_players})),
     )
@@ -223,7 +231,7 @@ def _list_bodies(constitution: Constitution) -> Iterator[Body]:
         mean_power: tuple[tuple[str, Ratio], ...] = ()
         if len(electorates) > 1 and turns:
             powers = tuple(compute_power(build_voting_game(electorate)) for electorate in electorates)
-            mean_power = tuple((office, _build_ratio(share)) for office, share in mean_shapley_shubik(powers))
+            mean_power = tuple((office, _build_ratio(share)) for office, share in compute_mean_shapley_shubik(powers))
         yield Body(
             decisions=tuple(kinds),
             chambers=tuple(chamber.name for chamber in electorates[0].chambers),
@@ -255,17 +263,17 @@ def _analyse_turn(electorate: Electorate) -> Turn:
                 share=_build_ratio(Fraction(all_votes[member.office], total_votes)),
                 banzhaf=_build_ratio(member.banzhaf),
                 shapley_shubik=_build_ratio(member.shapley_shubik),
-                prevent=_build_ratio(member.prevent),
-                initiate=_build_ratio(member.initiate),
+                prevent=_build_ratio(member.power_to_prevent),
+                initiate=_build_ratio(member.power_to_initiate),
             )
             for member in power.members
         ),
-        act=_build_ratio(power.act),
+        act=_build_ratio(power.power_to_act),
         alone=power.veto_players,
         dummies=power.dummies,
         dictator=power.dictator or "",
-        fewest_to_decide=power.fewest_to_decide,
-        fewest_to_block=power.fewest_to_block,
+        fewest_to_decide=power.smallest_winning_size,
+        fewest_to_block=power.smallest_blocking_size,
         minimal_winning=_count_coalitions_by_size(count_minimal_winning, game),
         minimal_blocking=_count_coalitions_by_size(count_minimal_blocking, game),
         voice_gap=_build_ratio(compute_vote_power_gap(power, tuple(all_votes.items()))),
@@ -273,7 +281,7 @@ def _analyse_turn(electorate: Electorate) -> Turn:
 
 
 def _count_coalitions_by_size(
-    count_minimal: Callable[[Game], tuple[int, ...]], game: Game
+    count_minimal: Callable[[VotingGame], tuple[int, ...]], game: VotingGame
 ) -> tuple[tuple[int, int], ...]:
     try:
         return tuple((size, count) for size, count in enumerate(count_minimal(game)) if count)
@@ -292,7 +300,7 @@ def _convert_concentration(quantity: str, concentration: ShareConcentration) -> 
         amounts=concentration.amounts,
         nakamoto_half=concentration.nakamoto_half,
         nakamoto_third=concentration.nakamoto_third,
-        largest=float(concentration.largest),
+        largest=float(concentration.largest_share),
         gini=float(concentration.gini),
         hhi=float(concentration.hhi),
         effective_number=float(concentration.effective_number),

@@ -14,22 +14,22 @@ from ipchain.diagram.model import Diagram
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
-from ipchain.report.data.governance import Governance, gather_governance
-from ipchain.report.data.head import Head, gather_head
-from ipchain.report.data.interop import InteropShown, gather_interop
-from ipchain.report.data.lag import Lag, gather_lag
-from ipchain.report.data.latency import Latency, gather_latency
-from ipchain.report.data.leaders import Leaders, gather_leaders
-from ipchain.report.data.legal import LegalShown, gather_legal
-from ipchain.report.data.measured import How, gather_measured
-from ipchain.report.data.messages import Messages, gather_messages
-from ipchain.report.data.must_hold import MustHold, gather_must_hold
+from ipchain.report.data.governance import GovernanceData, gather_governance
+from ipchain.report.data.head import RunHeader, gather_run_header
+from ipchain.report.data.interop import InteropData, gather_interop
+from ipchain.report.data.lag import LagData, gather_lag
+from ipchain.report.data.latency import LatencyData, gather_latency
+from ipchain.report.data.leaders import LeadershipData, gather_leaders
+from ipchain.report.data.legal import LegalData, gather_legal
+from ipchain.report.data.measured import MeasurementData, gather_measurements
+from ipchain.report.data.messages import MessageExcerpt, gather_messages
+from ipchain.report.data.must_hold import ChecksData, gather_must_hold
 from ipchain.report.data.picture import Picture, gather_picture
 from ipchain.report.data.power import PowerShown, gather_power
-from ipchain.report.data.rights import Rights, gather_rights
+from ipchain.report.data.rights import RightsData, gather_rights
 from ipchain.report.data.scorecard import Indicator, ScorecardInputs, gather_scorecard
 from ipchain.report.data.story import Story, gather_story
-from ipchain.report.data.throughput import Throughput, gather_throughput
+from ipchain.report.data.throughput import ThroughputData, gather_throughput
 from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import Summary, collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -37,7 +37,7 @@ from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import Language, language_or_english
 
 
-class Reproduce(Struct, frozen=True, kw_only=True):
+class ReproductionData(Struct, frozen=True, kw_only=True):
     """The command that reproduces the run, and the hashes that show whether two runs are the same."""
 
     command: str
@@ -47,11 +47,11 @@ class Reproduce(Struct, frozen=True, kw_only=True):
     trace_sha256: str
 
 
-def gather_reproduce(result: Result, summary: Summary) -> Reproduce:
+def gather_reproduction_data(result: Result, summary: Summary) -> ReproductionData:
     """Collect the command and hashes. The file name has no folder, so the page is the same on every machine."""
     file = PurePath(result.scenario.path).name
     origin = summary.made_from
-    return Reproduce(
+    return ReproductionData(
         command=format_command_for_summary(summary, file),
         file=file,
         scenario_sha256=origin.scenario_sha256,
@@ -70,25 +70,25 @@ class RunData(Struct, frozen=True, kw_only=True):
     schema: Literal["ipchain.dossier/1"]
     note: str
     language: Annotated[Language, Meta(description="of the page that the run wrote; this file has them all")]
-    head: Head
+    head: RunHeader
     answer: Answer | None = None
     picture: Picture | None = None
     first_sheet: FirstSheet | None = None
-    must_hold: MustHold
+    must_hold: ChecksData
     story: Story
-    rights: Rights
-    legal: LegalShown | None = None
-    governance: Governance
+    rights: RightsData
+    legal: LegalData | None = None
+    governance: GovernanceData
     power: PowerShown | None = None
     scorecard: tuple[Indicator, ...] = ()
-    interop: InteropShown | None = None
-    lag: Lag | None = None
-    latency: Latency | None = None
-    throughput: Throughput | None = None
-    messages: Messages | None = None
-    leaders: Leaders | None = None
-    measured: How
-    reproduce: Reproduce
+    interop: InteropData | None = None
+    lag: LagData | None = None
+    latency: LatencyData | None = None
+    throughput: ThroughputData | None = None
+    messages: MessageExcerpt | None = None
+    leaders: LeadershipData | None = None
+    measured: MeasurementData
+    reproduce: ReproductionData
     diagram: Diagram | None = None
 
 
@@ -113,13 +113,13 @@ def collect_run_data(
     power = gather_power(run)
     interop = gather_interop(result)
     scorecard_inputs = ScorecardInputs(
-        run, power, governance, interop.round_trip, interop.well_formed, interop.deadline
+        run, power, governance, interop.round_trip_counts, interop.well_formed_counts, interop.deadline_counts
     )
     return RunData(
         schema=FORMAT,
         note=summary.note,
         language=language or language_or_english(result.scenario.language),
-        head=gather_head(run, summary),
+        head=gather_run_header(run, summary),
         answer=summary.answer,
         picture=gather_picture(run, story, summary.answer),
         first_sheet=gather_first_sheet(run, summary.answer),
@@ -136,7 +136,7 @@ def collect_run_data(
         throughput=gather_throughput(run),
         messages=gather_messages(run),
         leaders=gather_leaders(run),
-        measured=gather_measured(result, summary, story.requests),
-        reproduce=gather_reproduce(result, summary),
+        measured=gather_measurements(result, summary, story.requests),
+        reproduce=gather_reproduction_data(result, summary),
         diagram=diagram,
     )

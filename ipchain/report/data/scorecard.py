@@ -22,13 +22,13 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Measurement
 from ipchain.names import SECOND
-from ipchain.report.data.governance import Governance
+from ipchain.report.data.governance import GovernanceData
 from ipchain.report.data.power import PowerShown
 from ipchain.scenario.data.offices import is_office_code
 from ipchain.scenario.sections.expectations import Always, Outcome
 from ipchain.trace import CertificateChecked, CertificateIssued, EntryExecuted
 
-Stream = Literal["regulation", "governance", "technical-standards", "use-cases"]
+Workstream = Literal["regulation", "governance", "technical-standards", "use-cases"]
 Rating = Literal["met", "partly", "not-met", "not-measured"]
 ValueKind = Literal["of", "count", "share", "length", "verdict"]
 
@@ -41,7 +41,7 @@ SUCCESSFUL_OUTCOMES: Final = frozenset(
 """The outcomes that count as success. A motion succeeds here if it is adopted or rejected."""
 
 
-class Value(Struct, frozen=True):
+class IndicatorValue(Struct, frozen=True):
     """The measured value of an indicator. `kind` says how to read it.
 
     `of`: `first` out of `second`. `count`: `first`. `share`: `first` divided by `second`. `length`: a duration of
@@ -60,9 +60,9 @@ class Indicator(Struct, frozen=True, kw_only=True):
     """
 
     id: str
-    stream: Stream
+    stream: Workstream
     word: Rating
-    value: Value | None
+    value: IndicatorValue | None
     evidence: str
     of: str = ""
 
@@ -72,12 +72,12 @@ class ScorecardInputs(Struct, frozen=True):
 
     run: RunFacts
     power: PowerShown
-    governance: Governance
-    round_trip: tuple[int, int] | None = None
+    governance: GovernanceData
+    round_trip_counts: tuple[int, int] | None = None
     """The fields that survived a round-trip conversion unchanged, and all converted fields."""
-    well_formed: tuple[int, int] | None = None
+    well_formed_counts: tuple[int, int] | None = None
     """The messages and entries that could be parsed, and all that were delivered."""
-    deadlines: tuple[int, int] | None = None
+    deadline_counts: tuple[int, int] | None = None
     """The claims that met their legal deadline despite the delay of consensus, and all that would have without it."""
 
     @property
@@ -104,7 +104,7 @@ class ScorecardInputs(Struct, frozen=True):
         return next(measurement for measurement in self.run.result.measurements if measurement.name == name)
 
 
-_Result = tuple[Rating, Value | None]
+_Result = tuple[Rating, IndicatorValue | None]
 _NOT_MEASURED: Final[_Result] = ("not-measured", None)
 
 
@@ -131,18 +131,18 @@ def _rate_successes(successes: int, total: int, *, partly_above: Fraction = Frac
     if total == 0:
         return _NOT_MEASURED
     rating = _choose_rating(is_met=successes == total, is_partly_met=Fraction(successes, total) > partly_above)
-    return rating, Value("of", successes, total)
+    return rating, IndicatorValue("of", successes, total)
 
 
 def _rate_violations(count: int) -> _Result:
     """Rate a count whose target is zero."""
-    return _choose_rating(is_met=count == 0), Value("count", count)
+    return _choose_rating(is_met=count == 0), IndicatorValue("count", count)
 
 
 def _rate_guarantee(verdict: Verdict | None) -> _Result:
     if verdict is None or verdict.finding is Finding.NOT_TESTED:
         return _NOT_MEASURED
-    return _choose_rating(is_met=verdict.finding is Finding.HOLDS), Value("verdict", verdict.checks)
+    return _choose_rating(is_met=verdict.finding is Finding.HOLDS), IndicatorValue("verdict", verdict.checks)
 
 
 # ---- regulation ----------------------------------------------------------------------------------
@@ -172,9 +172,9 @@ def _rate_one_owner(inputs: ScorecardInputs) -> _Result:
 
 
 def _rate_time_limits(inputs: ScorecardInputs) -> _Result:
-    if inputs.deadlines is None:
+    if inputs.deadline_counts is None:
         return _NOT_MEASURED
-    return _rate_successes(*inputs.deadlines)
+    return _rate_successes(*inputs.deadline_counts)
 
 
 def _rate_personal_data(inputs: ScorecardInputs) -> _Result:
@@ -198,14 +198,14 @@ def _rate_corrections(inputs: ScorecardInputs) -> _Result:
     verdict = inputs.find_guarantee("nothing-lost")
     if not corrections or verdict is None or verdict.finding is Finding.NOT_TESTED:
         return _NOT_MEASURED
-    return _choose_rating(is_met=verdict.finding is Finding.HOLDS), Value("count", corrections)
+    return _choose_rating(is_met=verdict.finding is Finding.HOLDS), IndicatorValue("count", corrections)
 
 
 # ---- governance ----------------------------------------------------------------------------------
 
 
 def _rate_veto_players(inputs: ScorecardInputs) -> _Result:
-    if not inputs.power.knows_blockers:
+    if not inputs.power.are_blockers_known:
         return _NOT_MEASURED
     return _rate_violations(len(inputs.power.blockers))
 
@@ -217,23 +217,23 @@ def _rate_largest_power(inputs: ScorecardInputs) -> _Result:
         return _NOT_MEASURED
     largest = max(member.shapley_shubik.value for body in bodies for turn in body.turns for member in turn.members)
     rating = _choose_rating(is_met=largest <= 1 / 3, is_partly_met=largest <= 1 / 2)
-    return rating, Value("share", round(largest * 10_000), 10_000)
+    return rating, IndicatorValue("share", round(largest * 10_000), 10_000)
 
 
 def _rate_fewest_to_block(inputs: ScorecardInputs) -> _Result:
     thresholds = inputs.power.enough
     if thresholds.block is None:
         return _NOT_MEASURED
-    return _choose_rating(is_met=thresholds.block > 1), Value("of", thresholds.block, thresholds.voters)
+    return _choose_rating(is_met=thresholds.block > 1), IndicatorValue("of", thresholds.block, thresholds.voter_count)
 
 
 def _rate_fewest_to_decide(inputs: ScorecardInputs) -> _Result:
     thresholds = inputs.power.enough
     if thresholds.decide is None:
         return _NOT_MEASURED
-    needs_majority = 2 * thresholds.decide > thresholds.voters
+    needs_majority = 2 * thresholds.decide > thresholds.voter_count
     rating = _choose_rating(is_met=needs_majority, is_partly_met=thresholds.decide > 1)
-    return rating, Value("of", thresholds.decide, thresholds.voters)
+    return rating, IndicatorValue("of", thresholds.decide, thresholds.voter_count)
 
 
 def _rate_decision_time(inputs: ScorecardInputs) -> _Result:
@@ -243,7 +243,7 @@ def _rate_decision_time(inputs: ScorecardInputs) -> _Result:
     if not motions or decision_time_us is None:
         return _NOT_MEASURED
     rating, _ = _rate_successes(sum(motion.early for motion in motions), len(motions))
-    return rating, Value("length", int(decision_time_us))
+    return rating, IndicatorValue("length", int(decision_time_us))
 
 
 def _rate_participation(inputs: ScorecardInputs) -> _Result:
@@ -251,7 +251,7 @@ def _rate_participation(inputs: ScorecardInputs) -> _Result:
     if share is None:
         return _NOT_MEASURED
     rating = _choose_rating(is_met=share >= Fraction(2, 3), is_partly_met=share >= Fraction(1, 2))
-    return rating, Value("share", share.numerator, share.denominator)
+    return rating, IndicatorValue("share", share.numerator, share.denominator)
 
 
 def _rate_rule_changes(inputs: ScorecardInputs) -> _Result:
@@ -270,9 +270,9 @@ def _rate_single_points(inputs: ScorecardInputs) -> _Result:
 
 
 def _rate_schema_validity(inputs: ScorecardInputs) -> _Result:
-    if inputs.well_formed is None:
+    if inputs.well_formed_counts is None:
         return _NOT_MEASURED
-    return _rate_successes(*inputs.well_formed)
+    return _rate_successes(*inputs.well_formed_counts)
 
 
 def _rate_office_codes(inputs: ScorecardInputs) -> _Result:
@@ -284,9 +284,9 @@ def _rate_office_codes(inputs: ScorecardInputs) -> _Result:
 def _rate_foreign_verification(inputs: ScorecardInputs) -> _Result:
     """Rate the share of valid certificates among those that an office other than the issuer verified."""
     run = inputs.run
-    issuers = {event.step: event.office for _, event in run.events(CertificateIssued)}
+    issuers = {event.step: event.office for _, event in run.list_events(CertificateIssued)}
     results = []
-    for _, verification in run.events(CertificateChecked):
+    for _, verification in run.list_events(CertificateChecked):
         certifying_step = getattr(run.steps[verification.step].act, "certificate_of", "")
         issuer = issuers.get(certifying_step)
         if issuer is not None and issuer != verification.office:
@@ -315,7 +315,7 @@ def _rate_flows(inputs: ScorecardInputs) -> Iterator[Indicator]:
     }
     results_by_verb: dict[str, list[bool]] = {}
     for step in inputs.run.scenario.steps:
-        outcome = inputs.run.outcome(step.id)
+        outcome = inputs.run.get_step_outcome(step.id)
         is_success = outcome in SUCCESSFUL_OUTCOMES or (step.id, outcome) in expected_outcomes
         results_by_verb.setdefault(step.verb, []).append(is_success)
 
@@ -328,7 +328,7 @@ def _rate_time_to_final(inputs: ScorecardInputs) -> _Result:
     stats = inputs.find_metric("time_to_final").stats
     if "p95" not in stats:
         return _NOT_MEASURED
-    value = Value("length", int(stats["p95"]))
+    value = IndicatorValue("length", int(stats["p95"]))
     if stats["p95"] <= LATENCY_TARGET_US:
         return "met", value
     rating: Rating = "partly" if stats["median"] <= LATENCY_TARGET_US else "not-met"
@@ -340,16 +340,16 @@ def _rate_availability_during_faults(inputs: ScorecardInputs) -> _Result:
     if share is None:
         return _NOT_MEASURED
     rating = _choose_rating(is_met=share >= Fraction(9, 10), is_partly_met=share >= Fraction(1, 2))
-    return rating, Value("share", share.numerator, share.denominator)
+    return rating, IndicatorValue("share", share.numerator, share.denominator)
 
 
 def _rate_round_trip(inputs: ScorecardInputs) -> _Result:
-    if inputs.round_trip is None:
+    if inputs.round_trip_counts is None:
         return _NOT_MEASURED
-    return _rate_successes(*inputs.round_trip, partly_above=Fraction(1, 2))
+    return _rate_successes(*inputs.round_trip_counts, partly_above=Fraction(1, 2))
 
 
-_INDICATORS: Final[dict[Stream, tuple[tuple[str, str, Callable[[ScorecardInputs], _Result]], ...]]] = {
+_INDICATORS: Final[dict[Workstream, tuple[tuple[str, str, Callable[[ScorecardInputs], _Result]], ...]]] = {
     "regulation": (
         ("legal-basis", "story", _rate_legal_basis),
         ("right-reasons", "must-hold", _rate_refusal_reasons),

@@ -13,7 +13,7 @@ from ipchain.metrics.metric import Window
 from ipchain.names import Micros
 
 
-class Band(Struct, frozen=True):
+class FaultBand(Struct, frozen=True):
     """The period in which one fault is active. `until_us` is None if it lasts to the end of the run."""
 
     fault: str
@@ -22,12 +22,12 @@ class Band(Struct, frozen=True):
     until_us: Micros | None
 
 
-def list_fault_bands(run: RunFacts) -> tuple[Band, ...]:
+def list_fault_bands(run: RunFacts) -> tuple[FaultBand, ...]:
     """List the periods of the run's faults, in the order in which they began."""
-    return tuple(Band(span.fault.id, span.fault.kind, span.from_us, span.ended_us) for span in run.faults)
+    return tuple(FaultBand(span.fault.id, span.fault.kind, span.from_us, span.ended_us) for span in run.faults)
 
 
-def list_windows_during_faults(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
+def list_windows_during_faults(bands: Sequence[FaultBand], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
     """List the disjoint windows from `since_us` on in which at least one fault is active, in order.
 
     They are the windows that `ipchain.metrics.table` calls "during faults".
@@ -45,14 +45,14 @@ def list_windows_during_faults(bands: Sequence[Band], since_us: Micros, end_us: 
     return tuple((max(start, since_us), stop) for start, stop in windows if stop > since_us)
 
 
-def list_windows_outside_faults(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
+def list_windows_outside_faults(bands: Sequence[FaultBand], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
     """List the windows from `since_us` on in which no fault is active, including the run's last moment."""
     fault_edges = [edge for window in list_windows_during_faults(bands, since_us, end_us) for edge in window]
     edges = [since_us, *fault_edges, end_us + 1]
     return tuple((start, stop) for start, stop in zip(edges[::2], edges[1::2], strict=True) if start < stop)
 
 
-class Series(Struct, frozen=True):
+class TimeSeries(Struct, frozen=True):
     """A value over time, as two columns of equal length in time order.
 
     `of` is the number of points before downsampling.
@@ -63,7 +63,7 @@ class Series(Struct, frozen=True):
     of: int
 
     @property
-    def is_thinned(self) -> bool:
+    def is_downsampled(self) -> bool:
         """Whether downsampling dropped any points."""
         return self.of > len(self.at_us)
 
@@ -71,7 +71,7 @@ class Series(Struct, frozen=True):
 Point = tuple[Micros, int]
 
 
-def downsample(points: Sequence[Point], slots: int, end_us: Micros) -> Series:
+def downsample(points: Sequence[Point], slots: int, end_us: Micros) -> TimeSeries:
     """Downsample the points: divide the run into `slots` equal parts, and keep the first peak and last point of each.
 
     The very first point is kept too. `points` must be in time order, with none after `end_us`.
@@ -93,11 +93,11 @@ def downsample(points: Sequence[Point], slots: int, end_us: Micros) -> Series:
     return build_series(sampled, len(points))
 
 
-def build_series(points: Sequence[Point], original_count: int) -> Series:
+def build_series(points: Sequence[Point], original_count: int) -> TimeSeries:
     """Store the points as columns. `original_count` is their number before downsampling."""
     times = tuple(at_us for at_us, _ in points)
     values = tuple(value for _, value in points)
-    return Series(times, values, original_count)
+    return TimeSeries(times, values, original_count)
 
 
 def sample_indices(count: int, max_count: int) -> tuple[int, ...]:

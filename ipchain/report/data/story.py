@@ -20,7 +20,7 @@ from ipchain.sentences.sentence import Section
 from ipchain.trace import FaultHit, Requested
 
 
-class StepShown(Struct, frozen=True, kw_only=True):
+class StepData(Struct, frozen=True, kw_only=True):
     """One step of the scenario with its outcome. `say` is its caption; `reason_said` explains the code in `reason`."""
 
     id: str
@@ -37,7 +37,7 @@ class StepShown(Struct, frozen=True, kw_only=True):
     by_office: tuple[tuple[str, str], ...]
 
 
-class FaultShown(Struct, frozen=True, kw_only=True):
+class FaultData(Struct, frozen=True, kw_only=True):
     """One fault, when it was active, and the offices that it affected. `say` is its caption."""
 
     id: str
@@ -49,7 +49,7 @@ class FaultShown(Struct, frozen=True, kw_only=True):
     lies: Annotated[int | None, Meta(description="how often somebody lied; null: not a fault of honesty")] = None
 
 
-class KeyEnd(Struct, frozen=True, kw_only=True):
+class EndedKey(Struct, frozen=True, kw_only=True):
     """The end of an office's key, at the time when the first office executed the change. `say` is its caption."""
 
     at_us: int
@@ -59,7 +59,7 @@ class KeyEnd(Struct, frozen=True, kw_only=True):
     contested: Annotated[tuple[str, ...], Meta(description="what it signed since it was stolen: the requests")]
 
 
-class Background(Struct, frozen=True, kw_only=True):
+class BackgroundLoadData(Struct, frozen=True, kw_only=True):
     """One background load. `acts` counts its requests by verb, and is empty if all of them are filings."""
 
     id: str
@@ -72,10 +72,10 @@ class Background(Struct, frozen=True, kw_only=True):
 class Story(Struct, frozen=True, kw_only=True):
     """What happened in a run. Steps and faults are in the order of the scenario file."""
 
-    steps: tuple[StepShown, ...]
-    faults: tuple[FaultShown, ...]
-    keys: Annotated[tuple[KeyEnd, ...], Meta(description="event keys that ended, in the order of time")] = ()
-    background: tuple[Background, ...]
+    steps: tuple[StepData, ...]
+    faults: tuple[FaultData, ...]
+    keys: Annotated[tuple[EndedKey, ...], Meta(description="event keys that ended, in the order of time")] = ()
+    background: tuple[BackgroundLoadData, ...]
     requests: Annotated[int, Meta(description="all that were submitted: steps, and the background")]
 
 
@@ -99,14 +99,14 @@ def localize_reason(code: str, verb: str = "") -> LocalizedText | None:
     sentence = find_step_reason(code, verb)
     if not sentence:
         sentence = REQUEST_REASONS[code] if code in OUTDATED_REASONS else None
-    return None if sentence is None else sentence.stored()
+    return None if sentence is None else sentence.localize()
 
 
-def _list_steps(run: RunFacts) -> Iterator[StepShown]:
+def _list_steps(run: RunFacts) -> Iterator[StepData]:
     right_by_step = map_steps_to_rights(run.scenario)
     for step in run.scenario.steps:
-        result = run.results[step.id]
-        yield StepShown(
+        result = run.step_results[step.id]
+        yield StepData(
             id=step.id,
             verb=step.verb,
             say=caption_step(step, run.scenario, run.names),
@@ -133,10 +133,10 @@ def map_steps_to_rights(scenario: Scenario) -> dict[str, str]:
     return right_by_step
 
 
-def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultShown]:
-    hit_counts = {event.fault: event.times for _, event in run.events(FaultHit)}
+def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultData]:
+    hit_counts = {event.fault: event.times for _, event in run.list_events(FaultHit)}
     for fault, occurrence in zip(run.scenario.faults, summary.faults, strict=True):
-        yield FaultShown(
+        yield FaultData(
             id=fault.id,
             kind=fault.kind,
             say=caption_fault(fault, run.scenario, run.names),
@@ -147,16 +147,16 @@ def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultShown]:
         )
 
 
-def _list_key_ends(run: RunFacts) -> Iterator[KeyEnd]:
-    for at_us, key in run.keys:
+def _list_key_ends(run: RunFacts) -> Iterator[EndedKey]:
+    for at_us, key in run.key_retirements:
         caption = Section("caption")("key-ended", office=run.names.office(key.owner), which=key.role, height=key.height)
         contested = tuple(run.entries[entry][1].reference for entry in key.contested)
-        yield KeyEnd(at_us=at_us, office=key.owner, height=key.height, say=caption.stored(), contested=contested)
+        yield EndedKey(at_us=at_us, office=key.owner, height=key.height, say=caption.localize(), contested=contested)
 
 
-def _list_background_loads(run: RunFacts) -> Iterator[Background]:
+def _list_background_loads(run: RunFacts) -> Iterator[BackgroundLoadData]:
     verb_counts_by_load = {load.id: Counter[str]() for load in run.scenario.load}
-    for _, event in run.events(Requested):
+    for _, event in run.list_events(Requested):
         if event.step:
             continue
         load_id = parse_load_id(event.request)
@@ -166,6 +166,6 @@ def _list_background_loads(run: RunFacts) -> Iterator[Background]:
     for load in run.scenario.load:
         verb_counts = verb_counts_by_load[load.id]
         acts = dict(verb_counts.most_common()) if verb_counts.keys() - {"register"} else {}
-        yield Background(
+        yield BackgroundLoadData(
             id=load.id, kind=load.kind.value, offices=load.at_offices, requests=verb_counts.total(), acts=acts
         )

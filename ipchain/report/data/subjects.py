@@ -16,11 +16,11 @@ from ipchain.answers.effects import classify_effect
 from ipchain.answers.replies import reply_to
 from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.split import Split
+from ipchain.experiment.facts.split import LedgerFork
 from ipchain.names import OfficeId
 from ipchain.report.data.story import map_steps_to_rights
 from ipchain.report.data.title_places import list_title_locations
-from ipchain.report.data.tracks import Subject, TrackBuilder, When
+from ipchain.report.data.tracks import DatedTime, TrackBuilder, TrackSubject
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Recognise, Step, Vote
@@ -30,7 +30,7 @@ from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.trace import EffectShown, KeyChanged
 
 Style = Literal["on", "past", "wait", "doubt", "off", "stop"]
-_StripChange = tuple[When, Style, LocalizedText]
+_StripChange = tuple[DatedTime, Style, LocalizedText]
 
 NO_EFFECT_SENTENCES: Final = {
     "not-made-without-entry": "no-without-entry",
@@ -56,14 +56,14 @@ class OfficeAnswer(Struct, frozen=True):
     ranks_from: Annotated[date | None, Meta(description="of a right that ranks before its filing there")] = None
 
 
-class Strip(Struct, frozen=True):
+class ExtraBar(Struct, frozen=True):
     """An extra bar for something other than an office: a key, a motion, or the location of a title."""
 
     name: LocalizedText
     changes: tuple[_StripChange, ...]
 
 
-class Asking(Struct, frozen=True, kw_only=True):
+class QuestionOverlay(Struct, frozen=True, kw_only=True):
     """The parts of the picture that answer the question, apart from the offices' bars."""
 
     title: Annotated[LocalizedText | None, Meta(description="the right that the bars show")] = None
@@ -72,7 +72,7 @@ class Asking(Struct, frozen=True, kw_only=True):
     names_owner: Annotated[bool, Meta(description="an answer begins with the owner in the office's copy")] = False
     office: Annotated[str, Meta(description="the one that is asked; empty: none")] = ""
     limit: Annotated[tuple[date, LocalizedText] | None, Meta(description="a day that decides")] = None
-    strips: tuple[Strip, ...] = ()
+    strips: tuple[ExtraBar, ...] = ()
 
 
 def format_short_day(day: date, first_day: date) -> Sentence:
@@ -86,7 +86,7 @@ class SubjectChooser:
     """Chooses the subject and the answers for one question. `tracks` covers the run, and `ledgers` each ledger."""
 
     def __init__(
-        self, tracks: TrackBuilder, ledgers: Sequence[TrackBuilder], question: Question, split: Split | None
+        self, tracks: TrackBuilder, ledgers: Sequence[TrackBuilder], question: Question, split: LedgerFork | None
     ) -> None:
         self._tracks = tracks
         self._ledgers = ledgers
@@ -108,7 +108,7 @@ class SubjectChooser:
         named_rights = [question.right, *(right_by_step[step.id] for step in self.steps)]
         rights = [right for right in named_rights if right]
 
-        needs_a_right = question.kind == "owed" or (run.parts and question.kind == "always")
+        needs_a_right = question.kind == "owed" or (run.ledgers and question.kind == "always")
         if not rights and needs_a_right:
             step_counts = Counter(filter(None, right_by_step.values()))
             rights = [right for right, _ in step_counts.most_common(1)]
@@ -118,13 +118,13 @@ class SubjectChooser:
         later_filings = [right for right, first_filing in priorities.items() if first_filing in first_filings]
         return list(dict.fromkeys((*rights, *first_filings, *later_filings)))
 
-    def choose(self) -> tuple[Subject, Asking]:
+    def choose(self) -> tuple[TrackSubject, QuestionOverlay]:
         """Return the subject of the bars, and the answers with their headings and extra bars."""
         question = self._question
         step = next(iter(self.steps), None)
         subject, asking = self._choose_subject(step)
-        if question.as_of is not None and question.as_of < self._run.day and asking.limit is None:
-            asking = replace(asking, limit=(question.as_of, say("asked-day").stored()))
+        if question.as_of is not None and question.as_of < self._run.end_date and asking.limit is None:
+            asking = replace(asking, limit=(question.as_of, say("asked-day").localize()))
 
         office_of_step = step.office if question.step and step else ""
         office = asking.office or question.at_office or office_of_step
@@ -134,14 +134,14 @@ class SubjectChooser:
             strips += _build_key_strips(ledger)
 
         is_about_one_right = subject.kind in {"owner", "status", "effect"} and not question.deal and self._rights
-        title = self._run.names.right(self._rights[0]).stored() if is_about_one_right else None
+        title = self._run.names.right(self._rights[0]).localize() if is_about_one_right else None
         return subject, replace(asking, title=title, office=office, strips=tuple(strips[:_MAX_STRIPS]))
 
-    def _choose_subject(self, step: Step | None) -> tuple[Subject, Asking]:
+    def _choose_subject(self, step: Step | None) -> tuple[TrackSubject, QuestionOverlay]:
         """Choose the subject. A split overrides any question; one about no right shows leaders and waiting requests."""
         if self._split is not None:
-            split_ledger = next(ledger for ledger in self._ledgers if ledger.run.split is self._split)
-            return split_ledger.trace_split(self._split), Asking()
+            split_ledger = next(ledger for ledger in self._ledgers if ledger.run.fork is self._split)
+            return split_ledger.trace_split(self._split), QuestionOverlay()
         if step is not None and step.verb in {"propose", "vote"}:
             return self._describe_motion(step)
         if step is not None and isinstance(step.act, Recognise):
@@ -172,7 +172,7 @@ class SubjectChooser:
         verb = self.steps[0].verb
         return verb in {"assign", "query"} or (not self._tracks.is_calendar and verb != "extend")
 
-    def _answer(self, step: Step | None) -> Asking:
+    def _answer(self, step: Step | None) -> QuestionOverlay:
         """Build each office's answer. The result is empty if this kind of question has no answer per office."""
         kind = self._question.kind
         if step is not None and kind == "outcome":
@@ -188,14 +188,14 @@ class SubjectChooser:
             "ranks_from": self._answer_ranks_from,
             "settles": self._answer_settles,
         }
-        if kind in handlers and self._rights[0] in self._run_as_of.law.rights:
+        if kind in handlers and self._rights[0] in self._run_as_of.legal_state.rights:
             return handlers[kind]()
-        return Asking()
+        return QuestionOverlay()
 
     def _format_day(self, day: date | str) -> Sentence:
         if isinstance(day, str):
             day = date.fromisoformat(day)
-        return format_short_day(day, self._tracks.start[0])
+        return format_short_day(day, self._tracks.start_time[0])
 
     def _ask(self, **changed_fields: str) -> dict[str, object]:
         """Answer the question with some of its fields changed. The result is empty if the answer is not known."""
@@ -204,7 +204,7 @@ class SubjectChooser:
 
     # ---- rights
 
-    def _answer_owner(self) -> Asking:
+    def _answer_owner(self) -> QuestionOverlay:
         """Name the owner in law wherever it differs from the owner of record, whom the bar already names."""
         run = self._run_as_of
         right = self._rights[0]
@@ -218,11 +218,11 @@ class SubjectChooser:
                     owner_names = clauses.question_clause(owners)
                 else:
                     owner_names = clauses.join_with_and(map(run.names.party, owners))
-                text = say("in-law", owners=owner_names).stored()
+                text = say("in-law", owners=owner_names).localize()
                 answers[office] = OfficeAnswer(text, owner_is_unverified(run, office, right))
-        return Asking(column=say("owner").stored(), answers=answers, names_owner=True)
+        return QuestionOverlay(column=say("owner").localize(), answers=answers, names_owner=True)
 
-    def _answer_status(self) -> Asking:
+    def _answer_status(self) -> QuestionOverlay:
         """Say whether the right is in force at each office, and until when."""
         run = self._run_as_of
         answers = {}
@@ -235,41 +235,41 @@ class SubjectChooser:
                 else:
                     text = say(f"is-{code}")
 
-                right = run.law.rights[right_id]
-                part = right.part(OfficeId(office), run.day)
+                right = run.legal_state.rights[right_id]
+                part = right.find_part(OfficeId(office), run.end_date)
                 is_unverified = part is not None and state_is_unverified(run, right, part)
-                answers[office] = OfficeAnswer(text.stored(), is_unverified)
-        return Asking(column=say("ask-in-force").stored(), answers=answers)
+                answers[office] = OfficeAnswer(text.localize(), is_unverified)
+        return QuestionOverlay(column=say("ask-in-force").localize(), answers=answers)
 
-    def _answer_ranks_from(self) -> Asking:
+    def _answer_ranks_from(self) -> QuestionOverlay:
         """Give the date from which the right ranks at each office, and mark the end of the priority period."""
         run = self._run_as_of
         answers = {}
         for right in reversed(self._rights):
-            for life in run.law.lives(right):
+            for life in run.legal_state.list_life_cycles(right):
                 if day := self._ask(right=right, at_office=life.office).get("day"):
                     iso_date = str(day)
                     priority_date = date.fromisoformat(iso_date) if iso_date < life.filed_on else None
-                    text = self._format_day(iso_date).stored()
+                    text = self._format_day(iso_date).localize()
                     answers[str(life.office)] = OfficeAnswer(text, ranks_from=priority_date)
 
-        office = self._question.at_office or run.law.rights[self._rights[0]].origin
-        last_day = next((claim.last_day for claim in run.claims if claim.right == self._rights[0]), None)
-        limit = None if last_day is None else (last_day, say("last-day-of-priority").stored())
-        return Asking(column=say("ask-rank").stored(), answers=answers, office=office, limit=limit)
+        office = self._question.at_office or run.legal_state.rights[self._rights[0]].origin
+        last_day = next((claim.last_day for claim in run.priority_claims if claim.right == self._rights[0]), None)
+        limit = None if last_day is None else (last_day, say("last-day-of-priority").localize())
+        return QuestionOverlay(column=say("ask-rank").localize(), answers=answers, office=office, limit=limit)
 
-    def _answer_settles(self) -> Asking:
+    def _answer_settles(self) -> QuestionOverlay:
         """Give the date on which the status of the right is settled at each office."""
-        lives = self._run_as_of.law.lives(self._rights[0])
+        lives = self._run_as_of.legal_state.list_life_cycles(self._rights[0])
         unverified_offices = {life.office for life in lives if life.confidence == "unverified"}
         texts_without_date = {"open": say("is-not-yet"), "ended": say("never"), "unknown": say("is-unknown")}
         answers = {}
         for office, value in self._ask().items():
             text = texts_without_date.get(str(value)) or self._format_day(str(value))
-            answers[office] = OfficeAnswer(text.stored(), office in unverified_offices)
-        return Asking(column=say("ask-safe").stored(), answers=answers)
+            answers[office] = OfficeAnswer(text.localize(), office in unverified_offices)
+        return QuestionOverlay(column=say("ask-safe").localize(), answers=answers)
 
-    def _answer_legal_effect(self, step: Step) -> Asking:
+    def _answer_legal_effect(self, step: Step) -> QuestionOverlay:
         """Say whether the step has legal effect at each office: since when, or why not."""
         answers = {}
         for effect in _list_effects(self._run_as_of, step):
@@ -279,14 +279,14 @@ class SubjectChooser:
                 text = say(NO_EFFECT_SENTENCES[effect.reason])
             else:
                 text = say(f"binds-{classify_effect(effect)}")
-            answers[str(effect.office)] = OfficeAnswer(text.stored(), effect_is_unverified(effect))
+            answers[str(effect.office)] = OfficeAnswer(text.localize(), effect_is_unverified(effect))
 
         heading = say("ask-extend") if step.verb == "extend" else say("ask-binds")
-        return Asking(column=heading.stored(), answers=answers)
+        return QuestionOverlay(column=heading.localize(), answers=answers)
 
-    def _build_title_strips(self) -> Iterator[Strip]:
+    def _build_title_strips(self) -> Iterator[ExtraBar]:
         """Yield a bar with the location of the title to the right in question, if it ever left its ledger."""
-        if not self._run.parts:
+        if not self._run.ledgers:
             return
         for right, locations in list_title_locations(self._run):
             has_moved = len({(tone, ledgers) for _, tone, ledgers, _ in locations}) > 1
@@ -295,44 +295,44 @@ class SubjectChooser:
             changes = []
             for at_us, tone, ledgers, description in locations:
                 label = say("on-ledger", name=ledgers[0]) if tone == "title" else description
-                changes.append((self._tracks.add_date(at_us), _TITLE_STYLES[tone], label.stored()))
-            yield Strip(say("the-title").stored(), tuple(changes))
+                changes.append((self._tracks.add_date(at_us), _TITLE_STYLES[tone], label.localize()))
+            yield ExtraBar(say("the-title").localize(), tuple(changes))
 
     # ---- steps, motions and the run
 
-    def _answer_outcome(self) -> Asking:
+    def _answer_outcome(self) -> QuestionOverlay:
         """Give the outcome of each step in question at its own office, and the responses of the offices it asked."""
         outcomes = {}
         for step in self.steps:
             if step.office:
-                outcomes[step.office] = Section("story")(self._run.ruling(step.id) or "undecided")
-            for office, response in self._run.results[step.id].by_office:
+                outcomes[step.office] = Section("story")(self._run.get_step_or_entry_outcome(step.id) or "undecided")
+            for office, response in self._run.step_results[step.id].by_office:
                 outcome = response if response in {"accepted", "valid", "invalid"} else "refused"
                 outcomes[office] = Section("story")(outcome)
-        return Asking(column=say("ask-outcome").stored(), answers=_build_answers(outcomes))
+        return QuestionOverlay(column=say("ask-outcome").localize(), answers=_build_answers(outcomes))
 
-    def _answer_confidential(self, step: Step) -> Asking:
+    def _answer_confidential(self, step: Step) -> QuestionOverlay:
         """Say whether each office that tried to read the step's confidential text succeeded."""
-        attempts = self._run.tried.get(step.id, ())
+        attempts = self._run.read_attempts.get(step.id, ())
         readers = {attempt.office for attempt in attempts if attempt.came_of_it == "read"}
         texts = {attempt.office: say("is-yes" if attempt.office in readers else "is-no") for attempt in attempts}
-        return Asking(column=say("ask-read").stored(), answers=_build_answers(texts))
+        return QuestionOverlay(column=say("ask-read").localize(), answers=_build_answers(texts))
 
-    def _describe_motion(self, step: Step) -> tuple[Subject, Asking]:
+    def _describe_motion(self, step: Step) -> tuple[TrackSubject, QuestionOverlay]:
         """Show the ballots and voting weights on the step's motion, or the leaders if the motion was never opened."""
         motion_id = step.act.proposal if isinstance(step.act, Vote) else step.id
         ledger = next(ledger for ledger in self._ledgers if ledger.run is self._run.find_ledger(step))
         motion = ledger.run.motions.get(motion_id)
         if motion is None:
-            return ledger.trace_leader(), Asking()
+            return ledger.trace_leader(), QuestionOverlay()
 
-        opening = ledger.decided.get(motion_id, ledger.start)
-        changes: list[_StripChange] = [(opening, "wait", say("vote-open").stored())]
+        opening = ledger.decision_times.get(motion_id, ledger.start_time)
+        changes: list[_StripChange] = [(opening, "wait", say("vote-open").localize())]
         if motion.decided is not None and motion.decided_us is not None:
             outcome = motion.decided.outcome
-            label = Section("story")(outcome).stored()
+            label = Section("story")(outcome).localize()
             changes.append((ledger.add_date(motion.decided_us), _MOTION_STYLES[outcome], label))
-        strip = Strip(say("the-motion").stored(), tuple(changes))
+        strip = ExtraBar(say("the-motion").localize(), tuple(changes))
 
         votes = {office: clauses.make_literal_clause(str(Count(count))) for office, count in motion.opened.entitled}
         veto_players = self._ask().get("alone") if self._question.kind == "power" else None
@@ -340,10 +340,10 @@ class SubjectChooser:
             for office in veto_players:
                 votes[office] = say("blocks-alone", votes=votes.get(office, "0"))
 
-        asking = Asking(column=say("votes").stored(), answers=_build_answers(votes), strips=(strip,))
+        asking = QuestionOverlay(column=say("votes").localize(), answers=_build_answers(votes), strips=(strip,))
         return ledger.trace_ballots(motion_id), asking
 
-    def _answer_longest_wait(self) -> Asking:
+    def _answer_longest_wait(self) -> QuestionOverlay:
         """Give the longest wait of a request at each office. It is a lower bound if that request is still undecided."""
         longest_waits: dict[OfficeId, tuple[int, bool]] = {}
         for ledger in self._ledgers:
@@ -355,29 +355,31 @@ class SubjectChooser:
             office: say("wait-at-least" if is_undecided else "wait", time=clauses.round_duration(waited_us))
             for office, (waited_us, is_undecided) in longest_waits.items()
         }
-        return Asking(column=say("longest-wait").stored() if texts else None, answers=_build_answers(texts))
+        return QuestionOverlay(column=say("longest-wait").localize() if texts else None, answers=_build_answers(texts))
 
 
 def _list_effects(run: RunFacts, step: Step) -> list[EffectShown]:
     """List the effect of a step at each office, including that of the steps that recognise it on another ledger."""
     recognitions = [
-        later_step for later_step in run.list_steps_naming(step.id) if isinstance(later_step.act, Recognise)
+        later_step for later_step in run.list_steps_referring_to(step.id) if isinstance(later_step.act, Recognise)
     ]
-    effects = {effect.office: effect for source in (step, *recognitions) for effect in run.effects.get(source.id, ())}
+    effects = {
+        effect.office: effect for source in (step, *recognitions) for effect in run.legal_effects.get(source.id, ())
+    }
     return list(effects.values())
 
 
 def _build_answers(texts: Mapping[OfficeId, Sentence]) -> dict[str, OfficeAnswer]:
-    return {office: OfficeAnswer(text.stored()) for office, text in texts.items()}
+    return {office: OfficeAnswer(text.localize()) for office, text in texts.items()}
 
 
-def _merge_subjects(subjects: Sequence[Subject]) -> Subject:
+def _merge_subjects(subjects: Sequence[TrackSubject]) -> TrackSubject:
     """Merge the subjects of several ledgers into one that has the tracks of all offices."""
     tracks = {office: track for subject in subjects for office, track in subject.tracks.items()}
     return replace(subjects[0], tracks=tracks)
 
 
-def _build_key_strips(ledger: TrackBuilder) -> Iterator[Strip]:
+def _build_key_strips(ledger: TrackBuilder) -> Iterator[ExtraBar]:
     """Yield a bar for each key that a fault affected, from the fault until the key was replaced."""
     run = ledger.run
     for span in run.faults:
@@ -385,11 +387,11 @@ def _build_key_strips(ledger: TrackBuilder) -> Iterator[Strip]:
         if not isinstance(fault, KeyFault):
             continue
         changes: dict[str, _StripChange] = {
-            fault.event: (ledger.add_date(span.from_us), "stop", say(f"key-{fault.event}").stored())
+            fault.event: (ledger.add_date(span.from_us), "stop", say(f"key-{fault.event}").localize())
         }
-        for at_us, key_change in run.events(KeyChanged):
+        for at_us, key_change in run.list_events(KeyChanged):
             is_same_key = (key_change.owner, key_change.role) == (fault.office, fault.role.value)
             if is_same_key and at_us >= span.from_us and "new" not in changes:
                 event = "new" if key_change.new else "revoked"
-                changes.setdefault(event, (ledger.add_date(at_us), "off", say(f"key-{event}").stored()))
-        yield Strip(say("key-of", office=run.names.office(fault.office)).stored(), tuple(changes.values()))
+                changes.setdefault(event, (ledger.add_date(at_us), "off", say(f"key-{event}").localize()))
+        yield ExtraBar(say("key-of", office=run.names.office(fault.office)).localize(), tuple(changes.values()))

@@ -14,11 +14,16 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.entries import count_inside
+from ipchain.metrics.entries import count_per_window
 from ipchain.metrics.metric import Window, sum_window_lengths
-from ipchain.metrics.requests import TAKES_EFFECT
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import SECOND, Micros
-from ipchain.report.data.series import Band, list_fault_bands, list_windows_during_faults, list_windows_outside_faults
+from ipchain.report.data.series import (
+    FaultBand,
+    list_fault_bands,
+    list_windows_during_faults,
+    list_windows_outside_faults,
+)
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.trace import Requested
 
@@ -26,7 +31,7 @@ MAX_SLOTS: Final = 120
 _SLOT_LENGTHS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600)
 
 
-class Slots(Struct, frozen=True):
+class SlotCounts(Struct, frozen=True):
     """Counts for each slot, in order. `waiting` is how many requests waited at the end of the slot."""
 
     due: tuple[int, ...]
@@ -36,7 +41,7 @@ class Slots(Struct, frozen=True):
     waiting: tuple[int, ...]
 
 
-class Throughput(Struct, frozen=True, kw_only=True):
+class ThroughputData(Struct, frozen=True, kw_only=True):
     """The throughput of a run. Slot i begins at i * `slot_us`, and the last slot ends with the run.
 
     `most_waiting` is the exact peak of the backlog, independent of the slots. `inside` and `outside` count the requests
@@ -45,7 +50,7 @@ class Throughput(Struct, frozen=True, kw_only=True):
 
     ended_us: Micros
     slot_us: Micros
-    slots: Slots
+    slots: SlotCounts
     due: int
     submitted: int
     final: int
@@ -55,18 +60,18 @@ class Throughput(Struct, frozen=True, kw_only=True):
     waiting_at_end: int
     inside: tuple[int, Micros]
     outside: tuple[int, Micros]
-    bands: tuple[Band, ...]
+    bands: tuple[FaultBand, ...]
 
 
-def gather_throughput(run: RunFacts) -> Throughput:
+def gather_throughput(run: RunFacts) -> ThroughputData:
     """Count the requests of the run, in total and per slot."""
-    requests = run.timings
+    requests = run.request_timings
     end_us = run.end_us
-    submitted_times = [now for now, event in run.events(Requested) if event.verb not in VERBS_WITHOUT_ENTRY]
-    due_times = sorted(request.due for request in requests if request.due <= end_us)
-    decisions = [(request.decided, request.outcome) for request in requests if request.decided is not None]
-    final_times = sorted(at_us for at_us, outcome in decisions if outcome in TAKES_EFFECT)
-    refused_times = sorted(at_us for at_us, outcome in decisions if outcome not in TAKES_EFFECT)
+    submitted_times = [now for now, event in run.list_events(Requested) if event.verb not in VERBS_WITHOUT_ENTRY]
+    due_times = sorted(request.due_at for request in requests if request.due_at <= end_us)
+    decisions = [(request.decided_at, request.outcome) for request in requests if request.decided_at is not None]
+    final_times = sorted(at_us for at_us, outcome in decisions if outcome in EFFECTIVE_OUTCOMES)
+    refused_times = sorted(at_us for at_us, outcome in decisions if outcome not in EFFECTIVE_OUTCOMES)
     decided_times = sorted(at_us for at_us, _ in decisions)
 
     slot_us = choose_slot_length(end_us)
@@ -77,14 +82,14 @@ def gather_throughput(run: RunFacts) -> Throughput:
     bands = list_fault_bands(run)
     warm_up_us = run.scenario.warm_up_us
     peak_at_us, peak_backlog = _find_peak_backlog(due_times, decided_times)
-    return Throughput(
+    return ThroughputData(
         ended_us=end_us,
         slot_us=slot_us,
-        slots=Slots(
-            due=tuple(count_inside(due_times, slots)),
-            submitted=tuple(count_inside(submitted_times, slots)),
-            final=tuple(count_inside(final_times, slots)),
-            refused=tuple(count_inside(refused_times, slots)),
+        slots=SlotCounts(
+            due=tuple(count_per_window(due_times, slots)),
+            submitted=tuple(count_per_window(submitted_times, slots)),
+            final=tuple(count_per_window(final_times, slots)),
+            refused=tuple(count_per_window(refused_times, slots)),
             waiting=tuple(bisect_left(due_times, stop) - bisect_left(decided_times, stop) for _, stop in slots),
         ),
         due=len(due_times),
@@ -111,7 +116,7 @@ def choose_slot_length(end_us: Micros) -> Micros:
 
 def _count_in_windows(times: Sequence[Micros], windows: Sequence[Window]) -> tuple[int, Micros]:
     """Return how many of the times fall into the windows, and the total length of the windows."""
-    return sum(count_inside(times, windows)), sum_window_lengths(windows)
+    return sum(count_per_window(times, windows)), sum_window_lengths(windows)
 
 
 def _find_peak_backlog(due_times: Sequence[Micros], decided_times: Sequence[Micros]) -> tuple[Micros, int]:

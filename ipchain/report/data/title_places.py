@@ -24,35 +24,38 @@ class _Title(Struct):
 
     owners: Sentence
     ledgers: list[str] = field(default_factory=list)
-    packets: set[str] = field(default_factory=set)
+    packets_in_transit: set[str] = field(default_factory=set)
     """The packets in transit that carry the title."""
-    awaited: dict[str, str] = field(default_factory=dict)
+    pending_packet_by_ledger: dict[str, str] = field(default_factory=dict)
     """By sending ledger: the packet whose refusal would bring the title back."""
 
     def observe(self, ledger: str, event: PacketSent | PacketTaken | PacketSettled) -> None:
         """Move the title when this ledger sends a packet, accepts one, or settles one that it sent."""
         if isinstance(event, PacketSent):
             self.ledgers = [holder for holder in self.ledgers if holder != ledger]
-            self.packets.add(event.packet)
-            self.awaited[ledger] = event.packet
+            self.packets_in_transit.add(event.packet)
+            self.pending_packet_by_ledger[ledger] = event.packet
             return
         if isinstance(event, PacketTaken) and event.reason:
             return  # refused: the title stays in transit until its sender settles the packet
 
-        self.packets.discard(event.packet)
-        has_come_back = event.reason and self.awaited.get(ledger) == event.packet
+        self.packets_in_transit.discard(event.packet)
+        has_come_back = event.reason and self.pending_packet_by_ledger.get(ledger) == event.packet
         if isinstance(event, PacketTaken) or has_come_back:
-            self.awaited.pop(ledger, None)
+            self.pending_packet_by_ledger.pop(ledger, None)
             self.ledgers.append(ledger)
 
     def describe_location(self, at_us: Micros) -> TitleLocation:
         ledgers = tuple(self.ledgers)
-        if len(ledgers) + len(self.packets) > 1:
-            locations = (*map(make_literal_clause, ledgers), *(answer_clause("mark-on-its-way") for _ in self.packets))
+        if len(ledgers) + len(self.packets_in_transit) > 1:
+            locations = (
+                *map(make_literal_clause, ledgers),
+                *(answer_clause("mark-on-its-way") for _ in self.packets_in_transit),
+            )
             return at_us, "doubled", ledgers, answer_clause("mark-two-titles", places=join_with_and(locations))
         if ledgers:
             return at_us, "title", ledgers, answer_clause("mark-title", ledger=ledgers[0], owners=self.owners)
-        if self.packets:
+        if self.packets_in_transit:
             return at_us, "on-its-way", (), answer_clause("mark-on-its-way")
         return at_us, "doubled", (), answer_clause("mark-lost")
 
@@ -61,7 +64,7 @@ def list_title_locations(run: RunFacts) -> Iterator[tuple[str, list[TitleLocatio
     """Yield each right with the history of its title. A filing, an assignment and each stage of a move add a period."""
     titles: dict[str, _Title] = {}
     histories: dict[str, list[TitleLocation]] = {}
-    for at_us, record in run.events(OnLedger):
+    for at_us, record in run.list_events(OnLedger):
         event = record.seen
         if (
             type(event) is EntryExecuted

@@ -18,13 +18,13 @@ from ipchain.answers.effects import classify_effect
 from ipchain.answers.rights import has_ended
 from ipchain.experiment.facts.records import Executed
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.split import Split
+from ipchain.experiment.facts.split import LedgerFork
 from ipchain.names import DAY, SECOND, Micros, OfficeId
 from ipchain.report.data.rights import Owners
 from ipchain.report.timeline.conditions import OfficeConditions, Pair, find_affected_links
 from ipchain.trace import BlockCommitted, EffectShown, EntryExecuted, Refounded
 
-When = tuple[date, Micros]
+DatedTime = tuple[date, Micros]
 """A legal date and a simulated time."""
 
 SubjectKind = Literal["owner", "status", "effect", "ballot", "ledger", "leader"]
@@ -38,32 +38,32 @@ _MAX_REIGNS: Final = 40
 _EFFECT_CODES: Final = {"in-effect": "effect", "no-effect": "no-effect"}
 
 
-class Change(Struct, frozen=True, array_like=True):
+class TrackChange(Struct, frozen=True, array_like=True):
     """What an office shows from `when` until its next change."""
 
-    when: When
+    when: DatedTime
     code: Annotated[str, Meta(description="a state, effect, choice, ledger or condition; empty: nothing")]
     owners: Owners = ()
 
 
-Track = tuple[Change, ...]
+Track = tuple[TrackChange, ...]
 """The changes at one office, in time order."""
 
 
-class Subject(Struct, frozen=True):
+class TrackSubject(Struct, frozen=True):
     """What the bars are about, such as the owner of a right, with one track for each office."""
 
     kind: SubjectKind
     name: Annotated[str, Meta(description="the right, or the step of the act or motion")]
     tracks: dict[str, Track]
 
-    def list_changes(self) -> Iterator[Change]:
+    def list_changes(self) -> Iterator[TrackChange]:
         """Yield the changes of all tracks, office by office."""
         for track in self.tracks.values():
             yield from track
 
 
-class Lines(Struct, frozen=True):
+class LinkFaultData(Struct, frozen=True):
     """A fault of the links between these pairs of offices. It cuts them if `is_cut`, and otherwise degrades them."""
 
     since_us: Micros
@@ -71,7 +71,7 @@ class Lines(Struct, frozen=True):
     is_cut: bool
     pairs: tuple[Pair, ...]
 
-    def is_on(self, moment: Micros) -> bool:
+    def is_active_at(self, moment: Micros) -> bool:
         """Return whether the fault is active at this time."""
         return self.since_us <= moment and (self.until_us is None or moment < self.until_us)
 
@@ -83,7 +83,7 @@ class _Loss(NamedTuple):
     entries: set[str]
 
 
-def find_change_at(track: Track, when: When) -> Change | None:
+def find_change_at(track: Track, when: DatedTime) -> TrackChange | None:
     """Find the change that is in force at this moment. None before the first change."""
     position = bisect_right(track, when, key=lambda change: change.when)
     return track[position - 1] if position else None
@@ -99,27 +99,27 @@ class TrackBuilder:
         self.run = run
         self.offices = tuple(run.profiles)
         self.calendar = run.calendar
-        self.start = self.add_date(0)
-        self.is_calendar = run.day != self.start[0]
+        self.start_time = self.add_date(0)
+        self.is_calendar = run.end_date != self.start_time[0]
         """Whether the run spans several legal days."""
-        self.decided: dict[str, When] = {
+        self.decision_times: dict[str, DatedTime] = {
             step_id: (result.decided_on, result.decided_us)
-            for step_id, result in run.results.items()
+            for step_id, result in run.step_results.items()
             if result.decided_on is not None and result.decided_us is not None
         }
         """When each step was decided."""
 
-    def add_date(self, at_us: Micros) -> When:
+    def add_date(self, at_us: Micros) -> DatedTime:
         """Pair a simulated time with its legal date.
 
         The calendar jumps after the event that causes the jump, so at the time of a jump the old date applies.
         """
-        day = self.calendar.on(at_us - 1) if at_us else self.calendar.marks[0][1]
+        day = self.calendar.date_at(at_us - 1) if at_us else self.calendar.anchors[0][1]
         return day, at_us
 
-    def _add_time(self, day: date) -> When:
+    def _add_time(self, day: date) -> DatedTime:
         """Pair a legal date with the simulated time at which the calendar reached it or jumped over it."""
-        marks = self.calendar.marks  # (time, date) of the start of the run and of each jump
+        marks = self.calendar.anchors  # (time, date) of the start of the run and of each jump
         day = max(day, marks[0][1])
         next_mark = bisect_right(marks, day, key=lambda mark: mark[1])
         mark_us, mark_day = marks[next_mark - 1]
@@ -130,7 +130,7 @@ class TrackBuilder:
 
     # ---- the owner of a right
 
-    def trace_owner(self, right: str) -> Subject:
+    def trace_owner(self, right: str) -> TrackSubject:
         """Trace the owner of the right in each office's copy of the ledger, until the right has ended everywhere."""
         executions = self._list_executions(right)
         changes = list(self._list_owner_changes(executions))
@@ -140,14 +140,14 @@ class TrackBuilder:
         if last_states and all(has_ended(state.code) for state in last_states):
             end = max(last_states, key=lambda state: state.when)
             changes = self._close_tracks(changes, end, executions)
-        return Subject("owner", right, _group_by_office(changes))
+        return TrackSubject("owner", right, _group_by_office(changes))
 
     def _list_executions(self, right: str) -> Sequence[Executed]:
-        if self.run.parts:
-            return [execution for execution in self.run.events(EntryExecuted) if execution[1].right == right]
-        return self.run.executions.get(right, ())
+        if self.run.ledgers:
+            return [execution for execution in self.run.list_events(EntryExecuted) if execution[1].right == right]
+        return self.run.executions_by_right.get(right, ())
 
-    def _list_owner_changes(self, executions: Sequence[Executed]) -> Iterator[tuple[OfficeId, Change]]:
+    def _list_owner_changes(self, executions: Sequence[Executed]) -> Iterator[tuple[OfficeId, TrackChange]]:
         """Replay the right's entries at each office. A copy that loses an entry shows the previous owners again."""
         events: list[tuple[Micros, EntryExecuted | _Loss]] = [*executions, *self._list_losses(executions)]
         title_chains: dict[OfficeId, list[EntryExecuted]] = {}  # the entries that changed the owners
@@ -163,26 +163,28 @@ class TrackBuilder:
 
             if chain:
                 latest = chain[-1]
-                is_contested = latest.entry in self.run.contested or latest.reference in self.run.flaws
+                is_contested = latest.entry in self.run.contested_entries or latest.reference in self.run.step_flaws
                 code = "contested" if is_contested else "owner"
-                yield event.office, Change(self.add_date(at_us), code, latest.owners)
+                yield event.office, TrackChange(self.add_date(at_us), code, latest.owners)
             elif old_chain:
-                yield event.office, Change(self.add_date(at_us), "gone")
+                yield event.office, TrackChange(self.add_date(at_us), "gone")
 
     def _list_losses(self, executions: Sequence[Executed]) -> Iterator[tuple[Micros, _Loss]]:
         """Yield each rewrite that removed one of these entries, and each refounding."""
         entries = {execution.entry for _, execution in executions}
-        for ledger in self.run.parts.values() or (self.run,):
-            for entry in sorted(entries & ledger.taken_back.keys()):
+        for ledger in self.run.ledgers.values() or (self.run,):
+            for entry in sorted(entries & ledger.rolled_back_entries.keys()):
                 for office in ledger.profiles:
-                    yield ledger.taken_back[entry], _Loss(office, {entry})
-            for at_us, refounding in ledger.events(Refounded):
-                lost_entries = {execution.entry for execution in ledger.held.lost(refounding.step)}
+                    yield ledger.rolled_back_entries[entry], _Loss(office, {entry})
+            for at_us, refounding in ledger.list_events(Refounded):
+                lost_entries = {
+                    execution.entry for execution in ledger.refounding_history.list_lost_entries(refounding.step)
+                }
                 yield at_us, _Loss(refounding.office, lost_entries)
 
     def _close_tracks(
-        self, changes: Sequence[tuple[OfficeId, Change]], end: Change, executions: Sequence[Executed]
-    ) -> list[tuple[OfficeId, Change]]:
+        self, changes: Sequence[tuple[OfficeId, TrackChange]], end: TrackChange, executions: Sequence[Executed]
+    ) -> list[tuple[OfficeId, TrackChange]]:
         """Replace each office's changes from the end of the right onwards by that end.
 
         If an entry ended the right, an office that is behind learns of it later, or never.
@@ -201,11 +203,11 @@ class TrackBuilder:
             for office, change in changes
             if office not in end_by_office or change.when < end_by_office[office]
         ]
-        return earlier_changes + [(office, Change(when, end.code)) for office, when in end_by_office.items()]
+        return earlier_changes + [(office, TrackChange(when, end.code)) for office, when in end_by_office.items()]
 
     # ---- the status of a right, and the effect of an act
 
-    def trace_status(self, rights: Sequence[str]) -> Subject:
+    def trace_status(self, rights: Sequence[str]) -> TrackSubject:
         """Trace the state and owner in each office's own register, for the first of these rights that it holds."""
         tracks: dict[str, Track] = {}
         for right in reversed(rights):
@@ -218,68 +220,72 @@ class TrackBuilder:
                 track = tracks.get(office, ())
                 if not track or filing.when < track[0].when:
                     tracks[office] = (filing, *track)
-        return Subject("status", rights[0], tracks)
+        return TrackSubject("status", rights[0], tracks)
 
-    def _list_delayed_filings(self, right: str) -> Iterator[tuple[str, Change]]:
+    def _list_delayed_filings(self, right: str) -> Iterator[tuple[str, TrackChange]]:
         """Yield each filing of the right that had to wait for the ledger and was not refused."""
         run = self.run
         for step in run.list_steps_on(right):
             if step.verb != "register":
                 continue
             request = run.requests.get(step.id)
-            if request and run.ruling(step.id) != "refused" and run.measure_wait(request) > MAX_PROMPT_DELAY_US:
-                yield step.office, Change((self.calendar.on(request.due_us), request.due_us), "filing-waits")
+            if (
+                request
+                and run.get_step_or_entry_outcome(step.id) != "refused"
+                and run.measure_wait(request) > MAX_PROMPT_DELAY_US
+            ):
+                yield step.office, TrackChange((self.calendar.date_at(request.due_us), request.due_us), "filing-waits")
 
-    def _list_state_changes(self, right: str) -> Iterator[tuple[str, Change]]:
+    def _list_state_changes(self, right: str) -> Iterator[tuple[str, TrackChange]]:
         """Yield the states of the right in each register, each from the entry or the date that caused it."""
         executions = self._list_executions(right)
-        for life in self.run.law.lives(right):
+        for life in self.run.legal_state.list_life_cycles(right):
             own_entries = [(self.add_date(at_us), event) for at_us, event in executions if event.signer == life.office]
             # Reversed, so that the first entry wins among those with the same day and state.
             entry_moments = {(when[0], event.status_after): when for when, event in reversed(own_entries)}
-            latest = own_entries[0][0] if own_entries else self.start
+            latest = own_entries[0][0] if own_entries else self.start_time
             for state, since in life.stays:
                 day = date.fromisoformat(since)
                 latest = max(latest, entry_moments.get((day, state)) or self._add_time(day))
-                yield life.office, Change(latest, state)
+                yield life.office, TrackChange(latest, state)
 
-    def trace_effect(self, step_id: str, effects: Sequence[EffectShown]) -> Subject:
+    def trace_effect(self, step_id: str, effects: Sequence[EffectShown]) -> TrackSubject:
         """Trace the state of the right at each office, followed by whether the act binds third parties there."""
-        recordal = self.decided.get(step_id) or self.start
+        recordal = self.decision_times.get(step_id) or self.start_time
         tracks = _group_by_office(self._list_state_changes(effects[0].right))
 
         recording_office = self.run.steps[step_id].office or effects[0].recorded_at
-        last_changes: dict[str, Change] = {recording_office: Change(recordal, "recorded")}
+        last_changes: dict[str, TrackChange] = {recording_office: TrackChange(recordal, "recorded")}
         for effect in effects:
             code = _EFFECT_CODES.get(classify_effect(effect), f"{classify_effect(effect)}-effect")
-            last_changes[effect.office] = Change(self._find_start_of_effect(effect, recordal), code)
+            last_changes[effect.office] = TrackChange(self._find_start_of_effect(effect, recordal), code)
 
         for office, last_change in last_changes.items():
             earlier_changes = [change for change in tracks.get(office, ()) if change.when < last_change.when]
             tracks[office] = (*earlier_changes, last_change)
-        return Subject("effect", step_id, tracks)
+        return TrackSubject("effect", step_id, tracks)
 
-    def _find_start_of_effect(self, effect: EffectShown, recordal: When) -> When:
+    def _find_start_of_effect(self, effect: EffectShown, recordal: DatedTime) -> DatedTime:
         """Find the moment from which an office's bar shows this effect, or the lack of it."""
         if end_date := dict(effect.facts).get("on"):
             return max(recordal, self._add_time(date.fromisoformat(end_date)))
 
         first_day = date.fromisoformat(effect.since) if effect.since and self.is_calendar else recordal[0]
-        decision = self.decided.get(effect.act, recordal)
+        decision = self.decision_times.get(effect.act, recordal)
         return decision if first_day == decision[0] else self._add_time(first_day)
 
     # ---- governance, consensus and faults
 
-    def trace_ballots(self, motion: str) -> Subject:
+    def trace_ballots(self, motion: str) -> TrackSubject:
         """Trace each office's ballot on the motion."""
         changes = (
-            (ballot.voter, Change(self.add_date(ballot.at_us), ballot.choice))
+            (ballot.voter, TrackChange(self.add_date(ballot.at_us), ballot.choice))
             for ballot in self.run.ballots
             if ballot.motion == motion and ballot.choice
         )
-        return Subject("ballot", motion, _group_by_office(changes))
+        return TrackSubject("ballot", motion, _group_by_office(changes))
 
-    def trace_split(self, split: Split) -> Subject:
+    def trace_split(self, split: LedgerFork) -> TrackSubject:
         """Trace the side of each honest office, from its first block at or above the height of the split."""
         first_commit_us = {
             block.office: at_us
@@ -287,14 +293,14 @@ class TrackBuilder:
             if type(block) is BlockCommitted and block.height >= split.height
         }
         changes = []
-        for side_number, side in enumerate(split.sides, 1):
+        for side_number, side in enumerate(split.branches, 1):
             for office in side.offices:
                 since = self.add_date(first_commit_us.get(office, split.at_us))
-                changes.append((office, Change(self.start, "whole")))
-                changes.append((office, Change(since, str(side_number))))
-        return Subject("ledger", "", _group_by_office(changes))
+                changes.append((office, TrackChange(self.start_time, "whole")))
+                changes.append((office, TrackChange(since, str(side_number))))
+        return TrackSubject("ledger", "", _group_by_office(changes))
 
-    def trace_leader(self) -> Subject:
+    def trace_leader(self) -> TrackSubject:
         """Trace whether each office has waiting requests, or else leads, or else simply works."""
         edges = []
         for office, code, since_us, until_us in self._list_leading_and_waiting():
@@ -302,7 +308,7 @@ class TrackBuilder:
                 if at_us is not None and at_us < self.run.end_us:
                     edges.append((at_us, office, code, increment))
 
-        changes = [(office, Change(self.start, "works")) for office in self.offices]
+        changes = [(office, TrackChange(self.start_time, "works")) for office in self.offices]
         open_periods = Counter[tuple[str, str]]()
         for at_us, office, code, increment in sorted(edges):
             open_periods[office, code] += increment
@@ -312,12 +318,12 @@ class TrackBuilder:
                 current_code = "leads"
             else:
                 current_code = "works"
-            changes.append((office, Change(self.add_date(at_us), current_code)))
-        return Subject("leader", "", _group_by_office(changes))
+            changes.append((office, TrackChange(self.add_date(at_us), current_code)))
+        return TrackSubject("leader", "", _group_by_office(changes))
 
     def _list_leading_and_waiting(self) -> Iterator[tuple[OfficeId, str, Micros, Micros | None]]:
         """Yield the office, code, start and end of each period. Omit the leaders if they change too often to draw."""
-        reigns = self.run.leadership.reigns
+        reigns = self.run.leadership.tenures
         if len(reigns) <= _MAX_REIGNS:
             for reign in reigns:
                 yield reign.office, "leads", reign.since, reign.until
@@ -325,43 +331,43 @@ class TrackBuilder:
             if self.run.measure_wait(request) > MAX_PROMPT_DELAY_US:
                 yield request.office, "waits", request.due_us, request.decided_us
 
-    def list_link_faults(self) -> tuple[Lines, ...]:
+    def list_link_faults(self) -> tuple[LinkFaultData, ...]:
         """List the faults that affected links between the offices."""
         link_faults = []
         for span in self.run.faults:
             is_cut, pairs = find_affected_links(span.fault, span.targets, self.offices)
             if pairs:
-                link_faults.append(Lines(span.from_us, span.ended_us, is_cut, pairs))
+                link_faults.append(LinkFaultData(span.from_us, span.ended_us, is_cut, pairs))
         return tuple(link_faults)
 
     def build_condition_tracks(self) -> dict[str, Track]:
         """Build a track of what is wrong with each office. An office that is always healthy has none."""
         conditions = OfficeConditions(self.run.scenario)
-        changes = [(office, Change(self.start, conditions.find_condition(office))) for office in self.offices]
+        changes = [(office, TrackChange(self.start_time, conditions.find_condition(office))) for office in self.offices]
         for at_us, event in self.run.trace.only(*conditions.watches):
             conditions.observe(event)
             when = self.add_date(at_us)
-            changes += [(office, Change(when, conditions.find_condition(office))) for office in self.offices]
+            changes += [(office, TrackChange(when, conditions.find_condition(office))) for office in self.offices]
         return _group_by_office(changes)
 
 
-def _add_owners(states: Track, owners: Track) -> Iterator[Change]:
+def _add_owners(states: Track, owners: Track) -> Iterator[TrackChange]:
     """Merge a track of states with a track of owners. An office that was behind shows the first owners it received."""
     for when in sorted({change.when for change in (*states, *owners)}):
         state = find_change_at(states, when)
         if state is None:
             continue
         if has_ended(state.code):
-            yield Change(when, state.code)
+            yield TrackChange(when, state.code)
             continue
         ownership = find_change_at(owners, when) or next(iter(owners), state)
         code = "contested" if ownership.code == "contested" else state.code
-        yield Change(when, code, ownership.owners)
+        yield TrackChange(when, code, ownership.owners)
 
 
-def _group_by_office(changes: Iterable[tuple[str, Change]]) -> dict[str, Track]:
+def _group_by_office(changes: Iterable[tuple[str, TrackChange]]) -> dict[str, Track]:
     """Group changes into tracks, and drop those that change nothing. Of simultaneous changes, the last wins."""
-    tracks: dict[str, list[Change]] = {}
+    tracks: dict[str, list[TrackChange]] = {}
     for office, change in changes:
         track = tracks.setdefault(office, [])
         if track and track[-1].when == change.when:

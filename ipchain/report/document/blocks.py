@@ -16,8 +16,8 @@ from ipchain.sentences.localized import LocalizedText
 # ---- within a line ------------------------------------------------------------------------------
 
 
-class Span(Struct, frozen=True):
-    """Text with a style."""
+class StyledText(Struct, frozen=True):
+    """Text with a CSS class, or with a tone on the terminal."""
 
     text: "Content"
     style: str
@@ -48,24 +48,24 @@ class Verbatim(Struct, frozen=True):
     text: str
 
 
-class Marked(Struct, frozen=True):
+class TextWithCaveats(Struct, frozen=True):
     """Text in which each parenthesis that ends in "unverified" is highlighted."""
 
     text: str
 
 
-class Data(Struct, frozen=True):
-    """A code of a standard, which programs can read from the page."""
+class MachineReadableCode(Struct, frozen=True):
+    """A code from a standard, marked up so that programs can read it from the page."""
 
     text: str
 
 
 class Link(Struct, frozen=True):
-    """A link to a file beside the page. With `saves_as`, a click downloads the target under that name."""
+    """A link to a file beside the page. With a `download_name`, a click downloads the target under that name."""
 
     text: str
     target: str
-    saves_as: str = ""
+    download_name: str = ""
 
 
 class SectionLink(Struct, frozen=True):
@@ -77,7 +77,7 @@ class SectionLink(Struct, frozen=True):
 # ---- blocks -------------------------------------------------------------------------------------
 
 
-class Finding(Struct, frozen=True):
+class SectionFinding(Struct, frozen=True):
     """The main result of a section. It stands beside the title, and stays visible while the section is collapsed."""
 
     text: str
@@ -98,26 +98,26 @@ class Paragraph(Struct, frozen=True):
     style: str = ""
 
 
-class Hanging(Struct, frozen=True):
+class HangingLine(Struct, frozen=True):
     """A terminal line with a hanging indent: if the text is wrapped, it continues to the right of the label."""
 
     label: "Content"
     text: "Content"
 
 
-class Lines(Struct, frozen=True):
+class SentenceLines(Struct, frozen=True):
     """A paragraph that Markdown writes with one sentence on each line. Empty sentences are left out."""
 
     items: Sequence["Content"]
 
 
-class Bullets(Struct, frozen=True):
+class BulletList(Struct, frozen=True):
     """A bulleted list."""
 
     items: Sequence["Content"]
 
 
-class Facts(Struct, frozen=True):
+class DescriptionList(Struct, frozen=True):
     """A description list. Each row is a name followed by one or more values."""
 
     rows: Sequence[Sequence["Content"]]
@@ -127,36 +127,39 @@ class Facts(Struct, frozen=True):
 class Table(Struct, frozen=True):
     """A table whose first column names the rows.
 
-    `styles` apply to the leading columns, and `attributes` are the HTML attributes of each row. If `stacks` is true,
-    each row becomes a block on a phone, and the caption is visible only to screen readers.
+    `column_styles` apply to the leading columns, and `row_attributes` are the HTML attributes of each row. If
+    `is_stacked_on_phone`, each row becomes a block on a phone, and the caption is visible only to screen readers.
     """
 
-    head: Sequence[str]
+    headings: Sequence[str]
     rows: Sequence[Sequence["Content"]]
     id: str = ""
     caption: "Content" = ""
-    styles: Sequence[str] = ()
-    attributes: Sequence[Mapping[str, str]] = ()
-    foot: Sequence["Content"] = ()
-    stacks: bool = True
+    column_styles: Sequence[str] = ()
+    row_attributes: Sequence[Mapping[str, str]] = ()
+    footer_cells: Sequence["Content"] = ()
+    is_stacked_on_phone: bool = True
 
 
-class Bar(Struct, frozen=True):
-    """An amount as a bar. `pale` extends it in a lighter shade, `limit` is a line, and each of `runs` is a ring."""
+class AmountBar(Struct, frozen=True):
+    """An amount, drawn as a bar.
+
+    `pale_extension` extends it in a lighter shade, `limit` is drawn as a line, and each of `run_values` as a ring.
+    """
 
     value: float
-    pale: float = 0
+    pale_extension: float = 0
     limit: float | None = None
-    runs: Sequence[float] = ()
+    run_values: Sequence[float] = ()
 
 
 class GridCell(Struct, frozen=True):
-    """One result of a candidate. `ok` adds a tick or a cross; `link` is a file beside the page."""
+    """One result of a candidate. `is_ok` adds a tick or a cross; `link` is a file beside the page."""
 
     text: str
-    ok: bool | None = None
+    is_ok: bool | None = None
     link: str = ""
-    bar: Bar | None = None
+    bar: AmountBar | None = None
 
 
 class GridRow(Struct, frozen=True):
@@ -168,23 +171,23 @@ class GridRow(Struct, frozen=True):
     is_chosen: bool = False
 
 
-class Grid(Struct, frozen=True):
+class ComparisonGrid(Struct, frozen=True):
     """A comparison of candidates. The bars of a column share one scale from zero, and only illustrate the text."""
 
     id: str
     title: str
-    head: Sequence[str]
+    headings: Sequence[str]
     rows: Sequence[GridRow]
     note: str = ""
 
-    def longest(self, column: int) -> float:
+    def find_scale_maximum(self, column: int) -> float:
         """Find the amount at which the scale of a column ends. It is 1 if the column has no bar longer than zero."""
         bars = filter(None, (row.results[column].bar for row in self.rows))
-        extents = [max(bar.value + bar.pale, bar.limit or 0, *bar.runs) for bar in bars]
+        extents = [max(bar.value + bar.pale_extension, bar.limit or 0, *bar.run_values) for bar in bars]
         return max(extents, default=0) or 1
 
 
-class Figure(Struct, frozen=True):
+class ChartBlock(Struct, frozen=True):
     """A chart, with its numbers as a table. `finding` is a whole sentence made from the data."""
 
     id: str
@@ -195,7 +198,7 @@ class Figure(Struct, frozen=True):
     note: str = ""
 
 
-class Command(Struct, frozen=True):
+class ShellCommand(Struct, frozen=True):
     """A shell command that the reader can copy. `heading_id` identifies the heading that labels it."""
 
     text: str
@@ -213,7 +216,7 @@ class Details(Struct, frozen=True):
     summary_id: str = ""
 
 
-class Group(Struct, frozen=True):
+class BlockGroup(Struct, frozen=True):
     """Blocks that belong together."""
 
     kind: Literal["article", "blockquote", "div"]
@@ -222,21 +225,34 @@ class Group(Struct, frozen=True):
 
 
 Block = (
-    Finding | Heading | Paragraph | Hanging | Lines | Bullets | Facts | Table | Grid | Figure | Command | Details
-    | Group | Markup
+    SectionFinding | Heading | Paragraph | HangingLine | SentenceLines | BulletList | DescriptionList | Table
+    | ComparisonGrid | ChartBlock | ShellCommand | Details
+    | BlockGroup | Markup
 )  # fmt: skip
 """`Markup` is HTML that only the page's script uses, such as buttons."""
 
-Inline = str | LocalizedText | Span | Strong | Code | AuthorText | Verbatim | Marked | Data | Link | SectionLink
+Inline = (
+    str
+    | LocalizedText
+    | StyledText
+    | Strong
+    | Code
+    | AuthorText
+    | Verbatim
+    | TextWithCaveats
+    | MachineReadableCode
+    | Link
+    | SectionLink
+)
 Content = Inline | Block | tuple["Content", ...] | None
 """Anything that can be rendered. The items of a tuple are joined without a space."""
 
 
-def build_badge(tone: str, label: Content) -> Span:
+def build_badge(tone: str, label: Content) -> StyledText:
     """Build a badge for a one-word result. Its style adds a symbol, so that colour is never the only cue."""
-    return Span(label, f"badge tone-{tone}")
+    return StyledText(label, f"badge tone-{tone}")
 
 
 def add_notes(text: Content, *lines: Content) -> Content:
     """Add lines in smaller type below a text. Empty lines are left out."""
-    return text, *((" ", Span(line, "aside")) for line in lines if line)
+    return text, *((" ", StyledText(line, "aside")) for line in lines if line)

@@ -21,14 +21,14 @@ _SOURCE_TITLE: Final = re.compile(r"(?<=《)(?=[^《》<>]*[A-Za-z]{2})[^《》<
 """The untranslated title of a source in a Chinese sentence, outside any tag."""
 
 
-class Html(Struct, frozen=True):
+class HtmlRenderer(Struct, frozen=True):
     """The renderer for one page. It knows the page's language, the scenario author's, and the ids of the sections."""
 
     language: Language
     authors_language: str
-    sections: Collection[str] = ()
+    section_ids: Collection[str] = ()
 
-    def draw(self, *content: Content) -> Markup:
+    def render(self, *content: Content) -> Markup:
         """Render the content as HTML."""
         return Markup(self._draw_lines(content))  # noqa: S704 - `_draw` escapes all text
 
@@ -43,7 +43,7 @@ class Html(Struct, frozen=True):
                 return "".join(map(self._draw, node))
             case None:
                 return ""
-            case blocks.Span(text, style):
+            case blocks.StyledText(text, style):
                 return _build_element("span", self._draw(text), style)
             case LocalizedText(own=True) if node.in_language(self.language) == node.en:
                 return self._draw(blocks.AuthorText(node.en))
@@ -53,7 +53,7 @@ class Html(Struct, frozen=True):
             case blocks.AuthorText(text):
                 language = "" if self.authors_language == self.language else self.authors_language
                 return _build_element("bdi", _escape_text(" ".join(text.split())), "own", lang=language)
-            case blocks.Marked(text) | blocks.Finding(text):
+            case blocks.TextWithCaveats(text) | blocks.SectionFinding(text):
                 return self._highlight_unverified(text)
             case blocks.Verbatim(text):
                 return _escape_text(text)
@@ -61,40 +61,40 @@ class Html(Struct, frozen=True):
                 return _build_element("strong", _escape_text(text))
             case blocks.Code(text, style):
                 return _build_element("code", _escape_text(text), style)
-            case blocks.Data(text):
+            case blocks.MachineReadableCode(text):
                 return _build_element("data", _escape_text(text), value=text)
             case blocks.Link(text, target, file_name):
                 return _build_element("a", _escape_text(text), href=target, download=file_name)
             case blocks.SectionLink(section_id):
-                if section_id not in self.sections:
+                if section_id not in self.section_ids:
                     return ""
                 return self._draw(blocks.Link(self._say(f"{section_id}.title"), f"#{section_id}"))
             case Heading(text, heading_id, level):
                 return _build_element(f"h{level}", self._draw(text), id=heading_id)
             case Paragraph(text, style):
                 return _build_element("p", self._draw(text), style) if text else ""
-            case blocks.Hanging(label, text):
+            case blocks.HangingLine(label, text):
                 return _build_element("p", self._draw((label, text)))
-            case blocks.Lines(items):
+            case blocks.SentenceLines(items):
                 return _build_element("p", self._draw_lines(items))
-            case blocks.Bullets(items):
+            case blocks.BulletList(items):
                 return _build_element("ul", "\n".join(_build_element("li", self._draw(item)) for item in items))
-            case blocks.Facts(rows, style):
+            case blocks.DescriptionList(rows, style):
                 return _build_element("dl", "\n".join(self._draw_fact(*row) for row in rows), style)
             case Table():
                 return self._draw_table(node)
-            case blocks.Grid():
+            case blocks.ComparisonGrid():
                 return self._draw_grid(node)
-            case blocks.Figure():
+            case blocks.ChartBlock():
                 return self._draw_figure(node)
-            case blocks.Command():
+            case blocks.ShellCommand():
                 return self._draw_command(node)
             case Details():
                 summary = _build_element("summary", self._draw(node.summary), id=node.summary_id)
                 return _build_element(
                     "details", f"{summary}\n{self._draw_lines(node.blocks)}", node.style, id=node.id, open=node.is_open
                 )
-            case blocks.Group(kind, content, style):
+            case blocks.BlockGroup(kind, content, style):
                 return _build_element(kind, self._draw_lines(content), style)
             case _:
                 assert_never(node)
@@ -116,8 +116,8 @@ class Html(Struct, frozen=True):
     def _draw_table(self, table: Table) -> str:
         caption_id = f"{table.id}-caption"
         # A stacked table hides its head on a phone, so each cell carries the heading as a label.
-        labels = [heading if table.stacks else "" for heading in table.head]
-        styles = [*table.styles, *[""] * (len(table.head) - len(table.styles))]
+        labels = [heading if table.is_stacked_on_phone else "" for heading in table.headings]
+        styles = [*table.column_styles, *[""] * (len(table.headings) - len(table.column_styles))]
 
         def draw_row(cells: Sequence[Content], attributes: Mapping[str, str] | None = None) -> str:
             elements = [_build_element("th", self._draw(cells[0]), styles[0], scope="row")]
@@ -127,36 +127,38 @@ class Html(Struct, frozen=True):
             return _build_element("tr", "".join(elements), **(attributes or {}))
 
         head = "".join(
-            _build_element("th", _escape_text(heading), "" if table.stacks else style, scope="col")
-            for heading, style in zip(table.head, styles, strict=True)
+            _build_element("th", _escape_text(heading), "" if table.is_stacked_on_phone else style, scope="col")
+            for heading, style in zip(table.headings, styles, strict=True)
         )
-        body = "\n".join(draw_row(cells, attributes) for cells, attributes in zip_longest(table.rows, table.attributes))
-        caption_style = "hidden-words" if table.stacks else ""
+        body = "\n".join(
+            draw_row(cells, attributes) for cells, attributes in zip_longest(table.rows, table.row_attributes)
+        )
+        caption_style = "hidden-words" if table.is_stacked_on_phone else ""
         parts = (
             _build_element("caption", self._draw(table.caption), caption_style, id=caption_id),
             _build_element("thead", _build_element("tr", head)),
             _build_element("tbody", body),
-            _build_element("tfoot", draw_row(table.foot)) if table.foot else "",
+            _build_element("tfoot", draw_row(table.footer_cells)) if table.footer_cells else "",
         )
-        html = _build_element("table", "\n".join(parts), "blocks" if table.stacks else "")
+        html = _build_element("table", "\n".join(parts), "blocks" if table.is_stacked_on_phone else "")
         return _build_scrollable("div", html, caption_id)
 
-    def _draw_grid(self, grid: blocks.Grid) -> str:
-        columns = [_draw_grid_column(grid, column) for column in range(len(grid.head))]
+    def _draw_grid(self, grid: blocks.ComparisonGrid) -> str:
+        columns = [_draw_grid_column(grid, column) for column in range(len(grid.headings))]
         rows = []
         for row, *cells in zip(grid.rows, *columns, strict=True):
-            name = self._draw((row.name, " ", blocks.Span(row.remark, "note")) if row.remark else row.name)
+            name = self._draw((row.name, " ", blocks.StyledText(row.remark, "note")) if row.remark else row.name)
             row_head = _build_element("th", name, scope="row")
             rows.append(_build_element("tr", row_head + "".join(cells), "chosen" if row.is_chosen else ""))
 
         title_id = f"{grid.id}-title"
         title = _build_element("th", _escape_text(grid.title), scope="col", id=title_id)
-        head = title + "".join(_build_element("th", _escape_text(heading), scope="col") for heading in grid.head)
+        head = title + "".join(_build_element("th", _escape_text(heading), scope="col") for heading in grid.headings)
         parts = _build_element("thead", _build_element("tr", head)) + _build_element("tbody", "\n".join(rows))
         table = _build_scrollable("div", _build_element("table", parts, "grid", id=grid.id), title_id)
         return table + self._draw(Paragraph(grid.note, "note"))
 
-    def _draw_figure(self, figure: blocks.Figure) -> str:
+    def _draw_figure(self, figure: blocks.ChartBlock) -> str:
         finding = _build_element("p", _escape_text(figure.finding), id=f"{figure.id}-finding")
         numbers = (replace(figure.table, id=figure.id, caption=figure.title),)
         parts = (
@@ -167,7 +169,7 @@ class Html(Struct, frozen=True):
         )
         return _build_element("figure", "\n".join(parts), "figure", id=figure.id)
 
-    def _draw_command(self, command: blocks.Command) -> str:
+    def _draw_command(self, command: blocks.ShellCommand) -> str:
         text = _build_scrollable("pre", self._draw(blocks.Code(command.text)), command.heading_id)
         copy_label, copied_label = self._say("reproduce.copy"), self._say("reproduce.copied")
         button = _build_element(
@@ -176,31 +178,31 @@ class Html(Struct, frozen=True):
         return _build_element("div", f"{text}\n{button}", "command")
 
 
-def _draw_grid_column(grid: blocks.Grid, column: int) -> Iterator[str]:
+def _draw_grid_column(grid: blocks.ComparisonGrid, column: int) -> Iterator[str]:
     """Render the cells of one column. Each text gets the width of the widest, so that the bars are aligned."""
     cells = [row.results[column] for row in grid.rows]
-    scale_maximum = grid.longest(column)
+    scale_maximum = grid.find_scale_maximum(column)
     widest_text = max(
-        (f"{VERDICT_SIGNS[cell.ok]}{cell.text}" for cell in cells if cell.bar), key=estimate_text_width, default=""
+        (f"{VERDICT_SIGNS[cell.is_ok]}{cell.text}" for cell in cells if cell.bar), key=estimate_text_width, default=""
     )
 
     for cell in cells:
         html = _escape_text(cell.text)
         if cell.link:
             html = _build_element("a", html, href=cell.link)
-        if cell.ok is not None:
-            html = _build_element("b", VERDICT_SIGNS[cell.ok]) + html
+        if cell.is_ok is not None:
+            html = _build_element("b", VERDICT_SIGNS[cell.is_ok]) + html
         if cell.bar:
             shapes = draw_bar(cell.bar, lambda amount: f"{100 * amount / scale_maximum:.1f}%")
             label = _build_element("span", html, data_widest=widest_text)
             html = _build_element("span", label + _build_element("svg", shapes, aria_hidden="true"), "measure")
-        value = str(cell.bar.value + cell.bar.pale) if cell.bar else ""
-        yield _build_element("td", html, _choose_cell_style(cell), data_label=grid.head[column], data_value=value)
+        value = str(cell.bar.value + cell.bar.pale_extension) if cell.bar else ""
+        yield _build_element("td", html, _choose_cell_style(cell), data_label=grid.headings[column], data_value=value)
 
 
 def _choose_cell_style(cell: blocks.GridCell) -> str:
-    if cell.ok is not None:
-        return "yes" if cell.ok else "no"
+    if cell.is_ok is not None:
+        return "yes" if cell.is_ok else "no"
     return "" if cell.bar else "neither"
 
 

@@ -31,13 +31,13 @@ def _draw(node: Content) -> str:
             return f"{'#' * level} {_draw(text)}"
         case blocks.Paragraph(text):
             return _draw(text)
-        case blocks.Lines(items):
+        case blocks.SentenceLines(items):
             return "\n".join(filter(None, map(_draw, items)))
-        case blocks.Bullets(items):
+        case blocks.BulletList(items):
             return "\n".join(f"- {_draw(item)}" for item in items)
         case blocks.Table(head, rows):
             return "\n".join((_draw_row(head), f"|{'---|' * len(head)}", *map(_draw_row, rows)))
-        case blocks.Command(text):
+        case blocks.ShellCommand(text):
             return f"```console\n$ {escape_controls(text)}\n```"
         case blocks.Details(summary, content):
             return f"<details>\n<summary>{_draw(summary)}</summary>\n\n{render_markdown(content)}\n</details>"

@@ -10,7 +10,7 @@ from typing import Final, Literal, TextIO
 from unicodedata import east_asian_width
 
 from ipchain.errors import InvariantViolation
-from ipchain.report.document.blocks import Block, Content, Hanging, Paragraph, Span, Table
+from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText, Table
 from ipchain.sentences.visible_text import escape_controls
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
@@ -31,10 +31,10 @@ _WORD: Final = re.compile(rf" *(?:{_CHINESE_CHARACTER}|{_WORD_AND_UNIT})| +")
 """A unit that wrapping never breaks, with its leading spaces and its punctuation."""
 
 
-class Terminal:
+class TerminalRenderer:
     """Prints paragraphs, each as one line, and tables to a stream.
 
-    With a `width`, the text of a `Hanging` line is wrapped. Without one it stays on one line, where grep finds it.
+    With a `width`, the text of a `HangingLine` is wrapped. Without one it stays on one line, where grep finds it.
     """
 
     def __init__(self, stream: TextIO, *, colour: bool, width: int | None = None) -> None:
@@ -42,7 +42,7 @@ class Terminal:
         self.colour = colour
         self.width = width
 
-    def draw(self, document: Iterable[Block]) -> None:
+    def print_blocks(self, document: Iterable[Block]) -> None:
         """Print the blocks."""
         lines = (line for block in document for line in split_lines(block, self.width))
         if not self.colour:
@@ -58,7 +58,7 @@ class Terminal:
             console.print(Text.assemble(*((text, STYLES[tone]) for text, tone in line)))
 
 
-def find_width(stream: TextIO) -> int | None:
+def find_terminal_width(stream: TextIO) -> int | None:
     """Return the width that `COLUMNS` states, else that of the terminal; None for a pipe."""
     columns = os.environ.get("COLUMNS", "")
     # A parent process that has loaded GNU readline without a terminal exports this size by default.
@@ -75,7 +75,7 @@ def split_lines(block: Block, width: int | None) -> Iterator[list[Piece]]:
     """Yield the lines of a block, each as texts with their tones."""
     if isinstance(block, Table):
         yield from (list(_list_pieces(row, "")) for row in align_table(block))
-    elif isinstance(block, Hanging) and width is not None:
+    elif isinstance(block, HangingLine) and width is not None:
         yield from _wrap(list(_list_pieces(block.label, "")), list(_list_pieces(block.text, "")), width)
     else:
         yield list(_list_pieces(block, ""))
@@ -107,12 +107,12 @@ def count_columns(text: str) -> int:
 
 def build_labelled_line(label: str, tone: Tone, text: Content, remark: str = "") -> Paragraph:
     """Build a line that begins with a coloured label, and may end with a faint remark."""
-    return Paragraph((Span(label, tone), text, Span(remark, "faint")))
+    return Paragraph((StyledText(label, tone), text, StyledText(remark, "faint")))
 
 
 def align_table(table: Table) -> Iterator[Paragraph]:
     """Yield the head and rows as indented lines. The first column is left-aligned, and the others right-aligned."""
-    rows = [list(map(extract_plain_text, row)) for row in (table.head, *table.rows)]
+    rows = [list(map(extract_plain_text, row)) for row in (table.headings, *table.rows)]
     name_width, *cell_widths = (max(map(len, column)) for column in zip(*rows, strict=True))
     for index, (name, *cells) in enumerate(rows):
         line = "  ".join((name.ljust(name_width), *map(str.rjust, cells, cell_widths)))
@@ -132,9 +132,9 @@ def _list_pieces(node: Content, tone: str) -> Iterator[Piece]:
         case tuple():
             for child in node:
                 yield from _list_pieces(child, tone)
-        case Hanging(label, text):
+        case HangingLine(label, text):
             yield from _list_pieces((label, text), tone)
-        case Span(text, style) | Paragraph(text, style):
+        case StyledText(text, style) | Paragraph(text, style):
             yield from _list_pieces(text, style)
         case _:
             raise InvariantViolation("document.drawn-on-terminal", block=type(node).__name__)

@@ -4,7 +4,7 @@ from importlib.resources import files
 
 from markupsafe import Markup
 
-from ipchain.report.findings.file import Findings
+from ipchain.report.findings.file import FindingsFile
 from ipchain.report.findings.shown import localize_findings, read_figure_css
 from ipchain.report.page.frame import render_template
 from ipchain.report.page.words import Localizer
@@ -12,7 +12,7 @@ from ipchain.sentences.catalogue import Language, get_language_tag
 from ipchain.version import VERSION
 
 
-def render_briefing(language: Language, findings: Findings | None = None) -> bytes:
+def render_briefing(language: Language, findings: FindingsFile | None = None) -> bytes:
     """Render these findings, or else the shipped ones, as UTF-8 HTML. Each sheet covers two workstreams."""
     content = localize_findings(language, findings)
     style = (files("ipchain.report.findings") / "briefing.css").read_text(encoding="utf-8") + read_figure_css()

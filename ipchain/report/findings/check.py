@@ -19,7 +19,15 @@ from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import parse_seeds
 from ipchain.experiment.runner import run
-from ipchain.report.findings.file import ALL_SCENARIOS, FILE_NAME, Finding, Runs, Source, Value, parse_number
+from ipchain.report.findings.file import (
+    ALL_SCENARIOS,
+    FILE_NAME,
+    Finding,
+    FindingRuns,
+    StatedValue,
+    ValueSource,
+    parse_number,
+)
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import build_question, load, load_all_cells
@@ -38,7 +46,7 @@ _ValueKey = tuple[str, str]
 
 
 class CheckedValue(Struct, frozen=True, kw_only=True):
-    """One value of a finding: as `stated` in the file, and as `found` in the runs."""
+    """One value of a finding: as `stated` in the file, and as `found` in the runs. `holds` means that they match."""
 
     finding: str
     name: str
@@ -49,7 +57,7 @@ class CheckedValue(Struct, frozen=True, kw_only=True):
     """The command that reproduces its runs; empty for a ratio."""
 
 
-class _Run(NamedTuple):
+class _RunKey(NamedTuple):
     """What identifies one run. `cell` is its variant in the scenario's comparison."""
 
     name: str
@@ -65,8 +73,8 @@ def check_findings(
 
     Raises UsageError or ScenarioError if a scenario, cell or question does not exist.
     """
-    values_by_run: dict[_Run, list[tuple[_ValueKey, Value]]] = defaultdict(list)
-    scenarios: dict[_Run, Scenario] = {}
+    values_by_run: dict[_RunKey, list[tuple[_ValueKey, StatedValue]]] = defaultdict(list)
+    scenarios: dict[_RunKey, Scenario] = {}
     for finding in findings:
         for runs in finding.runs:
             for run_key, scenario in _list_runs(runs):
@@ -82,12 +90,12 @@ def check_findings(
     return [result for finding in findings for result in _compare_finding(finding, readings)]
 
 
-def format_run_command(runs: Runs) -> str:
+def format_run_command(runs: FindingRuns) -> str:
     """Format the command that reproduces these runs."""
-    return runs.command(_list_scenario_names(runs))
+    return runs.format_command(_list_scenario_names(runs))
 
 
-def _list_scenario_names(runs: Runs) -> tuple[str, ...]:
+def _list_scenario_names(runs: FindingRuns) -> tuple[str, ...]:
     if runs.run != ALL_SCENARIOS:
         return tuple(runs.run.split())
     return _list_scenarios_varying(frozenset(value.but_for for value in runs.values.values() if value.but_for))
@@ -123,7 +131,7 @@ def _find_but_for_question(scenario: Scenario, key: str) -> Question | None:
     return None
 
 
-def _list_runs(runs: Runs) -> Iterator[tuple[_Run, Scenario]]:
+def _list_runs(runs: FindingRuns) -> Iterator[tuple[_RunKey, Scenario]]:
     """Yield one run for each scenario, selected cell and seed."""
     for name in _list_scenario_names(runs):
         scenario = _load_shipped(name, runs.overrides)
@@ -133,10 +141,10 @@ def _list_runs(runs: Runs) -> Iterator[tuple[_Run, Scenario]]:
         seeds = _list_seeds(runs, scenario)
         for cell in cells:
             for seed in seeds:
-                yield _Run(name, runs.overrides, cell.cell, seed), cell
+                yield _RunKey(name, runs.overrides, cell.cell, seed), cell
 
 
-def _list_seeds(runs: Runs, scenario: Scenario) -> Sequence[int]:
+def _list_seeds(runs: FindingRuns, scenario: Scenario) -> Sequence[int]:
     if runs.seeds:
         return parse_seeds(runs.seeds)
     return scenario.compare.seeds if scenario.compare else (scenario.seed,)
@@ -145,25 +153,25 @@ def _list_seeds(runs: Runs, scenario: Scenario) -> Sequence[int]:
 # ---- reading one run -------------------------------------------------------------------------------
 
 
-def _run_and_read(scenario: Scenario, seed: int, values: Sequence[Value]) -> list[Any]:
+def _run_and_read(scenario: Scenario, seed: int, values: Sequence[StatedValue]) -> list[Any]:
     """Run the scenario, and read each value from the result. Every reading of an incomplete run is None."""
     needs_metrics = any("metric" in (value.ask or ()) for value in values)
     sources = {msgspec.json.encode(value.source): value.source for value in values}
     with gc_paused():
         result = run(scenario, seed=seed, keep_messages=needs_metrics, measured=needs_metrics or "later")
-        if result.interrupted:
+        if result.is_interrupted:
             raise KeyboardInterrupt
         facts = RunFacts(result)
-        records = {key: _read_source(facts, source) if result.complete else None for key, source in sources.items()}
+        records = {key: _read_source(facts, source) if result.is_complete else None for key, source in sources.items()}
     return [_follow_path(records[msgspec.json.encode(value.source)], value.pick or "value") for value in values]
 
 
-def _read_source(facts: RunFacts, source: Source) -> object:
+def _read_source(facts: RunFacts, source: ValueSource) -> object:
     """Read a source as a record with a `value` and the other fields that `pick` can name. None if the run lacks it."""
     if source.ask:
         question = build_question(source.ask, facts.scenario)
         reply = reply_to(facts, question)
-        sentence_facts = _collect_sentence_facts((*reply.because, reply.answer))
+        sentence_facts = _collect_sentence_facts((*reply.grounds, reply.answer))
         counterfactual = next(iter(find_listed_causes(facts, question, reply)), None)
         return {"value": reply.value, "said": sentence_facts, "but_for": counterfactual}
 
@@ -178,11 +186,11 @@ def _read_source(facts: RunFacts, source: Source) -> object:
         return verdict and {"value": verdict.finding.value, "said": _collect_sentence_facts((verdict.observed,))}
 
     if " " in source.step:  # several steps
-        outcomes = {step_id: facts.outcome(step_id) for step_id in source.step.split()}
+        outcomes = {step_id: facts.get_step_outcome(step_id) for step_id in source.step.split()}
         return {"value": outcomes} if all(outcomes.values()) else None
 
     if source.step:
-        step = facts.results.get(source.step)
+        step = facts.step_results.get(source.step)
         if step is None or step.due_us is None or step.decided_us is None:
             return None
         times = {"due": step.due_us, "decided": step.decided_us, "waited": step.decided_us - step.due_us}
@@ -202,7 +210,7 @@ def _collect_sentence_facts(parts: Iterable[object]) -> dict[str, Mapping[str, o
     facts_by_key: dict[str, Mapping[str, object]] = {}
     for part in parts:
         if isinstance(part, Sentence):
-            facts_by_key = {**_collect_sentence_facts(part.facts.values()), part.key: part.facts} | facts_by_key
+            facts_by_key = {**_collect_sentence_facts(part.arguments.values()), part.key: part.arguments} | facts_by_key
         elif isinstance(part, tuple):
             facts_by_key = _collect_sentence_facts(part) | facts_by_key
     return facts_by_key
@@ -254,7 +262,7 @@ def _compare_finding(finding: Finding, readings: Mapping[_ValueKey, Sequence[Any
         yield compare(name, ratio.stated, "")
 
 
-def _aggregate(value: Value, readings: Sequence[Any]) -> list[Any]:
+def _aggregate(value: StatedValue, readings: Sequence[Any]) -> list[Any]:
     """Reduce the readings to a count of runs or a mean, if the value asks for one. Otherwise keep one for each run.
 
     If any run lacks its reading, the result is missing too, even for a count.
@@ -267,7 +275,7 @@ def _aggregate(value: Value, readings: Sequence[Any]) -> list[Any]:
     return [_compute_mean(results)] if value.mean else results
 
 
-def _filter_reading(value: Value, reading: Any) -> Any:
+def _filter_reading(value: StatedValue, reading: Any) -> Any:
     """Count the elements of a reading that equal `value.count`, or list the keys of those that equal `value.names`.
 
     The word "all" matches every element. Without either field, return the reading unchanged.
@@ -297,7 +305,7 @@ def _format_like_stated(reading: Any, stated: str) -> str:
     stated_number = parse_number(stated)
     amount = _compute_mean([reading])
     if amount is not None:
-        return stated_number.format_alike(amount) if stated_number else str(reading)
+        return stated_number.format_in_same_unit(amount) if stated_number else str(reading)
     if reading is None:
         return MISSING_VALUE
     return " ".join(map(str, reading)) if isinstance(reading, Mapping | list | tuple) else str(reading)

@@ -1,4 +1,4 @@
-"""Draws the small SVG figure of a finding, for the briefing and the workbench's front page.
+"""Draws the small SVG chart of a finding, for the briefing and the workbench's front page.
 
 The font size is 13 units, which prints at 9 points if the figure is 74 mm wide. Every colour has a word beside it.
 """
@@ -10,7 +10,7 @@ from typing import Final
 from markupsafe import Markup
 
 from ipchain.report.charts import svg
-from ipchain.report.findings.file import Figure, Finding, Row, parse_number
+from ipchain.report.findings.file import FigureRow, Finding, FindingFigure, parse_number
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 
@@ -47,14 +47,14 @@ class _Drawing:
     """The values and texts of one figure in one language. It collects the drawn texts for the ARIA label."""
 
     def __init__(self, finding: Finding, language: Language) -> None:
-        self.figure: Final[Figure] = finding.figure
-        self.stated_values: Final = finding.stated
+        self.figure: Final[FindingFigure] = finding.figure
+        self.stated_values: Final = finding.stated_values
         self.texts: Final[list[str]] = []
         self._finding = finding
         self._language = language
 
     def format_text(self, text: LocalizedText | None) -> str:
-        return self._finding.filled(text, self._language) if text else ""
+        return self._finding.fill_placeholders(text, self._language) if text else ""
 
     def draw_text(
         self, x: float, y: float, text: LocalizedText | None, class_: str = "", anchor: svg.Anchor = "start"
@@ -83,12 +83,12 @@ class _Drawing:
         return svg.estimate_text_width(self.format_text(text), _FONT_SIZE)
 
 
-def _draw_label_and_note(drawing: _Drawing, row: Row, y: float) -> Iterator[Markup]:
+def _draw_label_and_note(drawing: _Drawing, row: FigureRow, y: float) -> Iterator[Markup]:
     yield drawing.draw_text(0, y, row.label)
     yield drawing.draw_text(WIDTH, y, row.note, f"note {row.tone}", "end")
 
 
-def _draw_offices(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+def _draw_offices(drawing: _Drawing, row: FigureRow, top: float) -> Iterator[Markup]:
     """Draw a circle for each office in `row.of`, filled for those in `row.value`."""
     yield from _draw_label_and_note(drawing, row, top + 12)
     filled_codes = drawing.stated_values[row.value].split()
@@ -103,7 +103,7 @@ def _draw_offices(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
         yield svg.text(x, top + 39.5, code, "inside" if is_filled else "muted", "middle", "on")
 
 
-def _draw_dots(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+def _draw_dots(drawing: _Drawing, row: FigureRow, top: float) -> Iterator[Markup]:
     """Draw `row.of` dots, of which `row.value` are filled."""
     yield from _draw_label_and_note(drawing, row, top + 13)
     left, width = drawing.find_plot_area()
@@ -113,7 +113,7 @@ def _draw_dots(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
         yield svg.element("circle", cx=left + (index + 0.5) * spacing, cy=top + 8.5, r=spacing * 0.4, class_=tone)
 
 
-def _draw_bar(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+def _draw_bar(drawing: _Drawing, row: FigureRow, top: float) -> Iterator[Markup]:
     """Draw a bar from 0 to `row.value`. All rows share one scale."""
     yield from _draw_label_and_note(drawing, row, top + 13)
     left, width = drawing.find_plot_area()
@@ -121,7 +121,7 @@ def _draw_bar(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
     yield svg.rect(left, top + 1, max(1.5, bar_width), 15, row.tone)
 
 
-def _draw_share(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+def _draw_share(drawing: _Drawing, row: FigureRow, top: float) -> Iterator[Markup]:
     """Draw `row.value` as a share of `row.of`, with a line at `row.mark`."""
     yield from _draw_label_and_note(drawing, row, top + 12)
     scale = WIDTH / drawing.read_number(row.of)
@@ -133,7 +133,7 @@ def _draw_share(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
         yield svg.line(x, top + 16, x, top + 36, "mark")
 
 
-def _draw_timeline(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+def _draw_timeline(drawing: _Drawing, row: FigureRow, top: float) -> Iterator[Markup]:
     """Draw the row's spans one after the other. All rows share one time axis."""
     yield from _draw_label_and_note(drawing, row, top + 12)
     since = drawing.read_number(drawing.figure.since)
@@ -146,7 +146,7 @@ def _draw_timeline(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
         yield drawing.draw_text(left + 4, top + 30.5, span.label, "inside")
 
 
-_ROW_KINDS: Final[Mapping[str, tuple[Callable[[_Drawing, Row, float], Iterator[Markup]], int]]] = {
+_ROW_KINDS: Final[Mapping[str, tuple[Callable[[_Drawing, FigureRow, float], Iterator[Markup]], int]]] = {
     "offices": (_draw_offices, 52),
     "dots": (_draw_dots, _LINE_HEIGHT),
     "bars": (_draw_bar, _LINE_HEIGHT),

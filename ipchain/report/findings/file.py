@@ -40,7 +40,7 @@ _UNITS: Final[Mapping[str | None, Fraction | int]] = {
 }  # fmt: skip
 
 
-class Number(NamedTuple):
+class ParsedNumber(NamedTuple):
     """A parsed number such as `31.5 %`. `size` is in the units of a run: microseconds, bytes, or shares of 1."""
 
     size: Fraction
@@ -48,28 +48,29 @@ class Number(NamedTuple):
     decimals: int | None
     """None for a fraction such as 2/3, which is exact."""
 
-    def format_alike(self, size: Fraction) -> str:
+    def format_in_same_unit(self, size: Fraction) -> str:
         """Format another size in this number's unit, rounded to the same number of decimals."""
         scaled = size / _UNITS[self.unit]
         digits = str(scaled) if self.decimals is None else f"{float(round(scaled, self.decimals)):,.{self.decimals}f}"
         return f"{digits} {self.unit}" if self.unit else digits
 
 
-def parse_number(text: str) -> Number | None:
+def parse_number(text: str) -> ParsedNumber | None:
     """Parse a number with an optional unit. None if the text is not a number, or its unit is unknown."""
     match = _NUMBER.fullmatch(text)
     if match is None or match["unit"] not in _UNITS:
         return None
     size = Fraction(match["digits"].replace(",", "")) * _UNITS[match["unit"]]
     decimals = None if "/" in text else len(match["decimals"] or "")
-    return Number(size, match["unit"], decimals)
+    return ParsedNumber(size, match["unit"], decimals)
 
 
-class Source(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
+class ValueSource(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
     """Where in a run a value is read. Exactly one field is set.
 
-    That is the answer to a question (`ask`), the effect of changing a key (`but_for`), the verdict on an expectation,
-    the outcome of a step, the start of a fault, or a dotted path into the scenario (`story`).
+    The source is the answer to a question (`ask`), the effect of changing a key (`but_for`), the verdict on an
+    expectation (`expect`), the outcome of a `step`, the start of a `fault`, or a dotted path into the scenario
+    (`story`).
     """
 
     ask: dict[str, str | dict[str, str]] | None = None
@@ -80,7 +81,7 @@ class Source(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit
     story: str = ""
 
 
-class Value(Source, frozen=True, kw_only=True, omit_defaults=True):
+class StatedValue(ValueSource, frozen=True, kw_only=True, omit_defaults=True):
     """A stated value, and how to compute it from the runs.
 
     `pick` selects a field of the source. `count` counts its elements that equal a word, and `names` lists them. `runs`
@@ -96,27 +97,27 @@ class Value(Source, frozen=True, kw_only=True, omit_defaults=True):
     mean: bool = False
 
     def __post_init__(self) -> None:
-        if sum(bool(getattr(self, key)) for key in Source.__struct_fields__) != 1:
-            raise ValueError(f"a value needs exactly one of {', '.join(Source.__struct_fields__)}")
+        if sum(bool(getattr(self, key)) for key in ValueSource.__struct_fields__) != 1:
+            raise ValueError(f"a value needs exactly one of {', '.join(ValueSource.__struct_fields__)}")
         if (self.count and self.names) or (self.runs and self.mean):
             raise ValueError("a value takes either count or names, and either runs or mean")
 
     @property
-    def source(self) -> Source:
+    def source(self) -> ValueSource:
         """The source alone, without the stated value and the way to compute it."""
-        return Source(**{key: getattr(self, key) for key in Source.__struct_fields__})
+        return ValueSource(**{key: getattr(self, key) for key in ValueSource.__struct_fields__})
 
 
-class Runs(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+class FindingRuns(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """The runs of one `ipchain run` command, and the values that are read from them."""
 
     run: str
     overrides: tuple[str, ...] = field(name="set", default=())
     where: dict[str, str] = {}
     seeds: str = ""
-    values: dict[str, Value]
+    values: dict[str, StatedValue]
 
-    def command(self, names: tuple[str, ...]) -> str:
+    def format_command(self, names: tuple[str, ...]) -> str:
         """Format the command that runs the named scenarios with these settings."""
         arguments = ["ipchain", "run", *names]
         for override in self.overrides:
@@ -136,7 +137,7 @@ class Ratio(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     to: str
 
 
-class Span(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+class StateSpan(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """A state on a timeline, from the value named by `since` (or from the start) until the next span begins."""
 
     since: str = ""
@@ -144,7 +145,7 @@ class Span(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     tone: Tone = "plain"
 
 
-class Row(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+class FigureRow(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """One row of a figure. `value`, `of` and `mark` are names of values."""
 
     label: LocalizedText
@@ -153,17 +154,17 @@ class Row(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     value: str = ""
     of: str = ""
     mark: str = ""
-    spans: tuple[Span, ...] = ()
+    spans: tuple[StateSpan, ...] = ()
 
 
-class Figure(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+class FindingFigure(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """A small chart. For the kind `times`, `since` and `until` name the values that bound its time axis."""
 
     kind: Literal["offices", "dots", "bars", "shares", "times"]
     title: LocalizedText | None = None
     since: str = ""
     until: str = ""
-    rows: tuple[Row, ...]
+    rows: tuple[FigureRow, ...]
 
 
 class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -176,8 +177,8 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     evidence: LocalizedText
     limit: LocalizedText
     decide: LocalizedText
-    figure: Figure
-    runs: tuple[Runs, ...]
+    figure: FindingFigure
+    runs: tuple[FindingRuns, ...]
     ratios: dict[str, Ratio] = {}
 
     def __post_init__(self) -> None:
@@ -189,7 +190,7 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
             raise ValueError(f"'{self.id}' has no value named '{unknown_names[0]}'")
 
     @property
-    def stated(self) -> dict[str, str]:
+    def stated_values(self) -> dict[str, str]:
         """Each value and ratio by name, as the file states it."""
         values = {name: value.stated for runs in self.runs for name, value in runs.values.items()}
         return values | {name: ratio.stated for name, ratio in self.ratios.items()}
@@ -199,19 +200,19 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
         """The scenarios that the finding cites. The figure shows the first."""
         return tuple(dict.fromkeys(name for runs in self.runs for name in runs.run.split() if name != ALL_SCENARIOS))
 
-    def texts(self) -> Iterator[LocalizedText]:
+    def iter_texts(self) -> Iterator[LocalizedText]:
         """Yield all texts of the finding, including those of its figure."""
         yield from filter(None, (self.claim, self.gist, self.evidence, self.limit, self.decide, self.figure.title))
         for row in self.figure.rows:
             yield from filter(None, (row.label, row.note, *(span.label for span in row.spans)))
 
-    def filled(self, text: LocalizedText, language: Language) -> str:
+    def fill_placeholders(self, text: LocalizedText, language: Language) -> str:
         """Return the text in this language, with the stated values in place of their names."""
-        values = self.stated
+        values = self.stated_values
         return PLACEHOLDER.sub(lambda match: translate_units(values[match[1]], language), text.in_language(language))
 
     def _list_used_names(self) -> Iterator[str]:
-        for text in self.texts():
+        for text in self.iter_texts():
             all_languages = str(msgspec.structs.astuple(text))
             yield from PLACEHOLDER.findall(all_languages)
         yield from (self.figure.since, self.figure.until)
@@ -220,7 +221,7 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
         yield from (name for ratio in self.ratios.values() for name in (ratio.of, ratio.to))
 
 
-class Findings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+class FindingsFile(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """The contents of the whole file."""
 
     introduction: LocalizedText
@@ -228,15 +229,15 @@ class Findings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     findings: tuple[Finding, ...]
 
 
-def parse_findings(text: str) -> Findings:
+def parse_findings(text: str) -> FindingsFile:
     """Parse a findings file. Raises ScenarioError for invalid YAML, and UsageError for a wrong key or value."""
     try:
-        return msgspec.convert(strip_positions(read_tree(text, FILE_NAME)), Findings, strict=False)
+        return msgspec.convert(strip_positions(read_tree(text, FILE_NAME)), FindingsFile, strict=False)
     except msgspec.ValidationError as error:
         raise UsageError(f"{FILE_NAME}: {error}; docs/findings.md has its keys") from None
 
 
 @cache
-def load_shipped_findings() -> Findings:
+def load_shipped_findings() -> FindingsFile:
     """Load the findings that ship with ipchain."""
     return parse_findings((find_shipped_folder("scenarios") / FILE_NAME).read_text(encoding="utf-8"))

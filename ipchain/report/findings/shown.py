@@ -9,7 +9,7 @@ from typing import get_args
 from msgspec import Struct
 
 from ipchain.report.findings.figures import draw_figure
-from ipchain.report.findings.file import Finding, Findings, Stream, load_shipped_findings
+from ipchain.report.findings.file import Finding, FindingsFile, Stream, load_shipped_findings
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 
@@ -32,7 +32,7 @@ class LocalizedFinding(Struct, frozen=True, kw_only=True):
     scenarios: tuple[str, ...]
 
 
-class LocalizedStream(Struct, frozen=True, kw_only=True):
+class LocalizedWorkstream(Struct, frozen=True, kw_only=True):
     """The findings that belong to one of the four work streams of WIPO's Task Force."""
 
     id: str
@@ -46,12 +46,12 @@ class LocalizedFindings(Struct, frozen=True, kw_only=True):
     title: str
     lead: str
     introduction: str
-    streams: tuple[LocalizedStream, ...]
+    streams: tuple[LocalizedWorkstream, ...]
     not_shown_title: str
     not_shown: tuple[str, ...]
 
 
-def localize_findings(language: Language, findings: Findings | None = None) -> LocalizedFindings:
+def localize_findings(language: Language, findings: FindingsFile | None = None) -> LocalizedFindings:
     """Localize these findings, or by default those shipped with ipchain. They are numbered in file order."""
     findings = findings or load_shipped_findings()
     say = Localizer(language).say
@@ -63,7 +63,7 @@ def localize_findings(language: Language, findings: Findings | None = None) -> L
             for number, finding in enumerate(findings.findings, 1)
             if finding.stream == stream
         )
-        streams.append(LocalizedStream(id=stream, name=say(f"scorecard.{stream}"), findings=stream_findings))
+        streams.append(LocalizedWorkstream(id=stream, name=say(f"scorecard.{stream}"), findings=stream_findings))
 
     return LocalizedFindings(
         title=say("finding.title"),
@@ -84,12 +84,12 @@ def _localize_finding(finding: Finding, number: int, language: Language) -> Loca
     return LocalizedFinding(
         id=finding.id,
         number=number,
-        claim=finding.filled(finding.claim, language),
+        claim=finding.fill_placeholders(finding.claim, language),
         figure=str(draw_figure(finding, language)),
-        gist=finding.filled(finding.gist, language),
-        evidence=finding.filled(finding.evidence, language),
-        limit=finding.filled(finding.limit, language),
-        decide=finding.filled(finding.decide, language),
+        gist=finding.fill_placeholders(finding.gist, language),
+        evidence=finding.fill_placeholders(finding.evidence, language),
+        limit=finding.fill_placeholders(finding.limit, language),
+        decide=finding.fill_placeholders(finding.decide, language),
         opens=finding.scenarios[0],
         scenarios=finding.scenarios,
     )

@@ -6,8 +6,8 @@ from typing import Final, TextIO
 
 from ipchain.names import SECOND
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import Terminal
-from ipchain.report.live.ticker import ticking
+from ipchain.report.document.terminal import TerminalRenderer
+from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.report.progress import RunDisplay, build_line_printer, describe_progress
 from ipchain.sentences.catalogue import ENGLISH
@@ -24,23 +24,23 @@ MAX_ROWS: Final = 100
 def show_as_lines(stream: TextIO, name: str, *, max_rows: int = MAX_ROWS) -> Iterator[RunDisplay]:
     """Print the first `max_rows` rows of the timeline as they happen, and say so if there are more."""
     view = LiveView()
-    terminal = Terminal(stream, colour=False)
+    terminal = TerminalRenderer(stream, colour=False)
     print_progress = build_line_printer(stream, name, describe_progress, first_us=SECOND)
 
     def print_news(*, is_last: bool = False) -> None:
         if not view.has_begun:
             return
         printed = len(view.rows)
-        view.catch_up(is_last=is_last)
+        view.apply_queued_events(is_last=is_last)
 
         rows = view.rows[printed:max_rows]
         lines = [f"  {format_run_time(row.at_us)}  {row.text.in_language(ENGLISH)}" for row in rows]
         if printed <= max_rows < len(view.rows):
             lines.append("  " + say("live-rows-end"))
-        terminal.draw(map(Paragraph, lines))
+        terminal.print_blocks(map(Paragraph, lines))
         if not is_last:
             print_progress(view.progress)
 
-    with ticking(print_news):
+    with update_periodically(print_news):
         yield RunDisplay(view.on_progress, view)
     print_news(is_last=True)

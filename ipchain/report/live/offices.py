@@ -36,18 +36,18 @@ SigningKey = bytes | Literal["ideal", "lost", "revoked"]
 
 @dataclass(slots=True)
 class OfficeStatus:
-    """What an office last reported. `round` is None and `head` is empty until its first report.
+    """The status that an office last reported. `round` is None and `head_hash` is empty until its first report.
 
-    It signs entries with the event key of `keys`, and protocol messages with the consensus key. `waiting` has the
-    references of the requests that were submitted to it, and that it has neither executed nor answered.
+    It signs entries with the event key of `keys`, and protocol messages with the consensus key. `pending_references`
+    are those of the requests that were submitted to it, and that it has neither executed nor answered.
     """
 
     name: str
     keys: dict[KeyRole, SigningKey]
     round: int | None = None
     height: Height = 0
-    head: str = ""
-    waiting: set[str] = field(default_factory=set)
+    head_hash: str = ""
+    pending_references: set[str] = field(default_factory=set)
     key_changes: list[KeyChanged] = field(default_factory=list)
     """Changes of its keys that are on its ledger, but apply only from a later block."""
 
@@ -62,7 +62,7 @@ class LedgerStatus:
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario, signatures: Signatures) -> None:
-        self.round_word: Final = model_of(scenario.consensus.settings).round_word
+        self.round_label: Final = model_of(scenario.consensus.settings).round_word
         self.has_real_keys: Final = signatures == "ed25519"
         self.has_changed_consensus_key = False
         self.offices: Final[dict[OfficeId, OfficeStatus]] = {}
@@ -87,7 +87,7 @@ class LedgerStatus:
             case EntryExecuted() if event.office == event.signer:
                 # An entry whose key has ended meanwhile is signed again, so its request still waits.
                 if event.reason not in KEY_FAULTS:
-                    self.offices[event.office].waiting.discard(event.reference)
+                    self.offices[event.office].pending_references.discard(event.reference)
             case VoteCast():
                 # HotStuff goes from view to view with no other event.
                 status = self.offices[event.office]
@@ -99,7 +99,7 @@ class LedgerStatus:
             case RoundEntered() | LeaderChosen():
                 self._enter_round(event)
             case Requested():
-                self.offices[event.office].waiting.add(event.request)
+                self.offices[event.office].pending_references.add(event.request)
             case StepDecided():
                 self._end_step(event)
             case KeyChanged() if event.office == event.owner:
@@ -112,7 +112,7 @@ class LedgerStatus:
 
     def _move_head(self, status: OfficeStatus, height: Height, head: str) -> None:
         status.height = height
-        status.head = head
+        status.head_hash = head
         self._follow_turn(status)
         self._apply_key_changes(status)
 
@@ -133,7 +133,7 @@ class LedgerStatus:
         """End a request that needs no entry, such as a query. A ballot may still wait when its vote is over."""
         for code, status in self.offices.items():
             if (code, WAITING) not in event.by_office:
-                status.waiting.discard(event.step)
+                status.pending_references.discard(event.step)
 
     def _apply_key_changes(self, status: OfficeStatus) -> None:
         """Switch to the keys for the office's next block."""

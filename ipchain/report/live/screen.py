@@ -9,10 +9,10 @@ from rich.console import Console, Group, RenderableType
 from rich.live import Live
 from rich.text import Text
 
-from ipchain.report.document.blocks import Block, Hanging, Span
-from ipchain.report.document.terminal import STYLES, Terminal, split_lines
+from ipchain.report.document.blocks import Block, HangingLine, StyledText
+from ipchain.report.document.terminal import STYLES, TerminalRenderer, split_lines
 from ipchain.report.live.table import OfficeRow, build_table
-from ipchain.report.live.ticker import ticking
+from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.report.progress import RunDisplay, describe_progress
 from ipchain.report.timeline.layout import format_rows
@@ -27,7 +27,7 @@ _MIN_HEIGHT_WITH_GAPS: Final = 16
 
 
 @contextmanager
-def show_on_screen(terminal: Terminal, name: str) -> Iterator[RunDisplay]:
+def show_on_screen(terminal: TerminalRenderer, name: str) -> Iterator[RunDisplay]:
     """Redraw the run in place. The display is gone afterwards, however the run ends."""
     view = LiveView()
     console = Console(file=terminal.stream, force_terminal=True, color_system="auto" if terminal.colour else None)
@@ -36,13 +36,13 @@ def show_on_screen(terminal: Terminal, name: str) -> Iterator[RunDisplay]:
     def redraw() -> None:
         if not view.has_begun:
             return
-        view.catch_up()
+        view.apply_queued_events()
         elapsed_us = (time.monotonic_ns() - started_ns) // 1000
-        progress_line = Hanging(f"  {name}  ", describe_progress(view.progress, elapsed_us))
+        progress_line = HangingLine(f"  {name}  ", describe_progress(view.progress, elapsed_us))
         # A frame as high as the terminal would scroll when it ends, and leave its first line behind.
         live.update(build_frame(view, progress_line, width=console.width, height=console.height - 1), refresh=True)
 
-    with Live(console=console, auto_refresh=False, transient=True) as live, ticking(redraw):
+    with Live(console=console, auto_refresh=False, transient=True) as live, update_periodically(redraw):
         yield RunDisplay(view.on_progress, view)
 
 
@@ -51,7 +51,7 @@ def build_frame(view: LiveView, progress_line: Block, *, width: int, height: int
     gap = [Text()] if height >= _MIN_HEIGHT_WITH_GAPS else []
     footer = [*gap, *_wrap(progress_line, width - len("^C"))]  # the echo of Ctrl-C must not begin another line
     if gap and not all(ledger.has_real_keys for ledger in view.ledgers.values()):
-        notes = _wrap(Hanging("  ", Span(say("live-ideal-keys"), "faint")), width)
+        notes = _wrap(HangingLine("  ", StyledText(say("live-ideal-keys"), "faint")), width)
     else:
         notes = []
     free_height = height - 2 * len(gap) - len(notes) - len(footer)
@@ -77,7 +77,7 @@ def _format_newest_rows(view: LiveView, width: int, height: int) -> list[Text]:
     rows = view.rows[-height:] if height > 0 else []
     if not rows:
         return []
-    blocks = [_wrap(block, width) for block in format_rows(view.recorder.seats, rows)]
+    blocks = [_wrap(block, width) for block in format_rows(view.recorder.ledger_offices, rows)]
     heading = [line for block in blocks[: -len(rows)] for line in block]
 
     lines: list[Text] = []

@@ -47,8 +47,8 @@ class OfficeRow(NamedTuple):
 class _Layout(NamedTuple):
     """The columns that are left out, and the number of groups of four digits in a fingerprint."""
 
-    hidden: tuple[str, ...]
-    key_groups: int
+    hidden_columns: tuple[str, ...]
+    fingerprint_group_count: int
 
 
 _LAYOUTS: Final = (
@@ -80,7 +80,7 @@ def build_table(
             Text(headings[column]), width=column_width, no_wrap=True, justify="right" if is_number else "left"
         )
     for row in kept:
-        texts = _format_cells(row, layout.key_groups)
+        texts = _format_cells(row, layout.fingerprint_group_count)
         role_style = _ROLE_STYLES.get(row.role, "yellow")
         table.add_row(*(Text(texts[column], role_style if column == "role" else "") for column in widths))
 
@@ -89,8 +89,12 @@ def build_table(
 
 def _measure_columns(rows: Sequence[OfficeRow], headings: Mapping[str, str], layout: _Layout) -> dict[str, int]:
     """Return the width of each column that the layout keeps."""
-    lines = [headings, *(_format_cells(row, layout.key_groups) for row in rows)]
-    return {column: max(cell_len(line[column]) for line in lines) for column in headings if column not in layout.hidden}
+    lines = [headings, *(_format_cells(row, layout.fingerprint_group_count) for row in rows)]
+    return {
+        column: max(cell_len(line[column]) for line in lines)
+        for column in headings
+        if column not in layout.hidden_columns
+    }
 
 
 def _fits(column_widths: Mapping[str, int], width: int) -> bool:
@@ -115,7 +119,7 @@ def _find_headings(ledgers: Mapping[str, LedgerStatus]) -> dict[str, str]:
     """Return the heading of each column that this run needs."""
     columns = ("ledger", "office", "name", *_KEY_COLUMNS, "role", "round", "height", "head", "waiting")
     headings = {column: column for column in columns}
-    headings["round"] = "/".join(dict.fromkeys(ledger.round_word for ledger in ledgers.values()))
+    headings["round"] = "/".join(dict.fromkeys(ledger.round_label for ledger in ledgers.values()))
     if len(ledgers) == 1:
         del headings["ledger"]
     if not any(ledger.has_changed_consensus_key for ledger in ledgers.values()):
@@ -134,8 +138,8 @@ def _format_cells(row: OfficeRow, key_groups: int) -> dict[str, str]:
         "role": row.role.ljust(_ROLE_WIDTH),
         "round": "-" if status.round is None else str(status.round),
         "height": str(status.height),
-        "head": status.head[:_HEAD_DIGITS] or "-".ljust(_HEAD_DIGITS),
-        "waiting": str(len(status.waiting)),
+        "head": status.head_hash[:_HEAD_DIGITS] or "-".ljust(_HEAD_DIGITS),
+        "waiting": str(len(status.pending_references)),
     }
 
 

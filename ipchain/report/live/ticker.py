@@ -13,7 +13,7 @@ _PAUSE_PER_WORK: Final = 20
 
 
 @contextmanager
-def ticking(update: Callable[[], None]) -> Iterator[None]:
+def update_periodically(update: Callable[[], None]) -> Iterator[None]:
     """Call `update` a few times a second until the block ends. An exception in it is raised then."""
     is_over = Event()
 

@@ -1,6 +1,6 @@
 """What a display knows of a live run: the status of each office, and the timeline so far.
 
-The run only queues its events. The thread of the display applies them, in `catch_up`.
+The run only queues its events. The thread of the display applies them, in `apply_queued_events`.
 """
 
 from collections import deque
@@ -56,7 +56,7 @@ class LiveView:
 
     # ---- called by the display -------------------------------------------------------------------
 
-    def catch_up(self, *, is_last: bool = False) -> None:
+    def apply_queued_events(self, *, is_last: bool = False) -> None:
         """Apply the queued events in the order of time.
 
         An event waits for one more call, because an earlier one may still be on its way from another process. The
@@ -74,7 +74,7 @@ class LiveView:
                 self._held_back.append((now, event, ledger))
 
         self.recorder.flush()
-        self.rows += [happening.to_row() for happening in self.recorder.happenings[len(self.rows) :]]
+        self.rows += [happening.to_row() for happening in self.recorder.timeline_events[len(self.rows) :]]
         self.progress = replace(self._held_progress, now_us=max(self._held_progress.now_us, self._now))
         self._held_progress = self._newest_progress
 

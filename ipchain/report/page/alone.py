@@ -6,7 +6,7 @@ The frame receives the messages `{picture, before, only}` and `{go}`, and sends 
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.charts.office_map import STRIDES, build_land_path
-from ipchain.report.data.head import gather_named
+from ipchain.report.data.head import gather_scenario_names
 from ipchain.report.data.picture import gather_picture
 from ipchain.report.data.story import gather_story
 from ipchain.report.page.frame import render_bare_page
@@ -23,7 +23,7 @@ def render_standalone_picture(summary: Summary, run: RunFacts, question: int = 0
     """
     story = gather_story(run, summary)
     picture = gather_picture(run, story, summary.answer, question)
-    source = PictureSource(picture, gather_named(run.scenario), story, summary.answer)
+    source = PictureSource(picture, gather_scenario_names(run.scenario), story, summary.answer)
     return {language: str(render_picture(source, language, with_land=False)) for language in LANGUAGES}
 
 

@@ -12,8 +12,8 @@ from ipchain.report.charts.office_map import MAX_OFFICES_WITH_LABELS
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.picture import Scene
-from ipchain.report.data.tracks import Track, When
-from ipchain.report.page.scenes import Scenes
+from ipchain.report.data.tracks import DatedTime, Track
+from ipchain.report.page.scenes import SceneDescriber
 
 SAME_MOMENT_US: Final = 2 * SECOND
 """Changes that lie at most this far apart are drawn as one moment."""
@@ -29,7 +29,7 @@ _SHARE_LEFT_OF_TICK: Final = {"start": 0, "middle": 0.5, "end": 1}
 """How much of a label lies to the left of its tick, by `text-anchor`."""
 
 
-def find_deadline(scenes: Scenes) -> When | None:
+def find_deadline(scenes: SceneDescriber) -> DatedTime | None:
     """Return the end of the day that decides the question, or None if there is none or the run does not pass it."""
     limit = scenes.asking.limit
     if limit is None:
@@ -42,7 +42,7 @@ def find_deadline(scenes: Scenes) -> When | None:
     return None
 
 
-def build_axis(scenes: Scenes, tracks: Iterable[Track], deadline: When | None) -> TimelineAxis:
+def build_axis(scenes: SceneDescriber, tracks: Iterable[Track], deadline: DatedTime | None) -> TimelineAxis:
     """Build an axis with room for the bars' changes, the deadline, and all scenes but those about other rights."""
     picture = scenes.picture
     moments = _list_change_times(scenes, tracks)
@@ -67,7 +67,7 @@ def build_axis(scenes: Scenes, tracks: Iterable[Track], deadline: When | None) -
     return TimelineAxis([*start, *before_end, end], is_calendar=picture.is_calendar)
 
 
-def _list_change_times(scenes: Scenes, tracks: Iterable[Track]) -> list[When]:
+def _list_change_times(scenes: SceneDescriber, tracks: Iterable[Track]) -> list[DatedTime]:
     """List, in order, when the offices' bars and the extra bars change."""
     selection = _CHANGES_ON_AXIS.get(scenes.subject.kind, slice(None))
     office_times = {change.when for track in tracks for change in track[selection]}
@@ -75,7 +75,7 @@ def _list_change_times(scenes: Scenes, tracks: Iterable[Track]) -> list[When]:
     return sorted(office_times | strip_times)
 
 
-def _find_subject_right(scenes: Scenes) -> str:
+def _find_subject_right(scenes: SceneDescriber) -> str:
     """Return the right that the bars show. A subject of the kind `effect` names a step, which names the right."""
     subject = scenes.subject
     if subject.kind == "effect":
@@ -85,24 +85,24 @@ def _find_subject_right(scenes: Scenes) -> str:
     return subject.name
 
 
-def _is_about_other_right(scene: Scene, right: str, scenes: Scenes) -> bool:
+def _is_about_other_right(scene: Scene, right: str, scenes: SceneDescriber) -> bool:
     is_step_scene = scene.kind in {"step", "asked", "decided"}
     bars_show_right = scenes.subject.kind in {"owner", "status", "effect"}
     return is_step_scene and bars_show_right and scenes.story.steps[scene.index].right != right
 
 
-def _is_apart(when: When, moments: Iterable[When]) -> bool:
+def _is_apart(when: DatedTime, moments: Iterable[DatedTime]) -> bool:
     """Return whether `when` is too far from all of the moments to be drawn as one with any."""
     day, time_us = when
     return not any(other_day == day and abs(time_us - other_us) <= SAME_MOMENT_US for other_day, other_us in moments)
 
 
-def list_ticks(axis: TimelineAxis, scenes: Scenes) -> tuple[tuple[float, str, bool], ...]:
+def list_ticks(axis: TimelineAxis, scenes: SceneDescriber) -> tuple[tuple[float, str, bool], ...]:
     """List the ticks that fit on a desktop: position, label, and whether the label also fits on a phone."""
     if scenes.picture.is_calendar:
-        ticks = [(x, scenes.day(day)) for x, day in axis.days()]
+        ticks = [(x, scenes.format_day(day)) for x, day in axis.iter_day_ticks()]
     else:
-        ticks = [(x, scenes.say.time(time_us)) for x, time_us in axis.times()]
+        ticks = [(x, scenes.say.time(time_us)) for x, time_us in axis.iter_time_ticks()]
 
     desktop_ticks = list(_drop_overlapping(ticks, DESKTOP_WIDTH))
     phone_ticks = set(_drop_overlapping(desktop_ticks, _PHONE_WIDTH))

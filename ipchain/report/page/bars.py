@@ -14,10 +14,10 @@ from msgspec.structs import replace
 from ipchain.report.charts.office_map import MAX_OFFICES_ON_SMALL_MAP, MAX_OFFICES_WITH_LABELS
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.charts.time_line import TimelineAxis
-from ipchain.report.data.subjects import Strip
-from ipchain.report.data.tracks import Change, Subject, Track, When, find_change_at
+from ipchain.report.data.subjects import ExtraBar
+from ipchain.report.data.tracks import DatedTime, Track, TrackChange, TrackSubject, find_change_at
 from ipchain.report.page.bar_axis import DESKTOP_WIDTH, SAME_MOMENT_US, build_axis, find_deadline, list_ticks
-from ipchain.report.page.scenes import Look, Scenes
+from ipchain.report.page.scenes import OfficeAppearance, SceneDescriber
 from ipchain.sentences.visible_text import escape_controls
 
 _MAX_EXACT_CHANGES: Final = 50
@@ -33,16 +33,16 @@ class BarSegment(Struct, frozen=True):
     `until` is None if the segment lasts to the end. `text` is the label that fits, and may be empty.
     """
 
-    since: When
-    until: When | None
+    since: DatedTime
+    until: DatedTime | None
     x: float
     width: float
-    look: Look
+    look: OfficeAppearance
     text: str
 
 
-class Bar(Struct, frozen=True):
-    """One row of the picture.
+class OfficeBar(Struct, frozen=True):
+    """One row of the picture, whose segments are `stretches`.
 
     `told` describes the segments in words, for screen readers. `says` is the answer printed at the end of the row.
     `is_asked` marks the one row that answers the question, and `is_strong` a row that the question names.
@@ -57,7 +57,7 @@ class Bar(Struct, frozen=True):
     is_strong: bool = False
 
 
-class Bars(Struct, frozen=True):
+class OfficeBars(Struct, frozen=True):
     """All rows with their axis.
 
     `column` is the heading of the answers, and `limit` the position and label of the deadline. A tick has its position,
@@ -65,7 +65,7 @@ class Bars(Struct, frozen=True):
     """
 
     axis: TimelineAxis
-    rows: tuple[Bar, ...]
+    rows: tuple[OfficeBar, ...]
     title: str
     column: str
     limit: tuple[float, str] | None
@@ -73,7 +73,7 @@ class Bars(Struct, frozen=True):
     left_out: int
 
 
-def build_bars(scenes: Scenes) -> Bars:
+def build_bars(scenes: SceneDescriber) -> OfficeBars:
     """Build all rows: first the strips (the bars of keys, motions and titles), then those of the offices."""
     say = scenes.say
     question = scenes.asking
@@ -93,9 +93,9 @@ def build_bars(scenes: Scenes) -> Bars:
     deadline_mark = None
     if deadline is not None and question.limit is not None:
         day, description = question.limit
-        deadline_mark = (axis.x(deadline), say("limit", what=say.said(description), day=scenes.day(day)))
+        deadline_mark = (axis.x(deadline), say("limit", what=say.said(description), day=scenes.format_day(day)))
 
-    return Bars(
+    return OfficeBars(
         axis=axis,
         rows=rows,
         title="" if question.title is None else say.said(question.title),
@@ -106,7 +106,9 @@ def build_bars(scenes: Scenes) -> Bars:
     )
 
 
-def _mark_asked_rows(rows: Sequence[Bar], groups: Sequence[Sequence[str]], scenes: Scenes) -> tuple[Bar, ...]:
+def _mark_asked_rows(
+    rows: Sequence[OfficeBar], groups: Sequence[Sequence[str]], scenes: SceneDescriber
+) -> tuple[OfficeBar, ...]:
     """Mark the rows that the question names, and the one row that answers it.
 
     That is the first named row, else the first with an answer, else the first office's.
@@ -130,14 +132,14 @@ def _mark_asked_rows(rows: Sequence[Bar], groups: Sequence[Sequence[str]], scene
     )
 
 
-def _name_answer_column(scenes: Scenes) -> str:
+def _name_answer_column(scenes: SceneDescriber) -> str:
     say = scenes.say
     if scenes.subject.kind == "ledger":
         return say("at-the-end")
     return say.said(scenes.asking.column) if scenes.asking.column else ""
 
 
-def _align_changes(subject: Subject) -> dict[str, Track]:
+def _align_changes(subject: TrackSubject) -> dict[str, Track]:
     """Move a change that reaches several offices almost at once to the time when the first office showed it."""
     if subject.kind == "leader":
         return subject.tracks
@@ -145,8 +147,8 @@ def _align_changes(subject: Subject) -> dict[str, Track]:
     office_changes = [(office, change) for office, track in subject.tracks.items() for change in track]
     office_changes.sort(key=lambda pair: pair[1].when)
 
-    first_times: dict[tuple[object, ...], When] = {}
-    aligned_tracks: dict[str, list[Change]] = {office: [] for office in subject.tracks}
+    first_times: dict[tuple[object, ...], DatedTime] = {}
+    aligned_tracks: dict[str, list[TrackChange]] = {office: [] for office in subject.tracks}
     for office, change in office_changes:
         day, time_us = change.when
         # A replica may get an entry just after a jump of the calendar, so the day of a new owner is not compared.
@@ -158,25 +160,26 @@ def _align_changes(subject: Subject) -> dict[str, Track]:
         would_break_order = bool(track) and track[-1].when >= first_time
         if is_too_late or would_break_order:
             first_times[key] = change.when
-        track.append(Change(first_times[key], change.code, change.owners))
+        track.append(TrackChange(first_times[key], change.code, change.owners))
     return {office: tuple(track) for office, track in aligned_tracks.items()}
 
 
 # ---- one bar
 
 
-def _build_strip_bar(strip: Strip, scenes: Scenes, axis: TimelineAxis) -> Bar:
+def _build_strip_bar(strip: ExtraBar, scenes: SceneDescriber, axis: TimelineAxis) -> OfficeBar:
     say = scenes.say
-    looks = [(when, Look(style, "", say.said(label))) for when, style, label in strip.changes]
+    looks = [(when, OfficeAppearance(style, "", say.said(label))) for when, style, label in strip.changes]
     return _build_bar(say.said(strip.name), looks, scenes, axis)
 
 
-def _build_office_bar(office: str, track: Track, scenes: Scenes, axis: TimelineAxis) -> Bar:
+def _build_office_bar(office: str, track: Track, scenes: SceneDescriber, axis: TimelineAxis) -> OfficeBar:
     """Build an office's bar from the changes of the subject and of its own condition. The caller names the bar."""
     conditions = scenes.picture.conditions.get(office, ())
     times = sorted({change.when for change in (*track, *conditions)})
     looks = [
-        (when, scenes.get_look(office, find_change_at(track, when), scenes.condition(office, when))) for when in times
+        (when, scenes.get_appearance(office, find_change_at(track, when), scenes.find_condition(office, when)))
+        for when in times
     ]
 
     answer = scenes.asking.answers.get(office)
@@ -192,12 +195,12 @@ def _build_office_bar(office: str, track: Track, scenes: Scenes, axis: TimelineA
 
 
 def _add_priority_period(
-    looks: Sequence[tuple[When, Look]], track: Track, ranks_from: date, scenes: Scenes
-) -> list[tuple[When, Look]]:
+    looks: Sequence[tuple[DatedTime, OfficeAppearance]], track: Track, ranks_from: date, scenes: SceneDescriber
+) -> list[tuple[DatedTime, OfficeAppearance]]:
     """Extend the bar back to the day from which the right ranks, filling the blank time before its filing here."""
     say = scenes.say
-    day = scenes.day(ranks_from)
-    priority_look = Look("reach", "", say("ranks-from", day=day), day)
+    day = scenes.format_day(ranks_from)
+    priority_look = OfficeAppearance("reach", "", say("ranks-from", day=day), day)
     filing_time = track[0].when if track else looks[0][0]
 
     extended_looks = [((ranks_from, 0), priority_look)]
@@ -207,7 +210,7 @@ def _add_priority_period(
     return extended_looks
 
 
-def _describe_answer(office: str, track: Track, scenes: Scenes) -> str:
+def _describe_answer(office: str, track: Track, scenes: SceneDescriber) -> str:
     """Return the text at the end of an office's bar. After a fork, it says how many entries the office lacks."""
     say = scenes.say
     if scenes.subject.kind == "ledger" and office in scenes.picture.lacks:
@@ -224,17 +227,19 @@ def _describe_answer(office: str, track: Track, scenes: Scenes) -> str:
     return say("language.semicolon").join(phrases)
 
 
-def _name_last_owners(track: Track, scenes: Scenes) -> str:
+def _name_last_owners(track: Track, scenes: SceneDescriber) -> str:
     """Name the last owners in an office's replica, as of the day that is asked about. Empty if it shows none."""
     last_day = date.max if scenes.asking.limit is None else scenes.asking.limit[0]
     owner_history = [change.owners for change in track if change.owners and change.when[0] <= last_day]
-    return scenes.say.owners(owner_history[-1]) if owner_history else ""
+    return scenes.say.format_owners(owner_history[-1]) if owner_history else ""
 
 
-def _build_bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, axis: TimelineAxis) -> Bar:
+def _build_bar(
+    name: str, looks: Sequence[tuple[DatedTime, OfficeAppearance]], scenes: SceneDescriber, axis: TimelineAxis
+) -> OfficeBar:
     """Build a bar with one segment for each period in which the look stays the same."""
     starts = _find_segment_starts(looks, axis)
-    ends: list[tuple[float, When | None]] = [(x, when) for x, when, _ in starts[1:]]
+    ends: list[tuple[float, DatedTime | None]] = [(x, when) for x, when, _ in starts[1:]]
     ends.append((100, None))
 
     segments = []
@@ -247,13 +252,15 @@ def _build_bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, ax
     say = scenes.say
     phrases = (say("from", when=scenes.when(segment.since), what=segment.look.word) for segment in segments)
     description = say("language.semicolon").join(phrases) or say("nothing")
-    return Bar(name, tuple(segments), description)
+    return OfficeBar(name, tuple(segments), description)
 
 
-def _find_segment_starts(looks: Sequence[tuple[When, Look]], axis: TimelineAxis) -> list[tuple[float, When, Look]]:
+def _find_segment_starts(
+    looks: Sequence[tuple[DatedTime, OfficeAppearance]], axis: TimelineAxis
+) -> list[tuple[float, DatedTime, OfficeAppearance]]:
     """Return the position, time and new look of each change. Of several at one position, the last counts."""
     grid = 2 if len(looks) > _MAX_EXACT_CHANGES else 0.01
-    changes_by_x: dict[float, tuple[When, Look]] = {}
+    changes_by_x: dict[float, tuple[DatedTime, OfficeAppearance]] = {}
     for when, look in looks:
         x = round(round(axis.x(when) / grid) * grid, 2)
         changes_by_x[x] = (when, look)
@@ -267,7 +274,7 @@ def _find_segment_starts(looks: Sequence[tuple[When, Look]], axis: TimelineAxis)
     return starts
 
 
-def _choose_label(look: Look, width: float) -> str:
+def _choose_label(look: OfficeAppearance, width: float) -> str:
     """Return the look's full or short label, whichever first fits a segment of this width. Empty if neither does."""
     available_pixels = width * DESKTOP_WIDTH / 100 - 6
     for label in map(escape_controls, (look.word, look.short)):
@@ -279,7 +286,7 @@ def _choose_label(look: Look, width: float) -> str:
 # ---- offices that share a row
 
 
-def _group_offices(bars: dict[str, Bar], scenes: Scenes) -> list[list[str]]:
+def _group_offices(bars: dict[str, OfficeBar], scenes: SceneDescriber) -> list[list[str]]:
     """Return the offices of each row. With many offices, the asked office and those with a fault come first."""
     kind = scenes.subject.kind
     alike_groups = _group_alike_bars(bars)
@@ -309,16 +316,16 @@ def _group_offices(bars: dict[str, Bar], scenes: Scenes) -> list[list[str]]:
     return rows
 
 
-def _group_alike_bars(bars: dict[str, Bar]) -> list[list[str]]:
+def _group_alike_bars(bars: dict[str, OfficeBar]) -> list[list[str]]:
     """Group the offices whose bars look alike. A bar is compared with the first bar of each group."""
-    groups: dict[Bar, list[str]] = {}
+    groups: dict[OfficeBar, list[str]] = {}
     for office, bar in bars.items():
         representative = next((candidate for candidate in groups if _are_alike(bar, candidate)), bar)
         groups.setdefault(representative, []).append(office)
     return list(groups.values())
 
 
-def _are_alike(first: Bar, second: Bar) -> bool:
+def _are_alike(first: OfficeBar, second: OfficeBar) -> bool:
     """Return whether two bars have the same answer, and the same segments to within one per cent."""
     if first.says != second.says or first.is_unverified != second.is_unverified:
         return False
@@ -328,11 +335,11 @@ def _are_alike(first: Bar, second: Bar) -> bool:
     return all(a.look == b.look and abs(a.x - b.x) < 1 and abs(a.width - b.width) < 1 for a, b in pairs)
 
 
-def _name_group(offices: Sequence[str], scenes: Scenes) -> str:
+def _name_group(offices: Sequence[str], scenes: SceneDescriber) -> str:
     """Name a row after its offices, after their ledger, or after one office and the number of the others."""
     say = scenes.say
     if len(offices) == len(scenes.offices) or len(offices) <= 2:
-        names = scenes.names(offices)
+        names = scenes.format_office_names(offices)
         return names[:1].upper() + names[1:]
 
     ledger = next((name for name, members in scenes.picture.ledgers.items() if set(members) == set(offices)), None)
@@ -340,4 +347,4 @@ def _name_group(offices: Sequence[str], scenes: Scenes) -> str:
         return say("on-ledger", name=ledger)
 
     named_office = scenes.asking.office if scenes.asking.office in offices else offices[0]
-    return say("with-others", office=say.office(named_office), count=len(offices) - 1)
+    return say("with-others", office=say.get_office_name(named_office), count=len(offices) - 1)

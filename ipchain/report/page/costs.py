@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 from ipchain.names import HOUR, Micros
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, add_notes
+from ipchain.report.document.blocks import Block, Content, Paragraph, SectionFinding, add_notes
 from ipchain.report.page.writer import SectionLocalizer
 
 
@@ -20,7 +20,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     def format_duration(duration_us: Micros) -> str:
         if duration_us < HOUR:
             return say.length(duration_us)
-        return say.units(f"{say.number(round(duration_us / HOUR, 1))} h")
+        return say.localize_units(f"{say.number(round(duration_us / HOUR, 1))} h")
 
     def build_cell(usage: tuple[int, int] | None, format_amount: Callable[[int], str]) -> Content:
         if usage is None:
@@ -30,12 +30,12 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
 
     max_yearly_storage = max(costs.storage[1] for costs in office_costs)
     max_yearly_traffic = max(costs.traffic[1] for costs in office_costs)
-    yield Finding(say("finding", storage=say.size(max_yearly_storage), traffic=say.size(max_yearly_traffic)))
-    yield say.table(
+    yield SectionFinding(say("finding", storage=say.size(max_yearly_storage), traffic=say.size(max_yearly_traffic)))
+    yield say.build_table(
         "paid",
         say("caption"),
         office_costs,
-        head_office=lambda costs: say.office(costs.office),
+        head_office=lambda costs: say.get_office_name(costs.office),
         head_storage=lambda costs: build_cell(costs.storage, say.size),
         head_traffic=lambda costs: build_cell(costs.traffic, say.size),
         head_processor=lambda costs: build_cell(costs.processor_time, format_duration),

@@ -11,9 +11,9 @@ from markupsafe import Markup
 
 from ipchain.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, Diagram, Row
 from ipchain.report.charts.marks import SHAPES, format_marker_class
-from ipchain.report.charts.space_time import Arrow, build_arrowhead_path, build_shaft_path
+from ipchain.report.charts.space_time import MessageArrow, build_arrowhead_path, build_shaft_path
 from ipchain.report.charts.svg import build_shape_path, element, text
-from ipchain.report.document.blocks import Block, Code, Finding, Paragraph, Span, Table, add_notes
+from ipchain.report.document.blocks import Block, Code, Paragraph, SectionFinding, StyledText, Table, add_notes
 from ipchain.report.page.frame import PageSection
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
@@ -42,7 +42,7 @@ def build_section(diagram: Diagram | None, language: Language) -> PageSection:
 
 
 def _build_blocks(diagram: Diagram, say: SectionLocalizer) -> Iterator[Block]:
-    yield Finding(say.said(diagram.title))
+    yield SectionFinding(say.said(diagram.title))
     if diagram.rows:
         yield _build_legend(diagram, say)
         yield _build_table(diagram, say)
@@ -53,7 +53,7 @@ def _build_legend(diagram: Diagram, say: SectionLocalizer) -> Paragraph:
     entries = []
     for mark, meaning in diagram.legend:
         icon = _build_svg(16, _draw_mark(mark, 8))
-        entries.append((icon, Span(say.said(meaning), "meaning")))
+        entries.append((icon, StyledText(say.said(meaning), "meaning")))
     return Paragraph(tuple(entries), "note marks")
 
 
@@ -73,10 +73,10 @@ def _build_table(diagram: Diagram, say: SectionLocalizer) -> Table:
         (say("head-seconds"), lanes_heading, say("head-what")),
         rows,
         "diagram-rows",
-        Span(say("title"), "hidden-words"),
-        styles=("time", "lanes"),
-        attributes=[{"class": row.tone} for row in diagram.rows],
-        stacks=False,
+        StyledText(say("title"), "hidden-words"),
+        column_styles=("time", "lanes"),
+        row_attributes=[{"class": row.tone} for row in diagram.rows],
+        is_stacked_on_phone=False,
     )
 
 
@@ -104,7 +104,7 @@ def _draw_lanes(row: Row, diagram: Diagram, meanings: dict[str, str]) -> Markup:
         clearance = 4 if receiver > sender else -4
         start_x = _locate_lane(sender) + clearance
         end_x = _locate_lane(receiver) - 1.25 * clearance
-        arrows.append(Arrow(start_x, _ROW_MIDDLE, end_x, _ROW_MIDDLE))
+        arrows.append(MessageArrow(start_x, _ROW_MIDDLE, end_x, _ROW_MIDDLE))
     colour = "s7" if row.tone == "lie" else "s0"
 
     lifelines = []

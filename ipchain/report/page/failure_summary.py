@@ -8,9 +8,9 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
-from ipchain.report.data.must_hold import MustHold, Shown
+from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.data.run import RunData
-from ipchain.report.data.story import FaultShown
+from ipchain.report.data.story import FaultData
 from ipchain.report.data.tracks import MAX_PROMPT_DELAY_US
 from ipchain.report.page.power import describe_veto_players
 from ipchain.report.page.writer import SectionLocalizer
@@ -59,12 +59,12 @@ def summarise_failures(run: RunData, say: SectionLocalizer) -> FailureSummary:
     )
 
 
-def format_check_anchor(results: MustHold, check: Shown) -> str:
+def format_check_anchor(results: ChecksData, check: CheckData) -> str:
     """Return the HTML id of a check. It is built from the index, because the name is the author's text."""
     return f"check-{results.checks.index(check) + 1}"
 
 
-def list_broken_guarantees(results: MustHold) -> tuple[Shown, ...]:
+def list_broken_guarantees(results: ChecksData) -> tuple[CheckData, ...]:
     """List the guarantees that broke without deciding the verdict, the earliest first. Empty if the run failed."""
     if results.verdict == "does-not-hold":
         return ()
@@ -72,7 +72,7 @@ def list_broken_guarantees(results: MustHold) -> tuple[Shown, ...]:
     return tuple(sorted(broken_checks, key=_rank_by_violation_time))
 
 
-def _rank_by_violation_time(check: Shown) -> tuple[bool, int]:
+def _rank_by_violation_time(check: CheckData) -> tuple[bool, int]:
     """Return a sort key that puts the earliest violation first, and those without a time last."""
     return check.first_bad_us is None, check.first_bad_us or 0
 
@@ -95,31 +95,31 @@ def _find_first_failure(run: RunData, say: SectionLocalizer) -> FirstFailure | N
     return None
 
 
-def _build_failure(run: RunData, check: Shown, lead: str) -> FirstFailure:
+def _build_failure(run: RunData, check: CheckData, lead: str) -> FirstFailure:
     active_faults = tuple(fault.say for fault in run.story.faults if _was_active(fault, check.first_bad_us))
     anchor = format_check_anchor(run.must_hold, check)
     return FirstFailure(lead, check.required, check.observed, check.why, active_faults, anchor)
 
 
-def _was_active(fault: FaultShown, time_us: int | None) -> bool:
+def _was_active(fault: FaultData, time_us: int | None) -> bool:
     if time_us is None or fault.began_us is None:
         return False
     return fault.began_us <= time_us and (fault.ended_us is None or time_us <= fault.ended_us)
 
 
-def _describe_time_and_place(run: RunData, check: Shown, say: SectionLocalizer) -> str:
+def _describe_time_and_place(run: RunData, check: CheckData, say: SectionLocalizer) -> str:
     """Say when, and at which offices, a check was first violated."""
     if check.first_bad_us is None:
         return say("verdict.first-no-moment")
 
-    time = say.moment(check.first_bad_us)
+    time = say.format_precise_time(check.first_bad_us)
     offices = check.offices or _find_offices_in_evidence(run, check)
     if not offices:
         return say("verdict.first-at", time=time)
     return say("verdict.first-at-office", time=time, offices=say.offices(offices))
 
 
-def _find_offices_in_evidence(run: RunData, check: Shown) -> tuple[str, ...]:
+def _find_offices_in_evidence(run: RunData, check: CheckData) -> tuple[str, ...]:
     """Return the offices of the steps that a check cites as evidence."""
     step_ids = {evidence.event.get("step") for evidence in check.evidence}
     offices = (step.office for step in run.story.steps if step.id in step_ids and step.office)
@@ -174,7 +174,7 @@ def _describe_worst_lag(run: RunData, say: SectionLocalizer) -> Iterator[str]:
         return
     worst_lag = max(run.lag.offices, key=lambda lag: lag.oldest_us)
     if worst_lag.oldest_us > MAX_PROMPT_DELAY_US:
-        office = say.office(worst_lag.office)
+        office = say.get_office_name(worst_lag.office)
         length = say.length(worst_lag.oldest_us)
         yield say("verdict.stayed-behind" if worst_lag.at_end else "verdict.caught-up", office=office, length=length)
 

@@ -6,7 +6,7 @@ the other ledger would follow.
 
 from collections.abc import Iterator, Sequence
 
-from ipchain.report.document.blocks import Block, Content, Finding, Heading, Paragraph, Table, add_notes
+from ipchain.report.document.blocks import Block, Content, Heading, Paragraph, SectionFinding, Table, add_notes
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.registry_summary import FitCounted, FitMeasured
 from ipchain.scenario.describing.fit_forecast import MAX_COALITIONS_NAMED, format_fit
@@ -16,7 +16,7 @@ def build_blocks(fits: Sequence[FitMeasured], say: SectionLocalizer) -> Iterator
     """Yield the section's blocks, or none if no ledger follows another."""
     if not fits:
         return
-    yield Finding(say("finding", count=sum(fit.followed for fit in fits), total=sum(fit.asked for fit in fits)))
+    yield SectionFinding(say("finding", count=sum(fit.followed for fit in fits), total=sum(fit.asked for fit in fits)))
 
     ledgers = list(dict.fromkeys(fit.sender for fit in fits))
     head = [say("head-decides"), *(say("head-follows", ledger=ledger) for ledger in ledgers)]
@@ -44,7 +44,7 @@ def _build_cell(fit: FitMeasured, say: SectionLocalizer) -> Content:
         notes.append(say("offices", needed=final_fit.needed, members=final_fit.members, fewest=final_fit.fewest))
     for ledger, quota in ((fit.sender, fit.sender_quota), (fit.receiver, fit.receiver_quota)):
         if quota is not None:
-            notes.append(say("remedy", ledger=ledger, quota=say.units(quota)))
+            notes.append(say("remedy", ledger=ledger, quota=say.localize_units(quota)))
 
     has_remedy = bool(fit.sender_quota or fit.receiver_quota)
     if final_fit is not None and final_fit.share < 1 and not has_remedy:
@@ -56,7 +56,7 @@ def _describe_fit(fit: FitCounted | None, say: SectionLocalizer) -> str:
     """Format a fit as a share, with the counts of coalitions if they are small. None means too many to count."""
     if fit is None:
         return say("not-counted")
-    share = say.units(format_fit(fit.share))
+    share = say.localize_units(format_fit(fit.share))
     if int(fit.winning) > MAX_COALITIONS_NAMED:
         return share
     return say("counted", share=share, count=int(fit.followed), total=int(fit.winning))

@@ -22,8 +22,8 @@ from msgspec import Struct
 from ipchain.answers.layout import QuestionLayout
 from ipchain.report.data.first_sheet import FirstSheetRow
 from ipchain.report.data.localized import wrap_author_text
-from ipchain.report.document.blocks import Block, Finding, Marked, build_badge
-from ipchain.report.document.html import Html
+from ipchain.report.document.blocks import Block, SectionFinding, TextWithCaveats, build_badge
+from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page import glossary
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import get_language_tag
@@ -35,23 +35,23 @@ SCRIPTS: Final = ("page/assets/page.js",)
 
 
 class HeaderQuestion(NamedTuple):
-    """A question of a run, as the header shows it.
+    """A question of a run, as the header shows it. `short` is the opening of its answer.
 
-    `short` is the opening of its answer. `rests_on` are the rows of the steps that the answer cites; if there are any,
-    they replace the line that names these steps.
+    `cited_rows` are the rows of the steps that the answer cites; if there are any, they replace the line that names
+    these steps.
     """
 
-    explained: QuestionLayout
+    layout: QuestionLayout
     short: str
-    rests_on: Sequence[FirstSheetRow]
+    cited_rows: Sequence[FirstSheetRow]
 
 
 class PageHeader(Struct, frozen=True):
     """The header of a page: what a reader sees first.
 
     `tab` is the title of the browser's tab, and `question` the author's title. `answer` is followed by the run's
-    questions, `asked`. `lines` and `beside` are pairs of label and text; `beside` is shown with the run's story.
-    `is_alarm` means that the register has failed. `banner` replaces the notice that the run is simulated.
+    questions, `asked`. `lines` and `side_lines` are pairs of label and text; `side_lines` are shown with the run's
+    story. `is_alarm` means that the register has failed. `banner` replaces the notice that the run is simulated.
     """
 
     tab: str
@@ -61,7 +61,7 @@ class PageHeader(Struct, frozen=True):
     is_alarm: bool = False
     banner: str = ""
     asked: Sequence[HeaderQuestion] = ()
-    beside: Sequence[tuple[str, str]] = ()
+    side_lines: Sequence[tuple[str, str]] = ()
 
 
 class PageSection(Struct, frozen=True):
@@ -95,19 +95,22 @@ def render_framed_page(
     """
     section_blocks = [(section, list(section.blocks)) for section in sections]
     non_empty_sections = [(section, blocks) for section, blocks in section_blocks if blocks]
-    html = Html(words.language, authors_language, {section.id for section, _ in non_empty_sections})
+    html = HtmlRenderer(words.language, authors_language, {section.id for section, _ in non_empty_sections})
 
     def render_section(section: PageSection, blocks: Sequence[Block]) -> tuple[PageSection, Markup, Markup]:
         """Return the section with the HTML of its findings, joined into one, and of its body."""
-        finding = words.sentences(*(block.text for block in blocks if isinstance(block, Finding)))
-        body = [block for block in blocks if not isinstance(block, Finding)]
-        return section, html.draw(Finding(finding)), html.draw(*body)
+        finding = words.sentences(*(block.text for block in blocks if isinstance(block, SectionFinding)))
+        body = [block for block in blocks if not isinstance(block, SectionFinding)]
+        return section, html.render(SectionFinding(finding)), html.render(*body)
 
     rendered_sections = [render_section(section, blocks) for section, blocks in non_empty_sections]
     if with_glossary:
         bodies = [body for _, _, body in rendered_sections]
         plain_text = re.sub(r"<[^>]*>", " ", " ".join((first, *bodies)))
-        blocks: list[Block] = [Finding(words.say("glossary.lead")), glossary.build_glossary(plain_text, words.language)]
+        blocks: list[Block] = [
+            SectionFinding(words.say("glossary.lead")),
+            glossary.build_glossary(plain_text, words.language),
+        ]
         glossary_section = PageSection("glossary", words.say("glossary.title"), blocks, on_paper=False)
         rendered_sections.append(render_section(glossary_section, blocks))
 
@@ -144,8 +147,8 @@ def render_bare_page(
 
 
 def render_template(template: str, words: Localizer, authors_language: str, **variables: object) -> Markup:
-    """Render one template. Besides `variables`, it gets `words`, `say`, `draw`, `build_badge`, `own` and `marked`."""
-    draw = Html(words.language, authors_language).draw
+    """Render one template. Besides `variables`, it gets `words`, `say`, `draw`, `badge`, `own` and `marked`."""
+    draw = HtmlRenderer(words.language, authors_language).render
     compiled_template = _get_environment().get_template(template)
     return Markup(  # noqa: S704 - escaped by the template
         compiled_template.render(
@@ -154,7 +157,7 @@ def render_template(template: str, words: Localizer, authors_language: str, **va
             draw=draw,
             badge=build_badge,
             own=lambda text: draw(wrap_author_text(text)),
-            marked=lambda text: draw(Marked(text)),
+            marked=lambda text: draw(TextWithCaveats(text)),
             **variables,
         )
     )

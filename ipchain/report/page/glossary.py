@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Final
 
-from ipchain.report.document.blocks import Content, Facts, Span
+from ipchain.report.document.blocks import Content, DescriptionList, StyledText
 from ipchain.sentences.catalogue import Language, get_template
 from ipchain.sentences.glossary import load_glossary
 
@@ -15,7 +15,7 @@ _WORD_START: Final = re.compile(r"(?<![\w-])")
 _WORD_END: Final = re.compile(r"(?:s|es)?(?![\w-])")
 
 
-def build_glossary(text: str, language: Language) -> Facts:
+def build_glossary(text: str, language: Language) -> DescriptionList:
     """List the glossary's terms that occur in the text, in the glossary's order, each with its meanings."""
     folded_text = text.casefold()
     rows = [
@@ -23,7 +23,7 @@ def build_glossary(text: str, language: Language) -> Facts:
         for term, meanings in _load_meanings(language).items()
         if _is_used(term, folded_text, language)
     ]
-    return Facts(rows, "glossary")
+    return DescriptionList(rows, "glossary")
 
 
 def _is_used(term: str, folded_text: str, language: Language) -> bool:
@@ -50,6 +50,6 @@ def _load_meanings(language: Language) -> Mapping[str, Sequence[Content]]:
     for row in rows:
         meaning: Content = _CODE_SPAN.sub(r"\1", row.meaning)
         if meaning_counts[row.term] > 1:
-            meaning = (Span(row.area, "area"), " ", meaning)
+            meaning = (StyledText(row.area, "area"), " ", meaning)
         meanings.setdefault(row.term, []).append(meaning)
     return meanings

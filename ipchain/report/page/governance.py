@@ -4,19 +4,19 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from ipchain.governance.constitution import KINDS
-from ipchain.report.data.governance import Governance, MotionData, RuleData, VoterData
+from ipchain.report.data.governance import GovernanceData, MotionData, RuleData, VoterData
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     AuthorText,
     Block,
-    Bullets,
+    BlockGroup,
+    BulletList,
     Code,
     Content,
-    Finding,
-    Group,
     Heading,
     Paragraph,
-    Span,
+    SectionFinding,
+    StyledText,
     Table,
     add_notes,
     build_badge,
@@ -38,12 +38,12 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     governance = run.governance
     motions = governance.motions
     adopted_count = sum(motion.outcome == "adopted" for motion in motions)
-    yield Finding(say(governance.model if governance.model in BUILT_IN_GOVERNANCE_MODELS else "own-model"))
-    yield Finding(say("count", adopted=adopted_count, total=len(motions)) if motions else say("no-motions"))
+    yield SectionFinding(say(governance.model if governance.model in BUILT_IN_GOVERNANCE_MODELS else "own-model"))
+    yield SectionFinding(say("count", adopted=adopted_count, total=len(motions)) if motions else say("no-motions"))
     yield Heading(say("votes"))
     yield _build_vote_table(governance, [office.code for office in run.head.offices], say)
     yield Heading(say("rules"))
-    yield say.table(
+    yield say.build_table(
         "rules",
         say("caption-rules"),
         governance.rules,
@@ -71,36 +71,36 @@ def _describe_motions(motions: Sequence[MotionData], say: SectionLocalizer) -> I
     omitted_names = set(generated_names[_MAX_GENERATED_MOTIONS:])
     for number, motion in enumerate(motions, 1):
         if motion.name not in omitted_names:
-            yield Group("article", tuple(_describe_motion(motion, number, say)), "motion")
+            yield BlockGroup("article", tuple(_describe_motion(motion, number, say)), "motion")
     if omitted_names:
         yield Paragraph(say("motions-left-out", count=len(omitted_names)), "note")
 
 
-def _list_refusals(governance: Governance, say: SectionLocalizer) -> Bullets:
+def _list_refusals(governance: GovernanceData, say: SectionLocalizer) -> BulletList:
     lines = []
     for refusal in governance.refused:
-        lead = say("refused-at", name=refusal.name, office=say.office(refusal.office))
+        lead = say("refused-at", name=refusal.name, office=say.get_office_name(refusal.office))
         lines.append((lead, " ", refusal.reason_said or Code(refusal.reason)))
-    return Bullets(lines)
+    return BulletList(lines)
 
 
 def _build_voter_table(voters: Sequence[VoterData], say: SectionLocalizer) -> Table:
     """Show how often each office voted, and how often it was on the losing side."""
 
     def format_share(count: int, total: int) -> str:
-        return say("part-of", count=count, total=total, share=say.share(count / total)) if total else ""
+        return say("part-of", count=count, total=total, share=say.format_percentage(count / total)) if total else ""
 
-    return say.table(
+    return say.build_table(
         "voters",
         say("caption-voters"),
         voters,
-        head_office=lambda voter: (say.office(voter.office), " ", AuthorText(voter.bloc)),
+        head_office=lambda voter: (say.get_office_name(voter.office), " ", AuthorText(voter.bloc)),
         head_voted=lambda voter: format_share(voter.voted, voter.entitled),
         head_losing=lambda voter: format_share(voter.lost, voter.sided),
     )
 
 
-def _describe_settings(governance: Governance, say: SectionLocalizer) -> Iterator[Block]:
+def _describe_settings(governance: GovernanceData, say: SectionLocalizer) -> Iterator[Block]:
     """Describe the endorsements that acts need, the emergency clause, and the entries lost in a refounding."""
     for act, count in governance.endorse:
         yield Paragraph(say("endorse", act=act, count=count))
@@ -108,34 +108,36 @@ def _describe_settings(governance: Governance, say: SectionLocalizer) -> Iterato
         offices = say.offices(clause.signers)
         yield Paragraph(say("emergency", offices=offices, count=clause.needed, time=say.length(clause.after_us)))
     if governance.lost:
-        yield say.table(
+        yield say.build_table(
             "lost-entries",
             say("caption-lost"),
             governance.lost,
             head_lost_request=lambda entry: AuthorText(entry.reference),
             head_lost_right=lambda entry: AuthorText(entry.right),
-            head_lost_office=lambda entry: say.office(entry.office),
+            head_lost_office=lambda entry: say.get_office_name(entry.office),
             head_lost_block=lambda entry: str(entry.height),
             head_lost_refounding=lambda entry: AuthorText(entry.refounding),
         )
 
 
-def _build_vote_table(governance: Governance, offices: Sequence[str], say: SectionLocalizer) -> Table:
+def _build_vote_table(governance: GovernanceData, offices: Sequence[str], say: SectionLocalizer) -> Table:
     """Build a table with a row for each office, and two columns for each chamber: the votes and their share."""
     chambers = governance.houses
     head = [say("head-office")]
     foot = [say("total")]
-    rows: dict[str, list[Content]] = {code: [(say.office(code), " ", Span(code, "note"))] for code in offices}
+    rows: dict[str, list[Content]] = {
+        code: [(say.get_office_name(code), " ", StyledText(code, "note"))] for code in offices
+    }
 
     for chamber in chambers:
-        name = say(f"chamber-{chamber.name}") if say.has(f"chamber-{chamber.name}") else chamber.name
+        name = say(f"chamber-{chamber.name}") if say.has_sentence(f"chamber-{chamber.name}") else chamber.name
         votes_heading = say("head-votes", chamber=name) if len(chambers) > 1 else say("votes")
         head += [votes_heading, say("head-share")]
         foot += [say.number(chamber.total), say("needed", needed=chamber.needed, total=chamber.total)]
         votes = dict(chamber.votes)
         for code, row in rows.items():
             share = votes[code] / chamber.total if code in votes else 0
-            row.extend((say.number(votes.get(code, 0)), say.share(share)))
+            row.extend((say.number(votes.get(code, 0)), say.format_percentage(share)))
 
     veto_holders = governance.rules[0].veto if governance.rules else ()
     for code, row in rows.items():
@@ -146,9 +148,9 @@ def _build_vote_table(governance: Governance, offices: Sequence[str], say: Secti
         list(rows.values()),
         "votes",
         say("caption-votes"),
-        styles=["", *["number"] * (2 * len(chambers))],
-        foot=[*foot, ""],
-        stacks=False,
+        column_styles=["", *["number"] * (2 * len(chambers))],
+        footer_cells=[*foot, ""],
+        is_stacked_on_phone=False,
     )
 
 
@@ -169,24 +171,24 @@ def _describe_quota(rule: RuleData, say: SectionLocalizer) -> str:
 def _describe_motion(motion: MotionData, number: int, say: SectionLocalizer) -> Iterator[Block]:
     """Describe one motion: its subject, its result, its proposer and its ballots."""
     concerns_office = motion.concerns not in {"", *KINDS}
-    subject = say.office(motion.concerns) if concerns_office else _name_decision(motion.concerns, say)
+    subject = say.get_office_name(motion.concerns) if concerns_office else _name_decision(motion.concerns, say)
     yield Heading((_name_decision(motion.kind, say), " · ", AuthorText(subject), " ", Code(motion.name)), level=4)
 
     result = build_badge(_TONES.get(motion.outcome, "wait"), say(motion.outcome or "undecided"))
     yield Paragraph((result, " ", say.sentences(*_describe_decision(motion, say))))
     opened = say.time(motion.opened_at)
     closes = say.time(motion.closes_at)
-    yield Paragraph(say("proposed", office=say.office(motion.proposer), opened=opened, closes=closes))
+    yield Paragraph(say("proposed", office=say.get_office_name(motion.proposer), opened=opened, closes=closes))
     if motion.obstacle_said:
         yield Paragraph((say("obstacle"), " ", motion.obstacle_said))
 
     voting_weights = dict(motion.entitled)
     if motion.ballots:
-        yield say.table(
+        yield say.build_table(
             f"ballots-{number}",
             say("caption-ballots", name=motion.name),
             motion.ballots,
-            head_office=lambda ballot: say.office(ballot.voter),
+            head_office=lambda ballot: say.get_office_name(ballot.voter),
             head_choice=lambda ballot: add_notes(
                 build_badge(_TONES.get(ballot.choice, "wait"), say(ballot.choice or "not-taken")), ballot.reason_said
             ),

@@ -9,9 +9,9 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.interop.layers import Layer
-from ipchain.report.data.interop import MAX_TABLE_OFFICES, InteropShown, KappaShown, PairShown, RouteShown
+from ipchain.report.data.interop import MAX_TABLE_OFFICES, InteropData, KappaData, OfficePairData, RoundTripLoss
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Details, Finding, Heading, Paragraph, Table
+from ipchain.report.document.blocks import Block, Details, Heading, Paragraph, SectionFinding, Table
 from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
 
@@ -35,7 +35,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     interop = run.interop
     if interop is None:
         return
-    yield Finding(_summarise(interop, say))
+    yield SectionFinding(_summarise(interop, say))
     yield Paragraph(say("says"))
 
     yield from _build_layer_table(interop, say)
@@ -51,7 +51,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     yield from _build_definition_table(say)
 
 
-def _summarise(interop: InteropShown, say: SectionLocalizer) -> str:
+def _summarise(interop: InteropData, say: SectionLocalizer) -> str:
     """Say how many of the items handed over passed all layers, and which layer was the weakest."""
     if not interop.handed:
         return say("nothing")
@@ -59,7 +59,7 @@ def _summarise(interop: InteropShown, say: SectionLocalizer) -> str:
         return say("some-layer-unseen", through=interop.through, all=interop.handed)
     if interop.weakest.value == 1:
         return say("all-through", all=interop.handed)
-    share = say.share(interop.weakest.value)
+    share = say.format_percentage(interop.weakest.value)
     return say("finding", through=interop.through, all=interop.handed, layer=say(interop.link), share=share)
 
 
@@ -75,9 +75,9 @@ def _wrap_table(table: Table, finding: str, note: str = "", *, is_collapsed: boo
     return (Heading(table.caption, table.id), *body)
 
 
-def _build_layer_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_layer_table(interop: InteropData, say: SectionLocalizer) -> tuple[Block, ...]:
     """Show how many items reached and passed each layer."""
-    table = say.table(
+    table = say.build_table(
         "interop-layers",
         say("layers"),
         interop.layers,
@@ -91,15 +91,15 @@ def _build_layer_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Bl
     return _wrap_table(table, _describe_score(interop, say), _describe_messages(interop, say))
 
 
-def _describe_score(interop: InteropShown, say: SectionLocalizer) -> str:
+def _describe_score(interop: InteropData, say: SectionLocalizer) -> str:
     if interop.strict is None or interop.weakest is None:
         return say("no-score")
-    strict_score = say.share(interop.strict.value)
-    weakest_score = say.share(interop.weakest.value)
+    strict_score = say.format_percentage(interop.strict.value)
+    weakest_score = say.format_percentage(interop.weakest.value)
     return say("score", strict=strict_score, weakest=weakest_score, layer=say(interop.link))
 
 
-def _describe_messages(interop: InteropShown, say: SectionLocalizer) -> str:
+def _describe_messages(interop: InteropData, say: SectionLocalizer) -> str:
     sent = interop.messages
     if not sent:
         return say("no-messages")
@@ -109,10 +109,10 @@ def _describe_messages(interop: InteropShown, say: SectionLocalizer) -> str:
     return say("messages", sent=sent, lost=lost, refused=refused, share=accepted_share)
 
 
-def _build_stop_reason_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_stop_reason_table(interop: InteropData, say: SectionLocalizer) -> tuple[Block, ...]:
     """Show why items were stopped, in the order of the layers."""
     layer_order = list(Layer)
-    table = say.table(
+    table = say.build_table(
         "interop-stops",
         say("stops"),
         sorted(interop.stops, key=lambda stop: layer_order.index(Layer(stop.layer))),
@@ -123,16 +123,16 @@ def _build_stop_reason_table(interop: InteropShown, say: SectionLocalizer) -> tu
     return _wrap_table(table, say("stops-say"))
 
 
-def _build_staleness_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_staleness_table(interop: InteropData, say: SectionLocalizer) -> tuple[Block, ...]:
     """Show how stale each office's replica was, at the 95th percentile."""
-    rows = [(say.office(reader.office), say.length(reader.p95_us)) for reader in interop.readers]
+    rows = [(say.get_office_name(reader.office), say.length(reader.p95_us)) for reader in interop.readers]
     if interop.stale_p95_us is not None:
         rows.append((say("all-offices"), say.length(interop.stale_p95_us)))
     table = Table((say("reader"), say("age")), rows, "interop-copies", say("copies"))
     return _wrap_table(table, _describe_divergence(interop, say), say("age-note"))
 
 
-def _describe_divergence(interop: InteropShown, say: SectionLocalizer) -> str:
+def _describe_divergence(interop: InteropData, say: SectionLocalizer) -> str:
     """Say on how many rights the offices' replicas diverged."""
     if not interop.rights:
         return say("no-rights")
@@ -149,9 +149,9 @@ def _describe_divergence(interop: InteropShown, say: SectionLocalizer) -> str:
     )
 
 
-def _build_deadline_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_deadline_table(interop: InteropData, say: SectionLocalizer) -> tuple[Block, ...]:
     """Show how many claims that were in time when due were still in time when they became final."""
-    table = say.table(
+    table = say.build_table(
         "interop-deadlines",
         say("deadlines"),
         interop.deadlines,
@@ -161,20 +161,20 @@ def _build_deadline_table(interop: InteropShown, say: SectionLocalizer) -> tuple
         in_time_final=lambda deadline: say.number(deadline.met),
         rate=lambda deadline: _format_share(deadline.met, deadline.without, say),
     )
-    met, due = interop.deadline
+    met, due = interop.deadline_counts
     finding = say("survived", met=met, all=due, share=_format_share(met, due, say)) if due else say("no-claims")
     return _wrap_table(table, finding, say("deadline-note"))
 
 
-def _build_round_trip_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_round_trip_table(interop: InteropData, say: SectionLocalizer) -> tuple[Block, ...]:
     """Show which fields the run's own records lose on the way from one office through another and back."""
 
-    def name_route(route: RouteShown) -> str:
+    def name_route(route: RoundTripLoss) -> str:
         if not route.sender:
             return say("other-routes")
         return say("route", sender=route.sender, receiver=route.receiver)
 
-    table = say.table(
+    table = say.build_table(
         "interop-records",
         say("records"),
         interop.all_routes,
@@ -182,13 +182,13 @@ def _build_round_trip_table(interop: InteropShown, say: SectionLocalizer) -> tup
         fields=lambda route: say.number(route.equal + route.lost + route.unsaid),
         loss=lambda route: _format_losses(say, route)["loss"],
         certain=lambda route: _format_losses(say, route)["certain"],
-        lost_fields=lambda route: say.list(map(say.said, route.gone)) or say("nothing-lost"),
+        lost_fields=lambda route: say.join_list(map(say.said, route.gone)) or say("nothing-lost"),
     )
     finding = say("records-lose", count=interop.records, **_format_losses(say, *interop.all_routes))
     return _wrap_table(table, finding, say("loss-note"), is_collapsed=len(table.rows) > MAX_TABLE_OFFICES)
 
 
-def _format_losses(say: SectionLocalizer, *routes: RouteShown | PairShown) -> dict[str, str]:
+def _format_losses(say: SectionLocalizer, *routes: RoundTripLoss | OfficePairData) -> dict[str, str]:
     """Format the share of fields that may be lost on these routes (`loss`), and that certainly are (`certain`)."""
     certainly_lost = sum(route.lost for route in routes)
     possibly_lost = certainly_lost + sum(route.unsaid for route in routes)
@@ -196,14 +196,14 @@ def _format_losses(say: SectionLocalizer, *routes: RouteShown | PairShown) -> di
     return {"loss": _format_share(possibly_lost, total, say), "certain": _format_share(certainly_lost, total, say)}
 
 
-def _build_pair_matrices(interop: InteropShown, say: SectionLocalizer) -> Iterator[Block]:
+def _build_pair_matrices(interop: InteropData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield four sender-by-receiver matrices: two of Cohen's kappa, one of coverage, and one of a specimen's loss."""
     offices = interop.offices[:MAX_TABLE_OFFICES]
     omitted_count = len(interop.offices) - len(offices)
     pairs = {(pair.sender, pair.receiver): pair for pair in interop.pairs}
 
     def build_matrix(
-        name: str, title: str, finding: str, note: str, format_cell: Callable[[PairShown], str]
+        name: str, title: str, finding: str, note: str, format_cell: Callable[[OfficePairData], str]
     ) -> tuple[Block, ...]:
         rows = []
         for sender in offices:
@@ -247,21 +247,21 @@ def _build_pair_matrices(interop: InteropShown, say: SectionLocalizer) -> Iterat
     )
 
 
-def _format_kappa(kappa: KappaShown, say: SectionLocalizer) -> str:
+def _format_kappa(kappa: KappaData, say: SectionLocalizer) -> str:
     if kappa.value is None:
         return say("not-known")
     return say("kappa-of", value=f"{float(kappa.value.value):.2f}", items=kappa.items)
 
 
-def _format_coverage(pair: PairShown, say: SectionLocalizer) -> str:
+def _format_coverage(pair: OfficePairData, say: SectionLocalizer) -> str:
     return say(
         "two-of", read=pair.read_mapped, read_used=pair.read_used, model=pair.model_mapped, model_used=pair.model_used
     )
 
 
-def _build_label_conflict_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_label_conflict_table(interop: InteropData, say: SectionLocalizer) -> tuple[Block, ...]:
     """Show the offices' status labels that contradict each other, each with its source."""
-    table = say.table(
+    table = say.build_table(
         "interop-labels",
         say("labels"),
         interop.labels,
@@ -279,7 +279,7 @@ def _build_label_conflict_table(interop: InteropShown, say: SectionLocalizer) ->
 
 
 def _build_definition_table(say: SectionLocalizer) -> tuple[Block, ...]:
-    table = say.table(
+    table = say.build_table(
         "interop-definitions",
         say("definitions"),
         _DEFINED_METRICS,
@@ -291,4 +291,4 @@ def _build_definition_table(say: SectionLocalizer) -> tuple[Block, ...]:
 
 
 def _format_share(count: int, total: int, say: SectionLocalizer) -> str:
-    return say.share(Fraction(count, total)) if total else say("not-measured")
+    return say.format_percentage(Fraction(count, total)) if total else say("not-measured")

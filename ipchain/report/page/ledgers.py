@@ -8,18 +8,18 @@ from urllib.parse import quote
 from markupsafe import Markup
 
 from ipchain.answers.model import StepLine
-from ipchain.report.charts.lanes import Captions, lay_out_lanes
+from ipchain.report.charts.lanes import LaneCaptions, lay_out_lanes
 from ipchain.report.data.ledgers import FOLDER, LedgersData
 from ipchain.report.document.blocks import (
     Block,
     Code,
     Content,
-    Facts,
-    Finding,
+    DescriptionList,
     Link,
-    Marked,
     Paragraph,
-    Span,
+    SectionFinding,
+    StyledText,
+    TextWithCaveats,
     add_notes,
     build_badge,
 )
@@ -72,12 +72,12 @@ def render_ledgers_page(
 
 def _render_lanes(data: LedgersData, say: SectionLocalizer) -> Markup:
     """Render the chart with a lane for each ledger. It starts open if the page has no picture."""
-    captions = Captions(
+    captions = LaneCaptions(
         said=say.said,
         answer=say("answer"),
-        faults=say("faults"),
-        title_of=lambda right: say("title-of", right=right),
-        listed=say.list,
+        faults_label=say("faults"),
+        format_title_label=lambda right: say("title-of", right=right),
+        join_list=say.join_list,
     )
     lanes = {"drawing": lay_out_lanes(data, captions), "is_whole": data.is_drawn_whole, "is_open": data.picture is None}
     return render_template("lanes.html.j2", say, data.authors_language, it=lanes)
@@ -109,21 +109,23 @@ def _build_sections(
 def _build_step_blocks(data: LedgersData, lines: Sequence[StepLine], say: SectionLocalizer) -> Iterator[Block]:
     if not lines:
         return
-    yield Finding(say("steps-finding", count=len(lines), refused=sum(line.tone == "refused" for line in lines)))
-    yield say.table(
+    yield SectionFinding(say("steps-finding", count=len(lines), refused=sum(line.tone == "refused" for line in lines)))
+    yield say.build_table(
         "steps",
         say("steps"),
         range(len(lines)),
         head_number=lambda index: str(index + 1),
-        head_when=lambda index: Span(say.said(lines[index].when), "time"),
+        head_when=lambda index: StyledText(say.said(lines[index].when), "time"),
         head_what=lambda index: data.steps[index].say,
         head_where=lambda index: _format_direction(say, *data.steps[index].ledgers),
-        head_result=lambda index: build_badge(_TONES[lines[index].tone], Marked(say.said(data.steps[index].became))),
+        head_result=lambda index: build_badge(
+            _TONES[lines[index].tone], TextWithCaveats(say.said(data.steps[index].became))
+        ),
     )
 
 
 def _format_direction(say: SectionLocalizer, sender: str, *receivers: str) -> str:
-    return say("from-to", sender=sender, receiver=say.list(receivers)) if receivers else sender
+    return say("from-to", sender=sender, receiver=say.join_list(receivers)) if receivers else sender
 
 
 def _build_link_blocks(links: Sequence[LinkMeasured], say: SectionLocalizer) -> Iterator[Block]:
@@ -132,10 +134,10 @@ def _build_link_blocks(links: Sequence[LinkMeasured], say: SectionLocalizer) -> 
         return
     recognised_count = sum(link.recognised for link in links)
     sent_count = sum(link.sent for link in links)
-    yield Finding(say("links-finding", count=recognised_count, total=sent_count))
+    yield SectionFinding(say("links-finding", count=recognised_count, total=sent_count))
 
     unmeasured = say("not-measured")
-    yield say.table(
+    yield say.build_table(
         "links",
         say("links"),
         links,
@@ -151,7 +153,7 @@ def _build_link_blocks(links: Sequence[LinkMeasured], say: SectionLocalizer) -> 
 
 def _describe_recognised(link: LinkMeasured, say: SectionLocalizer) -> Content:
     """Say how many of the packets that the receiver judged took effect."""
-    share = say.share(Fraction(link.recognised, link.answered))
+    share = say.format_percentage(Fraction(link.recognised, link.answered))
     return add_notes(say("of", count=link.recognised, total=link.answered), share)
 
 
@@ -198,13 +200,13 @@ def _build_ledger_blocks(data: LedgersData, ledger_page: str | None, say: Sectio
 
     ledgers = data.summary.ledgers
     verdicts = {lane.name: ledger.verdict for lane, ledger in zip(data.lanes, ledgers, strict=True)}
-    yield Finding(say.list(f"{ledger.name} ({ledger.model})" for ledger in ledgers))
-    yield say.table(
+    yield SectionFinding(say.join_list(f"{ledger.name} ({ledger.model})" for ledger in ledgers))
+    yield say.build_table(
         "ledgers",
         say("each"),
         data.lanes,
         head_ledger=lambda lane: link_to_ledger(lane.name),
-        head_offices=lambda lane: say.list(map(say.said, lane.offices)),
+        head_offices=lambda lane: say.join_list(map(say.said, lane.offices)),
         head_promise=lambda lane: lane.promise,
         head_own_checks=lambda lane: build_badge(verdicts[lane.name], say(f"verdict.{verdicts[lane.name]}")),
     )
@@ -213,6 +215,6 @@ def _build_ledger_blocks(data: LedgersData, ledger_page: str | None, say: Sectio
 
 
 def _build_reproduce_blocks(data: LedgersData, say: SectionLocalizer) -> Iterator[Block]:
-    yield Finding(say("again-finding", seed=str(data.summary.made_from.seed)))
+    yield SectionFinding(say("again-finding", seed=str(data.summary.made_from.seed)))
     yield from reproduce.build_command_blocks(data.command, say)
-    yield Facts([(say("reproduce.trace"), Code(data.summary.trace_sha256, "hash"))], "rows")
+    yield DescriptionList([(say("reproduce.trace"), Code(data.summary.trace_sha256, "hash"))], "rows")

@@ -11,17 +11,17 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.report.data.legal import ActShown, EffectRow, GroundShown, LegalShown, LifeRow
+from ipchain.report.data.legal import ActData, EffectRow, LegalData, LegalGroundData, LifecycleRow
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     AuthorText,
     Block,
     Details,
-    Finding,
     Heading,
-    Marked,
     Paragraph,
+    SectionFinding,
     Table,
+    TextWithCaveats,
     add_notes,
     build_badge,
 )
@@ -69,7 +69,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     # The finding names the act with the least reach. A refused act has no effect anywhere, which is no news.
     recorded_acts = [act for act in acts if not act.refused]
     narrowest_act = min(recorded_acts or acts, key=lambda act: (_compute_reach(act), -len(act.rows)), default=None)
-    yield Finding(_summarise(legal, narrowest_act, say))
+    yield SectionFinding(_summarise(legal, narrowest_act, say))
     yield Paragraph(say("says"), "note")
 
     for number, act in enumerate(acts, 1):
@@ -91,16 +91,22 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         table = _build_conflict_table(legal, say)
         yield from _wrap_table(table, _summarise_conflicts(legal, say), say("conflicts-note"), say)
     if legal.day is not None:
-        yield Paragraph(say("as-of", day=say.date(legal.day)), "note")
+        yield Paragraph(say("as-of", day=say.format_date(legal.day)), "note")
     yield Paragraph(say("not-advice"), "note")
 
 
-def _summarise(legal: LegalShown, act: ActShown | None, say: SectionLocalizer) -> str:
+def _summarise(legal: LegalData, act: ActData | None, say: SectionLocalizer) -> str:
     """State the section's finding: the reach of this act or, without one, the finding of a further table."""
     if act is not None:
         unverified_count = sum(row.is_unverified for row in act.rows)
         return say.sentences(
-            say("least", step=act.step, has=len(act.has), of=len(act.rows), share=say.share(_compute_reach(act))),
+            say(
+                "least",
+                step=act.step,
+                has=len(act.effective_offices),
+                of=len(act.rows),
+                share=say.format_percentage(_compute_reach(act)),
+            ),
             say("stolen") if act.contestable else "",
             say("doubted", count=unverified_count) if unverified_count else "",
         )
@@ -114,12 +120,12 @@ def _summarise(legal: LegalShown, act: ActShown | None, say: SectionLocalizer) -
 # ---- one act ------------------------------------------------------------------------------------
 
 
-def _compute_reach(act: ActShown) -> Fraction:
+def _compute_reach(act: ActData) -> Fraction:
     """Return the share of the offices at which the act has effect."""
-    return Fraction(len(act.has), len(act.rows))
+    return Fraction(len(act.effective_offices), len(act.rows))
 
 
-def _build_act_details(act: ActShown, anchor: str, say: SectionLocalizer, *, is_open: bool) -> Details:
+def _build_act_details(act: ActData, anchor: str, say: SectionLocalizer, *, is_open: bool) -> Details:
     """Build the collapsible table of an act's effect at each office."""
 
     def name_offices(has_effect: str) -> str:
@@ -127,21 +133,21 @@ def _build_act_details(act: ActShown, anchor: str, say: SectionLocalizer, *, is_
 
     reach_summary = say(
         "covers",
-        has=len(act.has),
+        has=len(act.effective_offices),
         of=len(act.rows),
-        share=say.share(_compute_reach(act)),
+        share=say.format_percentage(_compute_reach(act)),
         where=name_offices("yes"),
         without=name_offices("no"),
         unknown=name_offices("unknown"),
     )
-    table = say.table(
+    table = say.build_table(
         anchor,
         act.say,
         act.rows,
         attributes=lambda _: {"class": "told"},
-        head_office=lambda row: say("office-code", office=say.office(row.office), code=row.office),
+        head_office=lambda row: say("office-code", office=say.get_office_name(row.office), code=row.office),
         head_effect=lambda row: (build_badge(*describe_effect(act, row, say)), say.doubt(find_weakest_confidence(row))),
-        head_since=lambda row: say("no-day") if row.since is None else say.date(row.since),
+        head_since=lambda row: say("no-day") if row.since is None else say.format_date(row.since),
         head_gap=lambda row: _format_gap(row, say),
         head_why=lambda row: add_notes(
             _explain_effect(row, say),
@@ -153,14 +159,14 @@ def _build_act_details(act: ActShown, anchor: str, say: SectionLocalizer, *, is_
     return Details(add_notes(act.say, reach_summary), (facts, table), "inner on-paper", is_open, summary_id=anchor)
 
 
-def _list_act_facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
-    office = say.office(act.recorded_at)
+def _list_act_facts(act: ActData, say: SectionLocalizer) -> Iterator[str]:
+    office = say.get_office_name(act.recorded_at)
     if act.verb == "extend":
-        yield say("asked-for", office=office, day=say.date(act.contract_on))
+        yield say("asked-for", office=office, day=say.format_date(act.contract_on))
         return
-    yield say("contract-of", day=say.date(act.contract_on))
+    yield say("contract-of", day=say.format_date(act.contract_on))
     if act.entered_on is not None:
-        yield say("entered-at", office=office, day=say.date(act.entered_on))
+        yield say("entered-at", office=office, day=say.format_date(act.entered_on))
     if act.contestable:
         yield say("stolen")
     if act.stopped_at:
@@ -170,7 +176,7 @@ def _list_act_facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
     if act.exclusive:
         yield say("exclusive")
     if act.conflicts:
-        yield say("collides", steps=say.list(act.conflicts))
+        yield say("collides", steps=say.join_list(act.conflicts))
 
 
 def find_weakest_confidence(row: EffectRow) -> str:
@@ -179,7 +185,7 @@ def find_weakest_confidence(row: EffectRow) -> str:
     return next((level for level in ("unverified", "inferred", "secondary") if level in levels), "verified")
 
 
-def describe_effect(act: ActShown, row: EffectRow, say: SectionLocalizer) -> tuple[str, str]:
+def describe_effect(act: ActData, row: EffectRow, say: SectionLocalizer) -> tuple[str, str]:
     """Return the tone and the label of the act's effect at one office.
 
     An act that was signed with a stolen key is never shown as safe.
@@ -209,7 +215,7 @@ def _explain_effect(row: EffectRow, say: SectionLocalizer) -> str:
     if "term" in facts:
         facts["term"] = _format_legal_value(facts["term"], say)
     if "on" in facts:
-        facts["on"] = say.date(date.fromisoformat(facts["on"]))
+        facts["on"] = say.format_date(date.fromisoformat(facts["on"]))
     if row.refusal is not None:
         facts["refusal"] = say.said(row.refusal)
     if row.reason not in _REASONS_QUOTING_REFUSAL:
@@ -232,8 +238,8 @@ def _describe_grounds(row: EffectRow, say: SectionLocalizer) -> list[str]:
     return [_describe_ground(ground, say) for ground in row.grounds]
 
 
-def _describe_ground(ground: GroundShown, say: SectionLocalizer) -> str:
-    key = build_leaf_key(ground.leaf)
+def _describe_ground(ground: LegalGroundData, say: SectionLocalizer) -> str:
+    key = build_fact_label_key(ground.leaf)
     # The value "none" means "no opposition" for this leaf, but "no effect of an entry" for others.
     is_unopposable = key == "leaf-opposition-mode" and ground.value == "none"
     source: str = cite_english_title(with_article(ground.source, ground.article))
@@ -244,13 +250,13 @@ def _describe_ground(ground: GroundShown, say: SectionLocalizer) -> str:
         leaf=say(key),
         value=say("no-opposition") if is_unopposable else _format_legal_value(ground.value, say),
         source=say("no-source") if ground.source in _NO_SOURCE else source,
-        day=say.date(ground.as_of),
+        day=say.format_date(ground.as_of),
         confidence=say(ground.confidence),
     )
 
 
-def build_leaf_key(path: str) -> str:
-    """Return the sentence key that names a leaf of an office's data file. The key omits the kind of right."""
+def build_fact_label_key(path: str) -> str:
+    """Return the sentence key that names a fact of an office's data file. The key omits the kind of right."""
     parts = path.replace("_", "-").split(".")
     if parts[0] == "registers":
         return "-".join(("leaf", *parts[2:]))
@@ -260,16 +266,16 @@ def build_leaf_key(path: str) -> str:
 def _format_legal_value(value: str, say: SectionLocalizer) -> str:
     """Format a value from an office's data file: a code with a translation, a period of time, or a number."""
     key = value.replace("_", "-") or "no-class"
-    if say.has(key):
+    if say.has_sentence(key):
         return say(key)
     term = parse_legal_term(value)
-    return say.units(format_legal_term(term)) if isinstance(term, Term) else value
+    return say.localize_units(format_legal_term(term)) if isinstance(term, Term) else value
 
 
 # ---- the other tables ---------------------------------------------------------------------------
 
 
-def _build_deal_blocks(legal: LegalShown, say: SectionLocalizer) -> Iterator[Block]:
+def _build_deal_blocks(legal: LegalData, say: SectionLocalizer) -> Iterator[Block]:
     def describe_step(name: str, outcome: str, reason: LocalizedText | None) -> str:
         if outcome and reason is not None:
             return say("step-refused", step=name, reason=say.said(reason))
@@ -279,9 +285,14 @@ def _build_deal_blocks(legal: LegalShown, say: SectionLocalizer) -> Iterator[Blo
     yield Heading(say("deals"), "legal-deals")
     if total:
         yield Paragraph(
-            say("whole-deals", whole=completed_count, of=total, share=say.share(Fraction(completed_count, total)))
+            say(
+                "whole-deals",
+                whole=completed_count,
+                of=total,
+                share=say.format_percentage(Fraction(completed_count, total)),
+            )
         )
-    yield say.table(
+    yield say.build_table(
         "legal-deals",
         say("deals"),
         legal.deals,
@@ -299,61 +310,61 @@ def _wrap_table(table: Table, finding: str, note: str, say: SectionLocalizer) ->
     """
     rows = []
     for name, *cells in table.rows[:MAX_TABLE_ROWS]:
-        rows.append((AuthorText(str(name)), *(Marked(str(cell)) for cell in cells)))
+        rows.append((AuthorText(str(name)), *(TextWithCaveats(str(cell)) for cell in cells)))
     if omitted_count := len(table.rows) - len(rows):
         note = say.sentences(note, say("page.more-left-out", count=omitted_count, file="data/dossier.json"))
     yield Heading(table.caption, table.id)
     yield Paragraph(finding)
-    yield replace(table, rows=rows, styles=("line",), attributes=())
+    yield replace(table, rows=rows, column_styles=("line",), row_attributes=())
     yield Paragraph(note, "note")
 
 
-def _summarise_coexisting_marks(legal: LegalShown, say: SectionLocalizer) -> str:
-    return say("both-stand", offices=say.list(sorted({pair.office for pair in legal.coexisting})))
+def _summarise_coexisting_marks(legal: LegalData, say: SectionLocalizer) -> str:
+    return say("both-stand", offices=say.join_list(sorted({pair.office for pair in legal.coexisting})))
 
 
-def _build_coexistence_table(legal: LegalShown, say: SectionLocalizer) -> Table:
-    return say.table(
+def _build_coexistence_table(legal: LegalData, say: SectionLocalizer) -> Table:
+    return say.build_table(
         "legal-coexisting",
         say("coexisting"),
         legal.coexisting,
         head_words=lambda pair: pair.words,
-        head_office=lambda pair: say.office(pair.office),
+        head_office=lambda pair: say.get_office_name(pair.office),
         head_earlier_mark=lambda pair: pair.earlier,
         head_later_mark=lambda pair: pair.later,
         head_common_classes=lambda pair: ", ".join(map(str, pair.classes)),
     )
 
 
-def _summarise_oppositions(lives: Sequence[LifeRow], say: SectionLocalizer) -> str:
+def _summarise_oppositions(lives: Sequence[LifecycleRow], say: SectionLocalizer) -> str:
     """Point out if some offices saw an opposition while the right was pending, and others while it was protected."""
-    pending = say.list(sorted({life.office for life in lives if life.opposed_while == "pending"}))
-    protected = say.list(sorted({life.office for life in lives if life.opposed_while == "protected"}))
+    pending = say.join_list(sorted({life.office for life in lives if life.opposed_while == "pending"}))
+    protected = say.join_list(sorted({life.office for life in lives if life.opposed_while == "protected"}))
     if pending and protected:
         return say("opposed-differs", pending=pending, protected=protected)
     return say("settled-says")
 
 
-def _build_opposition_table(lives: Sequence[LifeRow], say: SectionLocalizer) -> Table:
-    def format_day(day: date, life: LifeRow) -> str:
-        return say("with-doubt", fact=say.date(day)) if life.confidence == "unverified" else say.date(day)
+def _build_opposition_table(lives: Sequence[LifecycleRow], say: SectionLocalizer) -> Table:
+    def format_day(day: date, life: LifecycleRow) -> str:
+        return say("with-doubt", fact=say.format_date(day)) if life.confidence == "unverified" else say.format_date(day)
 
-    return say.table(
+    return say.build_table(
         "legal-settled",
         say("settled"),
         lives,
         head_right=lambda life: life.right,
-        head_office=lambda life: say.office(life.office),
+        head_office=lambda life: say.get_office_name(life.office),
         head_opposition=lambda life: _describe_opposition_rule(life, say),
         head_protected=lambda life: format_day(life.protected_on, life) if life.protected_on else say("no-day"),
         head_settled=lambda life: format_day(life.settled_on, life) if life.settled_on else say("still-open"),
         head_days=lambda life: say("no-day") if life.days is None else say.number(life.days),
         head_opposed=lambda life: say(f"while-{life.opposed_while}" if life.opposed_while else "not-opposed"),
-        head_status=lambda life: say.status(life.state),
+        head_status=lambda life: say.translate_status(life.state),
     )
 
 
-def _describe_opposition_rule(life: LifeRow, say: SectionLocalizer) -> str:
+def _describe_opposition_rule(life: LifecycleRow, say: SectionLocalizer) -> str:
     confidence = say(life.confidence)
     if life.mode == "none":
         return say("opposition-none", confidence=confidence)
@@ -361,30 +372,35 @@ def _describe_opposition_rule(life: LifeRow, say: SectionLocalizer) -> str:
     return say("opposition-pre" if life.mode == "pre" else "opposition-post", window=window, confidence=confidence)
 
 
-def _summarise_priority_claims(legal: LegalShown, say: SectionLocalizer) -> str:
+def _summarise_priority_claims(legal: LegalData, say: SectionLocalizer) -> str:
     surviving_count, total = legal.surviving_claims
     if not total:
         return say("no-claim-in-time")
-    return say("claims-kept", kept=surviving_count, of=total, share=say.share(Fraction(surviving_count, total)))
+    return say(
+        "claims-kept",
+        kept=surviving_count,
+        of=total,
+        share=say.format_percentage(Fraction(surviving_count, total)),
+    )
 
 
-def _build_priority_claim_table(legal: LegalShown, say: SectionLocalizer) -> Table:
-    return say.table(
+def _build_priority_claim_table(legal: LegalData, say: SectionLocalizer) -> Table:
+    return say.build_table(
         "legal-claims",
         say("claims"),
         legal.claims,
         head_claim=lambda claim: claim.step,
-        head_office=lambda claim: say.office(claim.office),
-        head_first=lambda claim: say.date(claim.first_filed_on),
-        head_last_day=lambda claim: say.date(claim.last_day),
-        head_asked=lambda claim: say.date(claim.asked_on),
-        head_judged=lambda claim: say.date(claim.judged_on),
+        head_office=lambda claim: say.get_office_name(claim.office),
+        head_first=lambda claim: say.format_date(claim.first_filed_on),
+        head_last_day=lambda claim: say.format_date(claim.last_day),
+        head_asked=lambda claim: say.format_date(claim.asked_on),
+        head_judged=lambda claim: say.format_date(claim.judged_on),
         head_margin=lambda claim: say.number(claim.margin_days),
         head_result=lambda claim: say("claim-kept" if claim.taken else "claim-lost"),
     )
 
 
-def _summarise_conflicts(legal: LegalShown, say: SectionLocalizer) -> str:
+def _summarise_conflicts(legal: LegalData, say: SectionLocalizer) -> str:
     conflict_count = len(legal.true_conflicts)
     if conflict_count:
         detections = say("conflicts-noticed", noticed=legal.noticed, of=conflict_count)
@@ -394,8 +410,8 @@ def _summarise_conflicts(legal: LegalShown, say: SectionLocalizer) -> str:
     return say.sentences(detections, false_rejections)
 
 
-def _build_conflict_table(legal: LegalShown, say: SectionLocalizer) -> Table:
-    return say.table(
+def _build_conflict_table(legal: LegalData, say: SectionLocalizer) -> Table:
+    return say.build_table(
         "legal-conflicts",
         say("conflicts"),
         legal.true_conflicts,

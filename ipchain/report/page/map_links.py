@@ -11,14 +11,14 @@ from ipchain.report.charts.office_map import MAX_OFFICES_WITH_CODES
 from ipchain.report.charts.svg import XY
 from ipchain.report.data.picture import MAX_FULL_MESH_OFFICES, Scene
 from ipchain.report.data.tracks import find_change_at
-from ipchain.report.page.scenes import Scenes
+from ipchain.report.page.scenes import SceneDescriber
 from ipchain.report.timeline.conditions import Pair
 
 _MAX_ADDED_LINKS: Final = 12
 """A fault adds at most this many links to the map: the shortest of those that it affects."""
 
 
-def classify_links(scene: Scene, scenes: Scenes, points: Mapping[str, XY]) -> dict[Pair, str]:
+def classify_links(scene: Scene, scenes: SceneDescriber, points: Mapping[str, XY]) -> dict[Pair, str]:
     """Return the links of a scene with their classes. `points` are the positions of the offices on the map."""
     picture = scenes.picture
     links = _choose_healthy_links(scene, scenes, sorted(points))
@@ -26,7 +26,7 @@ def classify_links(scene: Scene, scenes: Scenes, points: Mapping[str, XY]) -> di
         links = _drop_links_across_fork(links, scene, scenes)
 
     _, time_us = scene.when
-    active_faults = [fault for fault in picture.lines if fault.is_on(time_us)]
+    active_faults = [fault for fault in picture.lines if fault.is_active_at(time_us)]
     active_faults.sort(key=lambda fault: fault.is_cut)  # cuts come last, so they override disturbances
     for fault in active_faults:
         affected_links = set(fault.pairs)
@@ -39,7 +39,7 @@ def classify_links(scene: Scene, scenes: Scenes, points: Mapping[str, XY]) -> di
     return {pair: css_class for pair, css_class in links.items() if pair[0] in points and pair[1] in points}
 
 
-def _choose_healthy_links(scene: Scene, scenes: Scenes, offices: Sequence[str]) -> dict[Pair, str]:
+def _choose_healthy_links(scene: Scene, scenes: SceneDescriber, offices: Sequence[str]) -> dict[Pair, str]:
     """Choose the links to draw without any fault: the scenario's own, else a full mesh, a star, or none at all."""
     picture = scenes.picture
     if picture.links is not None:
@@ -58,7 +58,7 @@ def _choose_healthy_links(scene: Scene, scenes: Scenes, offices: Sequence[str]) 
     return {(min(office, hub), max(office, hub)): "up" for office in spokes if office != hub}
 
 
-def _choose_star(scene: Scene, scenes: Scenes) -> tuple[str, list[str]]:
+def _choose_star(scene: Scene, scenes: SceneDescriber) -> tuple[str, list[str]]:
     """Return the hub of a star, and the offices to join to it.
 
     That is the office of a decided act with those where the act has effect, or, if the bars show who leads, the leader
@@ -75,7 +75,7 @@ def _choose_star(scene: Scene, scenes: Scenes) -> tuple[str, list[str]]:
     return scene.leader, []
 
 
-def _drop_links_across_fork(links: Mapping[Pair, str], scene: Scene, scenes: Scenes) -> dict[Pair, str]:
+def _drop_links_across_fork(links: Mapping[Pair, str], scene: Scene, scenes: SceneDescriber) -> dict[Pair, str]:
     """Drop the links between offices that are on different branches of a forked ledger."""
     branches = {}
     for office, track in scenes.subject.tracks.items():

@@ -4,9 +4,19 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Final
 
-from ipchain.report.data.measured import Metric
+from ipchain.report.data.measured import MetricData
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Bullets, Code, Content, Facts, Finding, Heading, Paragraph, add_notes
+from ipchain.report.document.blocks import (
+    Block,
+    BulletList,
+    Code,
+    Content,
+    DescriptionList,
+    Heading,
+    Paragraph,
+    SectionFinding,
+    add_notes,
+)
 from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.scenario.sections.metric_words import METRICS, OFFICE_COST_METRICS
@@ -20,12 +30,12 @@ _UNIT_KEYS: Final = {"us": "time", "entries/s": "per-second"}
 
 def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks. Every metric is listed, even one without samples."""
-    yield Finding(say("lead"))
+    yield SectionFinding(say("lead"))
     yield Heading(say("facts"))
     yield Paragraph(run.head.promise)
-    yield Facts(tuple(_list_assumptions(run, say)), "rows")
+    yield DescriptionList(tuple(_list_assumptions(run, say)), "rows")
     yield Heading(say("metrics"))
-    yield say.table(
+    yield say.build_table(
         "metrics",
         say("caption"),
         run.measured.metrics,
@@ -35,7 +45,9 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         head_definition=lambda metric: metric.definition,
     )
     yield Heading(say("limits"))
-    yield Bullets((say("limit-one-run"), say("limit-time"), say("limit-network"), say("limit-law"), say("limit-holds")))
+    yield BulletList(
+        (say("limit-one-run"), say("limit-time"), say("limit-network"), say("limit-law"), say("limit-holds"))
+    )
 
 
 def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
@@ -56,8 +68,12 @@ def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str
     signatures = say("signed-ideal" if head.signatures == "ideal" else "signed-really")
     yield say("fact-signatures"), say("signed-at-a-cost") if assumed.busy_ppm else signatures
     if assumed.costs:
-        utilisation = say.list(
-            say("busy", office=say.office(office), share=say.share(Fraction(ppm, 1_000_000)))
+        utilisation = say.join_list(
+            say(
+                "busy",
+                office=say.get_office_name(office),
+                share=say.format_percentage(Fraction(ppm, 1_000_000)),
+            )
             for office, ppm in assumed.busy_ppm
         )
         spent = say("costs-spent", offices=utilisation) if utilisation else say("costs-not-spent")
@@ -65,8 +81,9 @@ def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str
 
     if assumed.clients:
         yield say("fact-clients"), say("clients", line=assumed.clients)
-    review_times = say.list(
-        say("reviews", office=say.office(office), length=say.length(length)) for office, length in assumed.reviewed
+    review_times = say.join_list(
+        say("reviews", office=say.get_office_name(office), length=say.length(length))
+        for office, length in assumed.reviewed
     )
     yield say("fact-review"), review_times or say("no-review")
     yield say("fact-paper"), cite_english_title(assumed.paper)
@@ -81,7 +98,7 @@ def _describe_network(run: RunData, say: SectionLocalizer) -> Iterator[str]:
 
     loss = Fraction(assumed.loss_ppm, 1_000_000)
     duplicate = Fraction(assumed.duplicate_ppm, 1_000_000)
-    yield say("loss", loss=say.share(loss), duplicate=say.share(duplicate))
+    yield say("loss", loss=say.format_percentage(loss), duplicate=say.format_percentage(duplicate))
 
     if assumed.bandwidth_bps is None:
         yield say("bandwidth-free")
@@ -97,15 +114,15 @@ def _describe_network(run: RunData, say: SectionLocalizer) -> Iterator[str]:
         yield say("processing", length=say.length(assumed.processing_us))
 
 
-def _name_metric(metric: Metric, say: SectionLocalizer) -> Content:
+def _name_metric(metric: MetricData, say: SectionLocalizer) -> Content:
     """Show a metric's name, and below it its unit and code. A plugin's metric has no translated name."""
     key = f"unit-{_UNIT_KEYS.get(metric.unit, metric.unit)}"
-    unit = say(key) if say.has(key) else metric.unit
+    unit = say(key) if say.has_sentence(key) else metric.unit
     name = say(metric.name) if metric.name in METRICS else metric.name
     return add_notes(name, (unit, " · ", Code(metric.name)))
 
 
-def _list_statistics(metric: Metric, say: SectionLocalizer) -> Content:
+def _list_statistics(metric: MetricData, say: SectionLocalizer) -> Content:
     def name_statistic(statistic: str) -> str:
         if statistic == "p50":
             return say("median")
@@ -116,7 +133,7 @@ def _list_statistics(metric: Metric, say: SectionLocalizer) -> Content:
             return say.length(int(value))
         if metric.name in OFFICE_COST_METRICS:
             return say.size(value)
-        return say.share(value) if metric.unit == "share" else say.number(value)
+        return say.format_percentage(value) if metric.unit == "share" else say.number(value)
 
     rows = [(name_statistic(statistic), format_value(value)) for statistic, value in metric.stats]
-    return Facts(rows, "figures") if rows else say("no-samples")
+    return DescriptionList(rows, "figures") if rows else say("no-samples")

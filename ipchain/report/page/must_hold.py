@@ -6,17 +6,17 @@ from typing import Any, Final
 from markupsafe import Markup
 
 from ipchain.report.data.localized import wrap_author_text
-from ipchain.report.data.must_hold import MustHold, Shown
+from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.document.blocks import (
     AuthorText,
     Block,
-    Bullets,
+    BulletList,
     Code,
     Content,
     Details,
-    Finding,
     Paragraph,
-    Span,
+    SectionFinding,
+    StyledText,
     Table,
     add_notes,
     build_badge,
@@ -33,12 +33,12 @@ _FILTER_BUTTONS: Final = Markup(
 )
 
 
-def build_blocks(held: MustHold, say: SectionLocalizer) -> Iterator[Block]:
+def build_blocks(held: ChecksData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the scenario's expectations in file order, then the built-in guarantees.
 
     The guarantees start collapsed unless one needs attention.
     """
-    yield Finding(summarise_checks(held, say))
+    yield SectionFinding(summarise_checks(held, say))
     yield Paragraph(say("lead"), "note")
     yield _FILTER_BUTTONS.format(say("show-all"), say("show-attention"))
     if held.expectations:
@@ -52,7 +52,7 @@ def build_blocks(held: MustHold, say: SectionLocalizer) -> Iterator[Block]:
         yield Details(_summarise_guarantees(guarantees, say), (table,), "inner on-paper", needs_attention)
 
 
-def _summarise_guarantees(guarantees: Sequence[Shown], say: SectionLocalizer) -> str:
+def _summarise_guarantees(guarantees: Sequence[CheckData], say: SectionLocalizer) -> str:
     """Say how many guarantees hold, how many broke, and how many had nothing to check."""
     verdicts = [check.verdict for check in guarantees]
     sentences = [say("guarantees", total=len(verdicts), holding=verdicts.count("holds"))]
@@ -64,9 +64,9 @@ def _summarise_guarantees(guarantees: Sequence[Shown], say: SectionLocalizer) ->
 
 
 def _build_check_table(
-    name: str, caption: str, checks: Sequence[Shown], results: MustHold, say: SectionLocalizer
+    name: str, caption: str, checks: Sequence[CheckData], results: ChecksData, say: SectionLocalizer
 ) -> Table:
-    return say.table(
+    return say.build_table(
         name,
         caption,
         checks,
@@ -83,21 +83,21 @@ def _build_check_table(
     )
 
 
-def _describe_evidence(check: Shown, say: SectionLocalizer) -> Iterator[Content]:
+def _describe_evidence(check: CheckData, say: SectionLocalizer) -> Iterator[Content]:
     """Yield the check's line in the scenario file, and the first trace events that support its verdict."""
     if check.line:
-        yield Span(say("line", line=check.line), "time"), Span(f" {say('line-of')}", "hidden-words")
+        yield StyledText(say("line", line=check.line), "time"), StyledText(f" {say('line-of')}", "hidden-words")
 
     events = []
     for evidence in check.evidence[:_MAX_EVIDENCE_EVENTS]:
-        time = Span(say.moment(evidence.at_us), "time")
+        time = StyledText(say.format_precise_time(evidence.at_us), "time")
         event_name = Code(str(evidence.event.get("event", "")))
-        fields = Span(AuthorText(" · ".join(_format_event_fields(evidence.event))), "hash")
+        fields = StyledText(AuthorText(" · ".join(_format_event_fields(evidence.event))), "hash")
         events.append((time, (" ", event_name, " "), fields))
     if events:
-        yield Details(say("proofs", count=len(events)), (Bullets(events),), "proofs")
+        yield Details(say("proofs", count=len(events)), (BulletList(events),), "proofs")
     elif not check.line:
-        yield Span(say("no-proof"), "note")
+        yield StyledText(say("no-proof"), "note")
 
 
 def _format_event_fields(event: Mapping[str, Any]) -> Iterator[str]:

@@ -20,12 +20,12 @@ from ipchain.report.charts.office_map import (
 )
 from ipchain.report.charts.svg import XY, estimate_text_width, truncate_to_fit
 from ipchain.report.data.picture import Scene
-from ipchain.report.data.tracks import When
+from ipchain.report.data.tracks import DatedTime
 from ipchain.report.page.bar_axis import choose_text_anchor
-from ipchain.report.page.bars import Bars, build_bars
+from ipchain.report.page.bars import OfficeBars, build_bars
 from ipchain.report.page.frame import render_template
 from ipchain.report.page.map_links import classify_links
-from ipchain.report.page.scenes import Caption, Look, PictureSource, Scenes
+from ipchain.report.page.scenes import OfficeAppearance, PictureSource, SceneCaption, SceneDescriber
 from ipchain.sentences.catalogue import Language, get_language_tag
 from ipchain.sentences.visible_text import escape_controls
 
@@ -46,33 +46,34 @@ class MapOffice(Struct, frozen=True):
     code: str
     name: str
     point: XY
-    label: office_map.Label | None
-    narrow: office_map.Label | None
+    label: office_map.LabelPosition | None
+    narrow: office_map.LabelPosition | None
 
 
 class SceneFrame(Struct, frozen=True):
     """The picture in one scene.
 
     `x` is the scene's position on the axis. `offices` has each office's style, sign and label, and `lines` the CSS
-    class of each link, both in the order of `Drawing`.
+    class of each link, both in the order of `PictureDrawing`.
     """
 
     time: str
-    caption: Caption
+    caption: SceneCaption
     x: float
     offices: tuple[tuple[str, str, str], ...]
     lines: tuple[str, ...]
 
 
-class Drawing(Struct, frozen=True):
-    """Everything that the template draws.
+class PictureDrawing(Struct, frozen=True):
+    """Everything that the picture's template draws.
 
     `layout` is None if there is no map: in a run of a single office without faults. `lines` has each link's SVG path
-    and, if the link needs one, the position of the cross that marks it as cut. `opening` is an index into `stills`.
+    and, if the link needs one, the position of the cross that marks it as cut. `stills` has a frame for each scene, and
+    `opening` is the index of the one that is shown first.
     """
 
-    bars: Bars
-    layout: office_map.Layout | None
+    bars: OfficeBars
+    layout: office_map.MapLayout | None
     size: str
     offices: tuple[MapOffice, ...]
     lines: tuple[tuple[str, XY | None], ...]
@@ -89,14 +90,14 @@ class Drawing(Struct, frozen=True):
         scenes = []
         for still in self.stills:
             indexes = [look_indexes.setdefault(look, len(look_indexes)) for look in (*still.offices, *still.lines)]
-            scenes.append([still.x, escape_controls(still.caption.row), indexes])
+            scenes.append([still.x, escape_controls(still.caption.row_id), indexes])
 
         axis = self.bars.axis
-        moments = [[*encode_moment(when), x] for when, x in zip(axis.moments, axis.xs, strict=False)]
+        moments = [[*encode_moment(when), x] for when, x in zip(axis.moments, axis.positions, strict=False)]
         return json.dumps([moments, list(look_indexes), scenes], ensure_ascii=False, separators=(",", ":"))
 
 
-def encode_moment(when: When) -> tuple[int, int]:
+def encode_moment(when: DatedTime) -> tuple[int, int]:
     """Encode a moment for the script, as the ordinal of its day and the milliseconds since the start of the run."""
     day, time_us = when
     return day.toordinal(), time_us // 1000
@@ -104,7 +105,7 @@ def encode_moment(when: When) -> tuple[int, int]:
 
 def render_picture(source: PictureSource, language: Language, *, with_land: bool = True) -> Markup:
     """Render the picture. Without `with_land`, the page that shows it must include `land.html.j2` itself."""
-    scenes = Scenes(source, language)
+    scenes = SceneDescriber(source, language)
     content = build_drawing(scenes)
 
     lands = {}
@@ -123,7 +124,7 @@ def render_picture(source: PictureSource, language: Language, *, with_land: bool
     )
 
 
-def build_drawing(scenes: Scenes) -> Drawing:
+def build_drawing(scenes: SceneDescriber) -> PictureDrawing:
     """Compute the bars, the map, and what the map shows in each scene."""
     picture = scenes.picture
     bars = build_bars(scenes)
@@ -159,7 +160,7 @@ def build_drawing(scenes: Scenes) -> Drawing:
                 cross = _to_per_cent(path_points[len(path_points) // 2], layout)
         paths.append((path, cross))
 
-    return Drawing(
+    return PictureDrawing(
         bars=bars,
         layout=layout,
         size=_classify_map_size(office_count),
@@ -170,9 +171,9 @@ def build_drawing(scenes: Scenes) -> Drawing:
     )
 
 
-def _format_scene_time(scene: Scene, scenes: Scenes) -> str:
+def _format_scene_time(scene: Scene, scenes: SceneDescriber) -> str:
     if scenes.picture.is_calendar:
-        return scenes.say.date(scene.when[0])
+        return scenes.say.format_date(scene.when[0])
     return scenes.when(scene.when)
 
 
@@ -187,12 +188,12 @@ def _classify_map_size(office_count: int) -> str:
     return "many"
 
 
-def _to_per_cent(point: XY, layout: office_map.Layout) -> XY:
+def _to_per_cent(point: XY, layout: office_map.MapLayout) -> XY:
     x, y = point
     return round(100 * x / WIDTH, 1), round(100 * y / layout.height, 1)
 
 
-def _describe_office(office: str, scene: Scene, scenes: Scenes) -> tuple[str, str, str]:
+def _describe_office(office: str, scene: Scene, scenes: SceneDescriber) -> tuple[str, str, str]:
     """Return an office's style, sign and label on the map. A crowded map has room only for the style."""
     look = scenes.look(office, scene.when)
     if len(scenes.offices) > MAX_OFFICES_WITH_LABELS:
@@ -201,14 +202,14 @@ def _describe_office(office: str, scene: Scene, scenes: Scenes) -> tuple[str, st
     return look.style, escape_controls(look.sign), truncate_to_fit(label, _MAX_LABEL_WIDTH, 12)
 
 
-def _choose_label(office: str, look: Look, scene: Scene, scenes: Scenes) -> str:
+def _choose_label(office: str, look: OfficeAppearance, scene: Scene, scenes: SceneDescriber) -> str:
     """Choose the short text below an office's name; the bars have the full text.
 
     Unless the offices are few, the text only says what is wrong with the office.
     """
     say = scenes.say
     kind = scenes.subject.kind
-    condition = scenes.condition(office, scene.when)
+    condition = scenes.find_condition(office, scene.when)
     if len(scenes.offices) > MAX_OFFICES_ON_SMALL_MAP:
         return say(condition) if condition else ""
     if kind in {"ledger", "owner"} and condition != "troubled":
@@ -217,18 +218,19 @@ def _choose_label(office: str, look: Look, scene: Scene, scenes: Scenes) -> str:
     label = "" if look.style == "faint" else look.short
     if office in scene.waiting and kind != "leader":
         waiting = say("requests-wait")
-        return say.list((label, waiting)) if label and condition else waiting
+        return say.join_list((label, waiting)) if label and condition else waiting
     if not label and office in scene.behind:
         return say("behind", count=scene.behind[office])
     return label
 
 
 def _place_offices(
-    layout: office_map.Layout, stills: Sequence[SceneFrame], link_points: Sequence[XY], scenes: Scenes
+    layout: office_map.MapLayout, stills: Sequence[SceneFrame], link_points: Sequence[XY], scenes: SceneDescriber
 ) -> Iterator[MapOffice]:
     """Place the offices and their labels. A desktop label needs room for the office's widest text in any scene."""
     names = {
-        code: truncate_to_fit(escape_controls(scenes.say.office(code)), _MAX_LABEL_WIDTH, 13) for code in layout.points
+        code: truncate_to_fit(escape_controls(scenes.say.get_office_name(code)), _MAX_LABEL_WIDTH, 13)
+        for code in layout.points
     }
     name_widths = {code: estimate_text_width(name, 13) for code, name in names.items()}
     full_widths = {}
@@ -236,7 +238,7 @@ def _place_offices(
         labels = [still.offices[index][2] for still in stills]
         full_widths[code] = max(name_widths[code], *(estimate_text_width(label, 12) for label in labels))
 
-    def place_labels(widths: Mapping[str, float], height: int, scale: XY) -> dict[str, office_map.Label]:
+    def place_labels(widths: Mapping[str, float], height: int, scale: XY) -> dict[str, office_map.LabelPosition]:
         scale_x, scale_y = scale
         scaled_offices = {code: (x * scale_x, y * scale_y) for code, (x, y) in layout.points.items()}
         scaled_links = [(x * scale_x, y * scale_y) for x, y in link_points]

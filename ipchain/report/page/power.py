@@ -6,10 +6,10 @@ from typing import Final
 
 from ipchain.governance.constitution import KINDS
 from ipchain.report.charts.power import OfficePower, draw_power_bars
-from ipchain.report.charts.share_bar import Portion, draw_share_bar
+from ipchain.report.charts.share_bar import BarSegment, draw_share_bar
 from ipchain.report.data.power import Body, Enough, PowerShown, Ratio, Shared, Turn, WeakSpots
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Bullets, Details, Finding, Heading, Paragraph, Table
+from ipchain.report.document.blocks import Block, BulletList, Details, Heading, Paragraph, SectionFinding, Table
 from ipchain.report.page.writer import SectionLocalizer
 
 MAX_NAMED_LINKS: Final = 12
@@ -21,7 +21,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     power = run.power
     if power is None:
         return
-    yield Finding(describe_veto_players(power, say))
+    yield SectionFinding(describe_veto_players(power, say))
     yield Heading(say("enough"))
     yield _build_threshold_table(power.enough, say)
 
@@ -31,7 +31,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         yield from _describe_body(body, number, say)
 
     yield Heading(say("weak"))
-    yield Bullets(tuple(_describe_weak_points(power.weak, power.enough.members, say)))
+    yield BulletList(tuple(_describe_weak_points(power.weak, power.enough.members, say)))
     yield Paragraph(say("weak-says"), "note")
 
     yield Heading(say("hands"))
@@ -41,8 +41,8 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
 
 def describe_veto_players(power: PowerShown, say: SectionLocalizer) -> str:
     """Say in one sentence who could have blocked a decision alone."""
-    members = power.enough.voters
-    if not power.knows_blockers:
+    members = power.enough.voter_count
+    if not power.are_blockers_known:
         return say("power.too-large")
     if not power.blockers:
         return say("power.nobody-blocks", block=power.enough.block or 0, members=members)
@@ -55,11 +55,11 @@ def _build_threshold_table(thresholds: Enough, say: SectionLocalizer) -> Table:
     def format_count(count: int | None, members: int = thresholds.members) -> str:
         if count is None:
             return say("not-known")
-        return say("of-members" if members == thresholds.voters else "of-validators", count=count, members=members)
+        return say("of-members" if members == thresholds.voter_count else "of-validators", count=count, members=members)
 
     rows = (
-        (say("to-block"), format_count(thresholds.block, thresholds.voters), say("to-block-means")),
-        (say("to-decide"), format_count(thresholds.decide, thresholds.voters), say("to-decide-means")),
+        (say("to-block"), format_count(thresholds.block, thresholds.voter_count), say("to-block-means")),
+        (say("to-decide"), format_count(thresholds.decide, thresholds.voter_count), say("to-decide-means")),
         (say("to-halt"), format_count(thresholds.halt), say("to-halt-means", quorum=thresholds.quorum)),
         (say("to-rewrite"), format_count(thresholds.rewrite), say("to-rewrite-means")),
         (say("to-propose"), format_count(thresholds.propose), say("to-propose-means")),
@@ -69,7 +69,7 @@ def _build_threshold_table(thresholds: Enough, say: SectionLocalizer) -> Table:
 
 def _describe_body(body: Body, number: int, say: SectionLocalizer) -> Iterator[Block]:
     """Describe one decision-making body: what it decides, who can block it alone, and its members' voting power."""
-    kinds = say.list(say.word("decision", kind) for kind in body.decisions)
+    kinds = say.join_list(say.word("decision", kind) for kind in body.decisions)
     title = say("all-decisions") if len(body.decisions) == len(KINDS) else kinds
     yield Heading(title, level=4)
     if not body.turns:
@@ -80,7 +80,9 @@ def _describe_body(body: Body, number: int, say: SectionLocalizer) -> Iterator[B
     if len(body.turns) == 1:
         yield Paragraph(_describe_deciders(turn, say))
     else:
-        shares = say.list(f"{say.office(office)} {_format_ratio(share, say)}" for office, share in body.over_turns)
+        shares = say.join_list(
+            f"{say.get_office_name(office)} {_format_ratio(share, say)}" for office, share in body.over_turns
+        )
         yield Paragraph(say("chair-turns", count=len(body.turns)))
         yield Paragraph(say("over-turns", shares=shares))
     if turn.dummies:
@@ -93,7 +95,7 @@ def _describe_power_indices(body: Body, turn: Turn, anchor: str, title: str, say
     bars = []
     rows = []
     for member in turn.members:
-        name = say.office(member.office)
+        name = say.get_office_name(member.office)
         charted_ratios = (member.share, member.banzhaf, member.shapley_shubik)
         bars.append(OfficePower(name, *(Fraction(ratio.value) for ratio in charted_ratios)))
         ratios = [_format_ratio(ratio, say) for ratio in (*charted_ratios, member.prevent, member.initiate)]
@@ -121,7 +123,7 @@ def _describe_power_indices(body: Body, turn: Turn, anchor: str, title: str, say
 
 def _describe_deciders(turn: Turn, say: SectionLocalizer) -> str:
     if turn.dictator:
-        return say("dictator", office=say.office(turn.dictator))
+        return say("dictator", office=say.get_office_name(turn.dictator))
     if turn.alone:
         return say(
             "body-alone", offices=say.offices(turn.alone), decide=turn.fewest_to_decide, members=len(turn.members)
@@ -130,12 +132,12 @@ def _describe_deciders(turn: Turn, say: SectionLocalizer) -> str:
 
 
 def _format_ratio(share: Ratio, say: SectionLocalizer) -> str:
-    rounded = say.share(share.value)
+    rounded = say.format_percentage(share.value)
     return f"{share.exact} ({rounded})" if "/" in share.exact else rounded
 
 
 def _format_coalition_sizes(sizes: Sequence[tuple[int, int]], say: SectionLocalizer) -> str:
-    return say.list(say("of-size", count=count, size=size) for size, count in sizes) or say("not-known")
+    return say.join_list(say("of-size", count=count, size=size) for size, count in sizes) or say("not-known")
 
 
 def _describe_weak_points(weak_points: WeakSpots, members: int, say: SectionLocalizer) -> Iterator[str]:
@@ -150,7 +152,7 @@ def _describe_weak_points(weak_points: WeakSpots, members: int, say: SectionLoca
         yield say("weak-lines-unknown")
     else:
         count = len(weak_points.cut)
-        links = say.list("\N{EN DASH}".join(link) for link in weak_points.cut[:MAX_NAMED_LINKS])
+        links = say.join_list("\N{EN DASH}".join(link) for link in weak_points.cut[:MAX_NAMED_LINKS])
         is_complete = count <= MAX_NAMED_LINKS
         yield say(
             "weak-lines" if is_complete else "weak-lines-such-as", count=count, all=weak_points.lines, lines=links
@@ -160,7 +162,10 @@ def _describe_weak_points(weak_points: WeakSpots, members: int, say: SectionLoca
 def _describe_concentration(distribution: Shared, say: SectionLocalizer) -> Iterator[Block]:
     """Show how the votes, the blocks or the time as leader were distributed among the offices."""
     format_amount = say.length if distribution.what == "leading" else say.number
-    portions = [Portion(say.office(office), amount, format_amount(amount)) for office, amount in distribution.amounts]
+    portions = [
+        BarSegment(say.get_office_name(office), amount, format_amount(amount))
+        for office, amount in distribution.amounts
+    ]
     chart = draw_share_bar(f"shared-{distribution.what}", say(f"shared-{distribution.what}"), portions, say)
     rows = (
         (say("nakamoto-half"), say.number(distribution.nakamoto_half), say("nakamoto-means")),

@@ -7,18 +7,18 @@ from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from typing import Final
 
-from ipchain.report.document.blocks import Block, Content, Finding, Heading, Paragraph, Table, add_notes
+from ipchain.report.document.blocks import Block, Content, Heading, Paragraph, SectionFinding, Table, add_notes
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.registry_summary import KeyRevoked, RegistryMeasured
 
-MOST_HOLDERS_SHOWN: Final = 200
+MAX_HOLDERS_SHOWN: Final = 200
 
 
 def build_blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if the run has no registry."""
     if registry is None:
         return
-    yield Finding(say("finding", keys=len(registry.revocations), spellings=len(registry.holders)))
+    yield SectionFinding(say("finding", keys=len(registry.revocations), spellings=len(registry.holders)))
 
     if registry.revocations:
         rows = []
@@ -59,10 +59,14 @@ def _build_holder_blocks(registry: RegistryMeasured, ledgers: Sequence[str], say
         return (identifier or "").rpartition(":")[2] or say("not-heard")
 
     def format_correct_share(pair_count: int) -> str:
-        return say.share(Fraction(registry.pairs_right, pair_count)) if pair_count else say("ledgers.not-measured")
+        return (
+            say.format_percentage(Fraction(registry.pairs_right, pair_count))
+            if pair_count
+            else say("ledgers.not-measured")
+        )
 
     rows = []
-    for holder in registry.holders[:MOST_HOLDERS_SHOWN]:
+    for holder in registry.holders[:MAX_HOLDERS_SHOWN]:
         identifiers = [shorten(holder.identifiers[ledger]) for ledger in ledgers]
         rows.append((add_notes(holder.name, holder.office), holder.party, *identifiers))
     yield Heading(say("holders"))

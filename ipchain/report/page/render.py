@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from markupsafe import Markup
 
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Finding
+from ipchain.report.document.blocks import SectionFinding
 from ipchain.report.page import diagram, picture, verdict
 from ipchain.report.page.failure_summary import summarise_failures
 from ipchain.report.page.frame import PageHeader, PageSection, render_framed_page, render_template
@@ -66,7 +66,7 @@ def _build_sections(run: RunData, language: Language, reader: Reader) -> Iterato
         say = SectionLocalizer(language, name, run.head)
         blocks = list(SECTIONS[name](run, say))
         if blocks and is_split and name in _SINGLE_LEDGER_SECTIONS:
-            blocks.insert(0, Finding(say("verdict.split")))
+            blocks.insert(0, SectionFinding(say("verdict.split")))
         yield PageSection(
             name, say(f"{name}.title"), blocks, is_open=initial_state == "open", on_paper=initial_state != "screen"
         )

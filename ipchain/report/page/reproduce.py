@@ -3,7 +3,16 @@
 from collections.abc import Iterator
 
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Code, Command, Facts, Finding, Group, Heading, Paragraph
+from ipchain.report.document.blocks import (
+    Block,
+    BlockGroup,
+    Code,
+    DescriptionList,
+    Heading,
+    Paragraph,
+    SectionFinding,
+    ShellCommand,
+)
 from ipchain.report.page.writer import SectionLocalizer
 
 
@@ -28,17 +37,17 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         (Code("provenance.json"), say("file-provenance")),
     )
 
-    yield Finding(say("lead-live" if head.live else "lead"))
+    yield SectionFinding(say("lead-live" if head.live else "lead"))
     yield from build_command_blocks(provenance.command, say)
     yield Heading(say("hashes"))
-    yield Facts([(name, Code(digest, "hash")) for name, digest in hashes], "rows")
+    yield DescriptionList([(name, Code(digest, "hash")) for name, digest in hashes], "rows")
     yield Heading(say("cite"))
-    yield Group("blockquote", (Paragraph(citation),), "citation")
+    yield BlockGroup("blockquote", (Paragraph(citation),), "citation")
     yield Heading(say("files"))
-    yield Facts(files, "rows")
+    yield DescriptionList(files, "rows")
 
 
 def build_command_blocks(text: str, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the command that repeats the run, under its heading."""
     yield Heading(say("reproduce.command"), "reproduce-command")
-    yield Command(text, "reproduce-command")
+    yield ShellCommand(text, "reproduce-command")

@@ -6,19 +6,19 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.report.data.entry import NO_TERM, Details
-from ipchain.report.data.rights import Entered, Life, Waiting
+from ipchain.report.data.rights import Entered, Life, StepWithoutEntry
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
     AuthorText,
     Block,
-    Bullets,
+    BulletList,
     Content,
-    Data,
-    Facts,
-    Finding,
+    DescriptionList,
     Heading,
+    MachineReadableCode,
     Paragraph,
-    Span,
+    SectionFinding,
+    StyledText,
     Table,
     add_notes,
     build_badge,
@@ -37,7 +37,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     unverified_refusals = find_unverified_refusals(run.answer)
     if not rights.lives:
         return
-    yield Finding(_summarise_owners(rights.lives, rights.left_out, say))
+    yield SectionFinding(_summarise_owners(rights.lives, rights.left_out, say))
 
     for number, right in enumerate(rights.lives, 1):
         anchor = f"right-{number}"
@@ -45,9 +45,9 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         if right.kind:
             title = say("called", kind=say(f"status.kind-{right.kind}"), name=title)
         yield Heading(AuthorText(title), anchor)
-        yield Facts([(label, AuthorText(value)) for label, value in _list_facts(right, say)], "facts")
+        yield DescriptionList([(label, AuthorText(value)) for label, value in _list_facts(right, say)], "facts")
         if right.items:
-            yield Bullets(right.items)
+            yield BulletList(right.items)
         yield _build_history_table(right, anchor, title, unverified_refusals, say)
         if right.left_out:
             yield Paragraph(say("left-out", count=right.left_out), "note")
@@ -65,7 +65,7 @@ def _summarise_owners(rights: Sequence[Life], omitted_count: int, say: SectionLo
     for right in rights[:2]:
         name = right.words or right.id
         if right.owners:
-            sentence = say("owned", name=name, owners=say.owners(right.owners))
+            sentence = say("owned", name=name, owners=say.format_owners(right.owners))
         else:
             sentence = say("not-entered", name=name)
         if sentence not in sentences:
@@ -80,23 +80,23 @@ def _list_facts(right: Life, say: SectionLocalizer) -> Iterator[tuple[str, str]]
     """Yield the label and value of each fact about the right at the end of the run."""
     yield say("fact-id"), right.id
     if right.classes:
-        yield say("fact-classes"), say.list(map(str, right.classes))
+        yield say("fact-classes"), say.join_list(map(str, right.classes))
     for office, number in right.numbers:
-        yield say("fact-number", office=say.office(office)), number
+        yield say("fact-number", office=say.get_office_name(office)), number
     if right.owners:
-        yield say("fact-owner"), say.owners(right.owners)
-        yield say("fact-licensees"), say.list(map(say.party, right.licensees)) or say("nobody")
+        yield say("fact-owner"), say.format_owners(right.owners)
+        yield say("fact-licensees"), say.join_list(map(say.get_party_name, right.licensees)) or say("nobody")
 
     for state in dict.fromkeys(register.at_end for register in right.registers):
         offices = say.offices(register.office for register in right.registers if register.at_end == state)
-        yield say("fact-status", status=say.status(state)), offices
+        yield say("fact-status", status=say.translate_status(state)), offices
 
 
 def _build_history_table(
     right: Life, anchor: str, title: str, unverified_refusals: frozenset[str], say: SectionLocalizer
 ) -> Table:
     """Build a table of the right's entries, and of the requests that left no entry, in order of time."""
-    events: list[Entered | Waiting] = [*right.entries, *right.waiting]
+    events: list[Entered | StepWithoutEntry] = [*right.entries, *right.waiting]
     events.sort(key=_rank_by_time)
 
     rows = []
@@ -110,10 +110,10 @@ def _build_history_table(
         row_attributes.append({"class": f"row-{tone}"})
 
     head = [say(f"head-{column}") for column in _HISTORY_COLUMNS]
-    return Table(head, rows, anchor, say("caption", name=title), attributes=row_attributes)
+    return Table(head, rows, anchor, say("caption", name=title), row_attributes=row_attributes)
 
 
-def _rank_by_time(event: Entered | Waiting) -> tuple[int, ...]:
+def _rank_by_time(event: Entered | StepWithoutEntry) -> tuple[int, ...]:
     """Return a sort key. At equal times, entries come in ledger order, and before the requests without an entry."""
     if isinstance(event, Entered):
         return event.at_us, 0, event.height, event.index
@@ -133,26 +133,26 @@ def _build_entry_row(entry: Entered, unverified_refusals: frozenset[str], say: S
 
     key, tone = classify_outcome(entry.outcome)
     unverified_mark = say.doubt("unverified" if entry.step in unverified_refusals else "")
-    legal_date = say.date(entry.legal_date) if entry.legal_date else ""
+    legal_date = say.format_date(entry.legal_date) if entry.legal_date else ""
     return (
-        _build_time_cell(legal_date, say.moment(entry.at_us)),
-        say.office(entry.office),
+        _build_time_cell(legal_date, say.format_precise_time(entry.at_us)),
+        say.get_office_name(entry.office),
         add_notes(action, grounds),
         add_notes((build_badge(tone, say(key)), unverified_mark), entry.reason_said),
-        say.status(entry.after),
+        say.translate_status(entry.after),
         say("position", height=entry.height, index=entry.index + 1),
-        entry.category and Data(f"{entry.standard} {entry.category}"),
+        entry.category and MachineReadableCode(f"{entry.standard} {entry.category}"),
     )
 
 
-def _build_request_row(request: Waiting, say: SectionLocalizer) -> Sequence[Content]:
+def _build_request_row(request: StepWithoutEntry, say: SectionLocalizer) -> Sequence[Content]:
     """Build the row of a request that left no entry, and so has no status, position or category."""
     key, tone = classify_outcome(request.outcome)
     time_us = request.due_us if request.decided_us is None else request.decided_us
-    moment = "" if time_us is None else say.moment(time_us)
+    moment = "" if time_us is None else say.format_precise_time(time_us)
     return (
         _build_time_cell("", moment),
-        say.office(request.office),
+        say.get_office_name(request.office),
         _describe_request(request.verb, say),
         add_notes(build_badge(tone, say(key)), request.reason_said),
         "",
@@ -164,19 +164,19 @@ def _build_request_row(request: Waiting, say: SectionLocalizer) -> Sequence[Cont
 def _describe_request(verb: str, say: SectionLocalizer) -> str:
     """Describe a request without an entry. Its details are unknown, so only a sentence without placeholders will do."""
     for key in (f"asked-{verb}", f"did-{verb}"):
-        if say.has(key) and not find_placeholders(f"rights.{key}"):
+        if say.has_sentence(key) and not find_placeholders(f"rights.{key}"):
             return say(key)
     return say("did-other")
 
 
 def _build_time_cell(day: str, moment: str) -> Content:
-    return Span(day, "time"), " ", Span(moment, "time note")
+    return StyledText(day, "time"), " ", StyledText(moment, "time note")
 
 
 def describe_action(verb: str, details: Details, say: SectionLocalizer) -> str:
     """Describe the action of a ledger entry in a short sentence."""
-    party = say.party(details.by)
-    recipient = say.party(details.to)
+    party = say.get_party_name(details.by)
+    recipient = say.get_party_name(details.to)
     match verb:
         case "register":
             priority = say("with-priority", right=details.priority_of) if details.priority_of else ""
@@ -217,15 +217,15 @@ def _describe_other_action(verb: str, party: str, recipient: str, details: Detai
     Most verbs need nothing more than these keys in the catalogue.
     """
     key = f"did-{verb}"
-    if details.classes and say.has(f"{key}-classes"):
+    if details.classes and say.has_sentence(f"{key}-classes"):
         key = f"{key}-classes"
-    if not say.has(key):
+    if not say.has_sentence(key):
         return say("did-other")
 
     values = {
         "party": party,
         "to": recipient,
-        "classes": say.list(map(str, details.classes)),
+        "classes": say.join_list(map(str, details.classes)),
         "offices": say.offices(details.offices),
     }
     return say(key, **{placeholder: values[placeholder] for placeholder in find_placeholders(f"rights.{key}")})
@@ -233,7 +233,7 @@ def _describe_other_action(verb: str, party: str, recipient: str, details: Detai
 
 def _format_term(details: Details, say: SectionLocalizer) -> str:
     counts = zip(("years", "months", "days"), details.term, strict=True)
-    return say.list(say(unit, count=count) for unit, count in counts if count)
+    return say.join_list(say(unit, count=count) for unit, count in counts if count)
 
 
 def _translate_grounds(grounds: str, say: SectionLocalizer) -> Content:

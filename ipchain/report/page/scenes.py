@@ -12,12 +12,12 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.answers.model import Answer
-from ipchain.report.data.head import Head, Named
+from ipchain.report.data.head import RunHeader, ScenarioNames
 from ipchain.report.data.picture import Picture, Scene
 from ipchain.report.data.rights import Owners
-from ipchain.report.data.story import StepShown, Story
-from ipchain.report.data.subjects import Asking, format_short_day
-from ipchain.report.data.tracks import Change, When, find_change_at
+from ipchain.report.data.story import StepData, Story
+from ipchain.report.data.subjects import QuestionOverlay, format_short_day
+from ipchain.report.data.tracks import DatedTime, TrackChange, find_change_at
 from ipchain.report.page.story import classify_outcome, find_unverified_refusals
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.lifecycle import PHASE, Phase, State
@@ -65,12 +65,12 @@ class PictureSource(Struct, frozen=True):
     """The parts of a run's data from which its picture is drawn."""
 
     picture: Picture
-    head: Head | Named
+    head: RunHeader | ScenarioNames
     story: Story
     answer: Answer | None
 
 
-class Look(Struct, frozen=True):
+class OfficeAppearance(Struct, frozen=True):
     """How an office appears: a CSS style, a sign and a label. `short` replaces the label `word` where room is short."""
 
     style: str = "none"
@@ -79,20 +79,20 @@ class Look(Struct, frozen=True):
     short: str = ""
 
 
-class Caption(Struct, frozen=True):
+class SceneCaption(Struct, frozen=True):
     """The caption of one scene: `lead`, then the story's text `say`, then `result` in the colour of `tone`.
 
-    `row` is the id of the scene's step or fault.
+    `row_id` is the id of the scene's step or fault.
     """
 
     lead: str = ""
     say: LocalizedText | None = None
     tone: str = "none"
     result: str = ""
-    row: str = ""
+    row_id: str = ""
 
 
-class Scenes:
+class SceneDescriber:
     """Describes the scenes of one run in one language.
 
     `subject` is what the offices show, and `asking` says how the picture answers the run's question.
@@ -104,7 +104,7 @@ class Scenes:
         self.story = source.story
         self.first_day = source.head.calendar
         self.subject = picture.subjects[0]
-        self.asking = picture.asking or Asking()
+        self.asking = picture.asking or QuestionOverlay()
         self.offices = [place.office for place in picture.places]
         self.say = self._say = SectionLocalizer(language, "picture", source.head)
 
@@ -114,18 +114,18 @@ class Scenes:
 
         changes_with_owners = [change for track in self.subject.tracks.values() for change in track if change.owners]
         self._last_owner_change = max(reversed(changes_with_owners), key=lambda change: change.when, default=None)
-        self._look_cache: dict[tuple[object, ...], Look] = {}
+        self._look_cache: dict[tuple[object, ...], OfficeAppearance] = {}
 
-    def day(self, day: date) -> str:
+    def format_day(self, day: date) -> str:
         """Format a date briefly: without its year, if the run began in that year."""
         return format_short_day(day, self.first_day).text(self._say.language)
 
-    def when(self, when: When) -> str:
+    def when(self, when: DatedTime) -> str:
         """Format a moment briefly: as a date if the picture is drawn on the calendar, else as a time of the run."""
         day, time_us = when
-        return self.day(day) if self.picture.is_calendar else self._say.time(time_us)
+        return self.format_day(day) if self.picture.is_calendar else self._say.time(time_us)
 
-    def names(self, offices: Iterable[str]) -> str:
+    def format_office_names(self, offices: Iterable[str]) -> str:
         """Name a few offices, or give the number of many."""
         codes = list(offices)
         if len(codes) == len(self.offices) and len(codes) > 2:
@@ -136,27 +136,27 @@ class Scenes:
 
     # ---- one office
 
-    def condition(self, office: str, when: When) -> str:
+    def find_condition(self, office: str, when: DatedTime) -> str:
         """Return the code for what is wrong with the office at this moment. Empty if nothing is."""
         change = find_change_at(self.picture.conditions.get(office, ()), when)
         return "" if change is None else change.code
 
-    def look(self, office: str, when: When) -> Look:
+    def look(self, office: str, when: DatedTime) -> OfficeAppearance:
         """Return how the office appears at this moment."""
         change = find_change_at(self.subject.tracks.get(office, ()), when)
-        return self.get_look(office, change, self.condition(office, when))
+        return self.get_appearance(office, change, self.find_condition(office, when))
 
-    def get_look(self, office: str, change: Change | None, condition: str = "") -> Look:
+    def get_appearance(self, office: str, change: TrackChange | None, condition: str = "") -> OfficeAppearance:
         """Return how the office appears after this change of the subject, and in this condition."""
         key = (office, change and change.code, change and change.owners, condition)
         if key not in self._look_cache:
-            look = Look() if change is None or not change.code else self._build_look(office, change)
+            look = OfficeAppearance() if change is None or not change.code else self._build_look(office, change)
             if condition:
                 look = self._add_condition(look, condition)
             self._look_cache[key] = look
         return self._look_cache[key]
 
-    def _add_condition(self, look: Look, condition: str) -> Look:
+    def _add_condition(self, look: OfficeAppearance, condition: str) -> OfficeAppearance:
         """Give the look the condition's style and label. The condition comes first unless the office keeps working."""
         say = self._say
         style = CONDITION_STYLES[condition]
@@ -164,28 +164,32 @@ class Scenes:
         hides_subject = look.style == "faint" or self.subject.kind == "leader"
         subject_label = "" if hides_subject else look.word
         if condition == "troubled" and subject_label:
-            return Look(style, look.sign, say.list((subject_label, condition_label)), look.short)
+            return OfficeAppearance(style, look.sign, say.join_list((subject_label, condition_label)), look.short)
 
         sign = {"stopped": _NO, "outside": ""}.get(condition, "!")
-        return Look(style, sign, say.list(filter(None, (condition_label, subject_label))), condition_label)
+        return OfficeAppearance(
+            style, sign, say.join_list(filter(None, (condition_label, subject_label))), condition_label
+        )
 
-    def _build_look(self, office: str, change: Change) -> Look:
+    def _build_look(self, office: str, change: TrackChange) -> OfficeAppearance:
         """Build the look of a healthy office after this change of the subject."""
         say = self._say
         code = change.code
-        owners = say.owners(change.owners) if change.owners else ""
+        owners = say.format_owners(change.owners) if change.owners else ""
         short_owners = owners.partition(" ")[0] if len(change.owners) == 1 else owners
         owner_history = [entry.owners for entry in self.subject.tracks[office] if entry.owners]
         has_final_owners = not change.owners or change.owners == self._find_final_owners(owner_history)
 
         if code == "owner":
-            return Look("on" if has_final_owners else "past", owners[:1].upper(), owners, short_owners)
+            return OfficeAppearance("on" if has_final_owners else "past", owners[:1].upper(), owners, short_owners)
         if code == "contested":
-            return Look("doubt", owners[:1].upper(), say.list((owners, say("contested"))), short_owners)
+            return OfficeAppearance(
+                "doubt", owners[:1].upper(), say.join_list((owners, say("contested"))), short_owners
+            )
         if code in LOOKS_BY_CODE:
             return self._build_standard_look(office, code)
         if self.subject.kind == "ledger":  # the code numbers the branch of a fork
-            return Look("stop" if code == "1" else "other", code, say("ledger", number=code), code)
+            return OfficeAppearance("stop" if code == "1" else "other", code, say("ledger", number=code), code)
 
         look = self._build_status_look(code, owners, has_final_owners=has_final_owners)
         has_changed_hands = len(set(owner_history)) > 1
@@ -199,7 +203,7 @@ class Scenes:
             return self._last_owner_change.owners
         return owner_history[-1] if owner_history else ()
 
-    def _build_standard_look(self, office: str, code: str) -> Look:
+    def _build_standard_look(self, office: str, code: str) -> OfficeAppearance:
         """Build the look that the table gives for a code, and mark a legal effect that rests on an unverified rule."""
         say = self._say
         style, sign, key = LOOKS_BY_CODE[code]
@@ -207,30 +211,30 @@ class Scenes:
         answer = self.asking.answers.get(office)
         if self.subject.kind == "effect" and answer is not None and answer.is_unverified:
             label = say("legal.with-doubt", fact=label)
-        return Look(style, sign, label, say("binds-short" if code == "effect" else key))
+        return OfficeAppearance(style, sign, label, say("binds-short" if code == "effect" else key))
 
-    def _build_status_look(self, state: str, owners: str, *, has_final_owners: bool) -> Look:
+    def _build_status_look(self, state: str, owners: str, *, has_final_owners: bool) -> OfficeAppearance:
         """Build the look for a state in a right's life cycle."""
         say = self._say
         phase = PHASE[State(state)]
         if phase is Phase.ENDED:
-            return Look("off", _DASH, say.status(state), say("ended"))
+            return OfficeAppearance("off", _DASH, say.translate_status(state), say("ended"))
 
         if state in _UNCERTAIN_STATES:
-            status = say.status(state)
-            look = Look("doubt", "?", status, say("grace") if state == "in-grace" else status)
+            status = say.translate_status(state)
+            look = OfficeAppearance("doubt", "?", status, say("grace") if state == "in-grace" else status)
         elif phase is Phase.PENDING:
-            look = Look("wait", "…", say("applied"), say("applied-short"))
+            look = OfficeAppearance("wait", "…", say("applied"), say("applied-short"))
         else:
-            look = Look("on" if has_final_owners else "past", _YES, say("in-force"), say("in-force"))
+            look = OfficeAppearance("on" if has_final_owners else "past", _YES, say("in-force"), say("in-force"))
 
         if self.subject.kind == "effect":  # the status is only the background to the act
             return replace(look, style="faint", sign="")
-        return replace(look, word=say.list(filter(None, (look.word, owners))))
+        return replace(look, word=say.join_list(filter(None, (look.word, owners))))
 
     # ---- one scene
 
-    def caption(self, scene: Scene) -> Caption:
+    def caption(self, scene: Scene) -> SceneCaption:
         """Describe the scene in one sentence."""
         say = self._say
         story = self.story
@@ -239,32 +243,34 @@ class Scenes:
                 step = story.steps[scene.index]
                 lead = say("decided") if scene.kind == "decided" else ""
                 tone, result = self._describe_result(step)
-                return Caption(lead, step.say, tone, result, row=step.id)
+                return SceneCaption(lead, step.say, tone, result, row_id=step.id)
             case "asked":
                 step = story.steps[scene.index]
-                return Caption(say=step.say, tone="wait", result=self._describe_wait(step, scene.when), row=step.id)
+                return SceneCaption(
+                    say=step.say, tone="wait", result=self._describe_wait(step, scene.when), row_id=step.id
+                )
             case "fault" | "fault-ends":
                 fault = story.faults[scene.index]
                 lead = say("over") if scene.kind == "fault-ends" else ""
-                return Caption(lead, fault.say, row=fault.id)
+                return SceneCaption(lead, fault.say, row_id=fault.id)
             case "key":
-                return Caption(say=story.keys[scene.index].say)
+                return SceneCaption(say=story.keys[scene.index].say)
             case "leader":
-                return Caption(say("takes-over", office=say.office(scene.leader)))
+                return SceneCaption(say("takes-over", office=say.get_office_name(scene.leader)))
             case "split":
-                return Caption(tone="stop", result=say("splits"))
+                return SceneCaption(tone="stop", result=say("splits"))
             case _:
-                return Caption(self._describe_state(scene))
+                return SceneCaption(self._describe_state(scene))
 
-    def _describe_wait(self, step: StepShown, when: When) -> str:
+    def _describe_wait(self, step: StepData, when: DatedTime) -> str:
         """Say that a request is waiting, and what is wrong with its office, if anything."""
         say = self._say
         phrases = [say("waits")]
-        if condition := self.condition(step.office, when):
-            phrases.append(say("office-is", office=say.office(step.office), condition=say(condition)))
+        if condition := self.find_condition(step.office, when):
+            phrases.append(say("office-is", office=say.get_office_name(step.office), condition=say(condition)))
         return say("language.semicolon").join(phrases)
 
-    def _describe_result(self, step: StepShown) -> tuple[str, str]:
+    def _describe_result(self, step: StepData) -> tuple[str, str]:
         """Return the tone and the text of a step's result. The text is empty if the step simply succeeded."""
         say = self._say
         key, tone = classify_outcome(step.outcome)
@@ -285,7 +291,10 @@ class Scenes:
         if not offices_by_label or self.subject.kind == "ballot":  # a ballot is not a state
             return say("ends") if scene.kind == "end" else ""
 
-        phrases = (say("group", word=label, offices=self.names(offices)) for label, offices in offices_by_label.items())
+        phrases = (
+            say("group", word=label, offices=self.format_office_names(offices))
+            for label, offices in offices_by_label.items()
+        )
         return say("ends-with" if scene.kind == "end" else "plain", groups=say("language.semicolon").join(phrases))
 
     def _group_offices_by_label(self, scene: Scene) -> dict[str, list[str]]:

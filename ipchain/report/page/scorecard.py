@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from typing import Final, get_args
 
 from ipchain.report.data.run import RunData
-from ipchain.report.data.scorecard import Indicator, Stream
-from ipchain.report.document.blocks import Block, Finding, Heading, Paragraph, SectionLink, Strong
+from ipchain.report.data.scorecard import Indicator, Workstream
+from ipchain.report.document.blocks import Block, Heading, Paragraph, SectionFinding, SectionLink, Strong
 from ipchain.report.page.writer import SectionLocalizer
 
-STREAMS: Final[tuple[Stream, ...]] = get_args(Stream)
+WORKSTREAMS: Final[tuple[Workstream, ...]] = get_args(Workstream)
 
 
 def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
@@ -28,17 +28,17 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         unmeasured=ratings["not-measured"],
         all=ratings.total(),
     )
-    yield Finding(finding)
+    yield SectionFinding(finding)
     yield Paragraph(say("says"), "note")
 
-    for number, stream in enumerate(STREAMS, 1):
+    for number, stream in enumerate(WORKSTREAMS, 1):
         yield Heading(say(stream))
-        yield say.table(
+        yield say.build_table(
             f"stream-{number}",
             say(stream),
             [indicator for indicator in run.scorecard if indicator.stream == stream],
             attributes=lambda indicator: {"class": f"is-{indicator.word}"},
-            indicator=lambda indicator: name_indicator(indicator, say),
+            indicator=lambda indicator: get_indicator_label(indicator, say),
             value=lambda indicator: format_indicator_value(indicator, say),
             target=lambda indicator: say(f"{indicator.id}-target"),
             word=lambda indicator: Strong(say(indicator.word)),
@@ -46,7 +46,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         )
 
 
-def name_indicator(indicator: Indicator, say: SectionLocalizer) -> str:
+def get_indicator_label(indicator: Indicator, say: SectionLocalizer) -> str:
     """Return the text that says what the indicator measures."""
     return say(indicator.id, verb=say.word("verb", indicator.of)) if indicator.of else say(indicator.id)
 
@@ -62,7 +62,7 @@ def format_indicator_value(indicator: Indicator, say: SectionLocalizer) -> str:
         case "count":
             return say.number(value.first)
         case "share":
-            return say.share(value.first / value.second)
+            return say.format_percentage(value.first / value.second)
         case "length":
             return say.length(value.first)
         case "verdict":

@@ -16,7 +16,7 @@ from ipchain.report.charts.space_time import draw_space_time
 from ipchain.report.charts.space_time_data import encode_space_time_data
 from ipchain.report.charts.throughput import draw_throughput
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Figure, Finding
+from ipchain.report.document.blocks import Block, ChartBlock, SectionFinding
 from ipchain.report.page import (
     costs,
     governance,
@@ -37,12 +37,12 @@ _Data = TypeVar("_Data")
 
 
 def _build_chart_blocks(
-    data: _Data | None, say: SectionLocalizer, *charts: Callable[[_Data, SectionLocalizer], Figure]
+    data: _Data | None, say: SectionLocalizer, *charts: Callable[[_Data, SectionLocalizer], ChartBlock]
 ) -> Iterator[Block]:
     """Yield charts of the same data, or nothing without data. The first chart's finding is that of the section."""
     if data is not None:
         figures = [chart(data, say) for chart in charts]
-        yield Finding(figures[0].finding)
+        yield SectionFinding(figures[0].finding)
         yield from figures
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Facts, Finding, Paragraph
+from ipchain.report.document.blocks import Block, DescriptionList, Paragraph, SectionFinding
 from ipchain.report.page.governance import BUILT_IN_GOVERNANCE_MODELS
 from ipchain.report.page.writer import SectionLocalizer
 
@@ -13,9 +13,9 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks. Every run has this section."""
     head = run.head
     time = say.length(head.ended_at_us)
-    yield Finding(say("finding", count=len(head.offices), model=head.model, time=time, seed=str(head.seed)))
+    yield SectionFinding(say("finding", count=len(head.offices), model=head.model, time=time, seed=str(head.seed)))
     yield Paragraph(head.description and wrap_author_text(head.description))
-    yield Facts(tuple(_list_facts(run, say)), "facts")
+    yield DescriptionList(tuple(_list_facts(run, say)), "facts")
 
 
 def choose_transport_key(transport: str) -> str:
@@ -41,7 +41,7 @@ def _list_facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]
 
     length = say("page.length", time=say.time(head.ended_at_us), planned=say.time(head.duration_us))
     yield say("page.fact-length"), length
-    yield say("page.fact-date"), say.date(head.calendar)
+    yield say("page.fact-date"), say.format_date(head.calendar)
 
     live = head.live
     yield say("page.fact-transport"), say(choose_transport_key(head.transport if live else "simulated"))

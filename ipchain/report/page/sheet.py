@@ -13,8 +13,18 @@ from msgspec.structs import replace
 
 from ipchain.report.charts.grid import draw_grid
 from ipchain.report.charts.stand_alone import export_standalone_svg
-from ipchain.report.document.blocks import Block, Bullets, Content, Figure, Grid, Group, Heading, Link, Paragraph
-from ipchain.report.document.html import Html
+from ipchain.report.document.blocks import (
+    Block,
+    BlockGroup,
+    BulletList,
+    ChartBlock,
+    ComparisonGrid,
+    Content,
+    Heading,
+    Link,
+    Paragraph,
+)
+from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page.frame import PageHeader, PageSection, render_framed_page
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
@@ -24,66 +34,68 @@ _MAX_COLUMNS: Final = 7
 """This many columns fit beside the row names on A4 at 9 points."""
 
 
-class Sheet(Struct, frozen=True, kw_only=True):
-    """What the page shows, in one language.
+class SheetPage(Struct, frozen=True, kw_only=True):
+    """The contents of a page of advice or of a comparison, in one language.
 
-    `notes` are headings with their lines, and `folds` the collapsed sections. `sheet_head` is printed on every sheet.
+    `notes` are headings with their lines. `print_header` is printed on every sheet of paper.
     """
 
-    top: PageHeader
-    tables: Sequence[Grid | Figure]
+    header: PageHeader
+    tables: Sequence[ComparisonGrid | ChartBlock]
     notes: Sequence[tuple[str, Sequence[Content]]] = ()
-    folds: Sequence[PageSection] = ()
-    foot: str = ""
-    sheet_head: str = ""
+    collapsed_sections: Sequence[PageSection] = ()
+    footer: str = ""
+    print_header: str = ""
     version: str = VERSION
 
 
-def render_sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes:
+def render_sheet_page(sheet: SheetPage, language: Language, authors_language: str) -> bytes:
     """Render the page in UTF-8. The same sheet gives the same bytes."""
     words = Localizer(language)
     first_screen: list[Block] = []
     for table, (file_name, svg) in zip(sheet.tables, export_sheet_figures(sheet, language), strict=True):
         download_link = Link(words.say("page.save"), f"data:image/svg+xml;base64,{b64encode(svg).decode()}", file_name)
-        parts = _split_wide_grid(table, words) if isinstance(table, Grid) else (table,)
-        first_screen.append(Group("div", (*parts, Paragraph(download_link, "note save")), "shown"))
+        parts = _split_wide_grid(table, words) if isinstance(table, ComparisonGrid) else (table,)
+        first_screen.append(BlockGroup("div", (*parts, Paragraph(download_link, "note save")), "shown"))
 
-    notes = [Group("div", (Heading(heading, level=2), Bullets(lines)), "") for heading, lines in sheet.notes if lines]
+    notes = [
+        BlockGroup("div", (Heading(heading, level=2), BulletList(lines)), "") for heading, lines in sheet.notes if lines
+    ]
     if notes:
-        first_screen.append(Group("div", notes, "pair"))
+        first_screen.append(BlockGroup("div", notes, "pair"))
     return render_framed_page(
         words,
         authors_language,
-        sheet.top,
-        first=Html(language, authors_language).draw(*first_screen),
-        sections=sheet.folds,
-        sheet_head=sheet.sheet_head,
-        made_by=sheet.foot,
+        sheet.header,
+        first=HtmlRenderer(language, authors_language).render(*first_screen),
+        sections=sheet.collapsed_sections,
+        sheet_head=sheet.print_header,
+        made_by=sheet.footer,
         version=sheet.version,
         styles=("page/assets/sheet.css",),
         scripts=("page/assets/sheet.js",),
     )
 
 
-def export_sheet_figures(sheet: Sheet, language: Language) -> Iterator[tuple[str, bytes]]:
+def export_sheet_figures(sheet: SheetPage, language: Language) -> Iterator[tuple[str, bytes]]:
     """Yield a file name and a stand-alone SVG file for each table and plot of the first screen."""
-    notice = sheet.top.banner or Localizer(language).say("page.simulated")
+    notice = sheet.header.banner or Localizer(language).say("page.simulated")
     for table in sheet.tables:
-        drawing = draw_grid(table) if isinstance(table, Grid) else table.svg
-        notes = [note for note in (table.note, notice, sheet.sheet_head) if note]
+        drawing = draw_grid(table) if isinstance(table, ComparisonGrid) else table.svg
+        notes = [note for note in (table.note, notice, sheet.print_header) if note]
         yield f"{table.id}.svg", export_standalone_svg(drawing, table.title, notes)
 
 
-def _split_wide_grid(grid: Grid, words: Localizer) -> Iterator[Grid]:
+def _split_wide_grid(grid: ComparisonGrid, words: Localizer) -> Iterator[ComparisonGrid]:
     """Split a grid into equal parts if it has too many columns for paper. Only the last part has the note."""
-    column_count = len(grid.head)
+    column_count = len(grid.headings)
     part_count = max(1, ceil(column_count / _MAX_COLUMNS))
     for index in range(part_count):
         columns = slice(column_count * index // part_count, column_count * (index + 1) // part_count)
         rows = [replace(row, results=row.results[columns]) for row in grid.rows]
         note = grid.note if index == part_count - 1 else ""
         if index == 0:
-            yield Grid(grid.id, grid.title, grid.head[columns], rows, note)
+            yield ComparisonGrid(grid.id, grid.title, grid.headings[columns], rows, note)
         else:
             title = words.say("page.continued", title=grid.title)
-            yield Grid(f"{grid.id}-{index + 1}", title, grid.head[columns], rows, note)
+            yield ComparisonGrid(f"{grid.id}-{index + 1}", title, grid.headings[columns], rows, note)

@@ -8,8 +8,17 @@ from ipchain.answers.model import Answer, StepLine
 from ipchain.names import Micros
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.data.run import RunData
-from ipchain.report.data.story import Background, FaultShown, KeyEnd, StepShown, Story
-from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, Span, Table, add_notes, build_badge
+from ipchain.report.data.story import BackgroundLoadData, EndedKey, FaultData, StepData, Story
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    Paragraph,
+    SectionFinding,
+    StyledText,
+    Table,
+    add_notes,
+    build_badge,
+)
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import ENGLISH
@@ -44,12 +53,12 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     timed_rows = sorted(_build_rows(run, say), key=lambda timed_row: timed_row[0])
     if not timed_rows and not run.story.background:
         return
-    yield Finding(_summarise_requests(run.story, say))
+    yield SectionFinding(_summarise_requests(run.story, say))
 
     rows = [cells for _, cells in timed_rows[:MAX_STORY_ROWS]]
     if rows:
         head = say("rights.head-time"), say("rights.head-did"), say("rights.head-office"), say("rights.head-result")
-        yield Table(head, rows, "story", say("title"), attributes=[{"class": "request"}] * len(rows))
+        yield Table(head, rows, "story", say("title"), row_attributes=[{"class": "request"}] * len(rows))
     if omitted_count := len(timed_rows) - len(rows):
         yield Paragraph(say("page.more-left-out", count=omitted_count, file="data/events.jsonl"), "note")
 
@@ -88,16 +97,16 @@ def _summarise_requests(story: Story, say: SectionLocalizer) -> str:
     return say.sentences(*sentences) or say("no-requests")
 
 
-def _describe_load(load: Background, say: SectionLocalizer) -> str:
+def _describe_load(load: BackgroundLoadData, say: SectionLocalizer) -> str:
     offices = say.offices(load.offices)
     if not load.acts:
         return say("background", id=load.id, requests=load.requests, offices=offices)
 
     counts = Counter[str]()
     for verb, count in load.acts.items():
-        category = verb if say.has(f"acts-{verb}") else "other"
+        category = verb if say.has_sentence(f"acts-{verb}") else "other"
         counts[category] += count
-    acts = say.list(say(f"acts-{category}", count=count) for category, count in counts.items())
+    acts = say.join_list(say(f"acts-{category}", count=count) for category, count in counts.items())
     return say("background-acts", id=load.id, requests=load.requests, offices=offices, acts=acts)
 
 
@@ -130,27 +139,27 @@ def _build_step_rows(run: RunData, say: SectionLocalizer) -> Iterator[_TimedRow]
         description = add_notes(step.say, authors_reason)
         result = _describe_result(step, answer_line, say, is_unverified=step.id in unverified_refusals)
         sort_time_us = run.head.ended_at_us if step.due_us is None else step.due_us
-        yield sort_time_us, (Span(time, "time"), description, say.office(step.office), result)
+        yield sort_time_us, (StyledText(time, "time"), description, say.get_office_name(step.office), result)
 
 
-def _build_fault_row(fault: FaultShown, began_us: Micros, say: SectionLocalizer) -> _TimedRow:
+def _build_fault_row(fault: FaultData, began_us: Micros, say: SectionLocalizer) -> _TimedRow:
     if fault.ended_us is None:
         duration = say("fault-stays")
     else:
         duration = say("fault-lasts", length=say.length(fault.ended_us - began_us))
     byzantine_note = None if fault.lies is None else say("lies", count=fault.lies)
     result = add_notes(build_badge("fault", duration), byzantine_note)
-    return began_us, (Span(say.time(began_us), "time"), fault.say, say.offices(fault.offices), result)
+    return began_us, (StyledText(say.time(began_us), "time"), fault.say, say.offices(fault.offices), result)
 
 
-def _build_key_row(key: KeyEnd, say: SectionLocalizer) -> _TimedRow:
+def _build_key_row(key: EndedKey, say: SectionLocalizer) -> _TimedRow:
     status = build_badge("wait", say("key-contested")) if key.contested else build_badge("good", say("key-ended"))
     result = add_notes(status, *key.contested)
-    return key.at_us, (Span(say.time(key.at_us), "time"), key.say, say.office(key.office), result)
+    return key.at_us, (StyledText(say.time(key.at_us), "time"), key.say, say.get_office_name(key.office), result)
 
 
 def _describe_result(
-    step: StepShown, answer_line: StepLine | None, say: SectionLocalizer, *, is_unverified: bool
+    step: StepData, answer_line: StepLine | None, say: SectionLocalizer, *, is_unverified: bool
 ) -> Content:
     """Show a step's outcome, and below it the reason, the answer's remark, and what individual offices answered."""
     key, tone = classify_outcome(step.outcome)

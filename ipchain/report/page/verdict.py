@@ -14,13 +14,13 @@ from markupsafe import Markup
 from ipchain.answers.layout import QuestionLayout, lay_out_answer
 from ipchain.answers.model import Answer
 from ipchain.report.data.first_sheet import FirstSheet
-from ipchain.report.data.must_hold import MustHold, Shown
+from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.data.run import RunData
 from ipchain.report.page.failure_summary import list_broken_guarantees
 from ipchain.report.page.frame import HeaderQuestion, PageHeader, render_template
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.report.summary import TERRITORIAL_NOTE, CheckWord
+from ipchain.report.summary import TERRITORIAL_NOTE, CheckVerdictName
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.translation import translate_text
 
@@ -46,7 +46,7 @@ def build_header(run: RunData, say: SectionLocalizer) -> PageHeader:
         lines=[(say("note"), note) for note in notes],
         is_alarm=has_broken_guarantee or results.verdict == "does-not-hold",
         banner=banner,
-        beside=[(say("expected"), summarise_checks(results, say))],
+        side_lines=[(say("expected"), summarise_checks(results, say))],
     )
 
 
@@ -61,7 +61,7 @@ def build_answer_header(
 ) -> PageHeader:
     """Build a page's header from the answer of a run, on one ledger or on several."""
     layout = lay_out_answer(answer)
-    law = (layout.law,) if layout.law else ()
+    law = (layout.legal_ground,) if layout.legal_ground else ()
     side_texts: dict[str, Sequence[LocalizedText]]
     if layout.questions:
         side_texts = {"verdict.law": law, "verdict.remarks": layout.remarks}
@@ -74,12 +74,12 @@ def build_answer_header(
     return PageHeader(
         tab=f"{answer.tab(say.language)} · {scenario}",
         question=title,
-        answer=tuple(map(say.said, layout.opening)),
+        answer=tuple(map(say.said, layout.failure_texts)),
         lines=note_lines,
         is_alarm=answer.register != "whole",
         banner=banner,
         asked=[_build_question(question, index, answer, sheet, say) for index, question in enumerate(layout.questions)],
-        beside=_format_lines(side_texts, say),
+        side_lines=_format_lines(side_texts, say),
     )
 
 
@@ -110,15 +110,15 @@ def _build_question(
 
 def render_story(header: PageHeader, sheet: FirstSheet | None, say: SectionLocalizer, authors_language: str) -> Markup:
     """Render the run's steps and faults as a list, followed by the header's side lines."""
-    return render_template("story.html.j2", say, authors_language, sheet=sheet, lines=header.beside)
+    return render_template("story.html.j2", say, authors_language, sheet=sheet, lines=header.side_lines)
 
 
-def summarise_checks(results: MustHold, say: SectionLocalizer) -> str:
+def summarise_checks(results: ChecksData, say: SectionLocalizer) -> str:
     """Say how many of the expectations and of the built-in guarantees hold."""
     return say.sentences(_summarise_expectations(results, say), _summarise_guarantees(results, say))
 
 
-def _summarise_expectations(results: MustHold, say: SectionLocalizer) -> str:
+def _summarise_expectations(results: ChecksData, say: SectionLocalizer) -> str:
     expectations = results.expectations
     if not expectations:
         return say("verdict.no-expectations")
@@ -136,7 +136,7 @@ def _summarise_expectations(results: MustHold, say: SectionLocalizer) -> str:
     return say.sentences(*sentences)
 
 
-def _summarise_guarantees(results: MustHold, say: SectionLocalizer) -> str:
+def _summarise_guarantees(results: ChecksData, say: SectionLocalizer) -> str:
     """Say how many guarantees hold, of those that had something to check. Empty if none had."""
     tested_checks = [check for check in results.guarantees if not check.idle]
     if not tested_checks:
@@ -148,7 +148,7 @@ def _summarise_guarantees(results: MustHold, say: SectionLocalizer) -> str:
     return say("verdict.guarantees-fail", count=total - holding_count, total=total)
 
 
-def _count_verdicts(checks: Sequence[Shown], verdict: CheckWord) -> int:
+def _count_verdicts(checks: Sequence[CheckData], verdict: CheckVerdictName) -> int:
     return sum(check.verdict == verdict for check in checks)
 
 

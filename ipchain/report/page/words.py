@@ -30,18 +30,18 @@ def find_placeholders(key: str) -> frozenset[str]:
 
 
 def cite_english_title(text: str) -> Markup:
-    """Mark up a title as an English citation. `Localizer.say` accepts the result as a fact."""
+    """Mark up a title as an English citation. `Localizer.say` accepts the result as the value of a placeholder."""
     return Markup('<cite lang="en">{}</cite>').format(escape_controls(text))
 
 
 class Localizer:
-    """Formats text in one language. Most methods are named after the kind of value that they format."""
+    """Formats text in one language: sentences from the message catalogue, and times, numbers and dates."""
 
     def __init__(self, language: Language) -> None:
         self.language = language
 
     def say(self, key: str, **facts: str | int) -> str:
-        """Fill in the sentence with this key. A missing key, or a missing or surplus fact, is a bug in ipchain."""
+        """Fill in the sentence with this key. A missing key, or a missing or surplus value, is a bug in ipchain."""
         placeholders = find_placeholders(key)
         if placeholders != set(facts):
             raise InvariantViolation("words.facts-fit", key=key, wanted=sorted(placeholders), given=sorted(facts))
@@ -57,7 +57,7 @@ class Localizer:
         """Translate a code from a fixed vocabulary, such as the code `assign` of the kind `verb`."""
         return translate_word(self.language, kind, code)
 
-    def units(self, notation: str) -> str:
+    def localize_units(self, notation: str) -> str:
         """Translate the units in an amount such as `3 months` or `95 %`."""
         return translate_units(notation, self.language)
 
@@ -73,7 +73,7 @@ class Localizer:
         """Format a time since the start of the run, the same in every language: `2:31`, `1:00:05`."""
         return format_run_time(moment_us)
 
-    def moment(self, moment_us: Micros) -> str:
+    def format_precise_time(self, moment_us: Micros) -> str:
         """Format a time since the start of the run with milliseconds: `2:30.368`."""
         milliseconds = moment_us % SECOND // 1000
         return f"{format_run_time(moment_us)}.{milliseconds:03}"
@@ -84,10 +84,10 @@ class Localizer:
         if total_seconds < 60:
             decimals = 3 if total_seconds < 10 else 1
             seconds_text = f"{duration_us / SECOND:.{decimals}f}".rstrip("0").rstrip(".")
-            return self.units(f"{seconds_text} s")
+            return self.localize_units(f"{seconds_text} s")
 
         minutes, seconds = divmod(total_seconds, 60)
-        return self.units(f"{minutes} min {seconds} s" if seconds else f"{minutes} min")
+        return self.localize_units(f"{minutes} min {seconds} s" if seconds else f"{minutes} min")
 
     def number(self, value: Fraction | float) -> str:
         """Format a number with thousands separators. A non-integer below 1,000 gets four significant digits."""
@@ -100,17 +100,17 @@ class Localizer:
         """Format an amount of data with three significant digits: `12.3 GB`."""
         rounded_bytes = float(f"{size_bytes:.3g}")
         unit_bytes, unit = _choose_size_unit(rounded_bytes)
-        return self.units(f"{self.number(rounded_bytes / unit_bytes)}\N{NO-BREAK SPACE}{unit}")
+        return self.localize_units(f"{self.number(rounded_bytes / unit_bytes)}\N{NO-BREAK SPACE}{unit}")
 
-    def share(self, value: Fraction | float) -> str:
+    def format_percentage(self, value: Fraction | float) -> str:
         """Format a fraction of 1 as a percentage: `33.3 %`, in Chinese `33.3%`."""
-        return self.units(f"{100 * float(value):.1f}\N{NO-BREAK SPACE}%")
+        return self.localize_units(f"{100 * float(value):.1f}\N{NO-BREAK SPACE}%")
 
-    def date(self, day: date) -> str:
+    def format_date(self, day: date) -> str:
         """Format a calendar date: `9 November 2025`, `2025年11月9日`."""
         return self.say("language.date", day=day.day, month=day.month, year=str(day.year))
 
-    def list(self, items: Iterable[str]) -> str:
+    def join_list(self, items: Iterable[str]) -> str:
         """Join the items with the language's comma: `EM, RU`, in Chinese `EM、RU`."""
         return self.say("language.comma").join(items)
 

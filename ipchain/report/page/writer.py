@@ -3,8 +3,8 @@
 from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar
 
-from ipchain.report.data.head import Head, Named
-from ipchain.report.document.blocks import Content, Span, Table
+from ipchain.report.data.head import RunHeader, ScenarioNames
+from ipchain.report.document.blocks import Content, StyledText, Table
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import ENGLISH, Language, find_template
 
@@ -17,7 +17,7 @@ class SectionLocalizer(Localizer):
     `head` supplies the names of the run's offices and parties. Without it, their codes are shown.
     """
 
-    def __init__(self, language: Language, section: str, head: Head | Named | None = None) -> None:
+    def __init__(self, language: Language, section: str, head: RunHeader | ScenarioNames | None = None) -> None:
         super().__init__(language)
         self._section = section
         offices = head.offices if head else ()
@@ -32,11 +32,11 @@ class SectionLocalizer(Localizer):
         """Fill in the sentence `key` of this section. A key of the form `section.name` refers to another section."""
         return self.say(key if "." in key else f"{self._section}.{key}", **facts)
 
-    def has(self, key: str) -> bool:
+    def has_sentence(self, key: str) -> bool:
         """Return whether this section has a sentence with this key."""
         return find_template(ENGLISH, self._section, key) is not None
 
-    def table(
+    def build_table(
         self,
         name: str,
         caption: Content,
@@ -53,29 +53,31 @@ class SectionLocalizer(Localizer):
         all_items = tuple(items)
         headings = [self(key.replace("_", "-")) for key in columns]
         rows = [[format_cell(item) for format_cell in columns.values()] for item in all_items]
-        return Table(headings, rows, name, caption, attributes=[attributes(item) for item in all_items])
+        return Table(headings, rows, name, caption, row_attributes=[attributes(item) for item in all_items])
 
-    def office(self, code: str) -> str:
+    def get_office_name(self, code: str) -> str:
         """Return the name of an office, or its code if it has none."""
         return self._offices.get(code) or code
 
     def offices(self, codes: Iterable[str]) -> str:
         """Join the names of these offices into one line."""
-        return self.list(map(self.office, codes))
+        return self.join_list(map(self.get_office_name, codes))
 
-    def party(self, name: str) -> str:
+    def get_party_name(self, name: str) -> str:
         """Return the name of a party without the suffix "(invented)", or its id if it has no name."""
         return self._parties.get(name, name)
 
-    def owners(self, owners: Iterable[tuple[str, int, int]]) -> str:
+    def format_owners(self, owners: Iterable[tuple[str, int, int]]) -> str:
         """Join the names of the owners into one line. Co-owners are followed by their shares."""
         shares = tuple(owners)
         if len(shares) == 1:
             sole_owner, _, _ = shares[0]
-            return self.party(sole_owner)
-        return self.list(f"{self.party(owner)} {numerator}/{denominator}" for owner, numerator, denominator in shares)
+            return self.get_party_name(sole_owner)
+        return self.join_list(
+            f"{self.get_party_name(owner)} {numerator}/{denominator}" for owner, numerator, denominator in shares
+        )
 
-    def status(self, code: str) -> str:
+    def translate_status(self, code: str) -> str:
         """Translate the state of a right. An unknown or empty state is returned unchanged."""
         return self(f"status.{code}") if find_template(ENGLISH, "status", code) else code
 
@@ -83,4 +85,4 @@ class SectionLocalizer(Localizer):
         """Build the caveat that follows a legal answer of this confidence. Return None if it is empty or `verified`."""
         if confidence in {"", "verified"}:
             return None
-        return " ", Span(self(f"legal.{confidence}"), "doubt" if confidence == "unverified" else "doubt slight")
+        return " ", StyledText(self(f"legal.{confidence}"), "doubt" if confidence == "unverified" else "doubt slight")

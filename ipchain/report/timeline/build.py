@@ -12,10 +12,10 @@ from msgspec import structs
 from ipchain.answers.model import Tone
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import SECOND, Micros
-from ipchain.report.timeline.condense import condense, merge_elections
+from ipchain.report.timeline.condense import condense_timeline, merge_elections
 from ipchain.report.timeline.model import Timeline, TimelineRow
 from ipchain.report.timeline.outcomes import describe_outcome
-from ipchain.report.timeline.recorder import Happening, TimelineRecorder
+from ipchain.report.timeline.recorder import TimelineEvent, TimelineRecorder
 from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
 from ipchain.scenario.sections.steps import Jump, Vote
 from ipchain.sentences.clauses import as_sentence, format_date, join_clauses, round_duration
@@ -34,29 +34,32 @@ StepLines = Mapping[str, tuple[Sentence, Tone]]
 
 
 def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -> Timeline:
-    """Build the timeline. `step_lines` says what became of each step; the row of `asked_step` is never left out."""
+    """Build the timeline. `step_lines` gives each step's outcome; the row of `asked_step` is never left out."""
     recorder = _record(run)
     happenings = _add_waiting_steps(run, recorder)
     happenings = _merge_agreements(_drop_repeated_decisions(run, happenings))
     rows = [_make_row(run, recorder, happening, step_lines, asked_step) for happening in happenings]
 
     introduction = [
-        recorder.name_ledger(name, describe_ledger(ledger, run.names)) for name, ledger in recorder.ledgers.items()
+        recorder.prefix_ledger_name(name, describe_ledger(ledger, run.names))
+        for name, ledger in recorder.ledgers.items()
     ]
-    if run.calendar.marks[1:]:
+    if run.calendar.anchors[1:]:
         introduction[-1] = join_clauses(
-            (introduction[-1], say("first-date", day=format_date(run.calendar.marks[0][1])))
+            (introduction[-1], say("first-date", day=format_date(run.calendar.anchors[0][1])))
         )
     timeline = Timeline(
-        introduction=tuple(map(as_sentence, introduction)), seats=recorder.seats, rows=tuple(merge_elections(rows))
+        introduction=tuple(map(as_sentence, introduction)),
+        seats=recorder.ledger_offices,
+        rows=tuple(merge_elections(rows)),
     )
-    return condense(timeline, MAX_STORED_ROWS)
+    return condense_timeline(timeline, MAX_STORED_ROWS)
 
 
 def _record(run: RunFacts) -> TimelineRecorder:
     """Show the recorder all events, and add each fork and the end of the run."""
     recorder = TimelineRecorder(run.scenario, run.names)
-    ledgers = run.parts or {run.scenario.ledger: run}
+    ledgers = run.ledgers or {run.scenario.ledger: run}
     forks = sorted(_list_forks(ledgers, recorder), key=itemgetter(0))
 
     for now, event, ledger in _merge_traces(run):
@@ -67,10 +70,10 @@ def _record(run: RunFacts) -> TimelineRecorder:
     recorder.flush()
 
     copies = _describe_copies_at_end(ledgers, recorder)
-    never_due = sum(result.due_us is None for result in run.results.values())
+    never_due = sum(result.due_us is None for result in run.step_results.values())
     if never_due:
         copies.append(say("never-due", count=never_due))
-    recorder.add(run.end_us, "end", say("end" if run.result.complete else "early-end", copies=join_clauses(copies)))
+    recorder.add(run.end_us, "end", say("end" if run.result.is_complete else "early-end", copies=join_clauses(copies)))
     recorder.flush()
     return recorder
 
@@ -78,11 +81,11 @@ def _record(run: RunFacts) -> TimelineRecorder:
 def _describe_copies_at_end(ledgers: Mapping[str, RunFacts], recorder: TimelineRecorder) -> list[Sentence]:
     by_ledger = {}
     for name, facts in ledgers.items():
-        is_forked = facts.split is not None and len(facts.split.sides) > 1
+        is_forked = facts.fork is not None and len(facts.fork.branches) > 1
         by_ledger[name] = describe_final_copies(recorder.ledgers[name], recorder.names, is_forked=is_forked)
     if len(by_ledger) > 1 and all(clause.key == "agree" for clause in by_ledger.values()):
         return [say("each-ledger-agrees")]
-    return [recorder.name_ledger(name, clause) for name, clause in by_ledger.items()]
+    return [recorder.prefix_ledger_name(name, clause) for name, clause in by_ledger.items()]
 
 
 def _merge_traces(run: RunFacts) -> Iterator[tuple[Micros, Event, str]]:
@@ -92,46 +95,46 @@ def _merge_traces(run: RunFacts) -> Iterator[tuple[Micros, Event, str]]:
         for now, event in facts.trace.only(*TimelineRecorder.watches):
             yield now, event, facts.scenario.ledger
 
-    return heapq.merge(read(run), *map(read, run.parts.values()), key=itemgetter(0))
+    return heapq.merge(read(run), *map(read, run.ledgers.values()), key=itemgetter(0))
 
 
 def _list_forks(ledgers: Mapping[str, RunFacts], recorder: TimelineRecorder) -> Iterator[tuple[Micros, Sentence]]:
     for name, facts in ledgers.items():
-        if (split := facts.split) is not None:
+        if (split := facts.fork) is not None:
             key = "fork" if len(set(split.offices)) > 1 else "fork-of-one"
             clause = say(key, offices=facts.names.offices(split.offices), height=Count(split.height))
-            yield split.at_us, recorder.name_ledger(name, clause)
+            yield split.at_us, recorder.prefix_ledger_name(name, clause)
 
 
-def _add_waiting_steps(run: RunFacts, recorder: TimelineRecorder) -> list[Happening]:
+def _add_waiting_steps(run: RunFacts, recorder: TimelineRecorder) -> list[TimelineEvent]:
     """Add the submission of each step that was never decided, or that waited while other things happened."""
     previous_row_at = {
-        later.subject: earlier.at_us for earlier, later in pairwise(recorder.happenings) if later.kind == "step"
+        later.subject: earlier.at_us for earlier, later in pairwise(recorder.timeline_events) if later.kind == "step"
     }
     waiting = []
     for step_id, submission in recorder.submissions.items():
-        decided_us = run.results[step_id].decided_us
+        decided_us = run.step_results[step_id].decided_us
         if decided_us is None:
             waiting.append(replace(submission, kind="step"))
         elif decided_us - submission.at_us > _NOTABLE_LATENCY_US and previous_row_at.get(step_id, 0) > submission.at_us:
             waiting.append(submission)
 
-    *events, end = recorder.happenings
+    *events, end = recorder.timeline_events
     return [*heapq.merge(events, waiting, key=attrgetter("at_us")), end]
 
 
-def _drop_repeated_decisions(run: RunFacts, happenings: list[Happening]) -> list[Happening]:
+def _drop_repeated_decisions(run: RunFacts, happenings: list[TimelineEvent]) -> list[TimelineEvent]:
     """Drop the row of a motion where a step of ballots reports the same outcome."""
     reported = set()
     for step in run.steps.values():
-        if isinstance(step.act, Vote) and run.outcome(step.id) in ("adopted", "rejected", "lapsed"):
+        if isinstance(step.act, Vote) and run.get_step_outcome(step.id) in ("adopted", "rejected", "lapsed"):
             reported.add(step.act.proposal)
     return [happening for happening in happenings if happening.kind != "motion" or happening.subject not in reported]
 
 
-def _merge_agreements(happenings: list[Happening]) -> list[Happening]:
+def _merge_agreements(happenings: list[TimelineEvent]) -> list[TimelineEvent]:
     """Tell a recovery and the agreement that follows it at once in one row."""
-    merged: list[Happening] = []
+    merged: list[TimelineEvent] = []
     for happening in happenings:
         previous = merged[-1] if merged else None
         if previous is None or (previous.kind, happening.kind) != ("recovery", "agreement"):
@@ -147,7 +150,7 @@ def _merge_agreements(happenings: list[Happening]) -> list[Happening]:
 
 
 def _make_row(
-    run: RunFacts, recorder: TimelineRecorder, happening: Happening, step_lines: StepLines, asked_step: str
+    run: RunFacts, recorder: TimelineRecorder, happening: TimelineEvent, step_lines: StepLines, asked_step: str
 ) -> TimelineRow:
     if happening.kind != "step":
         return structs.replace(happening.to_row(), is_essential=happening.kind in ("fork", "end"))
@@ -157,7 +160,7 @@ def _make_row(
         return happening.to_row()
 
     line, tone = step_lines[step.id]
-    result = run.results[step.id]
+    result = run.step_results[step.id]
     latency_us = 0 if result.decided_us is None or result.due_us is None else result.decided_us - result.due_us
     outcome, notes = describe_outcome(run, step, line)
     if latency_us > _NOTABLE_LATENCY_US:

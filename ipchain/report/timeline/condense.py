@@ -40,7 +40,7 @@ def merge_elections(rows: Iterable[TimelineRow]) -> Iterator[TimelineRow]:
         yield replace(last, text=as_sentence(clause), count=len(series))
 
 
-def condense(timeline: Timeline, max_rows: int) -> Timeline:
+def condense_timeline(timeline: Timeline, max_rows: int) -> Timeline:
     """Keep the essential rows, then the earliest of each topic in turn, so that no topic crowds out another."""
     rows = timeline.rows
     if len(rows) <= max_rows:

@@ -8,7 +8,17 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.report.document.blocks import Block, Bullets, Code, Content, Hanging, Lines, Paragraph, Span, Table
+from ipchain.report.document.blocks import (
+    Block,
+    BulletList,
+    Code,
+    Content,
+    HangingLine,
+    Paragraph,
+    SentenceLines,
+    StyledText,
+    Table,
+)
 from ipchain.report.document.terminal import Tone
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, Seat, Timeline, TimelineRow
 from ipchain.report.timeline.wording import say
@@ -40,10 +50,10 @@ class _Column(Struct, frozen=True):
 def format_for_terminal(timeline: Timeline, language: Language = ENGLISH, *, more: str = "") -> Iterator[Block]:
     """Format the introduction, the rows and the count of what is left out. `more` says where to find that."""
     for sentence in timeline.introduction:
-        yield Hanging("", sentence.in_language(language))
+        yield HangingLine("", sentence.in_language(language))
     yield from format_rows(timeline.seats, timeline.rows, language)
     if omitted := _describe_omitted(timeline, language):
-        yield Hanging("  ", Span(f"{omitted} {more}".rstrip(), "faint"))
+        yield HangingLine("  ", StyledText(f"{omitted} {more}".rstrip(), "faint"))
 
 
 def format_rows(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: Language = ENGLISH) -> Iterator[Block]:
@@ -62,14 +72,18 @@ def format_rows(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: La
         names = (_fit(escape_controls(group[0].ledger), width) for group, width in zip(groups, widths, strict=True))
         yield Paragraph(margin + " | ".join(names), "faint")
     heading = join_cells([column.heading for column in columns])
-    yield Hanging(Span(margin + heading, "faint"), Span(_describe_signs(seats, rows, language), "faint"))
+    yield HangingLine(
+        StyledText(margin + heading, "faint"), StyledText(_describe_signs(seats, rows, language), "faint")
+    )
 
     numbers = _number_footnotes(rows, language)
     for index, row in enumerate(rows):
-        time = Span(f"  {format_run_time(row.at_us):>{time_width}}  ", "faint")
-        text = Span(row.text.in_language(language), STEP_TONES[row.tone])
+        time = StyledText(f"  {format_run_time(row.at_us):>{time_width}}  ", "faint")
+        text = StyledText(row.text.in_language(language), STEP_TONES[row.tone])
         marks = _mark_footnotes(row, numbers, language)
-        yield Hanging((time, join_cells([column.cells[index] for column in columns])), (text, Span(marks, "faint")))
+        yield HangingLine(
+            (time, join_cells([column.cells[index] for column in columns])), (text, StyledText(marks, "faint"))
+        )
 
 
 def list_footnotes(rows: Sequence[TimelineRow], language: Language = ENGLISH) -> list[tuple[str, str]]:
@@ -79,7 +93,7 @@ def list_footnotes(rows: Sequence[TimelineRow], language: Language = ENGLISH) ->
 
 def format_for_markdown(timeline: Timeline, language: Language = ENGLISH) -> Iterator[Block]:
     """Format the timeline as a table, with its legend and footnotes below."""
-    yield Lines([sentence.in_language(language) for sentence in timeline.introduction])
+    yield SentenceLines([sentence.in_language(language) for sentence in timeline.introduction])
 
     rows = timeline.rows
     columns = _make_columns(timeline.seats, rows)
@@ -91,8 +105,8 @@ def format_for_markdown(timeline: Timeline, language: Language = ENGLISH) -> Ite
         lines.append((format_run_time(row.at_us), *(Code(column.cells[index]) for column in columns), text))
     yield Table((say("time").text(language), *headings, say("event").text(language)), lines)
 
-    yield Lines((_describe_signs(timeline.seats, rows, language), _describe_omitted(timeline, language)))
-    yield Bullets([f"{mark} {text}" for mark, text in list_footnotes(rows, language)])
+    yield SentenceLines((_describe_signs(timeline.seats, rows, language), _describe_omitted(timeline, language)))
+    yield BulletList([f"{mark} {text}" for mark, text in list_footnotes(rows, language)])
 
 
 def _make_columns(seats: Sequence[Seat], rows: Sequence[TimelineRow]) -> list[_Column]:

@@ -25,11 +25,11 @@ _STATE_OF_CONDITION: Final = {
 _TAKING_PART: Final = ("leads", "follows")
 
 
-class Head(NamedTuple):
+class ChainHead(NamedTuple):
     """The newest block of one copy of the ledger."""
 
     height: Height
-    block: str
+    block_hash: str
 
 
 class LedgerState:
@@ -42,7 +42,7 @@ class LedgerState:
     def __init__(self, scenario: Scenario) -> None:
         self.scenario = scenario
         self.offices = tuple(office.code for office in scenario.offices)
-        self.heads = dict.fromkeys(self.offices, Head(0, ""))
+        self.heads = dict.fromkeys(self.offices, ChainHead(0, ""))
         self.has_rotated = False
         """True once the lead has passed on because a turn was over."""
         self._byzantine = find_byzantine_offices(scenario)
@@ -56,7 +56,7 @@ class LedgerState:
     @property
     def leaders(self) -> list[OfficeId]:
         """The office that leads the highest round: none during an election, and several only after a refounding."""
-        last_reigns = (leadership.reigns[-1] for leadership in self._leaderships.values() if leadership.reigns)
+        last_reigns = (leadership.tenures[-1] for leadership in self._leaderships.values() if leadership.tenures)
         return [reign.office for reign in last_reigns if reign.until is None]
 
     @property
@@ -71,12 +71,12 @@ class LedgerState:
     def observe(self, now: Micros, event: Event) -> LeaderTenure | None:
         """Apply one event. Return the new reign if it begins one other than by routine rotation."""
         if isinstance(event, BlockCommitted):
-            self.heads[event.office] = Head(event.height, event.block)
+            self.heads[event.office] = ChainHead(event.height, event.block)
             return None
 
         self._conditions.observe(event)
         if isinstance(event, OfficeStarted | LedgerShown):
-            self.heads[event.office] = Head(event.height, event.head if event.height else "")
+            self.heads[event.office] = ChainHead(event.height, event.head if event.height else "")
         is_restart = isinstance(event, OfficeStarted) and event.again
         if is_restart or isinstance(event, FaultEnded | OfficeResumed | Refounded):
             self._has_recovered = True
@@ -119,12 +119,12 @@ class LedgerState:
 
     def _observe_leadership(self, now: Micros, event: Event) -> LeaderTenure | None:
         leadership = self._leaderships[self._branches.get(getattr(event, "office", ""), "")]
-        reigns_before = len(leadership.reigns)
+        reigns_before = len(leadership.tenures)
         elections_before = len(leadership.elected_at)
         leadership.observe(now, event)
-        if len(leadership.reigns) == reigns_before or isinstance(event, OfficeResumed):
+        if len(leadership.tenures) == reigns_before or isinstance(event, OfficeResumed):
             return None
 
         is_routine = reigns_before > 0 and len(leadership.elected_at) == elections_before
         self.has_rotated |= is_routine
-        return None if is_routine else leadership.reigns[-1]
+        return None if is_routine else leadership.tenures[-1]

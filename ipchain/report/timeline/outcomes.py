@@ -22,7 +22,7 @@ _PARTS_OF_A_RULE: Final = ("rule", "first-day", "last-day", "right-last-day")
 def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentence, list[Sentence]]:
     """Split the line into what happened on the ledger, and footnotes on its legal effect and the rule behind it."""
     if line.key == "line-as-of":
-        line = _get_clause(line.facts["clause"])
+        line = _get_clause(line.arguments["clause"])
     first, *others = _list_clauses(line)
 
     outcome, legal_effects, rules = [first], [], []
@@ -34,15 +34,15 @@ def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentenc
         else:
             outcome.append(clause)
 
-    notes = [_reword(run, step, with_as_of_date(join_clauses(legal_effects), run.day))] if legal_effects else []
+    notes = [_reword(run, step, with_as_of_date(join_clauses(legal_effects), run.end_date))] if legal_effects else []
     # A rule without a source or a date only repeats the reason.
-    if any(rule.facts.get("sources") != clauses.answer_clause("rule-of-the-model") for rule in rules):
+    if any(rule.arguments.get("sources") != clauses.answer_clause("rule-of-the-model") for rule in rules):
         notes.append(join_clauses(rules))
-    return _reword(run, step, with_as_of_date(join_clauses(outcome), run.day, "line-as-of")), notes
+    return _reword(run, step, with_as_of_date(join_clauses(outcome), run.end_date, "line-as-of")), notes
 
 
 def _list_clauses(line: Sentence) -> Iterator[Sentence]:
-    parts = line.facts.get("clauses")
+    parts = line.arguments.get("clauses")
     if line.key != "clauses" or not isinstance(parts, tuple):
         yield line
         return
@@ -58,7 +58,7 @@ def _get_clause(fact: object) -> Sentence:
 def _reword(run: RunFacts, step: Step, clause: Sentence) -> Sentence:
     """Replace reason codes and step ids by words. The timeline's own template wins where it has the same key."""
     facts: dict[str, object] = {}
-    for name, fact in clause.facts.items():
+    for name, fact in clause.arguments.items():
         if name == "code" or (name == "reason" and clause.key.startswith("crossed-due-")):
             facts[name] = join_clauses(describe_reason_code(code, step.verb) for code in str(fact).split(", "))
         elif name == "steps" and clause.key == "line-conflicts":
@@ -78,7 +78,7 @@ def _reword_fact(run: RunFacts, step: Step, fact: object) -> object:
 
 
 def _name_conflicts(run: RunFacts, step: Step) -> Sentence:
-    references = dict.fromkeys(other for effect in run.effects[step.id] for other in effect.conflicts)
+    references = dict.fromkeys(other for effect in run.legal_effects[step.id] for other in effect.conflicts)
     return join_with_and(
         run.names.act(run.steps[other]) if other in run.steps else clauses.make_literal_clause(other)
         for other in references

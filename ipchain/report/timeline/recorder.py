@@ -44,8 +44,8 @@ _CONSEQUENCES: Final = ("membership", "fork", "agreement")
 
 
 @dataclass(slots=True)
-class Happening:
-    """A row whose sentence is still a clause with its facts. `states` is set when its moment is over."""
+class TimelineEvent:
+    """A row of the timeline whose sentence is not yet translated. `states` is set when its moment is over."""
 
     at_us: Micros
     kind: RowKind
@@ -67,9 +67,9 @@ class Happening:
 
 
 class TimelineRecorder:
-    """Collects the happenings of one run. Give it the events of all ledgers in the order of time.
+    """Collects the timeline events of one run. Give it the trace events of all ledgers in the order of time.
 
-    `happenings` only grows. Those of the newest moment join it when a later event arrives, or at `flush`.
+    `timeline_events` only grows. Those of the newest moment join it when a later event arrives, or at `flush`.
     `submissions` has one for each step that was submitted; it belongs in a timeline only if the step had to wait.
     """
 
@@ -81,15 +81,17 @@ class TimelineRecorder:
         self.scenario = scenario
         self.names = names or RunNames(scenario)
         self.ledgers = {part.ledger: LedgerState(part) for part in split_by_ledger(scenario)}
-        self.seats = tuple(Seat(name, office) for name, ledger in self.ledgers.items() for office in ledger.offices)
-        self.happenings: list[Happening] = []
-        self.submissions: dict[str, Happening] = {}
+        self.ledger_offices = tuple(
+            Seat(name, office) for name, ledger in self.ledgers.items() for office in ledger.offices
+        )
+        self.timeline_events: list[TimelineEvent] = []
+        self.submissions: dict[str, TimelineEvent] = {}
 
         self._steps = {step.id: step for step in scenario.steps}
         self._faults = {fault.id: fault for fault in scenario.faults}
         self._byzantine = find_byzantine_offices(scenario)
         self._now: Micros = 0
-        self._pending: dict[Hashable, Happening] = {}
+        self._pending: dict[Hashable, TimelineEvent] = {}
         self._offices_by_change: dict[str, list[OfficeId]] = {}
         self._reported: set[Hashable] = set()
         self._active_targets: dict[str, tuple[OfficeId, ...]] = {}
@@ -124,17 +126,19 @@ class TimelineRecorder:
             self._note_election(reign, ledger)
 
     def add(self, now: Micros, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
-        """Add a happening that no single event reports. It must not be earlier than the last event."""
+        """Add a timeline event that no single trace event reports. It must not be earlier than the last trace event."""
         if now > self._now:
             self.flush()
             self._now = now
-        self._pending[kind, subject, clause] = Happening(now, kind, clause, tone, subject)
+        self._pending[kind, subject, clause] = TimelineEvent(now, kind, clause, tone, subject)
 
     def flush(self) -> None:
-        """Close the newest moment: its happenings get the states that the offices have now."""
+        """Close the newest moment: its timeline events get the states that the offices have now."""
         for name, ledger in self.ledgers.items():
             if offices := ledger.take_new_agreement():
-                self._note("agreement", self.name_ledger(name, wording.describe_agreement(ledger, offices, self.names)))
+                self._note(
+                    "agreement", self.prefix_ledger_name(name, wording.describe_agreement(ledger, offices, self.names))
+                )
         if not self._pending:
             return
 
@@ -145,11 +149,11 @@ class TimelineRecorder:
             if happening.kind == "request":
                 self.submissions[happening.subject] = happening
             else:
-                self.happenings.append(happening)
+                self.timeline_events.append(happening)
         self._pending = {}
         self._offices_by_change = {}
 
-    def name_ledger(self, ledger: str, clause: Sentence) -> Sentence:
+    def prefix_ledger_name(self, ledger: str, clause: Sentence) -> Sentence:
         """Put the ledger's name before a clause, if the run has several."""
         return say("on-ledger", ledger=ledger, clause=clause) if ledger else clause
 
@@ -243,21 +247,21 @@ class TimelineRecorder:
         """Reserve the row's place among those of this moment. `_group_office_changes` writes its sentence."""
         self._offices_by_change.setdefault(change, []).append(office)
         self._pending.setdefault(
-            change, Happening(self._now, kind, make_literal_clause(""), "doubt" if kind == "outage" else "done")
+            change, TimelineEvent(self._now, kind, make_literal_clause(""), "doubt" if kind == "outage" else "done")
         )
 
     def _note_decision(self, event: MotionDecided | DecisionEnacted, ledger: str) -> None:
         if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion):
             return
         if isinstance(event, MotionDecided):
-            clause = self.name_ledger(ledger, wording.describe_decision(event, self.scenario, self.names))
+            clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
         elif event.kind in MEMBERSHIP_AFTER and not event.obstacle:
-            clause = self.name_ledger(ledger, say(event.kind, office=self.names.office(event.concerns)))
+            clause = self.prefix_ledger_name(ledger, say(event.kind, office=self.names.office(event.concerns)))
             self._note("membership", clause, subject=event.motion)
 
     def _note_election(self, reign: LeaderTenure, ledger: str) -> None:
         previous = self._last_elections.get(ledger)
         self._last_elections[ledger] = reign
         clause = wording.describe_election(reign, previous, self.ledgers[ledger].scenario, self.names)
-        self._note("election", self.name_ledger(ledger, clause), subject=ledger)
+        self._note("election", self.prefix_ledger_name(ledger, clause), subject=ledger)

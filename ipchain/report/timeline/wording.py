@@ -37,7 +37,7 @@ _PROTOCOL_NAMES: Final = {"raft": "Raft", "pbft": "PBFT", "hotstuff": "HotStuff"
 _MAX_NAMED_OFFICES: Final = 5
 
 
-def name_protocol(scenario: Scenario) -> str:
+def get_protocol_name(scenario: Scenario) -> str:
     """Return the protocol's name as its paper spells it, or else as the scenario does."""
     return _PROTOCOL_NAMES.get(scenario.consensus.name, scenario.consensus.name)
 
@@ -53,8 +53,8 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
         rule = say("rule-hub")
     else:
         key = "rule-quorum" if len(set(scenario.powers)) == 1 else "rule-weighted-quorum"
-        rule = say(key, protocol=name_protocol(scenario), quorum=needed.quorum, members=needed.members)
-        if needed.members < count:
+        rule = say(key, protocol=get_protocol_name(scenario), quorum=needed.quorum_size, members=needed.member_count)
+        if needed.member_count < count:
             rule = say("of-validators", rule=rule)
     rotation = say("rotation") if ledger.has_rotated else None
     return join_clauses((say("copies", offices=keepers, count=count), rule, rotation))
@@ -63,7 +63,7 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
 def describe_election(
     reign: LeaderTenure, previous: LeaderTenure | None, scenario: Scenario, names: RunNames
 ) -> Sentence:
-    """Announce a new leader in the protocol's own words. `previous` is the last reign that was announced."""
+    """Announce a new leader in the protocol's terminology. `previous` is the last leadership that was announced."""
     model = scenario.consensus.model
     office = names.office(reign.office)
     if previous is not None and (previous.office, previous.round) == (reign.office, reign.round):
@@ -108,7 +108,7 @@ def describe_fault(
     role = fault.target
     if not isinstance(role, TargetRole) or role.role == "all":
         return caption
-    return make_literal_clause(names.written(partial(format_fault_caption, _aim_at(fault, role, targets))))
+    return make_literal_clause(names.build_localized_text(partial(format_fault_caption, _aim_at(fault, role, targets))))
 
 
 def _aim_at(fault: Fault, role: TargetRole, targets: tuple[OfficeId, ...]) -> Fault:
@@ -130,13 +130,15 @@ def describe_fault_end(fault: Fault, targets: tuple[OfficeId, ...], all_offices:
 
 
 def describe_decision(decision: MotionDecided, scenario: Scenario, names: RunNames) -> Sentence:
-    """Say what became of a motion. One that no step proposed has only its name."""
+    """Describe the outcome of a motion. A motion that no step proposed is identified only by its name."""
     proposals = (step.act for step in scenario.whole.steps if step.id == decision.motion)
     proposal = next(proposals, None)
     outcome = say(f"motion-{decision.outcome}")
     if not isinstance(proposal, Propose):
         return say("named-motion", name=decision.motion, outcome=outcome)
-    return say("motion", purpose=names.written(partial(describe_motion, proposal.content)), outcome=outcome)
+    return say(
+        "motion", purpose=names.build_localized_text(partial(describe_motion, proposal.content)), outcome=outcome
+    )
 
 
 def describe_agreement(ledger: LedgerState, offices: Sequence[OfficeId], names: RunNames) -> Sentence:

@@ -15,7 +15,7 @@ from ipchain.scenario.checking.consensus_advice import ConsensusVariants
 from ipchain.scenario.checking.link_advice import advise_on_links
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.metric_words import ALL_METRICS
@@ -71,7 +71,7 @@ def _warn_of_overlapping_thefts(top: ParsedMapping, scenario: Scenario, report: 
                 "The first end revokes the key, the second the new one. "
                 f"Begin this theft after {format_duration(previous_end_us)}."
             )
-            report.add("W615", block.spot, message, "", advice)
+            report.add("W615", block.position, message, "", advice)
 
         end_us = start_us + fault.for_us
         if end_us > previous_end_us:
@@ -82,33 +82,33 @@ def _warn_of_upheld_without_challenge(top: ParsedMapping, scenario: Scenario, re
     """Warn about `upheld: yes` on an unchallenged application: it reads like a grant, but is a refusal."""
     unchallenged_rights: set[str | None] = set()
     for step in top.blocks("steps"):
-        details = step.block(step.word)
+        details = step.get_mapping(step.type_key)
         right = details.get("right", str) if details else None
-        if step.word == "register":
+        if step.type_key == "register":
             unchallenged_rights.add(right)
-        elif step.word in {"oppose", "challenge"}:
+        elif step.type_key in {"oppose", "challenge"}:
             unchallenged_rights.discard(right)
-        elif step.word == "decide" and details and right in unchallenged_rights and details.get("upheld", bool):
+        elif step.type_key == "decide" and details and right in unchallenged_rights and details.get("upheld", bool):
             message = f"nobody challenges '{right}', so 'upheld: yes' refuses the application"
-            if clauses.EXAMINATION.is_in(scenario.law):
+            if clauses.EXAMINATION.is_in_version(scenario.law):
                 note = "write 'grant' or 'refuse' in place of 'decide'"
             else:
                 note = "'upheld: no' grants it"
-            report.add("W640", details.fields["upheld"].spot, message, note)
+            report.add("W640", details.fields["upheld"].position, message, note)
 
 
 def _warn_of_untested_limits(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about a limit on a metric for which the scenario will produce no sample."""
     verbs = _collect_verbs(scenario)
-    blocks_by_line = {block.spot.line: block for block in top.blocks("expect")}
+    blocks_by_line = {block.position.line: block for block in top.blocks("expect")}
     for expectation in scenario.expect:
         limit = expectation.check
-        if not isinstance(limit, Limit) or ALL_METRICS[limit.metric].unavailable:
+        if not isinstance(limit, Limit) or ALL_METRICS[limit.metric].is_unavailable:
             continue
         if missing_input := _describe_missing_input(limit, verbs, top, scenario):
             message = f"'{expectation.id}' will not be tested: there is {missing_input}"
             advice = "A check without a sample never counts as held."
-            report.add("W604", blocks_by_line[expectation.line].spot, message, "", advice)
+            report.add("W604", blocks_by_line[expectation.line].position, message, "", advice)
 
 
 def _collect_verbs(scenario: Scenario) -> set[str]:
@@ -129,7 +129,7 @@ def _collect_verbs(scenario: Scenario) -> set[str]:
 
 def _describe_missing_input(limit: Limit, verbs: Collection[str], top: ParsedMapping, scenario: Scenario) -> str:
     """Describe what the scenario lacks to measure the limit's metric. Return an empty string if it lacks nothing."""
-    requirement = ALL_METRICS[limit.metric].needs
+    requirement = ALL_METRICS[limit.metric].prerequisite
     needs_key = requirement == "costs" or (requirement == "clients" and not scenario.is_lone)
     if needs_key and requirement not in top.key_positions:
         return f"no key '{requirement}'"
@@ -146,7 +146,7 @@ def _describe_missing_input(limit: Limit, verbs: Collection[str], top: ParsedMap
 
 def advise_on_comparison(top: ParsedMapping, report: ProblemReport) -> None:
     """Warn about settings that no cell of a comparison uses, and about too few seeds for confidence intervals."""
-    compare = top.block("compare")
+    compare = top.get_mapping("compare")
     if compare is None:
         return
     _warn_of_replaced_settings(top, compare, report)
@@ -155,23 +155,25 @@ def advise_on_comparison(top: ParsedMapping, report: ProblemReport) -> None:
 
     seed_count = 0
     for seeds in compare.items("seeds"):
-        if isinstance(seeds, Leaf):
+        if isinstance(seeds, ParsedScalar):
             seed_count += len(seeds.value) if isinstance(seeds.value, range) else 1
     if seed_count < _MIN_SEEDS:
         message = f"{seed_count} seeds are few for intervals"
-        report.add("W605", compare.fields["seeds"].spot, message, "", f"Write at least {_MIN_SEEDS}, such as '1-30'.")
+        report.add(
+            "W605", compare.fields["seeds"].position, message, "", f"Write at least {_MIN_SEEDS}, such as '1-30'."
+        )
 
 
 def _warn_of_replaced_settings(top: ParsedMapping, compare: ParsedMapping, report: ProblemReport) -> None:
     """Warn about a setting that is lost, because every variant replaces its whole section and none repeats it."""
-    axes = compare.block("axes")
-    variants = top.block("variants")
+    axes = compare.get_mapping("axes")
+    variants = top.get_mapping("variants")
     if axes is None or variants is None:
         return
 
     for key in axes.key_positions:
-        section = top.block(key)
-        section_variants = variants.block(key)
+        section = top.get_mapping(key)
+        section_variants = variants.get_mapping(key)
         if section is None or section_variants is None:
             continue
 

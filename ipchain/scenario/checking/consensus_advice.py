@@ -44,12 +44,12 @@ def warn_of_untolerated_faults(top: ParsedMapping, variants: ConsensusVariants, 
     advice = f"{opening} built-in guarantees are reported, not judged; 'expect' is."
 
     for fault in top.blocks("faults"):
-        byzantine = fault.block("byzantine")
+        byzantine = fault.get_mapping("byzantine")
         office = byzantine.get("office", str) if byzantine else None
         if office is not None:
             fault_name = fault.get("id", str) or "this fault"
             message = f"{model} tolerates 0 dishonest offices, and '{fault_name}' makes {office} dishonest"
-            report.add("W601", fault.spot, message, "", advice)
+            report.add("W601", fault.position, message, "", advice)
 
 
 def _tolerates_only_crashes(consensus: Consensus) -> bool:
@@ -66,21 +66,21 @@ def warn_of_unused_leader_faults(
     if has_errors(report.problems) or not all(map(_needs_leader_role, scenario.faults)):
         return
 
-    blocks_by_line = {block.spot.line: block for block in top.blocks("faults")}
+    blocks_by_line = {block.position.line: block for block in top.blocks("faults")}
     for fault in scenario.faults:
         assert isinstance(fault.what, Byzantine), fault.what
         office = fault.what.office
         if any(_never_becomes_leader(office, consensus) for _, consensus in variants):
             message = f"only an office that leads can lie like this, and nothing makes {office} lead"
             advice = f"Write 'first_leader: {office}' under consensus."
-            report.add("W616", blocks_by_line[fault.line].spot, message, "", advice)
+            report.add("W616", blocks_by_line[fault.line].position, message, "", advice)
 
 
 def _needs_leader_role(fault: Fault) -> bool:
     if not isinstance(fault.what, Byzantine):
         return False
     return all(
-        behaviour in BYZANTINE_BEHAVIOURS and BYZANTINE_BEHAVIOURS[behaviour].needs_lead
+        behaviour in BYZANTINE_BEHAVIOURS and BYZANTINE_BEHAVIOURS[behaviour].is_leader_only
         for behaviour in fault.what.behaviours
     )
 
@@ -178,9 +178,9 @@ def _find_slowest_round_trip(scenario: Scenario) -> tuple[Micros, tuple[OfficeId
 
 def _locate_setting(top: ParsedMapping, key: str) -> Position:
     """Return the position of a consensus setting, or that of `consensus` if the setting is not written."""
-    block = top.block("consensus")
+    block = top.get_mapping("consensus")
     setting = block.fields.get(key) if block else None
-    return setting.spot if setting is not None else top.locate_key("consensus")
+    return setting.position if setting is not None else top.locate_key("consensus")
 
 
 # ---- capacity and quorums -----------------------------------------------------------------------
@@ -200,13 +200,13 @@ def warn_of_overload(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
         f"{format_decimal(peak_rate)} entries a second come in, and blocks have room for {format_decimal(capacity)}"
     )
     advice = "They will wait longer and longer. Write a larger 'block_size' or a shorter 'block_interval'."
-    report.add("W614", load_block.fields["rate"].spot, message, "", advice)
+    report.add("W614", load_block.fields["rate"].position, message, "", advice)
 
 
 def warn_of_wide_spacing(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about a spacing under which authority rotation tolerates fewer failures than the protocol promises."""
     consensus = scenario.consensus
-    block = top.block("consensus")
+    block = top.get_mapping("consensus")
     if not isinstance(consensus.settings, AuthoritySettings) or block is None or "spacing" not in block.fields:
         return
 
@@ -215,13 +215,13 @@ def warn_of_wide_spacing(top: ParsedMapping, scenario: Scenario, report: Problem
     quorum = MODELS[consensus.model].quorum(member_count)
     if required_count > quorum:
         message = f"with this spacing the ledger stands still unless {required_count} of {member_count} offices are up"
-        report.add("W609", block.fields["spacing"].spot, message, "", f"At 50 % or less, {quorum} are enough.")
+        report.add("W609", block.fields["spacing"].position, message, "", f"At 50 % or less, {quorum} are enough.")
 
 
 def warn_of_indispensable_office(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about an office with so much voting power that every quorum needs it."""
     consensus = scenario.consensus
-    block = top.block("consensus")
+    block = top.get_mapping("consensus")
     if block is None or "voting_power" not in block.fields or has_errors(report.problems):
         return
 
@@ -232,7 +232,7 @@ def warn_of_indispensable_office(top: ParsedMapping, scenario: Scenario, report:
     max_power = consensus.power_of(strongest)
     if total_power - max_power < quorum:
         message = f"the ledger stands still without {strongest.code}, which has {max_power} of {total_power} votes"
-        report.add("W613", block.fields["voting_power"].spot, message, "", f"A block needs {quorum} of them.")
+        report.add("W613", block.fields["voting_power"].position, message, "", f"A block needs {quorum} of them.")
 
 
 def warn_of_many_validators(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from ipchain.rights.duties import CURRENCY
 from ipchain.rights.items import ROYALTY
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.steps import License
 from ipchain.scenario.yaml.money import Money
 
@@ -27,26 +27,26 @@ def check_currencies(scenario: Scenario, top: ParsedMapping, report: ProblemRepo
             currencies_by_licensee.setdefault(act.licensee, []).append(currency)
 
     for step_block in top.blocks("steps"):
-        payment = step_block.block("pay")
+        payment = step_block.get_mapping("pay")
         if payment is None:
             continue
         office = payment.get("at_office", str) or ""
         if payment.get("for", str) == ROYALTY:
             _check_royalty_payment(payment, royalties_by_right, report)
         elif office in office_currencies:
-            _check_currency(payment.leaf("amount"), [office_currencies[office]], office, report)
+            _check_currency(payment.get_scalar("amount"), [office_currencies[office]], office, report)
 
     parties = {party.id for party in scenario.parties}
     for expectation in top.blocks("expect"):
-        owed = expectation.block("owed")
+        owed = expectation.get_mapping("owed")
         if owed is None:
             continue
         creditor = owed.get("to", str) or ""
         debtor = owed.get("by", str) or ""
         if creditor in office_currencies:
-            _check_currency(owed.leaf("exactly"), [office_currencies[creditor]], creditor, report)
+            _check_currency(owed.get_scalar("exactly"), [office_currencies[creditor]], creditor, report)
         elif creditor in parties:
-            _check_currency(owed.leaf("exactly"), currencies_by_licensee.get(debtor, ()), "the licence", report)
+            _check_currency(owed.get_scalar("exactly"), currencies_by_licensee.get(debtor, ()), "the licence", report)
 
 
 def _check_royalty_payment(
@@ -57,20 +57,22 @@ def _check_royalty_payment(
     royalties = royalties_by_right.get(right.partition("/")[0], ())
     currencies = [currency for licensee, currency in royalties if not payer or payer == licensee]
     if currencies:
-        _check_currency(payment.leaf("amount"), currencies, "the licence", report)
+        _check_currency(payment.get_scalar("amount"), currencies, "the licence", report)
         return
 
     to_payer = f" to {payer}" if payer else ""
     message = f"no licence of '{right}'{to_payer} has a royalty on this ledger"
     note = "the licensee pays where the step 'license' says 'royalty: {amount: 1000 USD, every: 3 months}'"
-    report.add("E209", payment.fields["for"].spot, message, note)
+    report.add("E209", payment.fields["for"].position, message, note)
 
 
-def _check_currency(amount: Leaf | None, currencies: Collection[str], creditor: str, report: ProblemReport) -> None:
+def _check_currency(
+    amount: ParsedScalar | None, currencies: Collection[str], creditor: str, report: ProblemReport
+) -> None:
     """Report an amount that is in none of these currencies. If none are known, any currency passes."""
     if amount is None or not isinstance(amount.value, Money):
         return
     if currencies and amount.value.currency not in currencies:
         expected = " or ".join(dict.fromkeys(currencies))
         message = f"this amount is in {amount.value.currency}, and {creditor} asks for {expected}"
-        report.add("E209", amount.spot, message, f"write the amount in {expected}: the ledger converts no money")
+        report.add("E209", amount.position, message, f"write the amount in {expected}: the ledger converts no money")

@@ -21,7 +21,7 @@ from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 
 
-class Estimate(NamedTuple):
+class RunCostEstimate(NamedTuple):
     """Processor time, peak memory, and the size of the output folder with a trace of every event."""
 
     time_us: int
@@ -33,7 +33,7 @@ class Estimate(NamedTuple):
         return f"{format_rough_time(self.time_us)}, {memory} of memory and {disk} of disk"
 
 
-class Work(NamedTuple):
+class WorkEstimate(NamedTuple):
     """The amounts of work in a run.
 
     `copies` and `block_copies` count entries and blocks once per office. A message is sent once, and has one or more
@@ -50,15 +50,15 @@ class Work(NamedTuple):
 
 
 UNIT_COSTS: Final = {
-    "runs": Estimate(1_300_000, 85_000_000, 300_000),
-    "entries": Estimate(600, 3_000, 1_000),
-    "copies": Estimate(50, 500, 1_000),
-    "block_copies": Estimate(200, 1_200, 2_000),
-    "messages": Estimate(7, 0, 60),
-    "deliveries": Estimate(4, 0, 15),
-    "imported": Estimate(150, 10_000, 2_000),
+    "runs": RunCostEstimate(1_300_000, 85_000_000, 300_000),
+    "entries": RunCostEstimate(600, 3_000, 1_000),
+    "copies": RunCostEstimate(50, 500, 1_000),
+    "block_copies": RunCostEstimate(200, 1_200, 2_000),
+    "messages": RunCostEstimate(7, 0, 60),
+    "deliveries": RunCostEstimate(4, 0, 15),
+    "imported": RunCostEstimate(150, 10_000, 2_000),
 }
-"""The cost of one unit of each field of `Work`, on the computer of docs/performance.md."""
+"""The cost of one unit of each field of `WorkEstimate`, on the computer of docs/performance.md."""
 
 _HEARTBEATS_PER_BLOCK: Final = 4
 """How many heartbeats are simulated around a block when idle time is skipped."""
@@ -67,19 +67,19 @@ _TIME_UNITS: Final = ((DAY, "days"), (HOUR, "h"), (MINUTE, "min"), (SECOND, "s")
 _SIZE_UNITS: Final = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"))
 
 
-def estimate_run_cost(scenario: Scenario, until_us: Micros | None = None) -> Estimate:
+def estimate_run_cost(scenario: Scenario, until_us: Micros | None = None) -> RunCostEstimate:
     """Estimate the cost of one run with its report. With `until_us`, the run ends at that simulated time."""
     work = estimate_work(scenario, scenario.duration_us if until_us is None else until_us)
     costs = []
     for name, count in work._asdict().items():
         costs.append([count * unit_cost for unit_cost in UNIT_COSTS[name]])
-    return Estimate(*(int(sum(column)) for column in zip(*costs, strict=True)))
+    return RunCostEstimate(*(int(sum(column)) for column in zip(*costs, strict=True)))
 
 
-def sum_sequential_costs(estimates: Iterable[Estimate]) -> Estimate:
+def sum_sequential_costs(estimates: Iterable[RunCostEstimate]) -> RunCostEstimate:
     """Combine the costs of runs that follow one another: time and disk add up, and memory is reused."""
     time_us, memory_bytes, disk_bytes = zip(*estimates, strict=True)
-    return Estimate(sum(time_us), max(memory_bytes), sum(disk_bytes))
+    return RunCostEstimate(sum(time_us), max(memory_bytes), sum(disk_bytes))
 
 
 def estimate_progress(scenario: Scenario, now: Micros) -> float:
@@ -92,13 +92,13 @@ def estimate_progress(scenario: Scenario, now: Micros) -> float:
     return now / max(1, scenario.duration_us)
 
 
-def estimate_work(scenario: Scenario, until_us: Micros) -> Work:
+def estimate_work(scenario: Scenario, until_us: Micros) -> WorkEstimate:
     """Estimate the work on all ledgers up to a simulated time."""
     work_per_ledger = (_estimate_ledger_work(ledger, until_us) for ledger in split_by_ledger(scenario))
-    return Work(*map(sum, zip(*work_per_ledger, strict=True)))._replace(runs=1)
+    return WorkEstimate(*map(sum, zip(*work_per_ledger, strict=True)))._replace(runs=1)
 
 
-def _estimate_ledger_work(ledger: Scenario, until_us: Micros) -> Work:
+def _estimate_ledger_work(ledger: Scenario, until_us: Micros) -> WorkEstimate:
     model = MODELS[ledger.consensus.model]
     settings = ledger.consensus.settings
     office_count = len(ledger.offices)
@@ -137,7 +137,7 @@ def _estimate_ledger_work(ledger: Scenario, until_us: Micros) -> Work:
     # A chained protocol needs further blocks to make one final.
     blocks_until_final = {"hotstuff": 4, "authority": model.quorum(validator_count)}.get(model.name, 1)
     copies_per_entry = min(office_count, 3 + office_count / 10) if has_short_trace(ledger) else office_count
-    return Work(
+    return WorkEstimate(
         runs=0,
         entries=entries,
         copies=entries * copies_per_entry,

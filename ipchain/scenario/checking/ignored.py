@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Problem, Source, truncate
 from ipchain.scenario.completing.questions import derive_question, list_questions
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar
 from ipchain.scenario.sections.answers import find_answering_check
 from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.questions import list_question_blocks, parse_question
@@ -64,7 +64,7 @@ def find_switched_off_questions(top: ParsedMapping, scenario: Scenario) -> Itera
     lost_questions -= {replace(question, but_for=()) for question in scenario.ask}
     for block in list_question_blocks(top):
         if parse_question(block) in lost_questions:
-            yield Problem(IGNORED_OPTION_CODE, block.spot, "this question is not asked: its step is switched off")
+            yield Problem(IGNORED_OPTION_CODE, block.position, "this question is not asked: its step is switched off")
 
 
 def _find_switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
@@ -74,9 +74,9 @@ def _find_switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterat
     lost_changes -= {change for question in scenario.ask for change in question.but_for}
     for block in list_question_blocks(top):
         for leaf in block.items("but_for"):
-            if isinstance(leaf, Leaf) and leaf.text in lost_changes:
+            if isinstance(leaf, ParsedScalar) and leaf.text in lost_changes:
                 message = f"the change '{truncate(leaf.text)}' is not run: what it needs is switched off"
-                yield Problem(IGNORED_OPTION_CODE, leaf.spot, message)
+                yield Problem(IGNORED_OPTION_CODE, leaf.position, message)
 
 
 def _find_ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
@@ -84,29 +84,31 @@ def _find_ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Pr
     check = find_answering_check(top)
     # A resolved file repeats `answers` beside `ask`, and cells may have the expectation that the baseline lacks.
     may_be_unused = bool(written.ask or scenario.compare)
-    if check is not None and (check.spot.source.name == OVERRIDE_SOURCE or not may_be_unused):
+    if check is not None and (check.position.source.name == OVERRIDE_SOURCE or not may_be_unused):
         reason = _explain_unused_check(check.text, written)
         if reason:
             yield Problem(
-                IGNORED_OPTION_CODE, check.spot, f"'{truncate(check.text)}' does not give the question: {reason}"
+                IGNORED_OPTION_CODE, check.position, f"'{truncate(check.text)}' does not give the question: {reason}"
             )
 
-    block = top.block("answers")
+    block = top.get_mapping("answers")
     if block is None:
         return
     # Every resolved file states `if_holds`, so only an override of it is a request.
-    if_holds = block.leaf("if_holds")
-    if if_holds and if_holds.spot.source.name == OVERRIDE_SOURCE:
+    if_holds = block.get_scalar("if_holds")
+    if if_holds and if_holds.position.source.name == OVERRIDE_SOURCE:
         yield Problem(
-            IGNORED_OPTION_CODE, if_holds.spot, "'if_holds' has no effect: the question decides what 'Yes' means"
+            IGNORED_OPTION_CODE, if_holds.position, "'if_holds' has no effect: the question decides what 'Yes' means"
         )
 
-    central = block.leaf("central")
+    central = block.get_scalar("central")
     if central and scenario.compare is None:
         change = f"central={central.value}"
         if change not in list_questions(scenario)[0].but_for:
             message = f"the story is not run with a central database at {central.value}: its question is left out"
-            yield Problem(IGNORED_OPTION_CODE, central.spot, message, "", (f"Write 'but_for: {change}' under 'ask'.",))
+            yield Problem(
+                IGNORED_OPTION_CODE, central.position, message, "", (f"Write 'but_for: {change}' under 'ask'.",)
+            )
 
 
 def _explain_unused_check(check_id: str, scenario: Scenario) -> str:

@@ -1,8 +1,8 @@
 """The simplifications of the legal model, and the steps of a scenario whose outcome each of them could change.
 
-`OMISSIONS` pairs each simplification with a function that finds the affected steps. Its key names a sentence of the
-section `left-out`. `ipchain check` considers all steps, and a run only those that were decided. If expectations name
-rights, only the steps on those rights and related ones count. Delete a row when its rule is implemented.
+`LAW_SIMPLIFICATIONS` pairs each simplification with a function that finds the affected steps. Its key names a sentence
+of the section `left-out`. `ipchain check` considers all steps, and a run only those that were decided. If expectations
+name rights, only the steps on those rights and related ones count. Delete a row when its rule is implemented.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
@@ -23,10 +23,10 @@ from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import goods_overlap
-from ipchain.scenario.checking.story import Story
+from ipchain.scenario.checking.story import StepIndex
 from ipchain.scenario.data.law_editions import get_edition
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import find_shared_records_law, list_offices_abroad, shares_records
+from ipchain.scenario.parts import find_shared_records_law, list_remote_offices, shares_records
 from ipchain.scenario.sections.expectations import Outcome
 from ipchain.scenario.sections.law_expectations import LegalEffect, Owed
 from ipchain.scenario.sections.link_motions import parse_link_draft
@@ -46,7 +46,9 @@ _OLDER_LAW_BEFORE: Final = date(2020, 1, 1)
 _ACCEPTED: Final = frozenset({""})
 """An accepted step has an empty reason code."""
 
-LATE: Final = frozenset({"priority-too-late", "window-closed", "route-closed", "challenge-too-late", "life-cycle"})
+MISSED_DEADLINE_REASONS: Final = frozenset(
+    {"priority-too-late", "window-closed", "route-closed", "challenge-too-late", "life-cycle"}
+)
 """The reason codes that a step can get for missing its deadline."""
 
 _MAX_HOLIDAY_DAYS: Final = 14
@@ -67,19 +69,19 @@ _HARMLESS_AFTER_CROSSING: Final = frozenset(
 """The verbs that do not count as a change of which another ledger should be told."""
 
 
-class Omission(Struct, frozen=True):
+class LawSimplification(Struct, frozen=True):
     """One simplification of the law.
 
-    `touched_by` finds the steps that it affects. `built_by` is the clause that implements the missing rule, if there is
-    one: the simplification then applies only to editions of the law without that clause.
+    `implementing_clause` is the clause that implements the missing rule, if there is one: the simplification then
+    applies only to editions of the law without that clause.
     """
 
     key: str
-    touched_by: Callable[[Story], Iterable[Step]]
-    built_by: clauses.Clause | None = None
+    find_affected_steps: Callable[[StepIndex], Iterable[Step]]
+    implementing_clause: clauses.Clause | None = None
 
 
-def describe_omissions(
+def describe_law_simplifications(
     scenario: Scenario, reasons: Mapping[str, str] | None = None, days_late: Mapping[str, int] | None = None
 ) -> Iterator[Sentence]:
     """Describe each simplification that could change the scenario's answer, with the steps that it affects.
@@ -87,14 +89,14 @@ def describe_omissions(
     `reasons` has the reason code of each step that a run decided, and is None before a run. `days_late` says how many
     days after its deadline a step came, if it had one.
     """
-    story = Story(scenario, reasons, days_late or {})
+    story = StepIndex(scenario, reasons, days_late or {})
     checked_rights = story.find_checked_rights()
-    for omission in OMISSIONS:
-        if omission.built_by and omission.built_by.is_in(scenario.law):
+    for omission in LAW_SIMPLIFICATIONS:
+        if omission.implementing_clause and omission.implementing_clause.is_in_version(scenario.law):
             continue
 
         step_ids = []
-        for step in omission.touched_by(story):
+        for step in omission.find_affected_steps(story):
             right = step.right.partition("/")[0]
             if not checked_rights or not right or right in checked_rights:
                 step_ids.append(step.id)
@@ -102,9 +104,11 @@ def describe_omissions(
             continue
 
         description = _say(omission.key)
-        if omission.built_by:
+        if omission.implementing_clause:
             edition = get_edition(scenario.law)
-            description = _say("in-old-law", what=description, law=edition, new=omission.built_by.since)
+            description = _say(
+                "in-old-law", what=description, law=edition, new=omission.implementing_clause.first_edition
+            )
         quoted_ids = (answer_clause("quoted", name=step_id) for step_id in dict.fromkeys(step_ids))
         yield _say("touched", what=description, steps=join_with_and(quoted_ids))
 
@@ -112,14 +116,14 @@ def describe_omissions(
 # ---- fees, terms and deadlines ------------------------------------------------------------------
 
 
-def _find_unsimulated_duties(story: Story) -> Iterator[Step]:
+def _find_unsimulated_duties(story: StepIndex) -> Iterator[Step]:
     """Find the filings whose fees or declarations may have fallen due but are not simulated.
 
     If there are expectations, a filing counts only if they could depend on its upkeep.
     """
     laws = {office.code: office.legal for office in story.scenario.offices}
-    restored_rights = {step.right for step in story.select("restore")}
-    for step in story.select("register", kinds=set(Kind) - _UNFILED_KINDS):
+    restored_rights = {step.right for step in story.select_steps("restore")}
+    for step in story.select_steps("register", kinds=set(Kind) - _UNFILED_KINDS):
         filing = story.filings[step.id]
         acts = (other_step.act for other_step in story.steps_by_right[step.right])
         designated_offices = [code for act in acts if isinstance(act, Extend) for code in act.to]
@@ -146,9 +150,9 @@ def _find_unsimulated_duties(story: Story) -> Iterator[Step]:
             yield step
 
 
-def _find_extendable_terms(story: Story) -> Iterator[Step]:
+def _find_extendable_terms(story: StepIndex) -> Iterator[Step]:
     """Find the patents and plant varieties that are expected to have ended 20 to 31 years after their filing."""
-    for step in story.select("register", kinds={Kind.PATENT, Kind.PLANT_VARIETY}):
+    for step in story.select_steps("register", kinds={Kind.PATENT, Kind.PLANT_VARIETY}):
         for check in story.list_status_checks(step.right):
             if isinstance(check.last_day, date):
                 age_in_days = (check.last_day - story.scenario.calendar).days - story.day_by_step[step.id]
@@ -160,41 +164,41 @@ def _find_extendable_terms(story: Story) -> Iterator[Step]:
                 yield step
 
 
-def _find_steps_with_deadline(story: Story) -> Iterator[Step]:
+def _find_steps_with_deadline(story: StepIndex) -> Iterator[Step]:
     """Find the steps that have a time limit, and come after the scenario's first day."""
     for step in story.steps:
         filing = story.filings.get(step.id)
         claims_earlier_right = filing is not None and bool(filing.priority_of or filing.transforms)
         is_national_phase = step.verb == "extend" and story.kind_by_right.get(step.right) in _INVENTIONS
         if story.day_by_step[step.id] and (
-            claims_earlier_right or is_national_phase or get_act_kind(step.verb).has_period
+            claims_earlier_right or is_national_phase or get_act_kind(step.verb).has_time_limit
         ):
             yield step
 
 
-def _find_possible_holidays(story: Story) -> Iterator[Step]:
+def _find_possible_holidays(story: StepIndex) -> Iterator[Step]:
     """Find the steps that were late by so little that an unlisted public holiday could have saved them."""
-    if not clauses.LAST_DAY_COUNTS.is_in(story.scenario.law):
+    if not clauses.LAST_DAY_COUNTS.is_in_version(story.scenario.law):
         return
     offices_with_holidays = {office.code for office in story.scenario.offices if office.legal.closed}
-    for step in story.find_refused(_find_steps_with_deadline(story), LATE, _MAX_HOLIDAY_DAYS):
+    for step in story.find_refused(_find_steps_with_deadline(story), MISSED_DEADLINE_REASONS, _MAX_HOLIDAY_DAYS):
         if _get_named_office(step) not in offices_with_holidays:
             yield step
 
 
-def _find_late_national_phases(story: Story) -> Iterator[Step]:
-    return story.find_refused(story.select("extend"), {"route-closed"}, max_days_late=_DAYS_PER_YEAR)
+def _find_late_national_phases(story: StepIndex) -> Iterator[Step]:
+    return story.find_refused(story.select_steps("extend"), {"route-closed"}, max_days_late=_DAYS_PER_YEAR)
 
 
-def _find_extendable_oppositions(story: Story) -> Iterator[Step]:
-    oppositions = (step for step in story.select("oppose") if step.office in _OFFICES_EXTENDING_OPPOSITION)
+def _find_extendable_oppositions(story: StepIndex) -> Iterator[Step]:
+    oppositions = (step for step in story.select_steps("oppose") if step.office in _OFFICES_EXTENDING_OPPOSITION)
     return story.find_refused(oppositions, {"window-closed"}, max_days_late=180)
 
 
-def _find_steps_under_older_law(story: Story) -> Iterator[Step]:
+def _find_steps_under_older_law(story: StepIndex) -> Iterator[Step]:
     """Find the challenges, restorations and dealings of long ago whose result an expectation checks."""
     checked_ids = {check.step for check in story.checks if isinstance(check, Outcome | LegalEffect)}
-    for step in story.select("oppose", "challenge", "restore", "assign", "license", "pledge"):
+    for step in story.select_steps("oppose", "challenge", "restore", "assign", "license", "pledge"):
         if step.id in checked_ids and story.date_by_step.get(step.id, date.max) < _OLDER_LAW_BEFORE:
             yield step
 
@@ -212,7 +216,7 @@ def _list_target_offices(step: Step) -> tuple[str, ...]:
     return step.act.to if isinstance(step.act, Extend) else (step.office,)
 
 
-def _pair_repeated_filings(story: Story, kinds: Collection[Kind]) -> Iterator[tuple[Step, Step]]:
+def _pair_repeated_filings(story: StepIndex, kinds: Collection[Kind]) -> Iterator[tuple[Step, Step]]:
     """Yield (earlier, later) for filings and extensions of the same subject by the same owner.
 
     Each step is paired with at most its eight latest predecessors.
@@ -222,7 +226,7 @@ def _pair_repeated_filings(story: Story, kinds: Collection[Kind]) -> Iterator[tu
         for filing in story.filings.values()
     }
     steps_by_subject: dict[object, list[Step]] = {}
-    for step in story.select("register", "extend", kinds=kinds):
+    for step in story.select_steps("register", "extend", kinds=kinds):
         subject = subject_by_right.get(step.right, step.right)
         earlier_steps = steps_by_subject.setdefault(subject, [])
         for earlier_step in earlier_steps[-8:]:
@@ -230,11 +234,11 @@ def _pair_repeated_filings(story: Story, kinds: Collection[Kind]) -> Iterator[tu
         earlier_steps.append(step)
 
 
-def _find_conversions(story: Story) -> Iterator[Step]:
+def _find_conversions(story: StepIndex) -> Iterator[Step]:
     """Find the filings in a member state that follow an act at the EUIPO which ends the same mark there."""
     end_index_by_right: dict[str, int] = {}
     for step in story.steps:
-        if step.office == "EM" and get_act_kind(step.verb).can_end and getattr(step.act, "upheld", True):
+        if step.office == "EM" and get_act_kind(step.verb).can_end_part and getattr(step.act, "upheld", True):
             end_index_by_right.setdefault(step.right, story.index_by_step[step.id])
     if not end_index_by_right:
         return
@@ -247,9 +251,9 @@ def _find_conversions(story: Story) -> Iterator[Step]:
             yield step
 
 
-def _find_intent_to_use_assignments(story: Story) -> Iterator[Step]:
+def _find_intent_to_use_assignments(story: StepIndex) -> Iterator[Step]:
     """Find the assignments of a mark filed in the US that has no recorded use, and may not be registered yet."""
-    for filing in story.select("register", kinds={Kind.TRADE_MARK}):
+    for filing in story.select_steps("register", kinds={Kind.TRADE_MARK}):
         if filing.office != "US":
             continue
         steps_on_mark = story.steps_by_right[filing.right]
@@ -263,7 +267,7 @@ def _find_intent_to_use_assignments(story: Story) -> Iterator[Step]:
                 yield step
 
 
-def _find_seniority_claims(story: Story) -> Iterator[Step]:
+def _find_seniority_claims(story: StepIndex) -> Iterator[Step]:
     """Find the designations and EU marks that could replace their owner's national mark, or claim its seniority."""
     for earlier, step in _pair_repeated_filings(story, {Kind.TRADE_MARK}):
         if earlier.verb != "register" or earlier.right == step.right:
@@ -279,39 +283,39 @@ def _find_seniority_claims(story: Story) -> Iterator[Step]:
             yield step
 
 
-def _find_divisional_applications(story: Story) -> Iterator[Step]:
+def _find_divisional_applications(story: StepIndex) -> Iterator[Step]:
     """Find the later filings of an invention at the same office that do not get the earlier date by priority."""
     for earlier, step in _pair_repeated_filings(story, _INVENTIONS):
         is_refiled = earlier.verb == step.verb == "register" and earlier.office == step.office
         if not is_refiled or story.day_by_step[earlier.id] >= story.day_by_step[step.id]:
             continue
         if story.filings[step.id].priority_of:
-            yield from story.find_refused((step,), LATE)
+            yield from story.find_refused((step,), MISSED_DEADLINE_REASONS)
         else:
             yield step
 
 
-def _list_inventions_at(story: Story, office: str) -> list[Step]:
+def _list_inventions_at(story: StepIndex, office: str) -> list[Step]:
     """List the steps that file an invention at this office, or extend one to it."""
     steps = []
-    for step in story.select("register", "extend", kinds=_INVENTIONS):
+    for step in story.select_steps("register", "extend", kinds=_INVENTIONS):
         offices = step.act.to if isinstance(step.act, Extend) else (story.filings[step.id].at_office,)
         if office in offices:
             steps.append(step)
     return steps
 
 
-def _find_european_patent_acts(story: Story) -> Iterator[Step]:
+def _find_european_patent_acts(story: StepIndex) -> Iterator[Step]:
     """Find the validations and the acts at the EPO that follow a filing there, or entry into its regional phase."""
     european_filings = _list_inventions_at(story, "EP")
     return story.find_later(european_filings, lambda step: step.verb == "extend" or _get_named_office(step) == "EP")
 
 
-def _find_priority_claims(story: Story) -> Iterator[Step]:
-    return (step for step in story.select("register") if story.filings[step.id].priority_of)
+def _find_priority_claims(story: StepIndex) -> Iterator[Step]:
+    return (step for step in story.select_steps("register") if story.filings[step.id].priority_of)
 
 
-def _find_priority_from_unknown_law(story: Story) -> Iterator[Step]:
+def _find_priority_from_unknown_law(story: StepIndex) -> Iterator[Step]:
     """Find the filings under a known law that claim priority from an office whose law is unknown."""
     unknown_offices = {office.code for office in story.scenario.offices if not office.legal.is_known}
     first_filings = {filing.right for filing in story.filings.values() if filing.at_office in unknown_offices}
@@ -319,33 +323,33 @@ def _find_priority_from_unknown_law(story: Story) -> Iterator[Step]:
         if holdings.office in unknown_offices:
             first_filings.update(imported.right for imported in holdings.rights)
 
-    for step in story.select("register"):
+    for step in story.select_steps("register"):
         filing = story.filings[step.id]
         if filing.priority_of in first_filings and filing.at_office not in unknown_offices:
             yield step
 
 
-def _find_lasting_extensions(story: Story) -> Iterator[Step]:
-    return (step for step in story.select("extend") if story.count_days_after(step) >= _DAYS_PER_YEAR)
+def _find_lasting_extensions(story: StepIndex) -> Iterator[Step]:
+    return (step for step in story.select_steps("extend") if story.count_days_after(step) >= _DAYS_PER_YEAR)
 
 
-def _find_ends_of_basic_marks(story: Story) -> Iterator[Step]:
+def _find_ends_of_basic_marks(story: StepIndex) -> Iterator[Step]:
     """Find the acts that can end a mark at the office from which it was extended."""
-    extensions = story.select("extend", kinds={Kind.TRADE_MARK})
+    extensions = story.select_steps("extend", kinds={Kind.TRADE_MARK})
     basic_marks = {(step.right, _get_named_office(step)) for step in extensions}
-    ending_steps = story.find_later(extensions, lambda step: get_act_kind(step.verb).can_end)
+    ending_steps = story.find_later(extensions, lambda step: get_act_kind(step.verb).can_end_part)
     return (step for step in ending_steps if (step.right, _get_named_office(step)) in basic_marks)
 
 
 # ---- conflicts and decisions --------------------------------------------------------------------
 
 
-def _find_rival_marks(story: Story, do_words_conflict: Callable[[str, str], bool]) -> Iterator[Step]:
+def _find_rival_marks(story: StepIndex, do_words_conflict: Callable[[str, str], bool]) -> Iterator[Step]:
     """Find the filings of conflicting marks with different owners and a common class.
 
     Only marks that are neighbours in alphabetical order are compared.
     """
-    steps = story.select("register", kinds={Kind.TRADE_MARK})
+    steps = story.select_steps("register", kinds={Kind.TRADE_MARK})
     steps.sort(key=lambda step: normalise_mark(story.filings[step.id].words))
     for step, next_step in pairwise(steps):
         mark = story.filings[step.id]
@@ -362,25 +366,25 @@ def _are_similar(words: str, other_words: str) -> bool:
     return words != other_words and SequenceMatcher(None, words, other_words).ratio() >= 3 / 4
 
 
-def _find_partial_refusals(story: Story) -> Iterator[Step]:
+def _find_partial_refusals(story: StepIndex) -> Iterator[Step]:
     """Find the filings in several classes that conflict with an identical mark."""
     identical_marks = _find_rival_marks(story, str.__eq__)
     return (step for step in identical_marks if len(story.filings[step.id].nice_classes) > 1)
 
 
-def _find_further_oppositions(story: Story) -> Iterator[Step]:
-    return story.find_later(story.select("oppose"), lambda step: step.verb == "oppose")
+def _find_further_oppositions(story: StepIndex) -> Iterator[Step]:
+    return story.find_later(story.select_steps("oppose"), lambda step: step.verb == "oppose")
 
 
-def _find_appeals(story: Story) -> Iterator[Step]:
+def _find_appeals(story: StepIndex) -> Iterator[Step]:
     """Find the decisions that were refused because an earlier decision is final."""
-    decisions = story.select("decide", "refuse")
+    decisions = story.select_steps("decide", "refuse")
     later_decisions = story.find_later(decisions, lambda step: step.verb in {"decide", "grant", "restore"})
     reasons = {"life-cycle", "nothing-to-decide", "challenge-unknown", "nothing-to-restore"}
     return story.find_refused(later_decisions, reasons)
 
 
-def _find_intervening_rights(story: Story) -> Iterator[Step]:
+def _find_intervening_rights(story: StepIndex) -> Iterator[Step]:
     """Find the restorations of a right whose subject another party has also filed."""
     owners_by_words: dict[str, set[str]] = {}
     for filing in story.filings.values():
@@ -391,33 +395,33 @@ def _find_intervening_rights(story: Story) -> Iterator[Step]:
         for filing in story.filings.values()
         if filing.words and len(owners_by_words[normalise_mark(filing.words)]) > 1
     }
-    for step in story.select("restore"):
+    for step in story.select_steps("restore"):
         if step.right in contested_rights and story.may_have_reason(step, _ACCEPTED):
             yield step
 
 
-def _find_title_claims_after_dealings(story: Story) -> Iterator[Step]:
+def _find_title_claims_after_dealings(story: StepIndex) -> Iterator[Step]:
     """Find the claims to the title of a right that its owner of record has licensed or pledged."""
-    dealings = story.select("license", "pledge")
+    dealings = story.select_steps("license", "pledge")
     return story.find_later(dealings, lambda step: isinstance(step.act, Challenge) and step.act.ground == "title")
 
 
 # ---- dealings -----------------------------------------------------------------------------------
 
 
-def _find_pledge_enforcements(story: Story) -> Iterator[Step]:
+def _find_pledge_enforcements(story: StepIndex) -> Iterator[Step]:
     """Find the assignments by a pledge's creditor that were refused because the creditor is not the owner."""
     creditors = {(step.right, step.act.creditor) for step in story.steps if isinstance(step.act, Pledge)}
     assignments = (
-        step for step in story.select("assign") if (step.right, getattr(step.act, "assignor", "")) in creditors
+        step for step in story.select_steps("assign") if (step.right, getattr(step.act, "assignor", "")) in creditors
     )
     return story.find_refused(assignments, {"not-owner"})
 
 
-def _find_dealings_under_general_rule(story: Story) -> Iterator[Step]:
+def _find_dealings_under_general_rule(story: StepIndex) -> Iterator[Step]:
     """Find the dealings in rare kinds of right whose effect comes from the office's rule for all kinds."""
     laws = {office.code: office.legal for office in story.scenario.whole.offices if office.legal.is_known}
-    for step in story.select("assign", "license", kinds=_RARE_KINDS):
+    for step in story.select_steps("assign", "license", kinds=_RARE_KINDS):
         law = laws.get(step.office)
         if law is None or not story.may_have_reason(step, _ACCEPTED):
             continue
@@ -426,9 +430,9 @@ def _find_dealings_under_general_rule(story: Story) -> Iterator[Step]:
             yield step
 
 
-def _find_dealings_at_wipo(story: Story) -> Iterator[Step]:
+def _find_dealings_at_wipo(story: StepIndex) -> Iterator[Step]:
     """Find the dealings at WIPO in a right that was extended, but neither filed at WIPO nor extended to it."""
-    extensions = story.select("extend")
+    extensions = story.select_steps("extend")
     rights_at_wipo: set[str] = {
         filing.right for filing in story.filings.values() if filing.at_office == INTERNATIONAL_BUREAU
     }
@@ -442,7 +446,7 @@ def _find_dealings_at_wipo(story: Story) -> Iterator[Step]:
             yield step
 
 
-def _find_rival_deals(story: Story, *, only_partial: bool = False) -> Iterator[Step]:
+def _find_rival_deals(story: StepIndex, *, only_partial: bool = False) -> Iterator[Step]:
     """Find the assignments and licences by a party that has already assigned the right.
 
     With `only_partial`, only an earlier assignment of some of the goods counts.
@@ -459,16 +463,16 @@ def _find_rival_deals(story: Story, *, only_partial: bool = False) -> Iterator[S
             earlier_assignors.add(grantor)
 
 
-def _find_acts_needing_consent(story: Story) -> Iterator[Step]:
+def _find_acts_needing_consent(story: StepIndex) -> Iterator[Step]:
     """Find the acts that need the consent of co-owners, after a share of the right was assigned."""
     share_assignments = (step for step in story.steps if isinstance(step.act, Assign) and step.act.share != 1)
     return story.find_later(share_assignments, lambda step: get_act_kind(step.verb).needs_consent)
 
 
-def _find_checked_effects(story: Story) -> Iterator[Step]:
+def _find_checked_effects(story: StepIndex) -> Iterator[Step]:
     """Find the steps whose legal effect is checked, if they are forged, or their right may end, or a year passes."""
     checked_ids = {check.step for check in story.checks if isinstance(check, LegalEffect)}
-    ending_rights = {step.right for step in story.steps if get_act_kind(step.verb).can_end}
+    ending_rights = {step.right for step in story.steps if get_act_kind(step.verb).can_end_part}
     for step in story.steps:
         if step.id not in checked_ids:
             continue
@@ -479,16 +483,16 @@ def _find_checked_effects(story: Story) -> Iterator[Step]:
 # ---- the ledger ---------------------------------------------------------------------------------
 
 
-def _find_unshared_changes(story: Story) -> Iterator[Step]:
+def _find_unshared_changes(story: StepIndex) -> Iterator[Step]:
     """Find the extensions to another ledger and the later changes to such rights, if links publish no records."""
     if not story.scenario.ledgers or shares_records(story.scenario):
         return
-    crossings = [step for step in story.steps if list_offices_abroad(step, story.scenario)]
+    crossings = [step for step in story.steps if list_remote_offices(step, story.scenario)]
     yield from (step for step in crossings if step.verb == "extend" and story.count_days_after(step))
     yield from story.find_later(crossings, lambda step: bool(step.right) and step.verb not in _HARMLESS_AFTER_CROSSING)
 
 
-def _find_ineffective_upgrades(story: Story) -> Iterator[Step]:
+def _find_ineffective_upgrades(story: StepIndex) -> Iterator[Step]:
     """Find the proposed upgrades that are only recorded."""
     for step in story.steps:
         content = step.act.content if isinstance(step.act, Propose) else None
@@ -499,43 +503,43 @@ def _find_ineffective_upgrades(story: Story) -> Iterator[Step]:
             yield step
 
 
-def _find_lasting_confidential_texts(story: Story) -> Iterator[Step]:
+def _find_lasting_confidential_texts(story: StepIndex) -> Iterator[Step]:
     return (step for step in story.steps if step.confidential and story.count_days_after(step))
 
 
-OMISSIONS: Final = (
-    Omission("duties", _find_unsimulated_duties),
-    Omission("general-effect", _find_dealings_under_general_rule),
-    Omission("holidays", _find_possible_holidays),
-    Omission("similar-marks", lambda story: _find_rival_marks(story, _are_similar)),
-    Omission("rival-goods", lambda story: _find_rival_deals(story, only_partial=True)),
-    Omission("international-phase", lambda story: _list_inventions_at(story, INTERNATIONAL_BUREAU)),
-    Omission("international-register", _find_dealings_at_wipo),
-    Omission("european-patents", _find_european_patent_acts),
-    Omission("paris-membership", _find_priority_from_unknown_law),
-    Omission("conversion", _find_conversions),
-    Omission("intent-to-use", _find_intent_to_use_assignments),
-    Omission("seniority", _find_seniority_claims),
-    Omission("divisions", _find_divisional_applications),
-    Omission("longer-terms", _find_extendable_terms),
-    Omission("appeals", _find_appeals),
-    Omission("intervening-rights", _find_intervening_rights),
-    Omission("older-law", _find_steps_under_older_law),
-    Omission("enforcement", _find_pledge_enforcements),
-    Omission("establishment", lambda story: story.find_refused(story.steps, {"not-entitled"})),
-    Omission("further-processing", _find_late_national_phases),
-    Omission("longer-opposition", _find_extendable_oppositions),
-    Omission("lost-title", _find_title_claims_after_dealings, built_by=clauses.FORGED_SALE),
-    Omission("release", _find_lasting_confidential_texts, built_by=clauses.DEPOSITS),
-    Omission("settings", _find_ineffective_upgrades),
-    Omission("ledgers", _find_unshared_changes),
-    Omission("periods", _find_steps_with_deadline, built_by=clauses.LAST_DAY_COUNTS),
-    Omission("priority", _find_priority_claims, built_by=clauses.ROUTES),
-    Omission("dependency", _find_ends_of_basic_marks, built_by=clauses.DEPENDENCY),
-    Omission("routes", _find_lasting_extensions, built_by=clauses.ROUTES),
-    Omission("partial-refusal", _find_partial_refusals, built_by=clauses.PARTIAL_REFUSAL),
-    Omission("opponents", _find_further_oppositions, built_by=clauses.CHALLENGES),
-    Omission("consent", _find_acts_needing_consent, built_by=clauses.CONSENT),
-    Omission("rank", _find_rival_deals, built_by=clauses.RANK),
-    Omission("checked-effects", _find_checked_effects, built_by=clauses.RANK),
+LAW_SIMPLIFICATIONS: Final = (
+    LawSimplification("duties", _find_unsimulated_duties),
+    LawSimplification("general-effect", _find_dealings_under_general_rule),
+    LawSimplification("holidays", _find_possible_holidays),
+    LawSimplification("similar-marks", lambda story: _find_rival_marks(story, _are_similar)),
+    LawSimplification("rival-goods", lambda story: _find_rival_deals(story, only_partial=True)),
+    LawSimplification("international-phase", lambda story: _list_inventions_at(story, INTERNATIONAL_BUREAU)),
+    LawSimplification("international-register", _find_dealings_at_wipo),
+    LawSimplification("european-patents", _find_european_patent_acts),
+    LawSimplification("paris-membership", _find_priority_from_unknown_law),
+    LawSimplification("conversion", _find_conversions),
+    LawSimplification("intent-to-use", _find_intent_to_use_assignments),
+    LawSimplification("seniority", _find_seniority_claims),
+    LawSimplification("divisions", _find_divisional_applications),
+    LawSimplification("longer-terms", _find_extendable_terms),
+    LawSimplification("appeals", _find_appeals),
+    LawSimplification("intervening-rights", _find_intervening_rights),
+    LawSimplification("older-law", _find_steps_under_older_law),
+    LawSimplification("enforcement", _find_pledge_enforcements),
+    LawSimplification("establishment", lambda story: story.find_refused(story.steps, {"not-entitled"})),
+    LawSimplification("further-processing", _find_late_national_phases),
+    LawSimplification("longer-opposition", _find_extendable_oppositions),
+    LawSimplification("lost-title", _find_title_claims_after_dealings, implementing_clause=clauses.FORGED_SALE),
+    LawSimplification("release", _find_lasting_confidential_texts, implementing_clause=clauses.DEPOSITS),
+    LawSimplification("settings", _find_ineffective_upgrades),
+    LawSimplification("ledgers", _find_unshared_changes),
+    LawSimplification("periods", _find_steps_with_deadline, implementing_clause=clauses.LAST_DAY_COUNTS),
+    LawSimplification("priority", _find_priority_claims, implementing_clause=clauses.ROUTES),
+    LawSimplification("dependency", _find_ends_of_basic_marks, implementing_clause=clauses.DEPENDENCY),
+    LawSimplification("routes", _find_lasting_extensions, implementing_clause=clauses.ROUTES),
+    LawSimplification("partial-refusal", _find_partial_refusals, implementing_clause=clauses.PARTIAL_REFUSAL),
+    LawSimplification("opponents", _find_further_oppositions, implementing_clause=clauses.CHALLENGES),
+    LawSimplification("consent", _find_acts_needing_consent, implementing_clause=clauses.CONSENT),
+    LawSimplification("rank", _find_rival_deals, implementing_clause=clauses.RANK),
+    LawSimplification("checked-effects", _find_checked_effects, implementing_clause=clauses.RANK),
 )

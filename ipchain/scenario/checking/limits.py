@@ -116,5 +116,5 @@ def count_requests_until(load: Load, until_us: Micros) -> int:
 
 def _report_too_large(top: ParsedMapping, key: str, message: str, report: ProblemReport) -> None:
     value = top.fields.get(key)
-    position = value.spot if key == "duration" and value is not None else top.locate_key(key)
+    position = value.position if key == "duration" and value is not None else top.locate_key(key)
     report.add("E604", position, message, "write less, or run it with '--allow-large'")

@@ -34,7 +34,7 @@ def advise_on_links(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
 
     motions = sorted(_forecast_adopted_motions(scenario), key=lambda motion: motion[0])
     warnings = list(_find_early_releases(scenario, motions))
-    drops_notaries = clauses.SHARED_RECORDS.is_in(scenario.law)
+    drops_notaries = clauses.SHARED_RECORDS.is_in_version(scenario.law)
     for link in scenario.links:
         for ledger in scenario.ledgers:
             if ledger.name in link.between:
@@ -118,7 +118,11 @@ def _find_early_releases(scenario: Scenario, motions: list[_AdoptedMotion]) -> I
         link = next(link for link in own_links if move.act.to_office in offices_by_ledger[link.get_peer(move.ledger)])
         expiry_us = (move.at_us or 0) + link.expires_us
         if decided_at_us < expiry_us:
-            result = "it will be refused" if clauses.SHARED_RECORDS.is_in(scenario.law) else "there may be two titles"
+            result = (
+                "it will be refused"
+                if clauses.SHARED_RECORDS.is_in_version(scenario.law)
+                else "there may be two titles"
+            )
             message = f"'{step.id}' releases a title whose packet can still arrive, so {result}"
             advice = f"The packet of '{move_id}' is valid at least until {format_duration(expiry_us)}."
             yield step, "W620", message, advice

@@ -13,8 +13,15 @@ from ipchain.names import OfficeId
 from ipchain.problems import Position, has_errors
 from ipchain.rights.acts import list_verbs_where
 from ipchain.scenario.checking.texts_abroad import find_text_readers
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
-from ipchain.scenario.reading.scalars import Moment
+from ipchain.scenario.reading.parsed import (
+    ParsedList,
+    ParsedMapping,
+    ParsedScalar,
+    ParsedValue,
+    ProblemReport,
+    iter_scalars,
+)
+from ipchain.scenario.reading.scalars import EventBoundary
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.faults import Chaos, Fault
 from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
@@ -58,7 +65,7 @@ def check_one_ledger(top: ParsedMapping, report: ProblemReport) -> None:
             if "ledger" in block.key_positions:
                 keywords.append(("ledger", block.key_positions["ledger"]))
             if keyword := _find_link_keyword(block) or _find_crossing_keyword(block):
-                keywords.append((keyword, block.spot))
+                keywords.append((keyword, block.position))
 
     for keyword, position in keywords:
         note = "write 'ledgers: {west: {offices: [...]}, east: {offices: [...]}}', or take it away"
@@ -67,17 +74,17 @@ def check_one_ledger(top: ParsedMapping, report: ProblemReport) -> None:
 
 def _find_link_keyword(block: ParsedMapping) -> str:
     """Find the verb, guarantee or metric that makes an entry one about links. Return an empty string if none does."""
-    limit = block.block("limit")
+    limit = block.get_mapping("limit")
     metric = limit.get("metric", str) if limit else None
-    words = (block.word, block.get("always", str), block.get("violates", str), metric)
+    words = (block.type_key, block.get("always", str), block.get("violates", str), metric)
     link_keywords = {"recognise", "relay", "fits", *LINK_GUARANTEES, *LINK_METRICS}
     return next((word for word in words if isinstance(word, str) and word in link_keywords), "")
 
 
 def _find_crossing_keyword(block: ParsedMapping) -> str:
     """Find the keyword by which an entry of one ledger presupposes another. Return an empty string if there is none."""
-    words = [block.word, block.get("reaches", str)]
-    for group in (block.block("propose"), block.block("mix")):
+    words = [block.type_key, block.get("reaches", str)]
+    for group in (block.get_mapping("propose"), block.get_mapping("mix")):
         if group:
             words.extend(group.key_positions)
     crossing_keywords = {"move", "link", *_PACKET_STAGES, *LINK_DRAFT_KEYS}
@@ -86,17 +93,17 @@ def _find_crossing_keyword(block: ParsedMapping) -> str:
 
 def _limits_highest_cost(block: ParsedMapping) -> bool:
     """Return whether the entry caps the highest cost of any office. Such a limit holds if it holds on every ledger."""
-    limit = block.block("limit")
+    limit = block.get_mapping("limit")
     if limit is None or limit.get("metric", str) not in OFFICE_COST_METRICS or "at_office" in limit.fields:
         return False
     is_upper_bound = "below" in limit.fields or "at_most" in limit.fields
     return is_upper_bound and limit.get("stat", str) in {None, "max"}
 
 
-class Placement:
+class LedgerAssignment:
     """Assigns the entries of a file to ledgers, and reports those that do not fit. The file must have no other errors.
 
-    `seats` maps each ledger to its offices. `entries` has each section's entries, with `id` and `ledger` filled in.
+    `entries` has each section's entries, with `id` and `ledger` filled in.
     """
 
     def __init__(
@@ -142,7 +149,7 @@ class Placement:
         index_by_id = {_get_id(block): index for index, block in enumerate(self.entries[section])}
         return tuple(sorted(entries, key=lambda entry: index_by_id[entry.id]))
 
-    def file_of(self, ledger: str) -> ParsedMapping:
+    def extract_ledger_file(self, ledger: str) -> ParsedMapping:
         """Return the file with only what belongs to this ledger, which may be `ALL_LEDGERS`."""
         top = self._top
         fields = {
@@ -163,7 +170,7 @@ class Placement:
             for key in {"consensus", "governance"} & set(ledger_block.fields):
                 fields[key] = ledger_block.fields[key]
                 positions[key] = ledger_block.key_positions[key]
-        return ParsedMapping(top.spot, positions, fields)
+        return ParsedMapping(top.position, positions, fields)
 
     # ---- assigning entries to ledgers -----------------------------------------------------------
 
@@ -173,10 +180,10 @@ class Placement:
         Each ledger that the partition divides gets a partition of its own, and each link between ledgers on different
         sides gets silent relayers.
         """
-        details = block.block("partition")
+        details = block.get_mapping("partition")
         written_groups = (details or block).items("groups") or block.items("partition")
         groups = [group for group in written_groups if isinstance(group, ParsedList)]
-        side_by_office = {leaf.text: side for side, group in enumerate(groups) for leaf in iter_leaves(group)}
+        side_by_office = {leaf.text: side for side, group in enumerate(groups) for leaf in iter_scalars(group)}
         if "ledger" in block.fields or self._are_on_one_ledger(side_by_office):
             return [block]
         if details and "every" in details.fields:
@@ -187,21 +194,23 @@ class Placement:
         for ledger, offices in self._offices_by_ledger.items():
             sides_by_ledger[ledger] = {side_by_office.get(office, -1) for office in offices}
             filtered_groups = (_filter_offices(group, offices) for group in groups)
-            own_groups = tuple(group for group in filtered_groups if any(iter_leaves(group)))
+            own_groups = tuple(group for group in filtered_groups if any(iter_scalars(group)))
             if len(own_groups) > 1:
-                partition = _replace_verb(block, "partition", ParsedList(block.spot, own_groups))
+                partition = _replace_verb(block, "partition", ParsedList(block.position, own_groups))
                 parts.append(_set_default(partition, "ledger", ledger))
 
         for link in self._links:
             if sides_by_ledger[link.between[0]].isdisjoint(sides_by_ledger[link.between[1]]):
-                relay_fault = _set_default(ParsedMapping(block.spot), "link", link.id)
+                relay_fault = _set_default(ParsedMapping(block.position), "link", link.id)
                 relay_fault = _set_default(relay_fault, "what", "silent")
                 parts.append(_replace_verb(block, "relay", relay_fault))
 
         # The first part keeps the partition's id.
         for number, part in enumerate(parts[1:], 2):
             part_id = f"{_get_id(block)}-part-{number}"
-            parts[number - 1] = replace(part, fields={**part.fields, "id": Leaf(block.spot, part_id, "name", part_id)})
+            parts[number - 1] = replace(
+                part, fields={**part.fields, "id": ParsedScalar(block.position, part_id, "name", part_id)}
+            )
         return parts or [block]
 
     def _place_entries(self, section: str, blocks: list[ParsedMapping]) -> list[ParsedMapping]:
@@ -221,7 +230,7 @@ class Placement:
     def _choose_ledger(self, block: ParsedMapping, noun: str) -> str | None:
         """Choose the ledger of one entry, which messages call `noun`. Return None after an error."""
         report = self._report
-        written_ledger = block.leaf("ledger")
+        written_ledger = block.get_scalar("ledger")
         if written_ledger is not None and not check_ledger_or_link_name(
             written_ledger, "ledger", self._offices_by_ledger, report
         ):
@@ -244,7 +253,7 @@ class Placement:
             return ALL_LEDGERS
 
         # Each named office or step narrows the candidates. The readers of a text come last, and may be on any ledger.
-        reader_positions = [leaf.spot for leaf in find_text_readers(block)]
+        reader_positions = [leaf.position for leaf in find_text_readers(block)]
         references = list(self._find_references(block))
         first_name = ""
         for name, position, ledgers in sorted(references, key=lambda reference: reference[1] in reader_positions):
@@ -254,7 +263,7 @@ class Placement:
                 first_name = first_name or name
             elif position not in reader_positions:
                 message = f"{name} is on {_quote_names(ledgers)}, and this {noun} is about {_quote_names(candidates)}"
-                is_step = any(leaf.spot == position for leaf in _find_named_steps(block))
+                is_step = any(leaf.position == position for leaf in _find_named_steps(block))
                 note = f"name an office of {_quote_names(ledgers)}" if is_step else f"write one {noun} for each ledger"
                 report.add("E413", position, message, note)
                 return None
@@ -262,15 +271,15 @@ class Placement:
         candidates = list_candidate_ledgers(block, candidates, self._registry)
         royalty_ledgers = set(self._find_royalty_ledgers(block))
         candidates = [ledger for ledger in candidates if ledger in royalty_ledgers] or candidates
-        if len(candidates) == 1 or block.word == "jump":  # all ledgers have one calendar
+        if len(candidates) == 1 or block.type_key == "jump":  # all ledgers have one calendar
             return candidates[0]
-        if block.word in {"always", "never"} or _limits_highest_cost(block):
+        if block.type_key in {"always", "never"} or _limits_highest_cost(block):
             return ALL_LEDGERS
         names_unplaced_step = any(leaf.text not in self._ledger_by_id for leaf in _find_named_steps(block))
         if names_unplaced_step and has_errors(report.problems):
             return None  # the error of that step is already reported
 
-        position = next((position for _, position, _ in references), block.spot)
+        position = next((position for _, position, _ in references), block.position)
         message = f"this {noun} does not say which ledger is meant"
         if first_name:
             message = f"{first_name} sits on {_quote_names(candidates)}, and {message}"
@@ -280,11 +289,11 @@ class Placement:
 
     def _find_royalty_ledgers(self, expectation: ParsedMapping) -> Iterator[str | None]:
         """For an expectation `owed`, yield the ledger of each licence under which its debtor owes a royalty."""
-        owed = expectation.block("owed")
+        owed = expectation.get_mapping("owed")
         if owed is None:
             return
         for step in self.entries.get("steps", ()):
-            licence = step.block("license")
+            licence = step.get_mapping("license")
             if licence and "royalty" in licence.fields and licence.get("to", str) == owed.get("by", str):
                 yield step.get("ledger", str)
 
@@ -297,7 +306,7 @@ class Placement:
         """Return whether the entry is about a holder, or about the event key of an office of the registry."""
         if not self._registry or not is_for_the_registry(block):
             return False
-        if block.word in HOLDER_VERBS:
+        if block.type_key in HOLDER_VERBS:
             return True
         return self._collect_own_offices(block) <= set(self._offices_by_ledger[self._registry])
 
@@ -307,16 +316,16 @@ class Placement:
             yield code, position, self._list_ledgers_of(code)
         for leaf in _find_named_steps(block):
             if leaf.text in self._ledger_by_id:
-                yield f"the step '{leaf.text}'", leaf.spot, [self._ledger_by_id[leaf.text]]
+                yield f"the step '{leaf.text}'", leaf.position, [self._ledger_by_id[leaf.text]]
 
     # ---- offices and their ledgers --------------------------------------------------------------
 
-    def _find_offices(self, values: Iterable[Value]) -> Iterator[tuple[str, Position]]:
+    def _find_offices(self, values: Iterable[ParsedValue]) -> Iterator[tuple[str, Position]]:
         """Yield the code and position of each office that these values name, at any depth."""
         for value in values:
-            if isinstance(value, Leaf):
+            if isinstance(value, ParsedScalar):
                 if value.kind in _OFFICE_KINDS and value.text in self._all_offices:
-                    yield value.text, value.spot
+                    yield value.text, value.position
             elif isinstance(value, ParsedList):
                 yield from self._find_offices(value.items)
             else:
@@ -337,8 +346,8 @@ class Placement:
         return any(codes.issubset(members) for members in self._offices_by_ledger.values())
 
     def _get_ledger_block(self, ledger: str) -> ParsedMapping:
-        ledgers = self._top.block("ledgers")
-        block = ledgers.block(ledger) if ledgers else None
+        ledgers = self._top.get_mapping("ledgers")
+        block = ledgers.get_mapping(ledger) if ledgers else None
         assert block is not None, ledger
         return block
 
@@ -370,7 +379,7 @@ class Placement:
             offices = self._collect_own_offices(load) or self._all_offices
             senders = [name for name, members in self._offices_by_ledger.items() if not offices.isdisjoint(members)]
 
-        mix = load.block("mix")
+        mix = load.get_mapping("mix")
         for code, position in self._find_offices(load.items("to")):
             receivers = self._list_ledgers_of(code)
             possible_links = (
@@ -386,72 +395,72 @@ class Placement:
     def _check_crossing(self, step: ParsedMapping, steps: Mapping[str, ParsedMapping]) -> None:
         """Note whether a step crosses to another ledger, and check that exactly one link leads there."""
         ledger = step.get("ledger", str)
-        details = step.block(step.word)
+        details = step.get_mapping(step.type_key)
         if ledger is None or details is None:
             return
-        if step.word == "recognise":
+        if step.type_key == "recognise":
             self._crossing_ids.add(_get_id(step))
             self._check_recognition(details, ledger, steps)
             return
 
         own_offices = self._offices_by_ledger.get(ledger, ())  # an unknown ledger has been reported already
-        extends_abroad = step.word == "extend" and not set(details.values("to", str)) <= set(own_offices)
-        if step.word == "move" or extends_abroad:
+        extends_abroad = step.type_key == "extend" and not set(details.get_values("to", str)) <= set(own_offices)
+        if step.type_key == "move" or extends_abroad:
             self._crossing_ids.add(_get_id(step))
             for key in ("confidential", "signed_by"):
                 if key in step.key_positions and step.get(key, str) != "office":
                     message = f"'{key}' has no meaning in a step that crosses a link"
                     self._report.add("E209", step.key_positions[key], message, "take it away")
 
-        if step.word == "extend":
+        if step.type_key == "extend":
             for target in details.items("to"):
-                if isinstance(target, Leaf) and target.text not in own_offices:
+                if isinstance(target, ParsedScalar) and target.text not in own_offices:
                     self._check_route(target, ledger)
-        elif step.word == "move":
-            receiver = details.leaf("to_office")
+        elif step.type_key == "move":
+            receiver = details.get_scalar("to_office")
             if receiver is None:
                 return
             if receiver.text in own_offices:
                 message = f"{receiver.text} sits on '{ledger}', which has the title already"
-                self._report.add("E413", receiver.spot, message, "name an office that sits only on other ledgers")
+                self._report.add("E413", receiver.position, message, "name an office that sits only on other ledgers")
             else:
                 self._check_route(receiver, ledger)
 
     def _check_recognition(self, details: ParsedMapping, ledger: str, steps: Mapping[str, ParsedMapping]) -> None:
         """Check that a step `recognise` names a recognisable step of another, linked ledger."""
-        reference = details.leaf("entry_of") or details.leaf("decision_of")
+        reference = details.get_scalar("entry_of") or details.get_scalar("decision_of")
         if reference is None or reference.text not in self._ledger_by_id:
             return
 
-        verb = steps[reference.text].word
+        verb = steps[reference.text].type_key
         source_ledger = self._ledger_by_id[reference.text]
         if (verb == "propose") != ("decision_of" in details.fields):
             message = f"'{reference.text}' is a step with '{verb}'"
             note = "write 'decision_of' for a step with 'propose', and 'entry_of' for one with 'license'"
-            self._report.add("E404", reference.spot, message, note)
+            self._report.add("E404", reference.position, message, note)
         elif verb not in {*_RECOGNISABLE_VERBS, "propose"}:
             message = f"'{reference.text}' is a step with '{verb}', which another ledger cannot recognise"
             note = f"name a step with {format_short_list(_RECOGNISABLE_VERBS)}"
-            self._report.add("E404", reference.spot, message, note)
+            self._report.add("E404", reference.position, message, note)
         elif source_ledger == ledger:
             message = f"'{reference.text}' is on '{ledger}' already"
-            self._report.add("E413", reference.spot, message, "name an office of another ledger under 'at_office'")
+            self._report.add("E413", reference.position, message, "name an office of another ledger under 'at_office'")
         elif find_link_between(self._links, ledger, source_ledger) is None:
-            self._report_missing_link(reference.spot, ledger, source_ledger)
+            self._report_missing_link(reference.position, ledger, source_ledger)
 
-    def _check_route(self, office: Leaf, ledger: str) -> None:
+    def _check_route(self, office: ParsedScalar, ledger: str) -> None:
         """Check that exactly one link leads from this ledger to an office of another."""
         receivers = self._list_ledgers_of(office.text)
         receivers = [name for name in receivers if name != self._registry] or receivers
         linked_receivers = [name for name in receivers if find_link_between(self._links, ledger, name)]
         if not linked_receivers:
-            self._report_missing_link(office.spot, ledger, receivers[0])
+            self._report_missing_link(office.position, ledger, receivers[0])
         elif len(linked_receivers) > 1:
             message = (
                 f"{office.text} sits on {_quote_names(linked_receivers)}, and a link leads from '{ledger}' to each"
             )
             note = f"take one of the links away, or seat {office.text} on '{ledger}'"
-            self._report.add("E413", office.spot, message, note)
+            self._report.add("E413", office.position, message, note)
 
     def _report_missing_link(self, position: Position, ledger: str, peer: str) -> None:
         note = f"add '- {{between: [{ledger}, {peer}]}}' under 'links'"
@@ -459,53 +468,53 @@ class Placement:
 
     def _check_awaited_stage(self, entry: ParsedMapping) -> None:
         """Check that an entry waits for the stage `sent` or `taken` only of a step that crosses a link."""
-        stage = entry.leaf("reaches")
+        stage = entry.get_scalar("reaches")
         awaited_id = entry.get("after", str)
         if stage is None or awaited_id is None:
             return
         if stage.text in _PACKET_STAGES and awaited_id not in self._crossing_ids:
             message = f"'{awaited_id}' crosses no link, so it is never {stage.text}"
-            self._report.add("E404", stage.spot, message, "wait for a step with 'move', or write 'reaches: final'")
+            self._report.add("E404", stage.position, message, "wait for a step with 'move', or write 'reaches: final'")
 
     def _check_link_motion(self, step: ParsedMapping, steps: Mapping[str, ParsedMapping]) -> None:
         """Check that a motion reopens or changes only a link of its own ledger, and check any release of a title."""
-        motion = step.block("propose")
+        motion = step.get_mapping("propose")
         ledger = step.get("ledger", str)
         if motion is None or ledger is None:
             return
 
         links = {link.id: link for link in self._links}
-        link_name = motion.leaf("reopens") or motion.leaf("link")
+        link_name = motion.get_scalar("reopens") or motion.get_scalar("link")
         if link_name and check_ledger_or_link_name(link_name, "link", links, self._report):
             link = links[link_name.text]
             if ledger not in link.between:
                 message = f"'{link_name.text}' does not lead to '{ledger}'"
-                self._report.add("E413", link_name.spot, message, f"propose it on {_quote_names(link.between)}")
+                self._report.add("E413", link_name.position, message, f"propose it on {_quote_names(link.between)}")
             elif "notaries" in motion.fields and not link.notaries:
                 message = f"'{link_name.text}' has no notaries"
                 self._report.add("E209", motion.key_positions["notaries"], message, "give the link 'proof: notaries'")
 
-        release = motion.leaf("releases")
+        release = motion.get_scalar("releases")
         if release is not None and release.text in steps:
             self._check_release(release, steps[release.text], ledger)
 
-    def _check_release(self, release: Leaf, released_step: ParsedMapping, ledger: str) -> None:
+    def _check_release(self, release: ParsedScalar, released_step: ParsedMapping, ledger: str) -> None:
         """Check that a motion releases a title that was sent with a proof, and not under a hash lock."""
-        move = released_step.block("move")
+        move = released_step.get_mapping("move")
         if move is None:
-            self._report.add("E404", release.spot, f"'{release.text}' moves no title", "name a step with 'move'")
+            self._report.add("E404", release.position, f"'{release.text}' moves no title", "name a step with 'move'")
             return
 
         receiver = move.get("to_office", str)
         hash_lock_links = (link for link in self._links if ledger in link.between and link.proof == "hash-lock")
         if any(receiver in self._offices_by_ledger[link.get_peer(ledger)] for link in hash_lock_links):
             message = "a title under a hash lock comes back by the clock, and no motion releases it"
-            self._report.add("E209", release.spot, message, "take the step away")
+            self._report.add("E209", release.position, message, "take the step away")
 
     def _check_relay_fault(self, fault: ParsedMapping) -> None:
         """Check that a relay fault names a link, signers of that link's ledgers, and no more relayers than it has."""
-        details = fault.block("relay")
-        link_name = details.leaf("link") if details else None
+        details = fault.get_mapping("relay")
+        link_name = details.get_scalar("link") if details else None
         links = {link.id: link for link in self._links}
         if (
             details is None
@@ -516,31 +525,35 @@ class Placement:
         link = links[link_name.text]
 
         for signer in details.items("signers"):
-            if isinstance(signer, Leaf) and set(link.between).isdisjoint(self._list_ledgers_of(signer.text)):
+            if isinstance(signer, ParsedScalar) and set(link.between).isdisjoint(self._list_ledgers_of(signer.text)):
                 message = f"{signer.text} sits on neither ledger of '{link.id}'"
-                self._report.add("E413", signer.spot, message, f"name an office of {_quote_names(link.between)}")
+                self._report.add("E413", signer.position, message, f"name an office of {_quote_names(link.between)}")
 
-        key_faults = (other_fault.block("key") for other_fault in self.entries["faults"])
+        key_faults = (other_fault.get_mapping("key") for other_fault in self.entries["faults"])
         is_key_stolen = any(key_fault and key_fault.get("event", str) == "stolen" for key_fault in key_faults)
         can_sign = "signers" in details.key_positions or is_key_stolen
         if details.get("what", str) == "lying" and not can_sign:
             note = "add 'signers: [...]', or a fault 'key' with 'event: stolen', or write 'what: forging'"
-            self._report.add("E203", details.fields["what"].spot, "nobody signs the false list", note)
+            self._report.add("E203", details.fields["what"].position, "nobody signs the false list", note)
 
         faulty_relayers = details.get("relayers", int) or 0
         if faulty_relayers > link.relayers:
             message = f"{faulty_relayers} relayers cannot fail: '{link_name.text}' has {link.relayers}"
-            self._report.add("E302", details.fields["relayers"].spot, message, f"write at most {link.relayers}")
+            self._report.add("E302", details.fields["relayers"].position, message, f"write at most {link.relayers}")
 
     def _check_expectation(self, expectation: ParsedMapping) -> None:
         """Check that an expectation judged from one ledger's trace names only that ledger's steps and faults."""
-        if expectation.word == "outcome" or _find_link_keyword(expectation):
+        if expectation.type_key == "outcome" or _find_link_keyword(expectation):
             return
 
         ledger = expectation.get("ledger", str) or ALL_LEDGERS
-        references = (expectation.leaf("during"), expectation.leaf("after"), *_find_named_steps(expectation))
+        references = (
+            expectation.get_scalar("during"),
+            expectation.get_scalar("after"),
+            *_find_named_steps(expectation),
+        )
         for reference in filter(None, references):
-            name = reference.value.name if isinstance(reference.value, Moment) else reference.text
+            name = reference.value.name if isinstance(reference.value, EventBoundary) else reference.text
             event_ledger = ALL_LEDGERS if name in self._crossing_ids else self._ledger_by_id.get(name)
             if event_ledger is None or (ledger and event_ledger == ledger):
                 continue
@@ -552,15 +565,15 @@ class Placement:
                 note = f"add 'ledger: {event_ledger}'"
             else:
                 note = "name a step or fault of the same ledger"
-            self._report.add("E413", reference.spot, message, note)
+            self._report.add("E413", reference.position, message, note)
 
 
 def _fill_in_ids(top: ParsedMapping, section: str) -> list[ParsedMapping]:
     """List a section's entries with the default `id`, and for steps the default `after`, that the whole file gives."""
     blocks = top.blocks(section)
     prefixes = {"steps": "step", "load": "load", "faults": "fault", "expect": "check"}
-    ordinary_blocks = [block for block in blocks if block.word != "chaos"]
-    chaos_blocks = [block for block in blocks if block.word == "chaos"]
+    ordinary_blocks = [block for block in blocks if block.type_key != "chaos"]
+    chaos_blocks = [block for block in blocks if block.type_key == "chaos"]
     named_blocks = [*assign_ids(ordinary_blocks, prefixes[section]), *assign_ids(chaos_blocks, "chaos")]
     entries = [_set_default(block, "id", name) for name, block in named_blocks]
 
@@ -575,42 +588,42 @@ def _set_default(block: ParsedMapping, key: str, text: str) -> ParsedMapping:
     """Return the entry with this value for a key, unless it already has the key."""
     if key in block.fields:
         return block
-    fields = {**block.fields, key: Leaf(block.spot, text, "name", text)}
-    return replace(block, key_positions={**block.key_positions, key: block.spot}, fields=fields)
+    fields = {**block.fields, key: ParsedScalar(block.position, text, "name", text)}
+    return replace(block, key_positions={**block.key_positions, key: block.position}, fields=fields)
 
 
-def _replace_verb(block: ParsedMapping, verb: str, details: Value) -> ParsedMapping:
+def _replace_verb(block: ParsedMapping, verb: str, details: ParsedValue) -> ParsedMapping:
     """Return the entry with another verb, and that verb's details, in place of its own."""
-    positions = {key: position for key, position in block.key_positions.items() if key != block.word}
-    fields = {key: value for key, value in block.fields.items() if key != block.word}
-    return ParsedMapping(block.spot, {**positions, verb: block.spot}, {**fields, verb: details}, verb)
+    positions = {key: position for key, position in block.key_positions.items() if key != block.type_key}
+    fields = {key: value for key, value in block.fields.items() if key != block.type_key}
+    return ParsedMapping(block.position, {**positions, verb: block.position}, {**fields, verb: details}, verb)
 
 
 def _get_id(block: ParsedMapping) -> str:
     return block.get("id", str) or ""
 
 
-def _find_own_values(block: ParsedMapping) -> Iterator[Value]:
+def _find_own_values(block: ParsedMapping) -> Iterator[ParsedValue]:
     """Yield the values of an entry that may refer only to its own ledger, `at_office` first."""
-    details = block.block(block.word)
+    details = block.get_mapping(block.type_key)
     skipped_keys = {"after", "during", "where", "to"}
     if details is not None:
         keys = sorted(details.fields, key=lambda key: key != "at_office")
-        yield from (details.fields[key] for key in keys if (block.word, key) not in _CROSS_LEDGER_KEYS)
-        skipped_keys.add(block.word)
+        yield from (details.fields[key] for key in keys if (block.type_key, key) not in _CROSS_LEDGER_KEYS)
+        skipped_keys.add(block.type_key)
     yield from (value for key, value in block.fields.items() if key not in skipped_keys)
 
 
-def _find_named_steps(block: ParsedMapping) -> Iterator[Leaf]:
-    return (leaf for value in _find_own_values(block) for leaf in iter_leaves(value) if leaf.kind == "step")
+def _find_named_steps(block: ParsedMapping) -> Iterator[ParsedScalar]:
+    return (leaf for value in _find_own_values(block) for leaf in iter_scalars(value) if leaf.kind == "step")
 
 
-def _filter_offices(offices: Value, codes: Sequence[str]) -> Value:
+def _filter_offices(offices: ParsedValue, codes: Sequence[str]) -> ParsedValue:
     """Reduce a list or mapping of offices to those with these codes."""
     if isinstance(offices, ParsedMapping):
         positions = {code: position for code, position in offices.key_positions.items() if code in codes}
         return replace(offices, key_positions=positions, fields={code: offices.fields[code] for code in positions})
-    return ParsedList(offices.spot, tuple(leaf for leaf in iter_leaves(offices) if leaf.text in codes))
+    return ParsedList(offices.position, tuple(leaf for leaf in iter_scalars(offices) if leaf.text in codes))
 
 
 def _quote_names(ledgers: Sequence[str]) -> str:

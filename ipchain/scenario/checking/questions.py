@@ -11,21 +11,21 @@ from msgspec.structs import replace
 
 from ipchain.problems import InvalidValue, Problem
 from ipchain.rights.acts import list_verbs_where
-from ipchain.scenario.changes import Reread, Unplayable, parse_change
+from ipchain.scenario.changes import InvalidChange, ScenarioReloader, parse_change
 from ipchain.scenario.checking.references import check_name_exists, report_absent_office
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import list_link_guarantees, split_by_ledger
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.expectations import Always
 from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, REGISTRY_METRICS
-from ipchain.scenario.sections.questions import Question, parse_question, read_slot_leaves
+from ipchain.scenario.sections.questions import Question, parse_question, read_slot_scalars
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Step
 from ipchain.scenario.sections.witness import WITNESS_AGREES, describe_missing_witness
 from ipchain.suggestions import format_short_list
 
-Slots = Mapping[str, Leaf]
+Slots = Mapping[str, ParsedScalar]
 """The arguments of a question as they are written, by key."""
 
 _VERBS_WITH_LEGAL_EFFECT: Final = tuple(list_verbs_where(lambda act: act.has_legal_effect))
@@ -34,7 +34,7 @@ _VERBS_BY_KIND: Final = {"legal_effect": _VERBS_WITH_LEGAL_EFFECT, "decision": (
 
 
 def parse_questions(
-    blocks: Iterable[ParsedMapping], scenarios: Sequence[Scenario], reread: Reread, report: ProblemReport
+    blocks: Iterable[ParsedMapping], scenarios: Sequence[Scenario], reread: ScenarioReloader, report: ProblemReport
 ) -> tuple[Question, ...]:
     """Return the questions and `but_for` changes that fit at least one of the scenarios, and report the others.
 
@@ -53,22 +53,24 @@ def parse_questions(
 
         changes = []
         for leaf in block.items("but_for"):
-            assert isinstance(leaf, Leaf), leaf
+            assert isinstance(leaf, ParsedScalar), leaf
             if invalid := _check_change(leaf.text, question, fitting_scenarios, reread):
-                report.add_invalid(invalid, leaf.spot)
+                report.add_invalid(invalid, leaf.position)
             else:
                 changes.append(leaf.text)
         questions.append(replace(question, but_for=tuple(dict.fromkeys(changes))))
     return tuple(questions)
 
 
-def _check_change(text: str, question: Question, scenarios: Sequence[Scenario], reread: Reread) -> InvalidValue | None:
+def _check_change(
+    text: str, question: Question, scenarios: Sequence[Scenario], reread: ScenarioReloader
+) -> InvalidValue | None:
     """Return why the first scenario cannot run with this change, or None if any of the scenarios can."""
     first_problem = None
     for scenario in scenarios:
         try:
             parse_change(text, scenario, question, reread)
-        except Unplayable as error:
+        except InvalidChange as error:
             first_problem = first_problem or error.problem
         else:
             return None
@@ -77,11 +79,11 @@ def _check_change(text: str, question: Question, scenarios: Sequence[Scenario], 
 
 def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario) -> list[Problem]:
     """List the reasons why the question cannot be asked of this scenario."""
-    slots = read_slot_leaves(block)
+    slots = read_slot_scalars(block)
     report = ProblemReport()
     if not slots:
         message = "it does not say whose outcome is asked for"
-        report.add("E203", block.spot, message, "write 'step: ...' or 'deal: ...'")
+        report.add("E203", block.position, message, "write 'step: ...' or 'deal: ...'")
 
     if leaf := slots.get("right"):
         _check_right(leaf, scenario, report)
@@ -101,14 +103,14 @@ def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario)
 
     offices = tuple(office.code for office in scenario.offices)
     if question.at_office and question.at_office not in offices:
-        report_absent_office(question.at_office, slots["at_office"].spot, offices, report)
+        report_absent_office(question.at_office, slots["at_office"].position, offices, report)
     if question.as_of is not None and question.as_of < scenario.calendar:
         message = f"{question.as_of} is before the story begins"
-        report.add("E302", slots["as_of"].spot, message, f"write {scenario.calendar} or a later day")
+        report.add("E302", slots["as_of"].position, message, f"write {scenario.calendar} or a later day")
     return report.problems
 
 
-def _check_right(leaf: Leaf, scenario: Scenario, report: ProblemReport) -> None:
+def _check_right(leaf: ParsedScalar, scenario: Scenario, report: ProblemReport) -> None:
     """Report a right that the scenario does not name. `X/2` is accepted if a step may split it off `X`."""
     parent, _, number = leaf.text.rpartition("/")
     has_number = number.isascii() and number.isdigit()
@@ -130,7 +132,7 @@ def _may_divide_right(step: Step) -> bool:
     return step.verb in {"assign", "challenge"} and bool(is_partial)
 
 
-def _check_step(leaf: Leaf, kind: str, scenario: Scenario, report: ProblemReport) -> None:
+def _check_step(leaf: ParsedScalar, kind: str, scenario: Scenario, report: ProblemReport) -> None:
     """Report a step that does not exist, or that this kind of question cannot be asked about."""
     steps = {step.id: step for step in scenario.steps}
     candidates = [step_id for step_id, step in steps.items() if _fits_question(step, kind)]
@@ -151,7 +153,7 @@ def _check_step(leaf: Leaf, kind: str, scenario: Scenario, report: ProblemReport
         return
     error_code = "E404" if kind in {"decision", "power"} else "E209"
     message = _describe_mismatch(step, kind, allowed_verbs)
-    report.add(error_code, leaf.spot, message, f"write {format_short_list(candidates)}" if candidates else remedy)
+    report.add(error_code, leaf.position, message, f"write {format_short_list(candidates)}" if candidates else remedy)
 
 
 def _fits_question(step: Step, kind: str) -> bool:
@@ -182,19 +184,19 @@ def list_checked_guarantees(scenario: Scenario) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*across_ledgers, *per_ledger, *expected)))
 
 
-def _check_guarantee(leaf: Leaf, scenario: Scenario, report: ProblemReport) -> None:
+def _check_guarantee(leaf: ParsedScalar, scenario: Scenario, report: ProblemReport) -> None:
     if leaf.text in LINK_GUARANTEES and not scenario.ledgers:
         _report_needs_several_ledgers(leaf, report)
     elif leaf.text == WITNESS_AGREES and scenario.witness is None:
-        report.add("E209", leaf.spot, *describe_missing_witness(leaf.text))
+        report.add("E209", leaf.position, *describe_missing_witness(leaf.text))
     elif leaf.text not in list_checked_guarantees(scenario):
         message = f"this scenario does not check '{leaf.text}'"
-        report.add("E209", leaf.spot, message, f"add '- always: {leaf.text}' under 'expect'")
+        report.add("E209", leaf.position, message, f"add '- always: {leaf.text}' under 'expect'")
 
 
-def _report_needs_several_ledgers(leaf: Leaf, report: ProblemReport) -> None:
+def _report_needs_several_ledgers(leaf: ParsedScalar, report: ProblemReport) -> None:
     note = "write 'ledgers: {west: {offices: [...]}, east: {offices: [...]}}', or ask something else"
-    report.add("E412", leaf.spot, f"'{leaf.text}' needs several ledgers, and this scenario has one", note)
+    report.add("E412", leaf.position, f"'{leaf.text}' needs several ledgers, and this scenario has one", note)
 
 
 def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: ProblemReport) -> None:
@@ -210,7 +212,7 @@ def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: 
         "costs": (scenario.costs, "'costs'"),
         "witness": (scenario.witness, "'witness'"),
         "clients": (scenario.clients, "'clients'"),
-    }[metric.needs]
+    }[metric.prerequisite]
     if name in REGISTRY_METRICS:
         has_subject = bool(scenario.registry)
         subject = "a ledger that keeps identities"
@@ -219,10 +221,10 @@ def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: 
         _report_needs_several_ledgers(slots["name"], report)
     elif not has_subject:
         message = f"this scenario has nothing that '{name}' could measure"
-        report.add("E209", slots["name"].spot, message, f"add {subject}")
+        report.add("E209", slots["name"].position, message, f"add {subject}")
     if question.stat and question.stat not in metric.stats:
         message = f"'{name}' has no statistic '{slots['stat'].text}'"
-        report.add("E205", slots["stat"].spot, message, f"write {' or '.join(metric.stats)}")
-    if question.at_office and not metric.by_office:
+        report.add("E205", slots["stat"].position, message, f"write {' or '.join(metric.stats)}")
+    if question.at_office and not metric.has_office_filter:
         message = f"'{name}' is one figure for the whole run; 'at_office' cannot narrow it"
-        report.add("E209", slots["at_office"].spot, message, "take it away")
+        report.add("E209", slots["at_office"].position, message, "take it away")

@@ -1,7 +1,7 @@
 """Check that every office, party, right, step, fault and variant that a scenario file names exists.
 
-`top` is the top-level mapping of the file. Each scalar in it is a `Leaf`, whose `kind` says what it must refer to.
-The order of the steps is checked in `step_order`.
+`top` is the top-level mapping of the file. Each scalar in it is a `ParsedScalar`, whose `kind` says what it must refer
+to. The order of the steps is checked in `step_order`.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -14,8 +14,15 @@ from ipchain.rights.actions import VERBS
 from ipchain.scenario.checking.step_order import check_step_order
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, index_office_names, is_office_code, report_unknown_office
 from ipchain.scenario.reading.edits import insert_before
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
-from ipchain.scenario.reading.scalars import Moment
+from ipchain.scenario.reading.parsed import (
+    ParsedList,
+    ParsedMapping,
+    ParsedScalar,
+    ParsedValue,
+    ProblemReport,
+    iter_scalars,
+)
+from ipchain.scenario.reading.scalars import EventBoundary
 from ipchain.scenario.sections.steps.deposits import find_unfiled_rights
 from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 from ipchain.suggestions import did_you_mean, format_short_list
@@ -69,17 +76,17 @@ def _collect_ids(top: ParsedMapping, report: ProblemReport) -> Mapping[str, str]
         first_lines: dict[str, int] = {}
         for section in namespace:
             for block in top.blocks(section):
-                leaf = block.leaf("id")
+                leaf = block.get_scalar("id")
                 if leaf is None:
                     continue
                 if leaf.text in first_lines:
                     message = f"the id '{leaf.text}' stands twice; line {first_lines[leaf.text]} has it already"
-                    report.add("E408", leaf.spot, message, "give one of the two another id")
+                    report.add("E408", leaf.position, message, "give one of the two another id")
                     continue
 
-                first_lines[leaf.text] = leaf.spot.line
+                first_lines[leaf.text] = leaf.position.line
                 if section == "steps":
-                    verbs_by_id[leaf.text] = block.word
+                    verbs_by_id[leaf.text] = block.type_key
                 elif section == "faults":
                     verbs_by_id[leaf.text] = "fault"
     return verbs_by_id
@@ -91,28 +98,28 @@ def _check_scalars(
     verbs_by_id: Mapping[str, str],
     imported_rights: Collection[str],
     report: ProblemReport,
-) -> list[Leaf]:
+) -> list[ParsedScalar]:
     """Check each scalar according to its kind. Return those that name a party, which are checked together."""
-    scalars = [leaf for section in _list_sections_except_offices(top) for leaf in iter_leaves(section)]
-    parties_block = top.block("parties")
+    scalars = [leaf for section in _list_sections_except_offices(top) for leaf in iter_scalars(section)]
+    parties_block = top.get_mapping("parties")
     parties = parties_block.key_positions if parties_block else {}
     filed_rights = [leaf.text for leaf in scalars if leaf.kind == "new-right"]
     rights = dict.fromkeys([*filed_rights, *sorted(find_unfiled_rights(top))])
     divided_rights = _find_divided_rights(top)
     steps = {name: verb for name, verb in verbs_by_id.items() if verb != "fault"}
-    are_all_verbs_known = all(step.word for step in top.blocks("steps"))
-    text_references = (block.leaf("contents_of") for block in _walk_blocks(top.fields.values()))
-    text_positions = {leaf.spot for leaf in text_references if leaf}
+    are_all_verbs_known = all(step.type_key for step in top.blocks("steps"))
+    text_references = (block.get_scalar("contents_of") for block in _walk_blocks(top.fields.values()))
+    text_positions = {leaf.position for leaf in text_references if leaf}
     reported_positions = _check_roles_in_faults(top, offices, report)
 
     party_references = []
     for leaf in scalars:
-        if leaf.spot in reported_positions:
+        if leaf.position in reported_positions:
             continue
         if leaf.kind in _OFFICE_KINDS or (leaf.kind == "selection" and isinstance(leaf.value, str)):
             _check_office(leaf, offices, report)
         elif leaf.kind == "home-office":
-            report_absent_office(leaf.text, leaf.spot, (), report)
+            report_absent_office(leaf.text, leaf.position, (), report)
         elif leaf.kind == "party-or-office" and leaf.text not in parties and leaf.text.isupper():
             _check_office(leaf, offices, report)
         elif leaf.kind in {"party", "party-or-office"}:
@@ -124,11 +131,11 @@ def _check_scalars(
         ):
             check_name_exists(leaf, "E403", "right", rights, report, _FILE_FIRST)
         elif leaf.kind == "step":
-            remedy = _DEPOSIT_FIRST if leaf.spot in text_positions else _NAME_THE_STEP
+            remedy = _DEPOSIT_FIRST if leaf.position in text_positions else _NAME_THE_STEP
             check_name_exists(leaf, "E404", "step", steps, report, remedy)
         elif leaf.kind == "fault":
             check_name_exists(leaf, "E404", "fault or step", verbs_by_id, report)
-        elif isinstance(leaf.value, Moment):
+        elif isinstance(leaf.value, EventBoundary):
             check_name_exists(replace(leaf, text=leaf.value.name), "E404", "fault or step", verbs_by_id, report)
     return party_references
 
@@ -137,7 +144,7 @@ def _find_divided_rights(top: ParsedMapping) -> set[str | None]:
     """Find the rights that an assignment or challenge of only some goods or territories may divide."""
     rights = set()
     for step in top.blocks("steps"):
-        details = step.block("assign") or step.block("challenge")
+        details = step.get_mapping("assign") or step.get_mapping("challenge")
         if details and ("part_of" in details.fields or "territory" in details.fields):
             rights.add(details.get("right", str))
     return rights
@@ -153,11 +160,11 @@ def _is_imported_or_divisional(
     return parent in divided_rights and number.isascii() and number.isdigit()
 
 
-def _check_parties(top: ParsedMapping, references: Sequence[Leaf], report: ProblemReport) -> None:
+def _check_parties(top: ParsedMapping, references: Sequence[ParsedScalar], report: ProblemReport) -> None:
     """Report parties that are not declared (E402). A missing `parties` is one error, and an invalid one has its own."""
     if references and "parties" not in top.key_positions:
         _report_missing_parties_section(top, references, report)
-    declared = top.block("parties")
+    declared = top.get_mapping("parties")
     if declared is None:
         return
 
@@ -174,7 +181,9 @@ def _check_parties(top: ParsedMapping, references: Sequence[Leaf], report: Probl
             report.problems[-1] = replace(report.problems[-1], edits=edits)
 
 
-def _report_missing_parties_section(top: ParsedMapping, references: Sequence[Leaf], report: ProblemReport) -> None:
+def _report_missing_parties_section(
+    top: ParsedMapping, references: Sequence[ParsedScalar], report: ProblemReport
+) -> None:
     """Report the first party, with an edit that declares all of them above `steps`."""
     names = list(dict.fromkeys(leaf.text for leaf in references))
     declaration = f"parties: {format_inline_list(names)}"
@@ -184,7 +193,7 @@ def _report_missing_parties_section(top: ParsedMapping, references: Sequence[Lea
     )
 
     message = f"there is no party '{truncate(references[0].text)}'"
-    report.add("E402", references[0].spot, message, "list all parties under 'parties'", edits=edits)
+    report.add("E402", references[0].position, message, "list all parties under 'parties'", edits=edits)
 
 
 def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], report: ProblemReport) -> set[Position]:
@@ -194,27 +203,27 @@ def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], repo
     """
     positions = set()
     for fault in top.blocks("faults"):
-        details = fault.block(fault.word)
-        leaf = details.leaf("office") if details else None
+        details = fault.get_mapping(fault.type_key)
+        leaf = details.get_scalar("office") if details else None
         if leaf is None or leaf.kind != "office":
             continue
         first_word = leaf.text.lower().partition(" ")[0]
         if first_word not in {*_ROLES, "random"}:
             continue
 
-        positions.add(leaf.spot)
-        message = f"'{fault.word}' needs the code of an office, not the role '{truncate(leaf.text)}'"
-        candidates = [code for code in offices if fault.word != "byzantine" or code in ALL_INVENTED_CODES]
+        positions.add(leaf.position)
+        message = f"'{fault.type_key}' needs the code of an office, not the role '{truncate(leaf.text)}'"
+        candidates = [code for code in offices if fault.type_key != "byzantine" or code in ALL_INVENTED_CODES]
         if not candidates:
-            report.add("E401", leaf.spot, message, "let an invented one lie: QM to QY are free")
+            report.add("E401", leaf.position, message, "let an invented one lie: QM to QY are free")
             continue
         code = candidates[0]
         advice = [f"Write 'first_leader: {code}' under consensus to make it lead."] if leaf.text == "leader" else []
-        report.add("E401", leaf.spot, message, f"write '{code}'", *advice, edits=[Edit(leaf.spot, code)])
+        report.add("E401", leaf.position, message, f"write '{code}'", *advice, edits=[Edit(leaf.position, code)])
     return positions
 
 
-def _check_office(leaf: Leaf, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
+def _check_office(leaf: ParsedScalar, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Report a scalar that is neither a participating office nor a keyword that its kind allows."""
     if leaf.text in offices:
         return
@@ -224,7 +233,7 @@ def _check_office(leaf: Leaf, offices: tuple[OfficeId, ...], report: ProblemRepo
         return
     if leaf.kind == "selection" and leaf.text in _ROLES:
         return
-    report_absent_office(leaf.text, leaf.spot, offices, report)
+    report_absent_office(leaf.text, leaf.position, offices, report)
 
 
 def report_absent_office(code: str, spot: Position, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
@@ -247,15 +256,15 @@ def report_absent_office(code: str, spot: Position, offices: tuple[OfficeId, ...
 
 def _check_office_keys(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Check the mappings whose keys are office codes, such as weights and ballots."""
-    sections = filter(None, (top.block("costs"), top.block("voters")))
-    keyed_by_office = [top.block("holdings"), *(section.block("offices") for section in sections)]
+    sections = filter(None, (top.get_mapping("costs"), top.get_mapping("voters")))
+    keyed_by_office = [top.get_mapping("holdings"), *(section.get_mapping("offices") for section in sections)]
 
     blocks = list(_walk_blocks(_list_sections_except_offices(top)))
     chamber_blocks = [block.fields["chambers"] for block in blocks if "chambers" in block.fields]
     for block in blocks:
         if any(block is chambers for chambers in chamber_blocks):
             continue  # a chamber may have any name, even "weights"
-        keyed_by_office += [block.block(key) for key in ("weights", "ballots", "gap_days", "days")]
+        keyed_by_office += [block.get_mapping(key) for key in ("weights", "ballots", "gap_days", "days")]
 
     for mapping in filter(None, keyed_by_office):
         for code, position in mapping.key_positions.items():
@@ -266,20 +275,20 @@ def _check_office_keys(top: ParsedMapping, offices: tuple[OfficeId, ...], report
 def _check_offices_in_motions(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:
     """Check that the office that a motion concerns takes part, unless the motion admits it."""
     for step in top.blocks("steps"):
-        details = step.block("propose")
+        details = step.get_mapping("propose")
         if details is None:
             continue
-        leaf = details.leaf("office")
+        leaf = details.get_scalar("office")
         if leaf is None or leaf.text in offices:
             continue
 
         # An invalid decision has its own error, and may be a misspelt admission.
         may_be_admission = details.get("decision", str) in {"admit-office", None}
         if may_be_admission:
-            report_absent_office(leaf.text, leaf.spot, (), report)
+            report_absent_office(leaf.text, leaf.position, (), report)
             _advise_on_candidate(leaf.text, offices, report)
         else:
-            report_absent_office(leaf.text, leaf.spot, offices, report)
+            report_absent_office(leaf.text, leaf.position, offices, report)
 
 
 def _advise_on_candidate(code: str, offices: Sequence[OfficeId], report: ProblemReport) -> None:
@@ -303,25 +312,27 @@ def _check_forged_steps(top: ParsedMapping, report: ProblemReport) -> None:
     """Check that each step with `signed_by: thief` can be forged, and that a fault steals the office's event key."""
     compromised_offices = _find_offices_with_stolen_event_key(top)
     for step in top.blocks("steps"):
-        signer = step.leaf("signed_by")
-        details = step.block(step.word)
+        signer = step.get_scalar("signed_by")
+        details = step.get_mapping(step.type_key)
         if signer is None or signer.text != "thief" or details is None:
             continue
 
         office = details.get("at_office", str)
-        if step.word not in FORGEABLE_VERBS:
-            report.add("E302", signer.spot, f"a thief hands in nothing with '{step.word}'", "take 'signed_by' away")
+        if step.type_key not in FORGEABLE_VERBS:
+            report.add(
+                "E302", signer.position, f"a thief hands in nothing with '{step.type_key}'", "take 'signed_by' away"
+            )
         elif "confidential" in step.key_positions:
-            report.add("E302", signer.spot, "a thief cannot seal a confidential text", "take 'confidential' away")
+            report.add("E302", signer.position, "a thief cannot seal a confidential text", "take 'confidential' away")
         elif office is not None and office not in compromised_offices:
             message = f"nobody steals the event key of {office}"
-            report.add("E404", signer.spot, message, f"add the fault 'key: {{office: {office}, event: stolen}}'")
+            report.add("E404", signer.position, message, f"add the fault 'key: {{office: {office}, event: stolen}}'")
 
 
 def _find_offices_with_stolen_event_key(top: ParsedMapping) -> set[str | None]:
     offices = set()
     for fault in top.blocks("faults"):
-        key_fault = fault.block("key")
+        key_fault = fault.get_mapping("key")
         if key_fault is None or key_fault.get("event", str) != "stolen":
             continue
         key_role = key_fault.get("role", str) or "event"
@@ -340,25 +351,25 @@ def _check_referenced_steps(top: ParsedMapping, verbs_by_id: Mapping[str, str], 
 
     for block in _walk_blocks(top.fields.values()):
         for key, allowed_verbs in VERBS_OF_NAMED_STEP.items():
-            if reference := block.leaf(key):
+            if reference := block.get_scalar(key):
                 _check_verb(reference, allowed_verbs, verbs_by_id, report)
 
-        leaf = block.leaf("contents_of")
+        leaf = block.get_scalar("contents_of")
         if leaf is not None and leaf.text in verbs_by_id and leaf.text not in confidential_ids:
             message = f"'{leaf.text}' enters no confidential text"
             remedy = "write 'confidential: {to: [...], text: ...}' there"
-            report.add("E404", leaf.spot, message, remedy, *_advise_known_names(confidential_ids))
+            report.add("E404", leaf.position, message, remedy, *_advise_known_names(confidential_ids))
 
 
 def _has_confidential_text(step: ParsedMapping) -> bool:
-    if step.word == "deposit" or "confidential" in step.key_positions:
+    if step.type_key == "deposit" or "confidential" in step.key_positions:
         return True
-    details = step.block(step.word)
+    details = step.get_mapping(step.type_key)
     return details is not None and "confidential" in details.key_positions
 
 
 def _check_verb(
-    reference: Leaf, allowed_verbs: Sequence[str], verbs_by_id: Mapping[str, str], report: ProblemReport
+    reference: ParsedScalar, allowed_verbs: Sequence[str], verbs_by_id: Mapping[str, str], report: ProblemReport
 ) -> None:
     """Report a reference to a step whose verb is known and not allowed here."""
     actual_verb = verbs_by_id.get(reference.text, "")
@@ -367,11 +378,11 @@ def _check_verb(
     message = f"'{reference.text}' is a step with '{actual_verb}', not with {' or '.join(map(repr, allowed_verbs))}"
     candidates = [step_id for step_id, verb in verbs_by_id.items() if verb in allowed_verbs]
     remedy = f"write {format_short_list(candidates)}" if candidates else ""
-    report.add("E404", reference.spot, message, remedy, *_advise_known_names(candidates))
+    report.add("E404", reference.position, message, remedy, *_advise_known_names(candidates))
 
 
 def check_name_exists(
-    leaf: Leaf, error_code: str, noun: str, names: Collection[str], report: ProblemReport, remedy: str = ""
+    leaf: ParsedScalar, error_code: str, noun: str, names: Collection[str], report: ProblemReport, remedy: str = ""
 ) -> None:
     """Report a name that is not among `names`. Suggest the nearest one, or else `remedy`."""
     if leaf.text in names:
@@ -379,7 +390,7 @@ def check_name_exists(
     message = f"there is no {noun} '{truncate(leaf.text)}'"
     # A suggestion compares with every name, which is too slow for thousands of errors.
     suggestion = did_you_mean(leaf.text, names) if len(report.problems) < 5 * MAX_PROBLEMS_SHOWN else ""
-    report.add(error_code, leaf.spot, message, suggestion or remedy, *_advise_known_names(names))
+    report.add(error_code, leaf.position, message, suggestion or remedy, *_advise_known_names(names))
 
 
 def _advise_known_names(names: Iterable[str]) -> tuple[str, ...]:
@@ -391,7 +402,7 @@ def _advise_known_names(names: Iterable[str]) -> tuple[str, ...]:
 def check_comparison(top: ParsedMapping, report: ProblemReport) -> None:
     """Report an axis that is no key of `variants` (E406), and a value that is no variant of its axis (E405)."""
     variants_by_axis = {}
-    if variants := top.block("variants"):
+    if variants := top.get_mapping("variants"):
         for axis, group in variants.fields.items():
             if isinstance(group, ParsedMapping):
                 variants_by_axis[axis] = tuple(group.key_positions)
@@ -410,20 +421,20 @@ def check_comparison(top: ParsedMapping, report: ProblemReport) -> None:
 def _list_variant_selectors(top: ParsedMapping) -> list[ParsedMapping]:
     """List the mappings from axes to variants that appear under `compare` and in an expectation's `where`."""
     selectors: list[ParsedMapping | None] = []
-    if compare := top.block("compare"):
-        selectors += [compare.block(key) for key in ("axes", "baseline", "labels")]
+    if compare := top.get_mapping("compare"):
+        selectors += [compare.get_mapping(key) for key in ("axes", "baseline", "labels")]
         selectors += compare.blocks("include")
         selectors += compare.blocks("exclude")
-    selectors += [expectation.block("where") for expectation in top.blocks("expect")]
+    selectors += [expectation.get_mapping("where") for expectation in top.blocks("expect")]
     return [selector for selector in selectors if selector is not None]
 
 
-def _check_variant_names(axis: str, value: Value, variants: Sequence[str], report: ProblemReport) -> None:
+def _check_variant_names(axis: str, value: ParsedValue, variants: Sequence[str], report: ProblemReport) -> None:
     """Check the variants that `value` names: its keys if it is a mapping, otherwise its scalars."""
     if isinstance(value, ParsedMapping) and value.key_positions:
         references = list(value.key_positions.items())
     else:
-        references = [(leaf.text, leaf.spot) for leaf in iter_leaves(value)]
+        references = [(leaf.text, leaf.position) for leaf in iter_scalars(value)]
 
     for name, position in references:
         if name not in variants:
@@ -431,11 +442,11 @@ def _check_variant_names(axis: str, value: Value, variants: Sequence[str], repor
             report.add("E405", position, message, did_you_mean(name, variants), *_advise_known_names(variants))
 
 
-def _list_sections_except_offices(top: ParsedMapping) -> list[Value]:
+def _list_sections_except_offices(top: ParsedMapping) -> list[ParsedValue]:
     return [section for key, section in top.fields.items() if key != "offices"]
 
 
-def _walk_blocks(values: Iterable[Value]) -> Iterator[ParsedMapping]:
+def _walk_blocks(values: Iterable[ParsedValue]) -> Iterator[ParsedMapping]:
     """Yield every mapping in and below these values, in the order of the file."""
     for value in values:
         if isinstance(value, ParsedMapping):

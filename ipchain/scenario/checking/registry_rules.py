@@ -15,12 +15,12 @@ def check_registry(
     top: ParsedMapping, ledgers: Mapping[str, Ledger], links: Sequence[LedgerLink], report: ProblemReport
 ) -> None:
     """Report a second registry, a missing link and control by one office, each at the registry's `role` key."""
-    ledger_blocks = top.block("ledgers")
+    ledger_blocks = top.get_mapping("ledgers")
     registries = list_registries(top)
     for name in registries:
-        block = ledger_blocks.block(name) if ledger_blocks else None
+        block = ledger_blocks.get_mapping(name) if ledger_blocks else None
         assert block is not None, name
-        position = block.fields["role"].spot
+        position = block.fields["role"].position
         if name != registries[0]:
             report.add("E408", position, f"'{registries[0]}' is the registry already", "take one of the two roles away")
             continue
@@ -64,4 +64,4 @@ def _find_sole_deciders(constitution: Constitution, kind: DecisionKind) -> Itera
     """Yield the offices whose vote alone can carry a decision of this kind."""
     for electorate in list_electorates_by_turn(constitution, kind):
         game = build_voting_game(electorate)
-        yield from (office for office in electorate.entitled if game.wins((office,)))
+        yield from (office for office in electorate.eligible_voters if game.is_winning((office,)))

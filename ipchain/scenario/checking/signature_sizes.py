@@ -13,7 +13,7 @@ def check_signature_size(top: ParsedMapping, scenario: Scenario, report: Problem
     if signature_bytes == SIGNATURE_BYTES:
         return
 
-    position = (top.block("costs") or top).locate_key("signature")
+    position = (top.get_mapping("costs") or top).locate_key("signature")
     if changes_keys(scenario):
         message = "this story changes a key, and new keys always make Ed25519 signatures of 64 bytes"
         report.add("E209", position, message, "take 'signature' away, or measure it in a story without changes of keys")

@@ -79,7 +79,7 @@ def with_dated_jumps(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
         if not target or not today:
             return step
         if target < today:
-            position = step_blocks[step.id].fields["jump"].spot
+            position = step_blocks[step.id].fields["jump"].position
             message = f"the legal date is {today} by then, and it only moves forward"
             report.add("E503", position, message, "write a later date, or an earlier 'calendar'")
             return step

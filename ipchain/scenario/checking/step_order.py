@@ -6,7 +6,7 @@ The same pass over the steps checks that a right is filed only once, and license
 
 from collections.abc import Mapping, Sequence
 
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.suggestions import format_short_list
 
 _UNKNOWN_OFFICE = ""
@@ -30,39 +30,39 @@ def _check_rights(
             filing_indexes[filed_right] = index
 
     offices_by_right = {right: list(offices) for right, offices in imported_rights.items()}
-    are_steps_valid = all(step.word and step.is_whole() for step in steps)
+    are_steps_valid = all(step.type_key and step.is_whole() for step in steps)
     for index, step in enumerate(steps):
-        details = step.block(step.word)
+        details = step.get_mapping(step.type_key)
         if details is None:
             continue
 
         for key in ("right", "priority_of"):
-            leaf = details.leaf(key)
-            if leaf is None or (step.word == "register" and key == "right"):
+            leaf = details.get_scalar(key)
+            if leaf is None or (step.type_key == "register" and key == "right"):
                 continue
             filing_index = filing_indexes.get(leaf.text)
             if filing_index is not None and _comes_before(steps, index, filing_index):
                 message = f"the right '{leaf.text}' is used before it exists"
-                report.add("E403", leaf.spot, message, f"it is filed in line {steps[filing_index].spot.line}")
+                report.add("E403", leaf.position, message, f"it is filed in line {steps[filing_index].position.line}")
 
         right = details.get("right", str)
         if right is None:
             continue
-        if step.word == "register":
+        if step.type_key == "register":
             if right in offices_by_right:
                 message = f"the right '{right}' is filed twice"
-                report.add("E408", details.fields["right"].spot, message, "give the second one another name")
+                report.add("E408", details.fields["right"].position, message, "give the second one another name")
             offices_by_right.setdefault(right, []).append(details.get("at_office", str) or _UNKNOWN_OFFICE)
-        elif step.word == "extend":
-            offices_by_right.setdefault(right, []).extend(details.values("to", str))
-        elif step.word == "move":
+        elif step.type_key == "extend":
+            offices_by_right.setdefault(right, []).extend(details.get_values("to", str))
+        elif step.type_key == "move":
             offices_by_right.setdefault(right, []).append(details.get("to_office", str) or _UNKNOWN_OFFICE)
-        elif step.word == "license" and are_steps_valid:
+        elif step.type_key == "license" and are_steps_valid:
             _check_territory(details, right, offices_by_right.get(right, []), report)
 
 
 def _find_filed_right(step: ParsedMapping) -> str | None:
-    details = step.block("register")
+    details = step.get_mapping("register")
     return details.get("right", str) if details else None
 
 
@@ -71,43 +71,45 @@ def _check_territory(licence: ParsedMapping, right: str, offices: Sequence[str],
     if not offices or _UNKNOWN_OFFICE in offices:
         return
     for leaf in licence.items("territory"):
-        if isinstance(leaf, Leaf) and leaf.text not in offices:
+        if isinstance(leaf, ParsedScalar) and leaf.text not in offices:
             message = f"the right '{right}' does not reach {leaf.text}"
-            report.add("E407", leaf.spot, message, f"it reaches {format_short_list(offices)}; extend it first")
+            report.add("E407", leaf.position, message, f"it reaches {format_short_list(offices)}; extend it first")
 
 
 def _check_votes(steps: Sequence[ParsedMapping], report: ProblemReport) -> None:
     """Report a vote on a motion that is not proposed yet (E403)."""
-    proposal_indexes = {step.get("id", str): index for index, step in enumerate(steps) if step.word == "propose"}
+    proposal_indexes = {step.get("id", str): index for index, step in enumerate(steps) if step.type_key == "propose"}
     for index, step in enumerate(steps):
-        details = step.block("vote")
-        leaf = details.leaf("proposal") if details else None
+        details = step.get_mapping("vote")
+        leaf = details.get_scalar("proposal") if details else None
         if leaf is None:
             continue
         proposal_index = proposal_indexes.get(leaf.text)
         if proposal_index is not None and _comes_before(steps, index, proposal_index):
             message = f"'{leaf.text}' is voted on before it is proposed"
-            report.add("E403", leaf.spot, message, f"it is proposed in line {steps[proposal_index].spot.line}")
+            report.add("E403", leaf.position, message, f"it is proposed in line {steps[proposal_index].position.line}")
 
 
 def _check_deposits(steps: Sequence[ParsedMapping], report: ProblemReport) -> None:
     """Report a text that is disclosed, erased, published or proved before it is deposited (E403)."""
     indexes = {step.get("id", str): index for index, step in enumerate(steps)}
     for index, step in enumerate(steps):
-        if step.word not in {"disclose", "erase", "publish", "prove"}:
+        if step.type_key not in {"disclose", "erase", "publish", "prove"}:
             continue
-        details = step.block(step.word)
-        leaf = details.leaf("contents_of") if details else None
+        details = step.get_mapping(step.type_key)
+        leaf = details.get_scalar("contents_of") if details else None
         if leaf is None or leaf.text not in indexes:
             continue
 
         source_index = indexes[leaf.text]
         source_step = steps[source_index]
-        if step.word == "disclose" and source_step.word != "deposit":
+        if step.type_key == "disclose" and source_step.type_key != "deposit":
             continue
         if _comes_before(steps, index, source_index):
             message = f"nothing is deposited as '{leaf.text}' yet"
-            report.add("E403", leaf.spot, message, f"put this step after the one in line {source_step.spot.line}")
+            report.add(
+                "E403", leaf.position, message, f"put this step after the one in line {source_step.position.line}"
+            )
 
 
 def _comes_before(steps: Sequence[ParsedMapping], index: int, other_index: int) -> bool:

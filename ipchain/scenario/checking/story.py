@@ -11,8 +11,8 @@ from ipchain.scenario.sections.expectations import AtEnd, Outcome
 from ipchain.scenario.sections.steps import Jump, Register, Step
 
 
-class Story:
-    """The steps of a scenario in the order of the file: all of them before a run, and the decided ones after it.
+class StepIndex:
+    """An index of a scenario's steps in file order: all of them before a run, and the decided ones after it.
 
     `reasons` maps each decided step to its reason code, which is empty if it was accepted. Before a run it is None.
     `days_late` says how many days after its deadline a step came, if it had one.
@@ -69,7 +69,7 @@ class Story:
         checks = (check for check in self.checks if isinstance(check, AtEnd) and check.right == right)
         return [check for check in checks if check.status or check.last_day]
 
-    def select(self, *verbs: str, kinds: Collection[Kind] = ()) -> list[Step]:
+    def select_steps(self, *verbs: str, kinds: Collection[Kind] = ()) -> list[Step]:
         """List the steps with these verbs, and if `kinds` are given, only those on rights of these kinds."""
         steps = (step for step in self.steps if step.verb in verbs)
         return [step for step in steps if not kinds or self.kind_by_right.get(step.right) in kinds]

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from ipchain.names import OfficeId
 from ipchain.scenario.parts import list_ledgers_sharing_deposits
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport, iter_scalars
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.ledgers import LedgerLink
@@ -18,19 +18,19 @@ from ipchain.scenario.sections.steps import Disclose, Prove, Step
 _READER_KEY_BY_VERB = {"deposit": "to", "disclose": "to", "prove": "at_office", "confidential": "read_by"}
 
 
-def find_text_readers(entry: ParsedMapping) -> Iterator[Leaf]:
+def find_text_readers(entry: ParsedMapping) -> Iterator[ParsedScalar]:
     """Yield the offices to which a step gives or shows a text, or that an expectation names as its readers."""
-    details = entry.block(entry.word) or entry
-    reader_key = _READER_KEY_BY_VERB.get(entry.word)
+    details = entry.get_mapping(entry.type_key) or entry
+    reader_key = _READER_KEY_BY_VERB.get(entry.type_key)
     if reader_key is not None and reader_key in details.fields:
-        yield from iter_leaves(details.fields[reader_key])
+        yield from iter_scalars(details.fields[reader_key])
 
-    for confidential in (entry.block("confidential"), details.block("confidential")):
+    for confidential in (entry.get_mapping("confidential"), details.get_mapping("confidential")):
         if confidential is not None and "to" in confidential.fields:
-            yield from iter_leaves(confidential.fields["to"])
+            yield from iter_scalars(confidential.fields["to"])
 
 
-def check_texts_abroad(
+def check_cross_ledger_readers(
     entries: Sequence[ParsedMapping],
     steps: Sequence[Step],
     offices_by_ledger: Mapping[str, Sequence[OfficeId]],
@@ -51,14 +51,14 @@ def check_texts_abroad(
             if not source_step.is_deposit and ledger not in reader_ledgers:
                 message = f"{reader.text} is on '{reader_ledgers[0]}', and an encrypted text stays on '{ledger}'"
                 remedy = f"name an office of '{ledger}', or give the text 'erasable: yes'"
-                report.add("E413", reader.spot, message, remedy)
+                report.add("E413", reader.position, message, remedy)
             elif set(reader_ledgers).isdisjoint(list_ledgers_sharing_deposits(links, ledger)):
                 message = f"no link that shares deposits leads from '{ledger}' to {reader.text}"
                 remedy = f"link '{ledger}' and '{reader_ledgers[0]}', with 'deposits' in any 'shares'"
-                report.add("E412", reader.spot, message, remedy)
+                report.add("E412", reader.position, message, remedy)
 
 
-def with_readers_everywhere(expectations: Sequence[Expectation], steps: Sequence[Step]) -> tuple[Expectation, ...]:
+def widen_reader_expectations(expectations: Sequence[Expectation], steps: Sequence[Step]) -> tuple[Expectation, ...]:
     """Widen each expectation about the readers of a deposit, so that it is checked over all ledgers."""
     deposit_ids = {step.id for step in steps if step.is_deposit}
     updated = []

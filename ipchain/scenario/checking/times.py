@@ -14,8 +14,8 @@ from ipchain.scenario.checking.step_dates import (
 )
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
-from ipchain.scenario.reading.scalars import Moment
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
+from ipchain.scenario.reading.scalars import EventBoundary
 from ipchain.scenario.sections.faults import Fault
 
 _TIMED_SECTIONS: Final = ("steps", "faults", "load")
@@ -31,10 +31,10 @@ def determine_duration(top: ParsedMapping) -> Micros:
         return stated_duration_us
 
     times_us = [0]
-    if holdings := top.block("holdings"):
+    if holdings := top.get_mapping("holdings"):
         sources = [source for source in holdings.fields.values() if isinstance(source, ParsedMapping)]
         times_us += [source.get("at", int) or 0 for source in sources]
-    if motions := top.block("motions"):
+    if motions := top.get_mapping("motions"):
         times_us.append(motions.get("until", int) or 0)
 
     for section in _TIMED_SECTIONS:
@@ -50,26 +50,26 @@ def _get_start_time(event: ParsedMapping) -> Micros:
     return event.get("at", int) or event.get("from", int) or 0
 
 
-def _list_chaos_bounds(event: ParsedMapping) -> list[Leaf]:
+def _list_chaos_bounds(event: ParsedMapping) -> list[ParsedScalar]:
     """List the two times between which a `chaos` fault draws random faults. Empty for any other event."""
-    chaos = event.block("chaos")
+    chaos = event.get_mapping("chaos")
     bounds = chaos.fields.get("between") if chaos is not None else None
     if not isinstance(bounds, ParsedList):
         return []
-    return [leaf for leaf in bounds.items if isinstance(leaf, Leaf)]
+    return [leaf for leaf in bounds.items if isinstance(leaf, ParsedScalar)]
 
 
 def _find_voting_period(top: ParsedMapping, step: ParsedMapping) -> Micros:
     """Return the longest time for which a step's motion can be open, so that the run covers it. 0 for other steps."""
-    proposal = step.block("propose")
+    proposal = step.get_mapping("propose")
     if proposal is None:
         return 0
     if own_period_us := proposal.get("open_for", int):
         return own_period_us
 
-    governance = top.block("governance") or ParsedMapping(top.spot)
+    governance = top.get_mapping("governance") or ParsedMapping(top.position)
     periods_us = [governance.get("open_for", int) or Rule().period_us]
-    if decisions := governance.block("decisions"):
+    if decisions := governance.get_mapping("decisions"):
         rules = [rule for rule in decisions.fields.values() if isinstance(rule, ParsedMapping)]
         periods_us += [rule.get("open_for", int) or 0 for rule in rules]
     return max(periods_us)
@@ -81,7 +81,7 @@ def check_times(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -
     if is_duration_invalid:
         return
     if scenario.duration_us == 0:
-        report.add("E302", top.fields["duration"].spot, "a run lasts longer than nothing", "write '5 min'")
+        report.add("E302", top.fields["duration"].position, "a run lasts longer than nothing", "write '5 min'")
         return
 
     for section in _TIMED_SECTIONS:
@@ -98,17 +98,17 @@ def _check_event_times(section: str, event: ParsedMapping, duration_us: Micros, 
     for key in ("at", "from", "until"):
         time_us = event.get(key, int)
         if time_us is not None and time_us > duration_us:
-            report.add("E501", event.fields[key].spot, "this happens after the end", end_note)
+            report.add("E501", event.fields[key].position, "this happens after the end", end_note)
     if section == "faults" and event.get("at", int) == duration_us:
-        report.add("E501", event.fields["at"].spot, "this fault begins when the run is over", end_note)
+        report.add("E501", event.fields["at"].position, "this fault begins when the run is over", end_note)
     for leaf in _list_chaos_bounds(event):
         if isinstance(leaf.value, int) and leaf.value > duration_us:
-            report.add("E501", leaf.spot, "this happens after the end", end_note)
+            report.add("E501", leaf.position, "this happens after the end", end_note)
 
     start_us = _get_start_time(event)
     until_us = event.get("until", int)
     if section == "load" and until_us is not None and until_us <= start_us:
-        report.add("E503", event.fields["until"].spot, "the load ends before it begins", "write a later moment")
+        report.add("E503", event.fields["until"].position, "the load ends before it begins", "write a later moment")
 
     length_us = event.get("for", int)
     if length_us is not None and start_us <= duration_us < start_us + length_us:
@@ -116,19 +116,19 @@ def _check_event_times(section: str, event: ParsedMapping, duration_us: Micros, 
         note = end_note
         if start_us < duration_us:
             note += f"; write at most '{format_duration(duration_us - start_us)}'"
-        report.add("E501", event.fields["for"].spot, message, note)
+        report.add("E501", event.fields["for"].position, message, note)
 
 
 def _check_waiting_cycles(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report the first step that can never be due, because steps wait for each other (E505)."""
     earliest_us = find_earliest_step_times(scenario.steps)
-    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+    blocks_by_line = {block.position.line: block for block in top.blocks("steps")}
     step_ids = {step.id for step in scenario.steps}
     for step in scenario.steps:
         if step.id not in earliest_us and step.after in step_ids:
             block = blocks_by_line[step.line]
-            after = block.leaf("after")
-            position = after.spot if after else block.spot
+            after = block.get_scalar("after")
+            position = after.position if after else block.position
             message = f"the step '{step.id}' waits for '{step.after}', which waits for it"
             report.add("E505", position, message, "give one of them a moment: 'at: ...'")
             return
@@ -146,14 +146,14 @@ def _check_deadlines(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
         if start_us is not None and start_us <= scenario.duration_us < start_us + within_us:
             message = f"'within' reaches to {format_duration(start_us + within_us)}, past the end"
             note = f"the run ends at {format_duration(scenario.duration_us)}"
-            report.add("E502", expectation.fields["within"].spot, message, note)
+            report.add("E502", expectation.fields["within"].position, message, note)
 
 
 def _find_period_start(
     expectation: ParsedMapping, earliest_us: Mapping[str, Micros], faults: Mapping[str, Fault]
 ) -> Micros | None:
     """Return the earliest time from which `within` counts: that of `after`, or else of the step. None if unknown."""
-    after = expectation.get("after", Moment)
+    after = expectation.get("after", EventBoundary)
     if after is not None:
         fault = faults.get(after.name)
         if fault is None or fault.from_us is None:
@@ -161,9 +161,9 @@ def _find_period_start(
         return fault.from_us + fault.for_us if after.edge == "ends" else fault.from_us
 
     step_id = None
-    if outcome := expectation.block("outcome"):
+    if outcome := expectation.get_mapping("outcome"):
         step_id = outcome.get("step", str)
-    elif goal := expectation.block("eventually"):
+    elif goal := expectation.get_mapping("eventually"):
         step_id = goal.get("entry", str)
     return None if step_id is None else earliest_us.get(step_id)
 

@@ -13,11 +13,11 @@ from ipchain.problems import Position
 from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.references import explain_candidate
 from ipchain.scenario.completing.guarantees import find_initial_schemas
-from ipchain.scenario.describing.vote_forecast import Forecast, Refusal, forecast_votes
+from ipchain.scenario.describing.vote_forecast import PredictedRefusal, VoteForecast, forecast_votes
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import find_shared_records_law
 from ipchain.scenario.reading.figures import format_duration, join_with_and
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.expectations import Decision, Outcome
 from ipchain.scenario.sections.link_motions import parse_link_change, parse_link_draft
 from ipchain.scenario.sections.steps import Propose, Vote
@@ -38,14 +38,14 @@ def advise_on_votes(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
 
 
 def _warn_of_ineffective_motions(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
-    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+    blocks_by_line = {block.position.line: block for block in top.blocks("steps")}
     offices = [office.code for office in scenario.offices]
     for step in scenario.steps:
         if not isinstance(step.act, Propose) or not _is_only_recorded(step.act.content, scenario):
             continue
         kind = KIND_OF[type(step.act.content)]
-        motion = blocks_by_line[step.line].block("propose")
-        position = motion.fields["decision"].spot if motion else blocks_by_line[step.line].spot
+        motion = blocks_by_line[step.line].get_mapping("propose")
+        position = motion.fields["decision"].position if motion else blocks_by_line[step.line].position
         message = f"a decision of the kind '{kind}' is recorded, and nothing else happens"
         note = _suggest_schema_syntax(step.act.content, scenario)
 
@@ -76,10 +76,10 @@ def _suggest_schema_syntax(content: Content, scenario: Scenario) -> str:
     return ""
 
 
-def _warn_of_open_votes(top: ParsedMapping, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:
+def _warn_of_open_votes(top: ParsedMapping, scenario: Scenario, forecast: VoteForecast, report: ProblemReport) -> None:
     """Warn about an expected decision whose vote is still open when the run ends."""
     closing_times = {poll.motion.name: poll.closes_at for poll in forecast.polls if poll.status == "open"}
-    blocks_by_line = {block.spot.line: block for block in top.blocks("expect")}
+    blocks_by_line = {block.position.line: block for block in top.blocks("expect")}
     for expectation in scenario.expect:
         check = expectation.check
         if isinstance(check, Decision) and check.proposal in closing_times:
@@ -87,12 +87,12 @@ def _warn_of_open_votes(top: ParsedMapping, scenario: Scenario, forecast: Foreca
             run_end = format_duration(scenario.duration_us)
             message = f"'{expectation.id}' will not be tested: by the given ballots, the vote is open until {vote_end}"
             advice = f"The run ends at {run_end}. Make 'duration' longer, or 'open_for' shorter."
-            report.add("W604", blocks_by_line[expectation.line].spot, message, "", advice)
+            report.add("W604", blocks_by_line[expectation.line].position, message, "", advice)
 
 
-def _warn_of_refusals(top: ParsedMapping, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:
+def _warn_of_refusals(top: ParsedMapping, scenario: Scenario, forecast: VoteForecast, report: ProblemReport) -> None:
     """Warn about a motion or ballot that will be refused, unless an expectation checks the outcome of its step."""
-    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+    blocks_by_line = {block.position.line: block for block in top.blocks("steps")}
     offices = [office.code for office in scenario.offices]
     checked_ids = {expectation.check.step for expectation in scenario.expect if isinstance(expectation.check, Outcome)}
     for refusal in forecast.refusals:
@@ -102,33 +102,33 @@ def _warn_of_refusals(top: ParsedMapping, scenario: Scenario, forecast: Forecast
         message = f"what {refusal.office} hands in with '{refusal.step.id}' will be refused: {refusal.reason}"
 
         advice = [VOTE_REASONS[refusal.reason].text()]
-        motion = block.block("propose")
+        motion = block.get_mapping("propose")
         candidate = motion.get("office", str) if motion else None
         if refusal.reason == "office-is-member" and candidate:
             advice.append(explain_candidate(candidate, offices))
         report.add("W612", _locate_refusal(block, refusal), message, "", *advice)
 
 
-def _locate_refusal(step_block: ParsedMapping, refusal: Refusal) -> Position:
+def _locate_refusal(step_block: ParsedMapping, refusal: PredictedRefusal) -> Position:
     """Return the position of the refused ballot, or else that of the whole step."""
-    vote = step_block.block("vote")
-    ballots = vote.block("ballots") if vote else None
-    return ballots.locate_key(refusal.office) if ballots else step_block.spot
+    vote = step_block.get_mapping("vote")
+    ballots = vote.get_mapping("ballots") if vote else None
+    return ballots.locate_key(refusal.office) if ballots else step_block.position
 
 
 def warn_of_rival_majorities(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about an initial or proposed voting rule under which two disjoint groups of offices can both win."""
     initial_constitution = scenario.governance.constitution
-    governance = top.block("governance")
+    governance = top.get_mapping("governance")
     initial_position = governance.locate_key("quota") if governance else top.locate_key("governance")
-    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+    blocks_by_line = {block.position.line: block for block in top.blocks("steps")}
 
     constitutions = [(initial_constitution, initial_position)]
     for step in scenario.steps:
         if isinstance(step.act, Propose) and isinstance(step.act.content, ChangeRules):
             with suppress(GovernanceError):
                 constitutions.append(
-                    (amend_constitution(initial_constitution, step.act.content), blocks_by_line[step.line].spot)
+                    (amend_constitution(initial_constitution, step.act.content), blocks_by_line[step.line].position)
                 )
 
     seen_electorates: set[Electorate] = set()
@@ -152,27 +152,27 @@ def warn_of_rival_majorities(top: ParsedMapping, scenario: Scenario, report: Pro
 
 def warn_of_abstentions(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn once if an office abstains and the file leaves `quota_of` at its default, where that counts as no."""
-    variants = top.block("variants")
+    variants = top.get_mapping("variants")
     if variants is not None and "governance" in variants.key_positions:
         return
 
-    governance = top.block("governance")
-    decisions = governance.block("decisions") if governance else None
+    governance = top.get_mapping("governance")
+    decisions = governance.get_mapping("decisions") if governance else None
     kinds = {step.id: KIND_OF[type(step.act.content)] for step in scenario.steps if isinstance(step.act, Propose)}
     for step_block in top.blocks("steps"):
-        vote = step_block.block("vote")
-        ballots = vote.block("ballots") if vote else None
+        vote = step_block.get_mapping("vote")
+        ballots = vote.get_mapping("ballots") if vote else None
         if vote is None or ballots is None:
             continue
 
         kind = kinds.get(vote.get("proposal", str) or "")
-        rule_for_kind = decisions.block(kind) if decisions and kind else None
+        rule_for_kind = decisions.get_mapping(kind) if decisions and kind else None
         if any(rule is not None and "quota_of" in rule.key_positions for rule in (governance, rule_for_kind)):
             continue
 
         for ballot in ballots.fields.values():
-            if isinstance(ballot, Leaf) and ballot.text == "abstain":
+            if isinstance(ballot, ParsedScalar) and ballot.text == "abstain":
                 message = "the quota is of all entitled votes, so an abstention counts as no"
                 advice = "Write 'quota_of: all' or 'quota_of: cast' under governance."
-                report.add("W602", ballot.spot, message, "", advice)
+                report.add("W602", ballot.position, message, "", advice)
                 return

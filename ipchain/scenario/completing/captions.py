@@ -23,7 +23,7 @@ from ipchain.governance.tally import CHOICES
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.display_names import DisplayNames
-from ipchain.scenario.reading.binding import Group, Scalar
+from ipchain.scenario.reading.binding import KeyGroup, Scalar
 from ipchain.scenario.reading.figures import format_decimal, format_duration, format_exact_share, format_legal_term
 from ipchain.scenario.sections.faults import (
     BEHAVIOURS,
@@ -83,7 +83,7 @@ def format_step_caption(verb: str, act: StepAction, names: DisplayNames, readers
     """Describe a step in the language of `names`, without a full stop. `readers` may read its confidential text."""
     caption = _describe_step(verb, act, names)
     if readers and not isinstance(act, Deposit):
-        caption = _say("readers", step=caption, offices=names.of_offices(readers))
+        caption = _say("readers", step=caption, offices=names.list_office_names(readers))
     return caption.text(names.language)
 
 
@@ -104,7 +104,7 @@ def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
             filing = _say(key, party=names.party(act.owner), office=office, kind=act.kind.value, called=title)
             return _say("transforming", step=filing, right=act.transforms) if act.transforms else filing
         case Extend():
-            extended = _say("extended", right=act.right, offices=names.of_offices(act.to))
+            extended = _say("extended", right=act.right, offices=names.list_office_names(act.to))
             return _say(f"by-{act.route}", step=extended) if act.route else extended
         case Recognise():
             return _say("recognises" if act.entry_of else "recognises-decision", office=office, step=act.source)
@@ -130,7 +130,7 @@ def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
                 licensor=names.party(act.licensor),
                 licensee=names.party(act.licensee),
                 right=act.right,
-                offices=names.of_offices(act.territory),
+                offices=names.list_office_names(act.territory),
                 goods=_say("in-classes", classes=tuple(act.part_of)) if act.part_of else "",
             )
         case Pay():
@@ -144,7 +144,7 @@ def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
         case Verify():
             return _say("verifies", office=office, step=act.certificate_of)
         case Disclose():
-            return _say("discloses", office=office, step=act.contents_of, offices=names.of_offices(act.to))
+            return _say("discloses", office=office, step=act.contents_of, offices=names.list_office_names(act.to))
         case Deposit():
             return _say("deposit", party=names.party(act.by), office=office, what=_say(f"a-{act.kind}"))
         case Prove():
@@ -158,7 +158,7 @@ def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
         case UpgradeOffice():
             return _say("upgrades", office=office, version=act.version)
         case Refound():
-            return _say("refounds", office=office, offices=names.of_offices(act.members))
+            return _say("refounds", office=office, offices=names.list_office_names(act.members))
         case RotateKey():
             return _say("rotates-key", office=office, which=act.role.value)
         case Propose():
@@ -172,7 +172,7 @@ def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
 def _describe_vote(vote: Vote, names: DisplayNames) -> Sentence:
     ballots = []
     for choice in CHOICES:
-        voters = names.of_offices(office for office, ballot in vote.ballots if ballot == choice)
+        voters = names.list_office_names(office for office, ballot in vote.ballots if ballot == choice)
         if voters:
             ballots.append(_say("side", offices=voters, choice=choice))
     return _say("vote", proposal=vote.proposal, ballots=tuple(ballots))
@@ -181,13 +181,13 @@ def _describe_vote(vote: Vote, names: DisplayNames) -> Sentence:
 def _describe_assignment_scope(act: Assign, names: DisplayNames) -> str:
     """Describe the classes and offices to which an assignment is limited. Empty if it is not limited."""
     goods = _say("for-classes", classes=tuple(act.part_of)) if act.part_of else ""
-    return _say("at-offices", goods=goods, offices=names.of_offices(act.territory)) if act.territory else goods
+    return _say("at-offices", goods=goods, offices=names.list_office_names(act.territory)) if act.territory else goods
 
 
 def _collect_placeholders(verb: str, act: RightAct, names: DisplayNames) -> dict[str, object]:
     """Collect an act's attributes for its caption, with parties by their names and its classes under `goods`."""
-    shape = STEP_VERBS[verb].word.shape
-    assert isinstance(shape, Group), verb
+    shape = STEP_VERBS[verb].key.shape
+    assert isinstance(shape, KeyGroup), verb
     placeholders = {name: getattr(act, name) for key in shape.fields for name in key.attributes}
     party_attributes = (key.attributes[0] for key in shape.fields if key.shape == Scalar("party"))
     parties = {name: names.party(placeholders[name] or "") for name in party_attributes}
@@ -219,7 +219,7 @@ def describe_motion(content: Content, names: DisplayNames) -> Sentence:
             notaries = tuple(map(names.office, change.notaries))
             return _say(key, name=change.link, offices=notaries, count=change.signatures)
         case Upgrade(version) if settings := parse_settings_change(version):
-            acts = tuple(_say("signatures-for", act=act, count=count) for act, count in settings.endorse)
+            acts = tuple(_say("signatures-for", act=act, count=count) for act, count in settings.endorsement_policy)
             purpose = _say("endorse", acts=acts) if acts else _say("schema", version=settings.schema)
             return _say("from-block", purpose=purpose, block=settings.from_block) if settings.from_block else purpose
         case Upgrade(version):
@@ -287,7 +287,7 @@ def _describe_relay_fault(fault: RelayFault, names: DisplayNames) -> Sentence:
     relayers = _say("some-relayers" if fault.relayers else "all-relayers", count=fault.relayers, link=fault.link)
     number = fault.relayers or 2  # "all relayers" takes the plural
     if fault.signers:
-        return _say("relay-lying-with", who=relayers, number=number, offices=names.of_offices(fault.signers))
+        return _say("relay-lying-with", who=relayers, number=number, offices=names.list_office_names(fault.signers))
     return _say(f"relay-{fault.how}", who=relayers, number=number, time=format_duration(fault.delay_us))
 
 
@@ -296,12 +296,12 @@ def _describe_partition(partition: Partition, names: DisplayNames) -> Sentence:
         return _describe_with_target(partition.isolate, names, "cut-off")
     if partition.unheard is not None:
         key = "unheard" if partition.deaf else "unheard-anywhere"
-        return _describe_with_target(partition.unheard, names, key, offices=names.of_offices(partition.deaf))
+        return _describe_with_target(partition.unheard, names, key, offices=names.list_office_names(partition.deaf))
     if partition.bridge is not None:
         return _describe_with_target(partition.bridge, names, "bridge")
     if partition.is_ring:
         return _say("ring")
-    sides = tuple(_say("offices", offices=names.of_offices(group)) for group in partition.groups)
+    sides = tuple(_say("offices", offices=names.list_office_names(group)) for group in partition.groups)
     return _say("no-message", sides=sides) if len(sides) == 2 else _say("groups", count=len(sides), groups=sides)
 
 
@@ -327,7 +327,7 @@ def _describe_affected_links(fault: Clog | Slow | MessageFault, names: DisplayNa
 def _describe_with_target(target: Target, names: DisplayNames, key: str, **placeholders: object) -> Sentence:
     """Build the sentence `key` about a fault's target. Its placeholder `number` selects singular or plural."""
     if not isinstance(target, TargetRole):
-        subject = _say("offices", offices=names.of_offices(target))
+        subject = _say("offices", offices=names.list_office_names(target))
         number = len(target)
     elif target.role == "random":
         subject = _say("drawn-one" if target.count == 1 else "drawn", count=target.count)

@@ -1,4 +1,4 @@
-"""Describe a counterfactual (`but_for`) change to a scenario: `without the cut line`, `with dating by receipt`."""
+"""Describe a counterfactual (`but_for`) change to a scenario in a phrase, such as `with dating by receipt`."""
 
 import re
 from collections import Counter
@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final, TypeVar
 
 from ipchain.names import OfficeId
-from ipchain.scenario.changes import Change, is_awaited
+from ipchain.scenario.changes import CounterfactualChange, is_awaited
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
@@ -23,19 +23,19 @@ _say: Final = Section("but-for")
 _EQUAL_VOTES: Final = re.compile(r"\{model: *one-office-one-vote, *quota: *([^,{}]+)\}")
 
 
-def describe_change(change: Change, scenario: Scenario, names: RunNames) -> Sentence:
+def describe_change(change: CounterfactualChange, scenario: Scenario, names: RunNames) -> Sentence:
     """Describe a change as a phrase. `scenario` is the unchanged one, with its random faults already drawn."""
     if change.kind == "central":
         return _say("central", office=names.office(change.value))
     if change.kind == "setting":
         return _describe_setting_change(change)
 
-    events = join_with_and(describe_event(name, scenario, names) for name in change.names)
-    first_step = next((step for step in scenario.steps if step.id == change.names[0]), None)
+    events = join_with_and(describe_event(name, scenario, names) for name in change.named_ids)
+    first_step = next((step for step in scenario.steps if step.id == change.named_ids[0]), None)
     if change.kind == "key":
         return _describe_key_change(change, events, first_step, names)
-    if len(change.names) > 1:
-        return _say("without-all", what=events, count=len(change.names))
+    if len(change.named_ids) > 1:
+        return _say("without-all", what=events, count=len(change.named_ids))
     if first_step is None:
         return _say("without", what=events)
 
@@ -49,7 +49,9 @@ def describe_change(change: Change, scenario: Scenario, names: RunNames) -> Sent
     return _say("without", what=events)
 
 
-def _describe_key_change(change: Change, events: Sentence, step: Step | None, names: RunNames) -> Sentence:
+def _describe_key_change(
+    change: CounterfactualChange, events: Sentence, step: Step | None, names: RunNames
+) -> Sentence:
     """Describe a change that sets or removes one key of a step or fault."""
     if change.key == "received_on" and not change.value:
         return _say("without-receipt", what=events)
@@ -58,7 +60,7 @@ def _describe_key_change(change: Change, events: Sentence, step: Step | None, na
     return _say("with-key" if change.value else "without-key", what=events, key=change.key, value=change.value)
 
 
-def _describe_setting_change(change: Change) -> Sentence:
+def _describe_setting_change(change: CounterfactualChange) -> Sentence:
     if change.key == "governance" and (equal_votes := _EQUAL_VOTES.fullmatch(change.value)):
         return _say("equal-votes-with-quota", quota=equal_votes[1].strip())
     if change.key == "governance.quota":
@@ -115,9 +117,9 @@ def _describe_step(step: Step, scenario: Scenario, names: RunNames) -> Sentence:
     if isinstance(act, Vote):
         motion = next(candidate.act for candidate in scenario.steps if candidate.id == act.proposal)
         assert isinstance(motion, Propose), motion
-        return _say("vote", purpose=names.written(partial(describe_motion, motion.content)))
+        return _say("vote", purpose=names.build_localized_text(partial(describe_motion, motion.content)))
     if isinstance(act, Propose):
-        return _say("motion", purpose=names.written(partial(describe_motion, act.content)))
+        return _say("motion", purpose=names.build_localized_text(partial(describe_motion, act.content)))
     if isinstance(act, Jump):
         return _say("wait-until", day=format_date(act.to)) if act.to else _say("wait", term=format_legal_term(act.by))
     if step.verb == "pay":

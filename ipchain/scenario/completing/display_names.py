@@ -20,7 +20,7 @@ class DisplayNames(Struct, frozen=True):
         """Return the name of an office, or its code if the name is unknown."""
         return self.offices.get(code, code)
 
-    def of_offices(self, codes: Iterable[str]) -> tuple[str, ...]:
+    def list_office_names(self, codes: Iterable[str]) -> tuple[str, ...]:
         """Return the names of several offices."""
         return tuple(self.office(code) for code in codes)
 

@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.plugin_model import PluginSettings
-from ipchain.governance.settings import FIRST_SCHEMA, parse_settings_change
+from ipchain.governance.settings import INITIAL_SCHEMA, parse_settings_change
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
 from ipchain.rights import clauses
@@ -25,12 +25,12 @@ from ipchain.scenario.sections.witness import WITNESS_AGREES
 # The names of guarantees, as scenario files and reports write them.
 DECISIONS_FOLLOW_FROM_BALLOTS: Final = "decisions-follow-from-ballots"
 ONE_ORDER: Final = "one-order"
-ONLY_LIARS_ACCUSED: Final = "only-liars-accused"
+ONLY_BYZANTINE_ACCUSED: Final = "only-liars-accused"
 PROTOCOL_RULES: Final = "protocol-rules"
 NO_FINAL_WITHOUT_QUORUM: Final = "no-final-without-quorum"
 REGISTER_RULES: Final = "register-rules"
 TRUE_DATES: Final = "true-dates"
-FAULTS_STRIKE: Final = "faults-strike"
+FAULTS_TAKE_EFFECT: Final = "faults-strike"
 KEYS_END_IN_TIME: Final = "keys-end-in-time"
 SCHEMA_UNDERSTOOD: Final = "schema-understood"
 ENDORSED_AS_REQUIRED: Final = "endorsed-as-required"
@@ -54,18 +54,18 @@ def list_built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
     if not changes_keys(scenario):
         inapplicable.add(KEYS_END_IN_TIME)
     if not MODELS[scenario.consensus.model].message_table.questions:
-        inapplicable.add(ONLY_LIARS_ACCUSED)
+        inapplicable.add(ONLY_BYZANTINE_ACCUSED)
     if not reports_quorums(scenario):
         inapplicable.add(NO_FINAL_WITHOUT_QUORUM)
     if scenario.consensus.model not in MODELS_WITH_RULE_CHECKER:
         inapplicable.add(PROTOCOL_RULES)
     if not any(fault.can_miss or fault.may_target_no_office for fault in scenario.faults):
-        inapplicable.add(FAULTS_STRIKE)
+        inapplicable.add(FAULTS_TAKE_EFFECT)
     if scenario.witness is None:
         inapplicable.add(WITNESS_AGREES)
     if not scenario.skip_quiet:
         inapplicable.add(TRUE_DATES)
-    if not clauses.CHALLENGES.is_in(scenario.law) or not _has_register_acts(scenario):
+    if not clauses.CHALLENGES.is_in_version(scenario.law) or not _has_register_acts(scenario):
         inapplicable.add(REGISTER_RULES)
     if not find_initial_schemas(scenario):
         inapplicable.add(SCHEMA_UNDERSTOOD)
@@ -100,7 +100,7 @@ def find_initial_schemas(scenario: Scenario) -> dict[OfficeId, int]:
     upgrades = sorted(
         (step.act.version, step.act.at_office) for step in scenario.steps if isinstance(step.act, UpgradeOffice)
     )
-    return {office: max(FIRST_SCHEMA, version - 1) for version, office in reversed(upgrades)}
+    return {office: max(INITIAL_SCHEMA, version - 1) for version, office in reversed(upgrades)}
 
 
 def find_acts_needing_endorsement(scenario: Scenario) -> frozenset[str]:
@@ -111,7 +111,7 @@ def find_acts_needing_endorsement(scenario: Scenario) -> frozenset[str]:
     required_signatures = list(scenario.governance.settings.endorse)
     for step in scenario.whole.steps:
         if proposed_settings := parse_settings_change(step.proposed_version):
-            required_signatures += proposed_settings.endorse
+            required_signatures += proposed_settings.endorsement_policy
     return frozenset(act for act, count in required_signatures if count > 1)
 
 

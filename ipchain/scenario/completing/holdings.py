@@ -13,7 +13,7 @@ from typing import Final
 
 from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, Position, ScenarioError, truncate
-from ipchain.register_files.cells import number_key
+from ipchain.register_files.cells import normalise_number_for_name
 from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import (
     MAX_REGISTER_BYTES,
@@ -35,10 +35,10 @@ from ipchain.scenario.completing.imported_names import (
 )
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.data.parsed_registers import ParsedRegister, decode_registers, identify_source
-from ipchain.scenario.files import NotReadable, ScenarioSource
+from ipchain.scenario.files import ScenarioSource, UnreadableFile
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.binding import Context, read_fields
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.reading.binding import ReadContext, read_fields
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport, iter_scalars
 from ipchain.scenario.sections.holdings import HOLDINGS_SOURCE, SKIP, Holdings
 from ipchain.scenario.sections.identities import list_registries
 from ipchain.scenario.sections.ledgers import check_ledger_or_link_name
@@ -71,7 +71,7 @@ def with_holdings(
 
     Report every reference to a right that is neither imported nor filed.
     """
-    section = top.block("holdings") or ParsedMapping(top.spot)
+    section = top.get_mapping("holdings") or ParsedMapping(top.position)
     laws = {office.code: build_office_law(office.legal) for office in scenario.offices}
     sources = [
         _parse_source(OfficeId(code), section, scenario_source, report) for code in section.fields if code in laws
@@ -83,7 +83,7 @@ def with_holdings(
     }
     records = _index_records(registers)
 
-    scalars = [leaf for value in top.fields.values() for leaf in iter_leaves(value)]
+    scalars = [leaf for value in top.fields.values() for leaf in iter_scalars(value)]
     filings = {leaf.text: leaf for leaf in scalars if leaf.kind == "new-right"}
     references = [leaf for leaf in scalars if leaf.kind == "right" and leaf.text not in filings]
     is_complete = section.is_whole() and len(sources) == len(section.fields) and all(registers.values())
@@ -91,7 +91,7 @@ def with_holdings(
     for name in filings.keys() & records.keys():
         _, record = records[RightId(name)]
         message = f"the right '{name}' is filed, and stands in {record.file} too"
-        report.add("E408", filings[name].spot, message, "give the filing another name")
+        report.add("E408", filings[name].position, message, "give the filing another name")
 
     resolve_party = build_party_resolver(scenario.parties)
     offices_by_right: dict[str, Sequence[str]] = {leaf.text: [""] for leaf in references}
@@ -176,10 +176,10 @@ def _choose_ledger(
 
     The identity registry is chosen only if the file names it, or if the office is on no other ledger.
     """
-    section = top.block("holdings")
+    section = top.get_mapping("holdings")
     assert section is not None
-    block = section.block(source.office)
-    stated_ledger = block.leaf("ledger") if block else None
+    block = section.get_mapping(source.office)
+    stated_ledger = block.get_scalar("ledger") if block else None
     own_ledgers = [name for name, offices in offices_by_ledger.items() if source.office in offices]
 
     if stated_ledger is not None:
@@ -188,7 +188,7 @@ def _choose_ledger(
             and stated_ledger.text not in own_ledgers
         ):
             message = f"{source.office} does not sit on '{stated_ledger.text}'"
-            report.add("E413", stated_ledger.spot, message, "take 'ledger' away")
+            report.add("E413", stated_ledger.position, message, "take 'ledger' away")
         return stated_ledger.text
 
     candidates = [name for name in own_ledgers if name not in list_registries(top)] or own_ledgers
@@ -203,15 +203,15 @@ def _parse_source(
     office: OfficeId, section: ParsedMapping, scenario_source: ScenarioSource, report: ProblemReport
 ) -> Holdings:
     """Parse which files an office imports and how to read them. The result has no rights yet."""
-    block = section.block(office)
+    block = section.get_mapping(office)
     if block is None:
-        return Holdings(office=office, files=tuple(dict.fromkeys(section.values(office, str))))
+        return Holdings(office=office, files=tuple(dict.fromkeys(section.get_values(office, str))))
     if "files" not in block.key_positions and "named" not in block.key_positions:
-        report.add("E203", block.spot, f"the holdings of {office} name no file", "write 'files: marks.csv'")
+        report.add("E203", block.position, f"the holdings of {office} name no file", "write 'files: marks.csv'")
 
-    source = Holdings(office=office, **read_fields(HOLDINGS_SOURCE.fields, block, Context(report)))
+    source = Holdings(office=office, **read_fields(HOLDINGS_SOURCE.fields, block, ReadContext(report)))
     if source.mapping:
-        mapped_source = _apply_mapping(source, block.fields["mapping"].spot, scenario_source, report)
+        mapped_source = _apply_mapping(source, block.fields["mapping"].position, scenario_source, report)
         if mapped_source is None:
             return replace(source, files=())
         source = mapped_source
@@ -224,8 +224,8 @@ def _apply_mapping(
 ) -> Holdings | None:
     """Merge the source's mapping file into it. Report and return None if that file cannot be used."""
     try:
-        return replace(with_mapping(source, source.mapping, scenario_source.neighbour), mapping="")
-    except NotReadable as error:
+        return replace(with_mapping(source, source.mapping, scenario_source.read_referenced_file), mapping="")
+    except UnreadableFile as error:
         report.add("E103", position, str(error), "name a file in this folder or below")
     except UnreadableRegister as error:
         report.add("E320", position, error.message, error.remedy)
@@ -244,23 +244,23 @@ def _load_register(
     report: ProblemReport,
 ) -> ParsedRegister | None:
     """Parse the register files of one office. Return None if there are none, or if they cannot be read."""
-    block = section.block(source.office)
+    block = section.get_mapping(source.office)
     file_entries = block.items("files") if block else section.items(source.office)
     if not source.files or not file_entries or not scenario_source.reads_holdings:
         return None
 
-    position = file_entries[0].spot
+    position = file_entries[0].position
     hints = Hints(**{field.name: getattr(source, field.name) for field in fields(Hints)})
     shared_with = tuple(peer.office for peer in sources if peer is not source and peer.files == source.files)
     try:
         files = tuple(dict(_read_files(source.files, scenario_source)).items())
         request = _ReadRequest(files, hints, law, scenario.calendar, shared_with)
         register = _read_once(request, scenario_source.stored_registers)
-    except NotReadable as error:
+    except UnreadableFile as error:
         report.add("E103", position, str(error), "name a file in this folder or below")
         return None
     except UnreadableRegister as error:
-        report.add("E320", position, error.message, error.remedy, *(f"{line}." for line in error.further))
+        report.add("E320", position, error.message, error.remedy, *(f"{line}." for line in error.further_lines))
         return None
 
     _report_refusals(source, register, scenario.calendar, position, report)
@@ -271,9 +271,9 @@ def _read_files(names: Sequence[str], scenario_source: ScenarioSource) -> Iterat
     """Yield the name and content of each file. A name may also be that of a folder."""
     size_bytes = 0
     for name in names:
-        file_names = scenario_source.folder(name.removesuffix("/")) or (name,)
+        file_names = scenario_source.list_folder_files(name.removesuffix("/")) or (name,)
         for count, file_name in enumerate(file_names):
-            content = scenario_source.neighbour(file_name)
+            content = scenario_source.read_referenced_file(file_name)
             size_bytes += len(content)
             if size_bytes > MAX_REGISTER_BYTES or count > MAX_REGISTER_FILES:
                 message = f"the register has more than {MAX_REGISTER_BYTES >> 20} MiB or {MAX_REGISTER_FILES:,} files"
@@ -313,7 +313,7 @@ def _read_once(request: _ReadRequest, stored_registers: bytes) -> ParsedRegister
                 return register
 
     result = read_register(files, hints, law, today, office=request.office, shared_with=request.shared)
-    return ParsedRegister(VERSION, source, result.notes, result.refused, result.taken)
+    return ParsedRegister(VERSION, source, result.notes, result.refused, result.imported)
 
 
 def _report_refusals(
@@ -342,7 +342,7 @@ def _report_refusals(
 
 
 def _resolve_references(
-    references: Sequence[Leaf],
+    references: Sequence[ParsedScalar],
     records: _Records,
     registers: Mapping[OfficeId, ParsedRegister | None],
     filed_rights: Sequence[str],
@@ -366,13 +366,17 @@ def _resolve_references(
         text = truncate(leaf.text)
         full_name = matches[0]
         if len(matches) > 1:
-            report.add("E403", leaf.spot, f"several rights have the number '{text}'", f"write {' or '.join(matches)}")
+            report.add(
+                "E403", leaf.position, f"several rights have the number '{text}'", f"write {' or '.join(matches)}"
+            )
         elif leaf.text != full_name and isinstance(checked_name(leaf.text), InvalidValue):
-            report.add("E308", leaf.spot, f"'{text}' is not a name", f"write '{full_name}'")
+            report.add("E308", leaf.position, f"'{text}' is not a name", f"write '{full_name}'")
         elif full_name not in spellings:
             spellings[full_name] = RightId(leaf.text)
         elif spellings[full_name] != leaf.text:
-            report.add("E408", leaf.spot, f"the right '{text}' has two names here", f"write '{spellings[full_name]}'")
+            report.add(
+                "E408", leaf.position, f"the right '{text}' has two names here", f"write '{spellings[full_name]}'"
+            )
     return spellings
 
 
@@ -397,20 +401,22 @@ def _expand_number(text: str, offices: Iterable[OfficeId]) -> Iterator[RightId]:
         number = text.removeprefix(f"{office}-")
         for kind in Kind:
             prefix = "" if kind is Kind.TRADE_MARK else f"{kind.value}-"
-            yield RightId(f"{office}-{prefix}{number_key(number.removeprefix(prefix))}")
+            yield RightId(f"{office}-{prefix}{normalise_number_for_name(number.removeprefix(prefix))}")
 
 
 def _report_unknown_right(
-    leaf: Leaf,
+    leaf: ParsedScalar,
     records: _Records,
     registers: Mapping[OfficeId, ParsedRegister | None],
     filed_rights: Sequence[str],
     report: ProblemReport,
 ) -> None:
     """Report a reference that matches no right (E403). If a record with its number was refused, say why."""
-    number = number_key(re.sub(r"^[A-Z]{2}-", "", leaf.text))
+    number = normalise_number_for_name(re.sub(r"^[A-Z]{2}-", "", leaf.text))
     refusals = (refusal for register in registers.values() if register for refusal in register.refused)
-    matching_refusals = [refusal for refusal in refusals if refusal.number and number_key(refusal.number) == number]
+    matching_refusals = [
+        refusal for refusal in refusals if refusal.number and normalise_number_for_name(refusal.number) == number
+    ]
     if matching_refusals:
         advice = f"Not taken: {matching_refusals[0]}."
     else:
@@ -420,7 +426,7 @@ def _report_unknown_right(
     suggestion = ""
     if len(report.problems) < 100:
         suggestion = _suggest_number_of_mark(leaf.text, records) or did_you_mean(leaf.text, filed_rights)
-    report.add("E403", leaf.spot, f"there is no right '{truncate(leaf.text)}'", suggestion, advice)
+    report.add("E403", leaf.position, f"there is no right '{truncate(leaf.text)}'", suggestion, advice)
 
 
 def _suggest_number_of_mark(text: str, records: _Records) -> str:
@@ -434,13 +440,13 @@ def _suggest_number_of_mark(text: str, records: _Records) -> str:
 
 def check_holdings_against_steps(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> None:
     """Check the timing of each office's import, and that the steps agree with the imported rights."""
-    section = top.block("holdings") or ParsedMapping(top.spot)
+    section = top.get_mapping("holdings") or ParsedMapping(top.position)
     steps_by_id = {step.id: step for step in scenario.steps}
-    positions_by_line = {block.spot.line: block.spot for block in top.blocks("steps")}
+    positions_by_line = {block.position.line: block.position for block in top.blocks("steps")}
     for holdings in scenario.holdings:
-        if block := section.block(holdings.office):
+        if block := section.get_mapping(holdings.office):
             _check_import_time(holdings, block, steps_by_id, scenario.duration_us, report)
-        _check_numbers_and_owners(holdings, scenario.steps, positions_by_line, top.spot, report)
+        _check_numbers_and_owners(holdings, scenario.steps, positions_by_line, top.position, report)
 
 
 def _check_import_time(
@@ -452,7 +458,7 @@ def _check_import_time(
 ) -> None:
     """Report an import that is due after the run (E501), or that waits for a step which needs its rights (E505)."""
     if holdings.at_us and holdings.at_us >= duration_us:
-        report.add("E501", block.fields["at"].spot, "this happens after the end", "write an earlier moment")
+        report.add("E501", block.fields["at"].position, "this happens after the end", "write an earlier moment")
 
     visited_ids = set()
     awaited = steps_by_id.get(holdings.after or "")
@@ -460,7 +466,7 @@ def _check_import_time(
         visited_ids.add(awaited.id)
         if getattr(awaited.act, "right", None) in holdings.named:
             message = f"the holdings of {holdings.office} wait for '{awaited.id}', which needs one of their rights"
-            report.add("E505", block.fields["after"].spot, message, "name an earlier step")
+            report.add("E505", block.fields["after"].position, message, "name an earlier step")
         awaited = steps_by_id.get(awaited.after or "")
 
 

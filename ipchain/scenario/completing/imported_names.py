@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date
 
 from ipchain.names import OfficeId, PartyId, RightId
-from ipchain.register_files.cells import number_key
+from ipchain.register_files.cells import normalise_number_for_name
 from ipchain.register_files.records import EarlierFiling, Licence, ParsedRight
 from ipchain.rights.actions import HeldLicence, HeldPledge, Holding, Particulars
 from ipchain.rights.earlier_marks import normalise_mark
@@ -20,7 +20,7 @@ from ipchain.scenario.data.offices import Party
 def name_imported_right(office: str, record: ParsedRight, number: str = "") -> RightId:
     """Return the full name of a right in this office's register, or the name it would have under another `number`."""
     kind_prefix = "" if record.kind == Kind.TRADE_MARK.value else f"{record.kind}-"
-    return RightId(f"{office}-{kind_prefix}{number_key(number or record.number)}")
+    return RightId(f"{office}-{kind_prefix}{normalise_number_for_name(number or record.number)}")
 
 
 def build_party_resolver(parties: Iterable[Party]) -> Callable[[str], PartyId]:
@@ -113,7 +113,9 @@ def build_particulars(
 
 
 def _name_earlier_filing(filing: EarlierFiling | None, spellings: Mapping[RightId, RightId]) -> RightId:
-    full_name = RightId(f"{filing.office or UNKNOWN_OFFICE}-{number_key(filing.number)}" if filing else "")
+    full_name = RightId(
+        f"{filing.office or UNKNOWN_OFFICE}-{normalise_number_for_name(filing.number)}" if filing else ""
+    )
     return spellings.get(full_name, full_name)
 
 

@@ -8,7 +8,7 @@ from typing import Final
 
 from ipchain.names import OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_scalars
 
 _SECTIONS_NEEDING_RUNNING_OFFICES: Final = ("steps", "faults", "expect", "governance", "witness")
 _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "concerned-office", "selection"})
@@ -16,7 +16,7 @@ _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "c
 
 def find_lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> OfficeId | None:
     """Return the only office that runs, or None if all do. Report everything that needs another office (E401)."""
-    consensus = top.block("consensus")
+    consensus = top.get_mapping("consensus")
     if consensus is None or not offices:
         return None
     if consensus.get("model", str) != "hub" or not consensus.get("alone", bool):
@@ -28,9 +28,9 @@ def find_lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: 
     for section in _SECTIONS_NEEDING_RUNNING_OFFICES:
         if section in top.fields:
             references += [
-                (leaf.text, leaf.spot) for leaf in iter_leaves(top.fields[section]) if leaf.kind in _OFFICE_KINDS
+                (leaf.text, leaf.position) for leaf in iter_scalars(top.fields[section]) if leaf.kind in _OFFICE_KINDS
             ]
-    if holdings := top.block("holdings"):
+    if holdings := top.get_mapping("holdings"):
         references += holdings.key_positions.items()
 
     for code, position in references:
@@ -42,10 +42,10 @@ def find_lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: 
 
 def check_not_alone(top: ParsedMapping, report: ProblemReport) -> None:
     """Report `alone` in a scenario with several ledgers."""
-    ledgers = top.block("ledgers") or ParsedMapping(top.spot)
-    ledger_blocks = filter(None, map(ledgers.block, ledgers.fields))
+    ledgers = top.get_mapping("ledgers") or ParsedMapping(top.position)
+    ledger_blocks = filter(None, map(ledgers.get_mapping, ledgers.fields))
     for block in (top, *ledger_blocks):
-        consensus = block.block("consensus")
+        consensus = block.get_mapping("consensus")
         if consensus and consensus.get("alone", bool):
             message = "'alone' is for a scenario with one ledger"
             report.add("E209", consensus.locate_key("alone"), message, "give this ledger a single office instead")

@@ -34,7 +34,7 @@ def start_calendar_at_first_act(scenario: Scenario, top: ParsedMapping, report: 
 def _read_replay_table(load: Load, top: ParsedMapping, fetch: FileFetcher, report: ProblemReport) -> Load:
     from ipchain.scenario.data.dated_acts import read_acts  # noqa: PLC0415 - the readers slow every start
 
-    replay_leaves = (block.leaf("replay") for block in top.blocks("load"))
+    replay_leaves = (block.get_scalar("replay") for block in top.blocks("load"))
     table_leaf = next(leaf for leaf in replay_leaves if leaf is not None and leaf.value == load.replay)
     content = fetch(table_leaf)
     if content is not None:
@@ -46,5 +46,5 @@ def _read_replay_table(load: Load, top: ParsedMapping, fetch: FileFetcher, repor
     if load.acts and load.from_us + load.replay_us > load.until_us:
         replay_time = format_duration(load.replay_us)
         message = f"at this rate the {len(load.acts):,} acts take {replay_time}, longer than the load lasts"
-        report.add("E503", table_leaf.spot, message, "write a higher 'rate', or a later end")
+        report.add("E503", table_leaf.position, message, "write a higher 'rate', or a later end")
     return load

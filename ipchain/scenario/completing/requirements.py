@@ -29,9 +29,9 @@ from ipchain.scenario.sections.expectations import (
 from ipchain.scenario.sections.following import Fits
 from ipchain.scenario.sections.guarantee_words import (
     AGREE_AFTER_FAULTS,
-    BREACHES,
-    GUARANTEE_BY_BREACH,
+    GUARANTEE_BY_VIOLATION,
     GUARANTEE_DESCRIPTIONS,
+    VIOLATION_DESCRIPTIONS,
 )
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
 from ipchain.scenario.sections.metric_words import ALL_METRICS, OFFICE_COST_METRICS
@@ -93,7 +93,9 @@ def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
             return _say("owed", by=names.party(by), to=creditor, amount=format_currency_amount(*exactly))
         case ReadBy():
             return _say(
-                "read-by" if check.readers else "read-by-none", step=check.step, offices=names.of_offices(check.readers)
+                "read-by" if check.readers else "read-by-none",
+                step=check.step,
+                offices=names.list_office_names(check.readers),
             )
         case _:
             assert_never(check)
@@ -112,7 +114,10 @@ def _describe_invariant(expectation: Expectation, guarantee: str) -> Sentence:
     if expectation.kind == "violates":
         return _say("breaks", what=GUARANTEE_DESCRIPTIONS[guarantee])
     if expectation.kind == "never":
-        breaches = {broken_guarantee: BREACHES[event] for event, broken_guarantee in GUARANTEE_BY_BREACH.items()}
+        breaches = {
+            broken_guarantee: VIOLATION_DESCRIPTIONS[event]
+            for event, broken_guarantee in GUARANTEE_BY_VIOLATION.items()
+        }
         return _say("never", what=breaches[guarantee])
     if guarantee not in GUARANTEE_DESCRIPTIONS:
         meaning = GUARANTEE_DESCRIPTIONS[guarantee]
@@ -146,7 +151,7 @@ def _add_deadline(expectation: Expectation, goal: Sentence) -> Sentence:
 
 def _describe_goal(check: Eventually, names: DisplayNames) -> Sentence:
     is_every_office = set(check.offices) == set(names.offices)
-    offices = (_say("all-offices"),) if is_every_office else names.of_offices(check.offices)
+    offices = (_say("all-offices"),) if is_every_office else names.list_office_names(check.offices)
     match check.what:
         case "same_ledger":
             return _say("same-ledger", offices=offices)
@@ -207,7 +212,7 @@ def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
 
     # A total or a mean is the metric itself; a percentile must be named.
     is_single_sample = check.at_office is not None and check.metric in OFFICE_COST_METRICS
-    is_implied_statistic = check.stat == metric.stat and check.stat in {"mean", "total"}
+    is_implied_statistic = check.stat == metric.default_stat and check.stat in {"mean", "total"}
     if not is_single_sample and not is_implied_statistic:
         phrase = _say("stat-of", figure=phrase, stat=_say(f"stat-{check.stat}"))
     if check.at_office is not None:
@@ -234,7 +239,7 @@ def _describe_bounds(check: Limit) -> Sentence:
 def _describe_voting_power(check: Power, names: DisplayNames) -> Sentence:
     conditions = []
     if check.veto_players is not None:
-        offices = names.of_offices(check.veto_players)
+        offices = names.list_office_names(check.veto_players)
         conditions.append(_say("blocks-alone", offices=offices) if offices else _say("nobody-blocks"))
     if check.max_share is not None:
         conditions.append(_say("largest-share", share=format_exact_share(check.max_share)))
@@ -266,7 +271,9 @@ def _describe_legal_effect(check: LegalEffect, names: DisplayNames) -> Sentence:
         "effect-unknown": check.unknown,
     }
     conditions = [
-        _say(key, offices=names.of_offices(offices)) for key, offices in offices_by_sentence_key.items() if offices
+        _say(key, offices=names.list_office_names(offices))
+        for key, offices in offices_by_sentence_key.items()
+        if offices
     ]
     if check.coverage is not None:
         conditions.append(_say("effect-coverage", share=format_exact_share(check.coverage)))
@@ -281,7 +288,7 @@ def _describe_settlement(check: Settles, names: DisplayNames) -> Sentence:
         for office, days in check.days
     ]
     if check.open_at:
-        conditions.append(_say("settles-open", offices=names.of_offices(check.open_at)))
+        conditions.append(_say("settles-open", offices=names.list_office_names(check.open_at)))
     return _say("settles", right=check.right, facts=tuple(conditions))
 
 

@@ -42,8 +42,8 @@ def build_display_names(scenario: Scenario, language: Language = ENGLISH) -> Dis
 class RunNames:
     """Turns the codes and ids of a scenario into translatable noun phrases.
 
-    Each phrase also carries its code, so that a test can tell what a sentence refers to.
-    `filings` has the rights that steps file, and `held` the imported rights that the scenario names.
+    Each phrase also carries its code, so that a test can tell what a sentence refers to. `filings` has the rights that
+    steps file, and `imported_rights` only those imported rights that the scenario names.
     """
 
     def __init__(self, scenario: Scenario) -> None:
@@ -56,7 +56,7 @@ class RunNames:
         self._filings_on_all_ledgers = _collect_filings(scenario.whole)
         named_rights = {name for holdings in scenario.holdings for name in holdings.named}
         imported_rights = (holding for holdings in scenario.holdings for holding in holdings.rights)
-        self.held: dict[str, Holding] = {
+        self.imported_rights: dict[str, Holding] = {
             holding.right: holding for holding in imported_rights if holding.right in named_rights
         }
 
@@ -68,19 +68,19 @@ class RunNames:
         self._words_repeated_at_an_office = {words for (words, _), count in filing_counts.items() if count > 1}
         self._office_count_by_words = Counter(words for words, _ in filing_counts)
 
-    def written(self, write: Callable[[DisplayNames], str]) -> LocalizedText:
+    def build_localized_text(self, write: Callable[[DisplayNames], str]) -> LocalizedText:
         """Build a text in every language, by calling `write` with the names in that language."""
         return in_every_language(lambda language: translate(write(self._names[language]), language))
 
     def office(self, code: str) -> Sentence:
         """Name an office."""
-        return answer_clause("plain", text=self.written(lambda names: names.office(code)), office=code)
+        return answer_clause("plain", text=self.build_localized_text(lambda names: names.office(code)), office=code)
 
     def offices(self, codes: Iterable[str]) -> Sentence:
         """Name several offices, without repeating any."""
         return join_with_and(map(self.office, dict.fromkeys(codes)))
 
-    def marked(self, code: OfficeId, *, unverified: bool) -> Sentence:
+    def office_with_caveat(self, code: OfficeId, *, unverified: bool) -> Sentence:
         """Name an office, with a caveat if its law is unknown or the statement rests on an unverified fact."""
         if code in self._offices_with_unknown_law:
             return answer_clause("unknown-law", what=self.office(code))
@@ -109,7 +109,7 @@ class RunNames:
                 return answer_clause("named-mark", words=words, name=name)
             return words
 
-        holding = self.held.get(name)
+        holding = self.imported_rights.get(name)
         if holding and holding.kind == Kind.TRADE_MARK.value and holding.words:
             return make_literal_clause(holding.words)
         return answer_clause("quoted", name=name)

@@ -20,11 +20,11 @@ _WORD_SECTIONS: Final = ("word-option", "word-decision", "word-verb")
 class DescribedSetting(NamedTuple):
     """A setting in words.
 
-    `said` is a clause, such as "an act counts from the ledger's day". `noun` is its name, such as "the dating rule".
+    `clause` states it, as in "an act counts from the ledger's day". `noun` is its name, such as "the dating rule".
     """
 
     setting: Setting
-    said: Sentence
+    clause: Sentence
     noun: Sentence
 
 
@@ -57,18 +57,18 @@ class _SettingDescriber:
 
     def describe(self, setting: Setting) -> DescribedSetting:
         """Describe a setting with the catalogue's most specific sentence, or else with the label of its key."""
-        name_parts = [part for part in setting.name.split(".") if part != setting.of]
+        name_parts = [part for part in setting.name.split(".") if part != setting.owner]
         *_, parent_name, own_name = ("", *name_parts)
         key = f"{parent_name}-{own_name}".lstrip("-")
-        label = _translate_label(own_name, setting.key.meaning)
+        label = _translate_label(own_name, setting.declaration.meaning)
 
         clause = self._build_clause(key, label, strip_positions(setting.node))
         noun = _say(f"name-{key}") if f"name-{key}" in _say else _say("name-other", label=label)
-        if not setting.of:
+        if not setting.owner:
             return DescribedSetting(setting, clause, noun)
 
         # The setting belongs to one office, ledger or link.
-        scope_name = self._describe_value(setting.of) if parent_name == "offices" else setting.of
+        scope_name = self._describe_value(setting.owner) if parent_name == "offices" else setting.owner
         scope = _say(f"of-{setting.path[0]}", name=scope_name)
         return DescribedSetting(setting, _say("said-of", of=scope, said=clause), _say("name-of", of=scope, name=noun))
 

@@ -54,21 +54,21 @@ def read_acts(raw: bytes, name: str, offices: Collection[OfficeId]) -> tuple[Dat
     if missing_columns or not table.rows:
         message = f"the table has no column '{missing_columns[0]}'" if missing_columns else "the table has no acts"
         invalid = InvalidValue("E203", message, f"write it like '{_EXAMPLE_HEADER}'")
-        raise ScenarioError([table.problem(table.header, invalid)])
+        raise ScenarioError([table.build_row_problem(table.header, invalid)])
 
-    date_order = infer_date_order(row.cell(columns["date"]) for row in table.rows)
+    date_order = infer_date_order(row.get_cell(columns["date"]) for row in table.rows)
     date_reader = DateReader(date_order, date.max, is_stated=False)
     problems: list[Problem] = []
     acts: list[DatedAct] = []
     for row in table.rows:
         parsed = _parse_act(row, columns, date_reader, offices)
-        if len(row.cells) > table.header.width:
+        if len(row.cells) > table.header.raw_cell_count:
             remedy = "put a text with a comma in quotes"
             parsed = InvalidValue("E203", "this row has more values than the header", remedy)
         if not isinstance(parsed, InvalidValue):
             acts.append(parsed)
         elif len(problems) < _MAX_PROBLEMS:
-            problems.append(table.problem(row, parsed))
+            problems.append(table.build_row_problem(row, parsed))
     if problems:
         raise ScenarioError(problems)
 
@@ -107,16 +107,16 @@ def _find_columns(header: Sequence[str]) -> dict[str, int]:
 def _parse_act(
     row: TableRow, columns: dict[str, int], date_reader: DateReader, offices: Collection[OfficeId]
 ) -> DatedAct | InvalidValue:
-    cells = {key: _clean_cell(row.cell(column)) for key, column in columns.items()}
+    cells = {key: _clean_cell(row.get_cell(column)) for key, column in columns.items()}
     try:
         day = date_reader.read("date", cells["date"])
     except InvalidField as error:
-        return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", "write it like '2025-03-04'")
+        return InvalidValue("E302", f"'{truncate(error.value)}': {error.reason}", "write it like '2025-03-04'")
     try:
         right = require_intact_number(cells["right"])
         party = require_intact_text("party", cells.get("party", ""))
     except InvalidField as error:
-        return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", error.remedy)
+        return InvalidValue("E302", f"'{truncate(error.value)}': {error.reason}", error.remedy)
     if day is None or not cells["right"]:
         return InvalidValue("E203", f"this row has no {'date' if day is None else 'right'}", "add it")
 

@@ -16,7 +16,7 @@ from unicodedata import normalize
 
 from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros, OfficeId
 from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, truncate
-from ipchain.register_files.delimited import NumberReader, Table, TableRow, read_table, split_header_words
+from ipchain.register_files.delimited import DelimitedTable, NumberReader, TableRow, read_table, split_header_words
 from ipchain.scenario.data.offices import index_office_names
 from ipchain.scenario.yaml.guard import SCENARIO_LIMITS
 
@@ -82,7 +82,7 @@ def read_delays(raw: bytes, name: str) -> Mapping[tuple[OfficeId, OfficeId], Mic
             message = f"the way from {sender} to {receiver} stands twice"
             parsed = InvalidValue("E104", message, "take one of the two away", (_SAMPLES_ADVICE,))
         if isinstance(parsed, InvalidValue):
-            problems.append(table.problem(measurement.row, parsed))
+            problems.append(table.build_row_problem(measurement.row, parsed))
 
     if problems:
         raise ScenarioError(problems)
@@ -105,14 +105,14 @@ def read_samples(raw: bytes, name: str) -> Mapping[tuple[OfficeId, OfficeId], Sa
 
         parsed = invalid_code or _parse_delay_us(measurement, numbers)
         if isinstance(parsed, InvalidValue):
-            problems.append(table.problem(measurement.row, parsed))
+            problems.append(table.build_row_problem(measurement.row, parsed))
         elif parsed is not None:
             delays.setdefault(pair, []).append(parsed)
 
     for (sender, receiver), rows in lost_rows.items():
         if (sender, receiver) not in delays:
             message = f"every message from {sender} to {receiver} was lost, so that way has no delay"
-            problems.append(table.problem(rows[0], InvalidValue("E302", message, "add a row with a delay")))
+            problems.append(table.build_row_problem(rows[0], InvalidValue("E302", message, "add a row with a delay")))
     if problems:
         raise ScenarioError(problems)
     return {pair: Samples(tuple(sorted(samples)), len(lost_rows.get(pair, ()))) for pair, samples in delays.items()}
@@ -128,14 +128,14 @@ def _is_lost(cell: str) -> bool:
     return text in _LOST or text.rpartition(" ")[0] in _LOST
 
 
-def _read_delay_table(raw: bytes, name: str) -> Table:
-    if len(raw) > SCENARIO_LIMITS.size_bytes:
-        message = f"the table is too large: {len(raw):,} bytes; {SCENARIO_LIMITS.size_bytes >> 20} MiB are allowed"
+def _read_delay_table(raw: bytes, name: str) -> DelimitedTable:
+    if len(raw) > SCENARIO_LIMITS.max_bytes:
+        message = f"the table is too large: {len(raw):,} bytes; {SCENARIO_LIMITS.max_bytes >> 20} MiB are allowed"
         raise ScenarioError([Problem("E107", Position(Source(name, ()), 1, 1), message)])
     return read_table(raw, name, _find_pair_columns, _is_matrix, example=_EXAMPLE_HEADER)
 
 
-def _read_measurements(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
+def _read_measurements(table: DelimitedTable, problems: list[Problem]) -> Iterator[_Measurement]:
     columns = _find_pair_columns(table.header.cells)
     return _read_pair_list(table, *columns, problems) if columns else _read_matrix(table, problems)
 
@@ -161,7 +161,7 @@ def _is_matrix(header: Sequence[str]) -> bool:
     return code_count >= max(2, len(other_cells)) and not any(cell[0].isdigit() for cell in other_cells)
 
 
-def _find_units_row(table: Table) -> TableRow | None:
+def _find_units_row(table: DelimitedTable) -> TableRow | None:
     """Return the row under the header if it holds only units."""
     if not table.rows:
         return None
@@ -170,7 +170,7 @@ def _find_units_row(table: Table) -> TableRow | None:
     return first_row if has_only_units else None
 
 
-def _list_data_rows(table: Table) -> list[TableRow]:
+def _list_data_rows(table: DelimitedTable) -> list[TableRow]:
     """List the rows without comments, and without the notes and totals below the last row that names an office."""
     first_index = 1 if _find_units_row(table) else 0
     rows = [row for row in table.rows[first_index:] if not row.cells[0].startswith("#")]
@@ -179,31 +179,31 @@ def _list_data_rows(table: Table) -> list[TableRow]:
 
 
 def _read_pair_list(
-    table: Table, sender_column: int, receiver_column: int, problems: list[Problem]
+    table: DelimitedTable, sender_column: int, receiver_column: int, problems: list[Problem]
 ) -> Iterator[_Measurement]:
     """Yield the measurements of a table that has one row per sender and receiver."""
     units = _find_units_row(table) or TableRow(0, ())
     labels = [
-        " ".join(split_header_words(f"{cell} {units.cell(index)}")) for index, cell in enumerate(table.header.cells)
+        " ".join(split_header_words(f"{cell} {units.get_cell(index)}")) for index, cell in enumerate(table.header.cells)
     ]
     delay_column = _choose_delay_column(labels, table)
     # Without a column of units, the index lies past the last cell, which reads as empty.
     unit_column = next((index for index, label in enumerate(labels) if label in {"unit", "units"}), len(labels))
 
     for row in _list_data_rows(table):
-        sender, receiver = row.cell(sender_column), row.cell(receiver_column)
+        sender, receiver = row.get_cell(sender_column), row.get_cell(receiver_column)
         is_too_short = len(row.cells) <= delay_column and sender != receiver
         if is_too_short or len(row.cells) > len(labels):
             problems.append(_describe_wrong_length(table, row, len(labels)))
             continue
 
-        delay = row.cell(delay_column)
+        delay = row.get_cell(delay_column)
         if delay:
-            delay = f"{delay} {row.cell(unit_column)}".strip()
+            delay = f"{delay} {row.get_cell(unit_column)}".strip()
         yield _Measurement(row, _normalise_code(sender), _normalise_code(receiver), delay, labels[delay_column])
 
 
-def _choose_delay_column(labels: Sequence[str], table: Table) -> int:
+def _choose_delay_column(labels: Sequence[str], table: DelimitedTable) -> int:
     """Choose the column of delays: one way before round trip, then a plain value before a mean before a median."""
     ranks = {}
     for index, label in enumerate(labels):
@@ -226,10 +226,10 @@ def _choose_delay_column(labels: Sequence[str], table: Table) -> int:
     else:
         message = "no column says whether it holds one-way delays or round trips"
         invalid = InvalidValue("E203", message, "name the column 'one_way_ms' or 'rtt_ms'")
-    raise ScenarioError([table.problem(table.header, invalid)])
+    raise ScenarioError([table.build_row_problem(table.header, invalid)])
 
 
-def _read_matrix(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
+def _read_matrix(table: DelimitedTable, problems: list[Problem]) -> Iterator[_Measurement]:
     """Yield the measurements of a matrix. Rows are senders, unless the corner cell reads "to/from".
 
     The diagonal is ignored, and one triangle is enough.
@@ -237,14 +237,16 @@ def _read_matrix(table: Table, problems: list[Problem]) -> Iterator[_Measurement
     rows = _list_data_rows(table)
     header = table.header.cells
     code_column = _find_code_column(rows)
-    if code_column >= len(header) or any(row.cell(code_column) == header[code_column] != "" for row in rows):
+    if code_column >= len(header) or any(row.get_cell(code_column) == header[code_column] != "" for row in rows):
         header = (*header[:code_column], "", *header[code_column:])  # the R language omits the corner cell
 
     corner_words = split_header_words(header[code_column])
     label = " ".join((*corner_words, *split_header_words(_read_title(table))))
     if _ONE_WAY.search(label) and _ROUND_TRIP.search(label):
         message = "the title speaks of one-way delays and of round trips"
-        problems.append(table.problem(table.header, InvalidValue("E208", message, "take one of the two away")))
+        problems.append(
+            table.build_row_problem(table.header, InvalidValue("E208", message, "take one of the two away"))
+        )
     names_receiver_first = bool(corner_words) and corner_words[0] in _RECEIVER_WORDS
     is_transposed = names_receiver_first and not _SENDER_WORDS.isdisjoint(corner_words)
 
@@ -252,7 +254,7 @@ def _read_matrix(table: Table, problems: list[Problem]) -> Iterator[_Measurement
         if len(row.cells) > len(header):
             problems.append(_describe_wrong_length(table, row, len(header)))
             continue
-        row_office = row.cell(code_column)
+        row_office = row.get_cell(code_column)
         for index, (column_office, cell) in enumerate(zip(header, row.cells, strict=False)):
             if index != code_column and _CODE.fullmatch(column_office) and column_office.upper() != row_office.upper():
                 sender, receiver = (column_office, row_office) if is_transposed else (row_office, column_office)
@@ -268,18 +270,18 @@ def _find_code_column(rows: Sequence[TableRow]) -> int:
     return 0
 
 
-def _read_title(table: Table) -> str:
+def _read_title(table: DelimitedTable) -> str:
     """Join the title rows and the row of units, without the words that only look like units."""
-    rows = filter(None, (*table.titles, _find_units_row(table)))
+    rows = filter(None, (*table.title_rows, _find_units_row(table)))
     title = " ".join(cell for row in rows for cell in row.cells)
     # "US" is an office, not microseconds, and the "s" of "Monday's" is not seconds.
     return re.sub(r"\bUS\b|['\u2019]s\b", "", title)
 
 
-def _describe_wrong_length(table: Table, row: TableRow, column_count: int) -> Problem:
+def _describe_wrong_length(table: DelimitedTable, row: TableRow, column_count: int) -> Problem:
     message = f"a line has {column_count} values, this one {len(row.cells)}"
-    remedy = f"write one value for each column of line {table.header.line}"
-    return table.problem(row, InvalidValue("E203", message, remedy))
+    remedy = f"write one value for each column of line {table.header.line_number}"
+    return table.build_row_problem(row, InvalidValue("E203", message, remedy))
 
 
 def _normalise_code(code: str) -> str:
@@ -288,11 +290,11 @@ def _normalise_code(code: str) -> str:
     return normalised if _CODE.fullmatch(normalised) else code
 
 
-def _check_codes(measurement: _Measurement, table: Table) -> InvalidValue | None:
+def _check_codes(measurement: _Measurement, table: DelimitedTable) -> InvalidValue | None:
     return _check_code(measurement.sender, table) or _check_code(measurement.receiver, table)
 
 
-def _check_code(cell: str, table: Table) -> InvalidValue | None:
+def _check_code(cell: str, table: DelimitedTable) -> InvalidValue | None:
     if _CODE.fullmatch(cell):
         return None
     if table.is_encoding_guessed and not cell.isascii():

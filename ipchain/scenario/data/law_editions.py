@@ -40,7 +40,7 @@ from ipchain.sentences.citation import with_article
 INVENTED_OFFICES_KEY: Final = "invented"
 """The key under which all invented offices share their facts. The key of a real office is its code."""
 
-Facts = Mapping[str, tuple[str, ...]]
+FactsByPath = Mapping[str, tuple[str, ...]]
 """One office's facts by dotted path. Each is (value, source, as_of, confidence, note), in the order of `FACT_KEYS`."""
 
 
@@ -70,7 +70,7 @@ def format_installed_law(offices: Iterable[OfficeId], edition: str = NEWEST_EDIT
     return f"{edition} {json.dumps(corrections_by_office)}" if corrections_by_office else edition
 
 
-def _find_changed_values(office_key: str, edition: str) -> Facts:
+def _find_changed_values(office_key: str, edition: str) -> FactsByPath:
     """Find the corrections that change a value. A better source alone is no new law that a ledger must adopt."""
     frozen_facts = _read_editions()[edition].get(office_key, {})
     changed_facts = {}
@@ -82,7 +82,7 @@ def _find_changed_values(office_key: str, edition: str) -> Facts:
     return changed_facts
 
 
-def find_installed_corrections(office_key: str, edition: str = NEWEST_EDITION) -> Facts:
+def find_installed_corrections(office_key: str, edition: str = NEWEST_EDITION) -> FactsByPath:
     """Find the facts in which an installed file differs from an edition. Facts newer than the edition are ignored."""
     frozen_facts = _read_editions()[edition].get(office_key, {})
     installed_facts = _read_installed_facts(office_key)
@@ -93,7 +93,7 @@ def find_installed_corrections(office_key: str, edition: str = NEWEST_EDITION) -
     }
 
 
-def parse_corrections(law: str, office: OfficeId) -> Facts:
+def parse_corrections(law: str, office: OfficeId) -> FactsByPath:
     """Parse the corrections that a law states for one office. Raises InvalidLaw."""
     corrections_json = law.partition(" ")[2] or "{}"
     try:
@@ -172,7 +172,7 @@ def _build_profile(law: str, office: OfficeId) -> LegalProfile:
     return profile
 
 
-def _nest_facts(facts: Facts, installed_facts: Facts) -> dict[str, Any]:
+def _nest_facts(facts: FactsByPath, installed_facts: FactsByPath) -> dict[str, Any]:
     """Turn dotted paths into the nested groups of an office file, and add the articles of `installed_facts`."""
     document: dict[str, Any] = {}
     for path, fact in facts.items():
@@ -188,7 +188,7 @@ def _nest_facts(facts: Facts, installed_facts: Facts) -> dict[str, Any]:
     return document
 
 
-def _resolve_facts(law: str, office: OfficeId) -> Facts:
+def _resolve_facts(law: str, office: OfficeId) -> FactsByPath:
     """Apply a law's corrections to its edition, for one office. Raises UnknownEdition and InvalidLaw."""
     edition = get_edition(law)
     if edition not in EDITIONS:
@@ -225,7 +225,7 @@ def _check_correction(path: str, fact: tuple[str, ...], edition: str) -> None:
         raise InvalidLaw(f"the law {edition} has no fact '{path}'; it came with {EDITION_2027}")
 
 
-def _without_facts_of_2027(facts: Facts) -> Facts:
+def _without_facts_of_2027(facts: FactsByPath) -> FactsByPath:
     """Drop the facts that edition 2027-01 introduced, and the kinds of right that it added: those with `kept_by`."""
     new_kinds = {path.split(".")[1] for path in facts if path.endswith(".kept_by")}
     return {
@@ -238,7 +238,7 @@ def _get_office_key(office: OfficeId) -> str:
 
 
 @cache
-def _read_editions() -> Mapping[str, Mapping[str, Facts]]:
+def _read_editions() -> Mapping[str, Mapping[str, FactsByPath]]:
     """Read the frozen facts, by edition and office key.
 
     A row also holds for all later editions. A row with empty cells removes its fact, and a cell `=` repeats the text
@@ -260,13 +260,13 @@ def _read_editions() -> Mapping[str, Mapping[str, Facts]]:
     return editions
 
 
-def _read_installed_facts(office_key: str) -> Facts:
+def _read_installed_facts(office_key: str) -> FactsByPath:
     """Read the facts of an installed office file, without their articles."""
     return {path: fact[:-1] for path, fact in _read_installed_facts_with_articles(office_key).items()}
 
 
 @cache
-def _read_installed_facts_with_articles(office_key: str) -> Facts:
+def _read_installed_facts_with_articles(office_key: str) -> FactsByPath:
     """Read the facts of an installed office file, each with its article appended. Empty if there is no file."""
     if office_key != INVENTED_OFFICES_KEY and office_key not in list_offices_with_file():
         return {}

@@ -13,7 +13,7 @@ from ipchain.problems import ScenarioError, has_errors, truncate
 from ipchain.register_files.open_points import ImportSurvey
 from ipchain.register_files.records import FIELDS, NO_STATE, REFUSE, STATES, TAKE, Hints, Names, UnreadableRegister
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.reading.binding import Context, Group, read_fields, write_fields
+from ipchain.scenario.reading.binding import KeyGroup, ReadContext, read_fields, write_fields
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import read_typed_values
 from ipchain.scenario.reading.repair import parse_with_repairs
@@ -24,7 +24,7 @@ from ipchain.suggestions import format_short_list
 
 SUFFIX: Final = ".mapping.yaml"
 _HINT_NAMES: Final = frozenset(field.name for field in fields(Hints))
-MAPPING: Final = Group("mapping", tuple(field for field in HOLDINGS_SOURCE.fields if field.key in _HINT_NAMES))
+MAPPING: Final = KeyGroup("mapping", tuple(field for field in HOLDINGS_SOURCE.fields if field.name in _HINT_NAMES))
 _COMMON_FIELDS: Final = ("number", "owner", "status", "words", "filed", "registered", "expires", "classes")
 _OPTIONAL_KEY_HELP: Final = {
     "kind": f"one of {format_short_list(kind.value for kind in Kind)}, for records that do not show theirs",
@@ -48,7 +48,7 @@ def with_mapping(hints: HintsType, name: str, read_file: Callable[[str], bytes])
     if block is None or has_errors(report.problems):
         raise ScenarioError(report.problems)
 
-    merged = read_fields(MAPPING.fields, block, Context(report))
+    merged = read_fields(MAPPING.fields, block, ReadContext(report))
     merged.setdefault("unclear_owners", REFUSE)
     for key, mapped_value in merged.items():
         own_value = getattr(hints, key)
@@ -77,7 +77,7 @@ def _read_mapping(name: str, read_file: Callable[[str], bytes]) -> bytes:
 def draft_mapping_file(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
     """Yield the lines of a guessed mapping file. Open questions and sample values of each column are comments."""
     yield "# A guess. Correct it, and name this file with --mapping, or with 'mapping' in a scenario's holdings."
-    yield from (f"# To check: {point}" for point in survey.points)
+    yield from (f"# To check: {point}" for point in survey.blocking_issues)
     yield from _draft_simple_keys(survey, hints)
     yield from _draft_columns(survey, hints)
     yield from _draft_word_meanings(survey, hints, "statuses", "status", [*STATES, NO_STATE])
@@ -87,7 +87,7 @@ def draft_mapping_file(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
 
 
 def _draft_simple_keys(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
-    records = hints.records or next((sheet.records for sheet in survey.sheets if sheet.records), "")
+    records = hints.records or next((sheet.records_path for sheet in survey.sheets if sheet.records_path), "")
     simple_hints = replace(survey.guess_owner_hints(), records=records, columns=(), statuses=(), kinds=(), owners=())
     values = write_fields(MAPPING.fields, simple_hints)
     yield from (f"{key}: {text}" for key, text in values.items())
@@ -95,13 +95,16 @@ def _draft_simple_keys(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
 
 
 def _draft_columns(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
-    known_columns = (*hints.columns, *(pair for sheet in survey.sheets for pair in sheet.guessed))
-    columns = [*(pair for pair in known_columns if pair[0] not in dict(survey.guess)), *survey.guess]
+    known_columns = (*hints.columns, *(pair for sheet in survey.sheets for pair in sheet.guessed_paths))
+    columns = [
+        *(pair for pair in known_columns if pair[0] not in dict(survey.guessed_columns)),
+        *survey.guessed_columns,
+    ]
     yield f"# The fields are {', '.join(FIELDS)}."
     yield "columns:" if columns else "columns: {}"
     yield from (f"  {field}: {text}" for field, text in format_columns_by_field(columns).items())
 
-    mapped_fields = {*dict(columns), *survey.used.values()}
+    mapped_fields = {*dict(columns), *survey.field_by_column.values()}
     if missing_fields := format_short_list(field for field in _COMMON_FIELDS if field not in mapped_fields):
         yield f"# Add to the columns, if the files have them: {missing_fields}."
 
@@ -109,8 +112,8 @@ def _draft_columns(survey: ImportSurvey, hints: Hints) -> Iterator[str]:
 def _draft_word_meanings(survey: ImportSurvey, hints: Hints, key: str, field: str, choices: list[str]) -> Iterator[str]:
     """Yield the table from the words in the column of `field` to `choices`. Unknown words get an empty meaning."""
     # While several columns are possible, none of their words needs a meaning yet.
-    is_column_chosen = len(survey.choices.get(field, ())) <= 1
-    blank_meanings = [(word, "") for word in survey.unknown(field) if is_column_chosen]
+    is_column_chosen = len(survey.candidates_by_field.get(field, ())) <= 1
+    blank_meanings = [(word, "") for word in survey.list_unknown_values(field) if is_column_chosen]
     meanings = [*getattr(hints, key), *blank_meanings]
     if not meanings:
         yield f"# {key}: {{WORD: MEANING}}, for the words of a column that you add; {format_short_list(choices, 30)}"
@@ -142,8 +145,9 @@ def _draft_owners(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
 
 def _list_sample_values(survey: ImportSurvey) -> Iterator[str]:
     yield "# The columns, their first values, and what they are read as without this file:"
-    for column in dict.fromkeys((*survey.used, *survey.values)):
+    for column in dict.fromkeys((*survey.field_by_column, *survey.samples_by_column)):
         # A column with few values may hold statuses, so all of them are shown.
-        max_values = 3 if len(survey.values.get(column, [])) > 30 else 30
-        gap_note = ", sometimes empty" if column in survey.gaps else ""
-        yield f"#   {survey.samples([column], values=max_values)}{gap_note}  {survey.used.get(column, '')}".rstrip()
+        max_values = 3 if len(survey.samples_by_column.get(column, [])) > 30 else 30
+        gap_note = ", sometimes empty" if column in survey.columns_with_gaps else ""
+        samples = survey.format_samples([column], values=max_values)
+        yield f"#   {samples}{gap_note}  {survey.field_by_column.get(column, '')}".rstrip()

@@ -4,7 +4,7 @@ from itertools import cycle
 from typing import Final
 
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file
-from ipchain.scenario.reading.binding import TRIAL
+from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.reading.scalars import parse_office_count
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
 
@@ -31,10 +31,10 @@ def _expand_in_variants(top: MapNode, variants: MapNode) -> MapNode:
         variants = _replace_value(variants, "offices", MapNode(office_variants.spot, entries))
         top = _replace_value(top, "variants", variants)
 
-    trials = variants.get(TRIAL)
+    trials = variants.get(TRIAL_AXIS)
     if isinstance(trials, MapNode):
         entries = tuple(map(_expand_in_trial, trials.entries))
-        variants = _replace_value(variants, TRIAL, MapNode(trials.spot, entries))
+        variants = _replace_value(variants, TRIAL_AXIS, MapNode(trials.spot, entries))
         top = _replace_value(top, "variants", variants)
     return top
 

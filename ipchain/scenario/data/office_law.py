@@ -35,10 +35,16 @@ from ipchain.rights.legal_profile import (
     UnrecordableLicence,
     resolve_fact_path,
 )
-from ipchain.scenario.yaml.forms import Form, Parse, explain_unlisted_word, make_choice_parser, make_enum_parser
+from ipchain.scenario.yaml.forms import Form, Parse, explain_invalid_choice, make_choice_parser, make_enum_parser
 from ipchain.scenario.yaml.money import parse_currency
 from ipchain.scenario.yaml.tree import MapNode
-from ipchain.scenario.yaml.values import parse_bool, parse_date, parse_legal_term, parse_share, parse_whole_number
+from ipchain.scenario.yaml.values import (
+    parse_bool,
+    parse_date,
+    parse_legal_term,
+    parse_non_negative_integer,
+    parse_share,
+)
 
 _WEEKDAYS: Final = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 
@@ -47,7 +53,7 @@ def _parse_weekend(text: str) -> frozenset[int] | InvalidValue:
     """Read `saturday and sunday` or `none` as `date.weekday` numbers."""
     days = [word for word in text.lower().replace(",", " ").split() if word not in {"and", "none"}]
     if unknown_days := [day for day in days if day not in _WEEKDAYS]:
-        return explain_unlisted_word(unknown_days[0], _WEEKDAYS)
+        return explain_invalid_choice(unknown_days[0], _WEEKDAYS)
     if set(days) == set(_WEEKDAYS):
         return InvalidValue("E302", "an office that is closed on all seven days can take no act", "leave one out")
     return frozenset(map(_WEEKDAYS.index, days))
@@ -86,11 +92,11 @@ _DUTY_PARSERS: Final[Mapping[str, Parse[Any]]] = {
     "plain_for": parse_legal_term,
     "grace": lambda text: Term() if text == "none" else parse_legal_term(text),
     "counts_from": make_choice_parser(("due", "anniversary", "grace-end", "last-day")),
-    "amount": _make_list_parser(parse_whole_number),
-    "per_class": _make_list_parser(parse_whole_number),
-    "surcharge": lambda text: parse_share(text) if "%" in text else parse_whole_number(text),
-    "surcharge_per_class": _make_list_parser(parse_whole_number),
-    "surcharge_limit": parse_whole_number,
+    "amount": _make_list_parser(parse_non_negative_integer),
+    "per_class": _make_list_parser(parse_non_negative_integer),
+    "surcharge": lambda text: parse_share(text) if "%" in text else parse_non_negative_integer(text),
+    "surcharge_per_class": _make_list_parser(parse_non_negative_integer),
+    "surcharge_limit": parse_non_negative_integer,
     "surcharge_monthly": parse_bool,
 }
 _DECIDER: Final = make_choice_parser(("office", "court", "either"))
@@ -118,7 +124,7 @@ FACTS: Final[Mapping[str, Parse[Any]]] = {
     "pct.member": parse_bool,
     "pct.national_phase": parse_legal_term,
     "hague.member": parse_bool,
-    "hague.refusal_months": parse_whole_number,
+    "hague.refusal_months": parse_non_negative_integer,
     "registers.trade-mark.challenges.non-use.after": parse_legal_term,
     "registers.trade-mark.challenges.non-use.runs_from": make_choice_parser(("registration", "opposition-end")),
     "registers.trade-mark.challenges.non-use.decider": _DECIDER,
@@ -234,8 +240,8 @@ def parse_legal_profile(office: OfficeId, file: Form, edition: str = NEWEST_EDIT
     for kind, register in _open_registers(file):
         path = f"registers.{kind.value}"
         if kind is Kind.TRADE_MARK:
-            examination = register.part("examination", _list_keys(f"{path}.examination"), needed=False)
-            earlier_marks = examination.fact("earlier_marks", parse_bool) if examination else None
+            examination = register.open_subform("examination", _list_keys(f"{path}.examination"), needed=False)
+            earlier_marks = examination.parse_fact("earlier_marks", parse_bool) if examination else None
         opposition_rules = _read_opposition(register, path)
         protection_rules = _read_protection(register, path)
         if opposition_rules and protection_rules:
@@ -245,8 +251,8 @@ def parse_legal_profile(office: OfficeId, file: Form, edition: str = NEWEST_EDIT
     licence = _read_licence_rules(file)
     transfer = _read_transfer_rules(file)
     madrid = _read_madrid_rules(file)
-    if representation := file.part("representation", _list_keys("representation"), needed=False):
-        representation.fact("required_if", make_enum_parser(_RepresentationRequirement))
+    if representation := file.open_subform("representation", _list_keys("representation"), needed=False):
+        representation.parse_fact("required_if", make_enum_parser(_RepresentationRequirement))
     facts = dict(_read_optional_facts(file, ""))
     if licence is None or transfer is None:
         return None
@@ -269,11 +275,11 @@ def parse_legal_profile(office: OfficeId, file: Form, edition: str = NEWEST_EDIT
 
 def _open_registers(file: Form) -> Iterator[tuple[Kind, Form]]:
     """Yield the group of each kind of right that the file has under `registers`."""
-    registers = file.part("registers", _KINDS)
+    registers = file.open_subform("registers", _KINDS)
     if registers is None:
         return
     for kind in Kind:
-        if register := registers.part(kind.value, _list_keys(f"registers.{kind.value}"), needed=False):
+        if register := registers.open_subform(kind.value, _list_keys(f"registers.{kind.value}"), needed=False):
             yield kind, register
 
 
@@ -287,7 +293,7 @@ def _read_optional_facts(group: Form, path: str) -> Iterator[tuple[str, Fact[Any
         generic_path = _replace_date_with_placeholder(child_path)
 
         if parse := FACT_PATHS.get(generic_path):
-            if fact := group.fact(key, parse):
+            if fact := group.parse_fact(key, parse):
                 yield child_path, fact
         elif key in _TRANSITION_KEYS:
             yield from _read_transition_facts(group, key, child_path)
@@ -295,7 +301,7 @@ def _read_optional_facts(group: Form, path: str) -> Iterator[tuple[str, Fact[Any
             if isinstance(node, MapNode):
                 yield from _read_optional_facts(Form(node, f"'{key}'", node.spot, group.problems), child_path)
         elif child_keys := _list_keys(generic_path):
-            child = group.part(key, child_keys)
+            child = group.open_subform(key, child_keys)
             if child:
                 yield from _read_optional_facts(child, child_path)
 
@@ -304,13 +310,13 @@ def _read_transition_facts(register: Form, key: str, path: str) -> Iterator[tupl
     """Yield the facts under `filed_before` or `registered_before`, whose keys are cut-off dates."""
     node = register.node.get(key)
     date_keys = [entry.key for entry in node.entries] if isinstance(node, MapNode) else []
-    group = register.part(key, [date_key.text for date_key in date_keys])
+    group = register.open_subform(key, [date_key.text for date_key in date_keys])
     for date_key in date_keys:
         cut_off = parse_date(date_key.text)
         if isinstance(cut_off, InvalidValue):
             register.problems.append(Problem(cut_off.code, date_key.spot, cut_off.message, cut_off.note))
             continue
-        older_rules = group.part(date_key.text, _list_keys(f"{path}.{_DATE_PLACEHOLDER}")) if group else None
+        older_rules = group.open_subform(date_key.text, _list_keys(f"{path}.{_DATE_PLACEHOLDER}")) if group else None
         if older_rules:
             yield from _read_optional_facts(older_rules, f"{path}.{cut_off}")
 
@@ -333,12 +339,12 @@ def _build_transitions(facts: Mapping[str, Fact[Any]]) -> tuple[Transition, ...]
 
 
 def _read_opposition(register: Form, path: str) -> Opposition | None:
-    group = register.part("opposition", _list_keys(f"{path}.opposition"))
-    mode = group.fact("mode", make_enum_parser(OppositionMode)) if group else None
+    group = register.open_subform("opposition", _list_keys(f"{path}.opposition"))
+    mode = group.parse_fact("mode", make_enum_parser(OppositionMode)) if group else None
     if group is None or mode is None:
         return None
     has_window = mode.value is not OppositionMode.NONE
-    window = group.fact("window", parse_legal_term, needed=has_window and register.node.get("kept_by") is None)
+    window = group.parse_fact("window", parse_legal_term, needed=has_window and register.node.get("kept_by") is None)
     if window and not has_window:
         spot = group.node.entries[-1].key.spot
         group.problems.append(Problem("E209", spot, "where nothing can be opposed there is no window", "take it away"))
@@ -346,28 +352,30 @@ def _read_opposition(register: Form, path: str) -> Opposition | None:
 
 
 def _read_protection(register: Form, path: str) -> Protection | None:
-    group = register.part("protection", _list_keys(f"{path}.protection"))
+    group = register.open_subform("protection", _list_keys(f"{path}.protection"))
     if group is None:
         return None
-    renewable = group.fact("renewable", parse_bool)
-    grace = group.fact("grace", parse_legal_term, needed=False)
-    longest_term = group.fact("most", parse_legal_term, needed=False)
-    term_from = group.fact("term_from", make_enum_parser(TermStart), needed=False)
+    renewable = group.parse_fact("renewable", parse_bool)
+    grace = group.parse_fact("grace", parse_legal_term, needed=False)
+    longest_term = group.parse_fact("most", parse_legal_term, needed=False)
+    term_from = group.parse_fact("term_from", make_enum_parser(TermStart), needed=False)
     can_end_at_once = term_from is not None and term_from.value is TermStart.PUBLICATION
-    term = group.fact("term", lambda text: Term() if can_end_at_once and text == "0 days" else parse_legal_term(text))
+    term = group.parse_fact(
+        "term", lambda text: Term() if can_end_at_once and text == "0 days" else parse_legal_term(text)
+    )
     return Protection(term, renewable, grace, longest_term, term_from) if term and renewable else None
 
 
 def _read_licence_rules(file: Form) -> LicenceRules | None:
-    group = file.part("licence", _list_keys("licence"))
+    group = file.open_subform("licence", _list_keys("licence"))
     if group is None:
         return None
-    recordable = group.fact("recordable", parse_bool)
-    effect = group.fact("effect", make_enum_parser(Effect))
-    exclusivity_blocks = group.fact("exclusivity_blocks", parse_bool)
-    partial_territory = group.fact("partial_territory", parse_bool, needed=False)
-    sublicence = group.fact("sublicence", parse_bool, needed=False)
-    partial_goods = group.fact("partial_goods", parse_bool, needed=False)
+    recordable = group.parse_fact("recordable", parse_bool)
+    effect = group.parse_fact("effect", make_enum_parser(Effect))
+    exclusivity_blocks = group.parse_fact("exclusivity_blocks", parse_bool)
+    partial_territory = group.parse_fact("partial_territory", parse_bool, needed=False)
+    sublicence = group.parse_fact("sublicence", parse_bool, needed=False)
+    partial_goods = group.parse_fact("partial_goods", parse_bool, needed=False)
     if recordable is None or effect is None or exclusivity_blocks is None:
         return None
     unrecordable = _read_unrecordable_licences(group)
@@ -385,10 +393,10 @@ def _read_licence_rules(file: Form) -> LicenceRules | None:
 
 def _read_unrecordable_licences(licence: Form) -> tuple[Fact[UnrecordableLicence], ...]:
     """Read the types of licence that cannot be recorded, by kind of right: `patent: {value: non-exclusive, ...}`."""
-    group = licence.part("unrecordable", [kind.value for kind in Kind], needed=False)
+    group = licence.open_subform("unrecordable", [kind.value for kind in Kind], needed=False)
     if group is None:
         return ()
-    facts = (group.fact(kind.value, _make_licence_type_parser(kind), needed=False) for kind in Kind)
+    facts = (group.parse_fact(kind.value, _make_licence_type_parser(kind), needed=False) for kind in Kind)
     return tuple(fact for fact in facts if fact is not None)
 
 
@@ -406,38 +414,38 @@ def _make_licence_type_parser(kind: Kind) -> Parse[UnrecordableLicence]:
 
 def _read_effect_by_kind(rules: Form) -> Mapping[Kind, Fact[Effect]]:
     """Read the kinds of right whose recordal has another effect: `patent: {value: constitutive, ...}`."""
-    group = rules.part("effect_by_kind", [kind.value for kind in Kind], needed=False)
+    group = rules.open_subform("effect_by_kind", [kind.value for kind in Kind], needed=False)
     if group is None:
         return {}
-    facts = ((kind, group.fact(kind.value, make_enum_parser(Effect), needed=False)) for kind in Kind)
+    facts = ((kind, group.parse_fact(kind.value, make_enum_parser(Effect), needed=False)) for kind in Kind)
     return {kind: fact for kind, fact in facts if fact is not None}
 
 
 def _read_transfer_rules(file: Form) -> TransferRules | None:
-    group = file.part("transfer", _list_keys("transfer"))
+    group = file.open_subform("transfer", _list_keys("transfer"))
     if group is None:
         return None
-    effect = group.fact("effect", make_enum_parser(Effect))
-    partial_goods = group.fact("partial_goods", parse_bool, needed=False)
+    effect = group.parse_fact("effect", make_enum_parser(Effect))
+    partial_goods = group.parse_fact("partial_goods", parse_bool, needed=False)
     # Only a race-notice system depends on the period for recordal, so only there is it required.
     is_race_notice = effect is not None and effect.value is Effect.RACE_NOTICE
-    record_within = group.fact("record_within", parse_legal_term, needed=is_race_notice)
+    record_within = group.parse_fact("record_within", parse_legal_term, needed=is_race_notice)
     return TransferRules(effect, partial_goods, record_within, _read_effect_by_kind(group)) if effect else None
 
 
 def _read_madrid_rules(file: Form) -> MadridRules:
-    group = file.part("madrid", _list_keys("madrid"), needed=False)
+    group = file.open_subform("madrid", _list_keys("madrid"), needed=False)
     if group is None:
         return MadridRules()
-    licence_has_effect = group.fact("ib_licence_effect", parse_bool, needed=False)
-    opt_out = group.fact("ib_licence_opt_out", make_enum_parser(OptOut), needed=False)
+    licence_has_effect = group.parse_fact("ib_licence_effect", parse_bool, needed=False)
+    opt_out = group.parse_fact("ib_licence_opt_out", make_enum_parser(OptOut), needed=False)
     if opt_out is not None and (licence_has_effect is None or licence_has_effect.value):
         spot = group.node.entries[-1].key.spot
         message = "an office opts out only where the entry has no effect"
         group.problems.append(Problem("E209", spot, message, "take it away, or write 'ib_licence_effect: no'"))
     return MadridRules(
-        group.fact("refusal_months", parse_whole_number, needed=False),
-        group.fact("opposition_after_18", parse_bool, needed=False),
+        group.parse_fact("refusal_months", parse_non_negative_integer, needed=False),
+        group.parse_fact("opposition_after_18", parse_bool, needed=False),
         licence_has_effect,
         opt_out,
     )

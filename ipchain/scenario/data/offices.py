@@ -30,7 +30,7 @@ from ipchain.rights.unknown_law import build_unknown_profile
 from ipchain.scenario.data.office_law import LAW_KEYS, parse_legal_profile
 from ipchain.scenario.data.st3 import find_withdrawn_code_name, load_st3_offices
 from ipchain.scenario.files import find_shipped_folder
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.reading.scalars import MAX_INVENTED_OFFICES
 from ipchain.scenario.yaml.forms import Form, make_choice_parser, open_form
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, parse_tree, read_tree
@@ -72,7 +72,7 @@ class Party(Struct, frozen=True):
     """The office of the party's home state. None means unknown: no default stands in for it."""
 
 
-class Place(NamedTuple):
+class OfficeLocation(NamedTuple):
     """The fields of a profile that say where the office is."""
 
     city: str
@@ -120,7 +120,7 @@ def load_profile(code: str) -> OfficeProfile:
         raise UsageError(f"there is no office code '{truncate(code)}'; see 'ipchain list offices'")
     latitude_udeg = round(float(row.latitude) * 1_000_000)
     longitude_udeg = round(float(row.longitude) * 1_000_000)
-    place = Place(row.city, latitude_udeg, longitude_udeg, row.time_zone)
+    place = OfficeLocation(row.city, latitude_udeg, longitude_udeg, row.time_zone)
     return OfficeProfile(
         office, row.name or row.en, {"en": row.en, "zh": row.zh}, *place, build_unknown_profile(office)
     )
@@ -189,8 +189,8 @@ def _parse_profile(file: Form) -> OfficeProfile | None:
 
     # These keys are validated, but are not part of the profile.
     file.value("region", make_choice_parser(REGIONS))
-    file.values("machine_made", make_choice_parser(LANGUAGES))
-    file.values("known_as", parse_free_text)
+    file.parse_list("machine_made", make_choice_parser(LANGUAGES))
+    file.parse_list("known_as", parse_free_text)
 
     legal = parse_legal_profile(code or OfficeId("??"), file)
     if code is None or name is None or names is None or place is None or legal is None:
@@ -198,18 +198,18 @@ def _parse_profile(file: Form) -> OfficeProfile | None:
     return OfficeProfile(code, name, names, *place, legal)
 
 
-def _parse_place(file: Form) -> Place | None:
+def _parse_place(file: Form) -> OfficeLocation | None:
     city = file.value("city", parse_free_text)
     latitude = file.value("latitude", lambda text: _parse_microdegrees(text, 90))
     longitude = file.value("longitude", lambda text: _parse_microdegrees(text, 180))
     time_zone = file.value("time_zone", _parse_time_zone)
     if city is None or latitude is None or longitude is None or time_zone is None:
         return None
-    return Place(city, latitude, longitude, time_zone)
+    return OfficeLocation(city, latitude, longitude, time_zone)
 
 
 def _parse_names(file: Form) -> Mapping[str, str] | None:
-    group = file.part("names", LANGUAGES)
+    group = file.open_subform("names", LANGUAGES)
     if group is None:
         return None
     names = {language: group.value(language, parse_free_text) for language in LANGUAGES}
@@ -297,7 +297,7 @@ def find_offices_by_name(name: str) -> tuple[OfficeId, ...]:
 
 
 @cache
-def locate_office(code: OfficeId) -> Place:
+def locate_office(code: OfficeId) -> OfficeLocation:
     """Find where a real office is, without parsing its law if possible. Raises UsageError for an unknown code."""
     if code in _find_office_files():
         header = open_form(_read_header(code), "an office file", _HEADER_KEYS, [])
@@ -305,7 +305,7 @@ def locate_office(code: OfficeId) -> Place:
         if place:
             return place
     profile = load_profile(code)
-    return Place(profile.city, profile.latitude_udeg, profile.longitude_udeg, profile.time_zone)
+    return OfficeLocation(profile.city, profile.latitude_udeg, profile.longitude_udeg, profile.time_zone)
 
 
 @cache
@@ -378,7 +378,7 @@ def parse_offices(top: ParsedMapping, report: ProblemReport) -> tuple[OfficeProf
 
 def _parse_office_list(section: ParsedList, report: ProblemReport) -> tuple[OfficeProfile, ...]:
     """Parse the short form, `offices: [EM, JP]`, which allows only real offices."""
-    codes = [item for item in section.items if isinstance(item, Leaf)]
+    codes = [item for item in section.items if isinstance(item, ParsedScalar)]
     invented_codes = [leaf for leaf in codes if leaf.text in ALL_INVENTED_CODES]
     if invented_codes:
         _report_invented_offices_in_list(invented_codes, report)
@@ -388,19 +388,21 @@ def _parse_office_list(section: ParsedList, report: ProblemReport) -> tuple[Offi
         if leaf.text in ALL_INVENTED_CODES:
             continue
         if leaf.text in profiles:
-            report.add("E408", leaf.spot, f"the office '{leaf.text}' stands twice", "take one of the two away")
-        elif profile := _load_real_office(leaf.text, leaf.spot, report):
+            report.add("E408", leaf.position, f"the office '{leaf.text}' stands twice", "take one of the two away")
+        elif profile := _load_real_office(leaf.text, leaf.position, report):
             profiles[profile.code] = profile
     return tuple(profiles.values())
 
 
-def _report_invented_offices_in_list(codes: Sequence[Leaf], report: ProblemReport) -> None:
+def _report_invented_offices_in_list(codes: Sequence[ParsedScalar], report: ProblemReport) -> None:
     """Report one problem for all of them, since they share one remedy: a mapping in place of the list."""
     code = codes[0].text
     message = f"'{code}' is free for an invented office, which needs a name and a place"
     if len(codes) > 1:
         message += f"; so do {format_short_list(leaf.text for leaf in codes[1:])}"
-    report.add("E203", codes[0].spot, message, f"write 'offices: {{{code}: {{name: Meridia, near: EM}}, EM: {{}}}}'")
+    report.add(
+        "E203", codes[0].position, message, f"write 'offices: {{{code}: {{name: Meridia, near: EM}}, EM: {{}}}}'"
+    )
 
 
 def _load_real_office(code: str, position: Position, report: ProblemReport) -> OfficeProfile | None:
@@ -416,7 +418,7 @@ def _parse_office_details(
     """Parse one entry of the long form, such as `EM: {weight: 2}`. Return None if it gives no office."""
     weight = details.get("weight", int)
     if weight == 0:
-        report.add("E302", details.fields["weight"].spot, "an office has a weight of at least 1", "write 1 or more")
+        report.add("E302", details.fields["weight"].position, "an office has a weight of at least 1", "write 1 or more")
 
     if code in ALL_INVENTED_CODES:
         profile = _parse_invented_office(code, position, details, report)
@@ -458,9 +460,9 @@ def _parse_invented_office(
             report.add("E203", position, message, "write 'name: Meridia'" if key == "name" else "write 'near: EM'")
 
     name = details.get("name", str)
-    near = details.leaf("near")
+    near = details.get_scalar("near")
     if near is not None and not is_real_office(near.text):
-        report_unknown_office(near.text, near.spot, report)
+        report_unknown_office(near.text, near.position, report)
         return None
     if name is None or (near is None and needs_near):
         return None
@@ -490,19 +492,19 @@ def _apply_coordinates(profile: OfficeProfile, details: ParsedMapping, report: P
 def check_courts(top: ParsedMapping, profiles: Sequence[OfficeProfile], report: ProblemReport) -> None:
     """Report a court that does not share its ledger with the office whose register it binds (E401)."""
     codes = {profile.code for profile in profiles}
-    section = top.block("offices")
+    section = top.get_mapping("offices")
     for court in profiles:
         if court.court_of is None or court.court_of in codes:
             continue
-        details = section.block(court.code) if section else None
+        details = section.get_mapping(court.code) if section else None
         if details is not None:
             message = f"the court {court.code} binds the register of {court.court_of}, which is not on its ledger"
-            report.add("E401", details.fields["near"].spot, message, f"add {court.court_of} to the same 'offices'")
+            report.add("E401", details.fields["near"].position, message, f"add {court.court_of} to the same 'offices'")
 
 
 def parse_parties(top: ParsedMapping) -> tuple[Party, ...]:
     """Parse the `parties` section, in the order of the file. A party without a `name` is called by its id."""
-    section = top.block("parties")
+    section = top.get_mapping("parties")
     if section is None:
         return ()
 

@@ -13,8 +13,11 @@ from ipchain.names import OfficeId
 from ipchain.scenario.files import find_shipped_folder
 
 
-class Listed(NamedTuple):
-    """One row of the table. `en` and `zh` are the full names; `name` is the short one, or empty if it equals `en`."""
+class St3Office(NamedTuple):
+    """One office of the ST.3 table.
+
+    `en` and `zh` are the full names; `name` is the short one, or empty if it equals `en`.
+    """
 
     name: str
     en: str
@@ -26,7 +29,7 @@ class Listed(NamedTuple):
 
 
 @cache
-def load_st3_offices() -> Mapping[OfficeId, Listed]:
+def load_st3_offices() -> Mapping[OfficeId, St3Office]:
     """Return the offices whose code is still in use, by code and in the order of the table."""
     return {code: row for code, row in _rows().items() if row.city}
 
@@ -38,6 +41,6 @@ def find_withdrawn_code_name(code: str) -> str:
 
 
 @cache
-def _rows() -> Mapping[OfficeId, Listed]:
+def _rows() -> Mapping[OfficeId, St3Office]:
     _, *rows = csv.reader((find_shipped_folder("nodes") / "st3.csv").read_text(encoding="utf-8").splitlines())
-    return {OfficeId(code): Listed(*cells) for code, *cells in rows}
+    return {OfficeId(code): St3Office(*cells) for code, *cells in rows}

@@ -11,7 +11,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.interop.record_form import RULES, CommonField, CommonModel
-from ipchain.interop.status import Label, Rows, StatusTable, StatusWord
+from ipchain.interop.status import CommonStatus, StatusByLabel, StatusLabel, StatusTable
 from ipchain.names import OfficeId
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.rights.legal_profile import Confidence, Fact
@@ -19,7 +19,7 @@ from ipchain.rights.lifecycle import State
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.yaml.forms import FACT_KEYS, Form, make_enum_parser, open_form
 from ipchain.scenario.yaml.tree import MapNode, read_tree
-from ipchain.scenario.yaml.values import parse_bool, parse_date, parse_free_text, parse_whole_number
+from ipchain.scenario.yaml.values import parse_bool, parse_date, parse_free_text, parse_non_negative_integer
 from ipchain.structs import replaceable
 
 LANGUAGES: Final = ("en", "zh")
@@ -59,7 +59,7 @@ def read_common_model(raw: bytes, name: str) -> CommonModel:
     """Parse the fields of a common model, in the order of the file. Raises ScenarioError with all its problems."""
     problems: list[Problem] = []
     file = open_form(read_tree(raw, name), "the common model", ("fields",), problems)
-    fields = file.part("fields", tuple(RULES)) if file else None
+    fields = file.open_subform("fields", tuple(RULES)) if file else None
     model = {
         key: _parse_field(part, key) for key, part in _open_subgroups(fields, (*LANGUAGES, *_REFERENCE_KEYS, "held_by"))
     }
@@ -70,11 +70,11 @@ def read_common_model(raw: bytes, name: str) -> CommonModel:
 
 def _parse_field(part: Form, name: str) -> CommonField:
     meaning = {language: part.value(language, parse_free_text) or "" for language in LANGUAGES}
-    references = {key: part.fact(key, parse_free_text, needed=False) for key in _REFERENCE_KEYS}
+    references = {key: part.parse_fact(key, parse_free_text, needed=False) for key in _REFERENCE_KEYS}
     by_office = {}
     if held_by := _open_free_group(part, "held_by"):
         for key in _list_keys(held_by):
-            fact = held_by.fact(key, parse_bool)
+            fact = held_by.parse_fact(key, parse_bool)
             if fact and _check_office_key(held_by, key):
                 by_office[OfficeId(key)] = fact
     return CommonField(name, meaning, references["inid"], references["st66"], references["st96"], by_office)
@@ -97,11 +97,12 @@ def read_status_table(raw: bytes, name: str) -> StatusTable:
     offices = _parse_office_rows(file, tuple(labels))
     published = _open_published_groups(file)
     raw_states = {
-        office: part.fact("raw_states", parse_whole_number, needed=False) for office, part in published.items()
+        office: part.parse_fact("raw_states", parse_non_negative_integer, needed=False)
+        for office, part in published.items()
     }
-    remarks = {office: part.fact("remark", parse_free_text, needed=False) for office, part in published.items()}
+    remarks = {office: part.parse_fact("remark", parse_free_text, needed=False) for office, part in published.items()}
     ipas = _parse_rows(file, "ipas")
-    states = _parse_word_facts(file.part("states", tuple(_STATES)))
+    states = _parse_word_facts(file.open_subform("states", tuple(_STATES)))
     if problems or complete is None:
         raise ScenarioError(problems)
 
@@ -118,7 +119,7 @@ def read_status_table(raw: bytes, name: str) -> StatusTable:
     )
 
 
-def _parse_labels(file: Form) -> dict[str, Label]:
+def _parse_labels(file: Form) -> dict[str, StatusLabel]:
     labels = {}
     for key, part in _open_subgroups(_open_free_group(file, "labels"), ("text", "meaning", "state")):
         if label := _parse_label(part, key):
@@ -126,14 +127,14 @@ def _parse_labels(file: Form) -> dict[str, Label]:
     return labels
 
 
-def _parse_office_rows(file: Form, label_keys: tuple[str, ...]) -> dict[OfficeId, Rows]:
+def _parse_office_rows(file: Form, label_keys: tuple[str, ...]) -> dict[OfficeId, StatusByLabel]:
     group = _open_free_group(file, "offices")
     if group is None:
         return {}
-    rows_by_office: dict[OfficeId, Rows] = {}
+    rows_by_office: dict[OfficeId, StatusByLabel] = {}
     for key in _list_keys(group):
         if _check_office_key(group, key):
-            rows_by_office[OfficeId(key)] = _parse_word_facts(group.part(key, label_keys))
+            rows_by_office[OfficeId(key)] = _parse_word_facts(group.open_subform(key, label_keys))
     return rows_by_office
 
 
@@ -146,10 +147,10 @@ def _open_published_groups(file: Form) -> dict[OfficeId, Form]:
 
 
 def _parse_complete_offices(file: Form) -> Fact[tuple[OfficeId, ...]] | None:
-    part = file.part("complete", FACT_KEYS)
+    part = file.open_subform("complete", FACT_KEYS)
     if part is None:
         return None
-    value = part.values("value", _parse_office_code)
+    value = part.parse_list("value", _parse_office_code)
     source = part.value("source", parse_free_text)
     as_of = part.value("as_of", parse_date)
     confidence = part.value("confidence", make_enum_parser(Confidence))
@@ -158,30 +159,32 @@ def _parse_complete_offices(file: Form) -> Fact[tuple[OfficeId, ...]] | None:
     return Fact(value, source, as_of, confidence)
 
 
-def _parse_label(part: Form, key: str) -> Label | None:
-    text = part.fact("text", parse_free_text)
-    meaning = part.fact("meaning", parse_free_text)
-    state = part.fact("state", _parse_state, needed=False)
+def _parse_label(part: Form, key: str) -> StatusLabel | None:
+    text = part.parse_fact("text", parse_free_text)
+    meaning = part.parse_fact("meaning", parse_free_text)
+    state = part.parse_fact("state", _parse_state, needed=False)
     if key in _STATES:
-        part.problems.append(Problem("E202", part.spot, f"a label cannot be called '{key}' like a state", "rename it"))
-    return Label(key, text, meaning, state) if text and meaning else None
+        part.problems.append(
+            Problem("E202", part.position, f"a label cannot be called '{key}' like a state", "rename it")
+        )
+    return StatusLabel(key, text, meaning, state) if text and meaning else None
 
 
-def _parse_rows(file: Form, key: str) -> Rows:
+def _parse_rows(file: Form, key: str) -> StatusByLabel:
     return _parse_word_facts(_open_free_group(file, key))
 
 
-def _parse_word_facts(group: Form | None) -> Mapping[str, Fact[StatusWord]]:
+def _parse_word_facts(group: Form | None) -> Mapping[str, Fact[CommonStatus]]:
     if group is None:
         return {}
-    facts = {key: group.fact(key, make_enum_parser(StatusWord)) for key in _list_keys(group)}
+    facts = {key: group.parse_fact(key, make_enum_parser(CommonStatus)) for key in _list_keys(group)}
     return {key: fact for key, fact in facts.items() if fact is not None}
 
 
 def _parse_text_facts(group: Form | None) -> Mapping[str, Fact[str]]:
     if group is None:
         return {}
-    facts = {key: group.fact(key, parse_free_text) for key in _list_keys(group)}
+    facts = {key: group.parse_fact(key, parse_free_text) for key in _list_keys(group)}
     return {key: fact for key, fact in facts.items() if fact is not None}
 
 
@@ -192,7 +195,7 @@ def _open_free_group(file: Form, key: str) -> Form | None:
     """Open a group that may have any keys. None if it is absent."""
     node = file.node.get(key)
     names = tuple(entry.key.text for entry in node.entries) if isinstance(node, MapNode) else ()
-    return file.part(key, names, needed=False)
+    return file.open_subform(key, names, needed=False)
 
 
 def _list_keys(group: Form | None) -> tuple[str, ...]:
@@ -204,7 +207,7 @@ def _open_subgroups(group: Form | None, keys: tuple[str, ...]) -> Iterator[tuple
     if group is None:
         return
     for name in _list_keys(group):
-        part = group.part(name, keys)
+        part = group.open_subform(name, keys)
         if part is not None:
             yield name, part
 
@@ -214,8 +217,8 @@ def _check_office_key(group: Form, key: str) -> bool:
     parsed = _parse_office_code(key)
     if not isinstance(parsed, InvalidValue):
         return True
-    entry = group.node.entry(key)
-    position = entry.key.spot if entry else group.spot
+    entry = group.node.get_entry(key)
+    position = entry.key.spot if entry else group.position
     group.problems.append(Problem(parsed.code, position, parsed.message, parsed.note))
     return False
 

@@ -8,7 +8,10 @@ import msgspec
 
 
 class ErrorPage(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """What a code means, with a bad and a good example. `told` is True if the examples are prose descriptions."""
+    """What a code means, with a bad and a good example.
+
+    `told` is True if the examples are prose descriptions. The fields are the keys of `error_pages.toml`.
+    """
 
     title: str
     meaning: str

@@ -16,12 +16,12 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.problems import truncate
-from ipchain.scenario.checking.left_out import describe_omissions
+from ipchain.scenario.checking.left_out import describe_law_simplifications
 from ipchain.scenario.checking.step_dates import find_earliest_step_times
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.describing.fit_forecast import describe_fits
-from ipchain.scenario.describing.lexicon import Entry as WordEntry
+from ipchain.scenario.describing.lexicon import LexiconEntry as WordEntry
 from ipchain.scenario.describing.lexicon import build_lexicon, collect_reason_texts, load_alarm_entries
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, is_governed
 from ipchain.scenario.loader import load_cells, to_scenario_text
@@ -42,7 +42,7 @@ from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.steps import Load, Step
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
-from ipchain.sentences.glossary import Sense, find_meanings, load_glossary
+from ipchain.sentences.glossary import GlossaryEntry, find_meanings, load_glossary
 from ipchain.sentences.sentence import Count
 from ipchain.suggestions import did_you_mean
 
@@ -104,7 +104,7 @@ def explain_scenario(scenario: Scenario) -> str:
         "\n".join(_describe_events(scenario)),
         "\n".join(describe_votes(scenario)),
         "\n".join(_describe_checks(scenario)),
-        "\n".join(as_sentence(simplification).en for simplification in describe_omissions(scenario)),
+        "\n".join(as_sentence(simplification).en for simplification in describe_law_simplifications(scenario)),
     ]
     return "\n\n".join(paragraph for paragraph in paragraphs if paragraph) + "\n"
 
@@ -188,20 +188,20 @@ def explain_word(word: str) -> str:
     return "\n\n".join(paragraphs) + "\n"
 
 
-def _format_glossary_sense(sense: Sense) -> str:
+def _format_glossary_sense(sense: GlossaryEntry) -> str:
     return f"{sense.term}  (glossary: {sense.area})\n  {_punctuate(sense.meaning)}"
 
 
 def _format_entry(word: str, entry: WordEntry) -> str:
-    lines = [f"{word}  ({entry.place})", f"  {_punctuate(entry.meaning)}"]
+    lines = [f"{word}  ({entry.location})", f"  {_punctuate(entry.meaning)}"]
     if entry.write:
         lines.append(f"  Write {entry.write}.")
     if entry.default:
         lines.append(f"  Default: {entry.default}.")
-    if entry.unavailable:
+    if entry.is_unavailable:
         lines.append("  Not available yet.")
-    width = max((len(key) for key, _ in entry.parts), default=0)
-    lines += [f"    {key:<{width}}  {meaning}" for key, meaning in entry.parts]
+    width = max((len(key) for key, _ in entry.children), default=0)
+    lines += [f"    {key:<{width}}  {meaning}" for key, meaning in entry.children]
     return "\n".join(lines)
 
 

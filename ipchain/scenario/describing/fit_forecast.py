@@ -78,7 +78,11 @@ def _describe_fit(
     except GameTooLarge:
         yield f"{condition}; the winning coalitions are too many to count."
     else:
-        counts = f"{fit.followed:,} of {fit.winning:,}" if fit.winning <= MAX_COALITIONS_NAMED else "that share of the"
+        counts = (
+            f"{fit.followed_count:,} of {fit.winning_count:,}"
+            if fit.winning_count <= MAX_COALITIONS_NAMED
+            else "that share of the"
+        )
         yield f"{condition}: the fit is {format_fit(fit.share)}, {counts} winning coalitions."
 
     try:
@@ -86,14 +90,15 @@ def _describe_fit(
     except GameTooLarge:
         return
     if remedies is not None:
-        if remedies.raised is not None:
-            yield f"Smallest change at {sender_name}: {_format_motion(remedies.raised, sender_rule)}"
-        if remedies.lowered is not None:
-            offices = f"{remedies.lowered * member_count} of {member_count} offices"
-            motion = _format_motion(remedies.lowered, receiver_rule)
+        if remedies.raised_sender_quota is not None:
+            yield f"Smallest change at {sender_name}: {_format_motion(remedies.raised_sender_quota, sender_rule)}"
+        if remedies.lowered_receiver_quota is not None:
+            offices = f"{remedies.lowered_receiver_quota * member_count} of {member_count} offices"
+            motion = _format_motion(remedies.lowered_receiver_quota, receiver_rule)
             yield f"Smallest change at {receiver_name}, to ask for {offices}: {motion}"
-        if remedies.raised is None:
-            yield f"No quota of {sender_name if remedies.lowered else 'either ledger'} makes the fit 100 %."
+        if remedies.raised_sender_quota is None:
+            ledger_name = sender_name if remedies.lowered_receiver_quota else "either ledger"
+            yield f"No quota of {ledger_name} makes the fit 100 %."
 
     if test != "adopted" and (sender_rule.veto or sender_rule.quota_of == "cast"):
         yield f"If offices of {sender_name} abstain or stay away, fewer can decide than the fit counts on."

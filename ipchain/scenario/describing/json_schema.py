@@ -10,22 +10,22 @@ from typing import Final, assert_never
 
 from ipchain.scenario.reading.binding import (
     ALIASES,
-    TRIAL,
-    ByForm,
-    Choice,
-    Group,
+    TRIAL_AXIS,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
-    Pair,
+    RangeOf,
     Scalar,
     Shape,
+    ShapeByYamlForm,
+    TaggedGroup,
     Variants,
 )
 from ipchain.scenario.reading.reader import KEYS_WITHOUT_VARIANTS, NOTE_PREFIX
 from ipchain.scenario.reading.scalars import SCALARS
-from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP
+from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP_LEVEL_KEYS
 
 SCHEMA_ID: Final = "ipchain.scenario/1"
 _NOTES: Final = {f"^{NOTE_PREFIX}": {"description": "a note of the author; the program ignores it"}}
@@ -42,10 +42,10 @@ Schema = dict[str, object]
 def build_scenario_schema() -> Schema:
     """Build the schema of scenario files, ready for `json.dumps`."""
     description = "What several intellectual-property offices do with one register, and what must hold."
-    return build_file_schema(TOP, SCHEMA_ID, description)
+    return build_file_schema(TOP_LEVEL_KEYS, SCHEMA_ID, description)
 
 
-def build_file_schema(top: Group, schema_id: str, description: str) -> Schema:
+def build_file_schema(top: KeyGroup, schema_id: str, description: str) -> Schema:
     """Build the schema of a file with these top-level keys."""
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -63,21 +63,26 @@ def _build_schema(shape: Shape) -> Schema:
         case OneOf():
             return _build_word_list(shape)
         case ListOf():
-            return {"type": "array", "items": _build_schema(shape.of), "minItems": shape.least}
-        case Pair():
-            return {"type": "array", "items": _build_scalar(shape.of), "minItems": 2, "maxItems": 2}
+            return {"type": "array", "items": _build_schema(shape.item_shape), "minItems": shape.min_length}
+        case RangeOf():
+            return {"type": "array", "items": _build_scalar(shape.item_shape), "minItems": 2, "maxItems": 2}
         case MappingOf():
             return _build_mapping(shape)
-        case ByForm() if shape is PARTIES and shape.group is not None:
-            return {"anyOf": [{"type": "array", "items": {"type": ["string", "object"]}}, _build_schema(shape.group)]}
-        case ByForm():
-            forms = (shape.single, shape.items, shape.group)
+        case ShapeByYamlForm() if shape is PARTIES and shape.mapping_shape is not None:
+            return {
+                "anyOf": [
+                    {"type": "array", "items": {"type": ["string", "object"]}},
+                    _build_schema(shape.mapping_shape),
+                ]
+            }
+        case ShapeByYamlForm():
+            forms = (shape.scalar_shape, shape.list_shape, shape.mapping_shape)
             return {"anyOf": [_build_schema(form) for form in forms if form is not None]}
         case Variants():
             return _build_variants()
-        case Group():
+        case KeyGroup():
             return _build_group(shape)
-        case Choice():
+        case TaggedGroup():
             return _build_choice(shape)
         case _:
             assert_never(shape)
@@ -88,7 +93,9 @@ def _build_mapping(shape: MappingOf) -> Schema:
         return {"type": "object", "additionalProperties": _build_optional_group(PARTY), "patternProperties": _NOTES}
 
     key_schema = _build_schema(shape.key)
-    value_schema = _build_optional_group(shape.value) if isinstance(shape.value, Group) else _build_schema(shape.value)
+    value_schema = (
+        _build_optional_group(shape.value) if isinstance(shape.value, KeyGroup) else _build_schema(shape.value)
+    )
     return {
         "type": "object",
         "propertyNames": {"anyOf": [{"pattern": f"^{NOTE_PREFIX}"}, key_schema]},
@@ -108,14 +115,16 @@ def _build_scalar(shape: Scalar) -> Schema:
 
 
 def _build_word_list(shape: OneOf) -> Schema:
-    words = [{"const": word, "description": str(meaning)} for word, meaning in shape.words.items()]
+    words = [{"const": word, "description": str(meaning)} for word, meaning in shape.keywords.items()]
     words += [
-        {"const": alias, "description": f"the same as {word}"} for alias, word in ALIASES.items() if word in shape.words
+        {"const": alias, "description": f"the same as {word}"}
+        for alias, word in ALIASES.items()
+        if word in shape.keywords
     ]
     return {"anyOf": [*words, _build_scalar(Scalar("code"))] if shape.takes_plugins else words}
 
 
-def _build_group(shape: Group) -> Schema:
+def _build_group(shape: KeyGroup) -> Schema:
     schema: Schema = {
         "type": "object",
         "properties": _build_properties(shape.fields),
@@ -123,11 +132,11 @@ def _build_group(shape: Group) -> Schema:
         "additionalProperties": False,
     }
 
-    required_keys = [_list_key_names(field) for field in shape.fields if field.required]
+    required_keys = [_list_key_names(field) for field in shape.fields if field.is_required]
     if without_alias := [names[0] for names in required_keys if len(names) == 1]:
         schema["required"] = without_alias
 
-    constraints = _build_exclusions(shape.exclusive)
+    constraints = _build_exclusions(shape.mutually_exclusive)
     for names in required_keys:
         if len(names) > 1:
             constraints.append({"oneOf": [{"required": [name]} for name in names]})
@@ -136,25 +145,25 @@ def _build_group(shape: Group) -> Schema:
     return schema
 
 
-def _build_optional_group(shape: Group) -> Schema:
+def _build_optional_group(shape: KeyGroup) -> Schema:
     """Build the schema of a group that may be empty, as in `Alice:`."""
     return {**_build_group(shape), "type": ["object", "null"]}
 
 
 def _list_key_names(field: Key) -> list[str]:
-    return [field.key, *(alias for alias, key in ALIASES.items() if key == field.key)]
+    return [field.name, *(alias for alias, key in ALIASES.items() if key == field.name)]
 
 
-def _build_choice(shape: Choice) -> Schema:
+def _build_choice(shape: TaggedGroup) -> Schema:
     schema: Schema = {
         "type": "object",
         "description": shape.hint,
-        "properties": _build_properties((*shape.common, *shape.words)),
+        "properties": _build_properties((*shape.common_keys, *shape.keywords)),
         "patternProperties": _NOTES,
         "additionalProperties": False,
-        "oneOf": [{"required": [name]} for word in shape.words for name in _list_key_names(word)],
+        "oneOf": [{"required": [name]} for word in shape.keywords for name in _list_key_names(word)],
     }
-    if constraints := _build_exclusions(shape.exclusive):
+    if constraints := _build_exclusions(shape.mutually_exclusive):
         schema["allOf"] = constraints
     return schema
 
@@ -169,7 +178,7 @@ def _build_properties(fields: tuple[Key, ...]) -> Mapping[str, object]:
 
 def _describe_key(field: Key) -> str:
     default = f" Default: {field.default}." if field.default else ""
-    unavailable = " Not available yet." if field.unavailable else ""
+    unavailable = " Not available yet." if field.is_unavailable else ""
     models = f" Only for {' and '.join(field.models)}." if field.models else ""
     return f"{field.meaning[:1].upper()}{field.meaning[1:]}.{default}{models}{unavailable}"
 
@@ -181,7 +190,10 @@ def _build_exclusions(groups: tuple[tuple[str, ...], ...]) -> list[Schema]:
 def _build_variants() -> Schema:
     """Build the schema of `variants`: each named variant of a key has the schema of that key."""
     variable_keys = [
-        name for field in TOP.fields if field.key not in KEYS_WITHOUT_VARIANTS for name in _list_key_names(field)
+        name
+        for field in TOP_LEVEL_KEYS.fields
+        if field.name not in KEYS_WITHOUT_VARIANTS
+        for name in _list_key_names(field)
     ]
     replacements = {
         key: {"type": "object", "additionalProperties": {"$ref": f"#/properties/{key}"}, "patternProperties": _NOTES}
@@ -189,7 +201,7 @@ def _build_variants() -> Schema:
     }
     keys = {key: {"$ref": f"#/properties/{key}"} for key in variable_keys}
     trial = {"type": "object", "properties": keys, "patternProperties": _NOTES, "additionalProperties": False}
-    replacements[TRIAL] = {"type": "object", "additionalProperties": trial, "patternProperties": _NOTES}
+    replacements[TRIAL_AXIS] = {"type": "object", "additionalProperties": trial, "patternProperties": _NOTES}
     return {
         "type": "object",
         "properties": replacements,

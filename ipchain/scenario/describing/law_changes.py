@@ -9,7 +9,7 @@ from ipchain.rights.acts import get_act_kind
 from ipchain.rights.clauses import EDITION_2026
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.routes import USUAL_ROUTE
+from ipchain.rights.routes import DEFAULT_ROUTE_BY_KIND
 from ipchain.scenario.data.law_editions import get_edition
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import extract_local_step
@@ -79,7 +79,7 @@ class _ChangeFinder:
         if isinstance(act, Register) and act.priority_of:
             yield "priority"
         if isinstance(act, Extend) and (not self._scenario.ledgers or extract_local_step(step, self._scenario)):
-            route = "route" if filing is None else USUAL_ROUTE.get(filing.kind)
+            route = "route" if filing is None else DEFAULT_ROUTE_BY_KIND.get(filing.kind)
             if route:
                 yield route
 
@@ -89,7 +89,7 @@ class _ChangeFinder:
 
         office = getattr(act, "at_office", "")
         may_be_basic_mark = filing is None or (filing.kind == Kind.TRADE_MARK and filing.at_office == office)
-        if get_act_kind(step.verb).can_end and right in self._extended_rights and may_be_basic_mark:
+        if get_act_kind(step.verb).can_end_part and right in self._extended_rights and may_be_basic_mark:
             yield "fate"
         if step.verb == "decide" and right in self._opposed_rights:
             yield "decide"

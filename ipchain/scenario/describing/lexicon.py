@@ -11,42 +11,42 @@ from msgspec import Struct, toml
 
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.scenario.reading.binding import (
-    MAX_LISTED_WORDS,
-    ByForm,
-    Choice,
-    Group,
+    MAX_LISTED_KEYWORDS,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
-    Pair,
+    RangeOf,
     Scalar,
     Shape,
+    ShapeByYamlForm,
+    TaggedGroup,
     Variants,
 )
 from ipchain.scenario.reading.scalars import SCALARS
-from ipchain.scenario.sections.consensus import MODEL_WORDS
+from ipchain.scenario.sections.consensus import MODEL_KEYWORDS
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS, GUARANTEES
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.sentences.reasons import REGISTER_REASONS, REQUEST_REASONS, UNREAD_TEXT_REASONS, VOTE_REASONS
 from ipchain.sentences.sentence import Section
 from ipchain.structs import replaceable
 
 
 @replaceable
-class Entry(Struct, frozen=True):
-    """One use of a word in the format.
+class LexiconEntry(Struct, frozen=True):
+    """One use of a keyword in the format.
 
-    `place` says where it may be written, and `write` what form its value has. `parts` are the keys or words that may
-    appear below it, each with its meaning.
+    `location` says where it may be written, and `write` what form its value has. `children` are the keys or keywords
+    that may appear below it, each with its meaning.
     """
 
-    place: str
+    location: str
     meaning: str
     write: str = ""
     default: str = ""
-    unavailable: bool = False
-    parts: tuple[tuple[str, str], ...] = ()
+    is_unavailable: bool = False
+    children: tuple[tuple[str, str], ...] = ()
 
 
 def describe_shape(shape: Shape) -> str:
@@ -55,21 +55,31 @@ def describe_shape(shape: Shape) -> str:
         case Scalar():
             return SCALARS[shape.kind].description
         case OneOf():
-            words = (f"{word} (not available yet)" if word in shape.unavailable else word for word in shape.words)
-            return f"one of: {', '.join(words)}" if len(shape.words) <= MAX_LISTED_WORDS else f"a {shape.noun}"
+            words = (
+                f"{word} (not available yet)" if word in shape.unavailable_keywords else word for word in shape.keywords
+            )
+            return f"one of: {', '.join(words)}" if len(shape.keywords) <= MAX_LISTED_KEYWORDS else f"a {shape.noun}"
         case ListOf():
-            return f"a list of {describe_shape(shape.of)}" if describe_shape(shape.of) else "a list of groups"
-        case Pair():
-            return f"two values, the lower first, each {describe_shape(shape.of)}"
-        case ByForm():
-            forms = [describe_shape(form) for form in (shape.single, shape.items, shape.group) if form is not None]
+            return (
+                f"a list of {describe_shape(shape.item_shape)}"
+                if describe_shape(shape.item_shape)
+                else "a list of groups"
+            )
+        case RangeOf():
+            return f"two values, the lower first, each {describe_shape(shape.item_shape)}"
+        case ShapeByYamlForm():
+            forms = [
+                describe_shape(form)
+                for form in (shape.scalar_shape, shape.list_shape, shape.mapping_shape)
+                if form is not None
+            ]
             return "; or ".join(form or "a group of keys" for form in forms)
         case MappingOf():
             value_description = describe_shape(shape.value) or "keys"
             return f"{describe_shape(shape.key)}, each with {value_description}"
         case Variants():
             return "a key of the scenario, then names with replacements"
-        case Group() | Choice():
+        case KeyGroup() | TaggedGroup():
             return ""
         case _:
             assert_never(shape)
@@ -77,34 +87,34 @@ def describe_shape(shape: Shape) -> str:
 
 def is_unavailable(field: Key) -> bool:
     """Return whether a key cannot be used yet, because its feature or all of the models that have it are missing."""
-    return field.unavailable or (bool(field.models) and MODEL_WORDS.unavailable.issuperset(field.models))
+    return field.is_unavailable or (bool(field.models) and MODEL_KEYWORDS.unavailable_keywords.issuperset(field.models))
 
 
-def _collect_entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
+def _collect_entries(shape: Shape, place: str) -> Iterator[tuple[str, LexiconEntry]]:
     """Yield (word, entry) for every key and word in this shape and below it."""
     match shape:
-        case Group():
+        case KeyGroup():
             for field in shape.fields:
                 yield from _collect_key_entries(field, place)
-        case Choice():
-            for field in shape.words:
+        case TaggedGroup():
+            for field in shape.keywords:
                 place = shape.noun if shape.noun == shape.name else f"{shape.noun} of {_add_article(shape.name)}"
                 yield from _collect_key_entries(field, place)
-            for field in shape.common:
+            for field in shape.common_keys:
                 yield from _collect_key_entries(field, f"key of {_add_article(shape.name)}")
         case OneOf():
-            if len(shape.words) > MAX_LISTED_WORDS:
+            if len(shape.keywords) > MAX_LISTED_KEYWORDS:
                 heading = f"What {_add_article(shape.noun)} can be"
-                yield shape.noun, Entry("one of these words", heading, parts=tuple(shape.words.items()))
-            for word, meaning in shape.words.items():
-                yield word, Entry(shape.noun, meaning, unavailable=word in shape.unavailable)
-        case ListOf() | Pair():
-            yield from _collect_entries(shape.of, place)
+                yield shape.noun, LexiconEntry("one of these words", heading, children=tuple(shape.keywords.items()))
+            for word, meaning in shape.keywords.items():
+                yield word, LexiconEntry(shape.noun, meaning, is_unavailable=word in shape.unavailable_keywords)
+        case ListOf() | RangeOf():
+            yield from _collect_entries(shape.item_shape, place)
         case MappingOf():
             yield from _collect_entries(shape.key, place)
             yield from _collect_entries(shape.value, place)
-        case ByForm():
-            for form in (shape.single, shape.items, shape.group):
+        case ShapeByYamlForm():
+            for form in (shape.scalar_shape, shape.list_shape, shape.mapping_shape):
                 if form is not None:
                     yield from _collect_entries(form, place)
         case Scalar() | Variants():
@@ -113,31 +123,33 @@ def _collect_entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
             assert_never(shape)
 
 
-def _collect_key_entries(field: Key, place: str) -> Iterator[tuple[str, Entry]]:
+def _collect_key_entries(field: Key, place: str) -> Iterator[tuple[str, LexiconEntry]]:
     parts = []
     for subkey in _list_subkeys(field.shape):
         suffix = " (not available yet)" if is_unavailable(subkey) else ""
-        parts.append((subkey.key, f"{subkey.meaning}{suffix}"))
+        parts.append((subkey.name, f"{subkey.meaning}{suffix}"))
 
     yield (
-        field.key,
-        Entry(place, field.meaning, describe_shape(field.shape), field.default, is_unavailable(field), tuple(parts)),
+        field.name,
+        LexiconEntry(
+            place, field.meaning, describe_shape(field.shape), field.default, is_unavailable(field), tuple(parts)
+        ),
     )
-    yield from _collect_entries(field.shape, f"key of '{field.key}'")
+    yield from _collect_entries(field.shape, f"key of '{field.name}'")
 
 
 def _list_subkeys(shape: Shape) -> tuple[Key, ...]:
     match shape:
-        case Group():
+        case KeyGroup():
             return shape.fields
         case ListOf():
-            return _list_subkeys(shape.of)
-        case ByForm() if shape.group is not None:
-            return _list_subkeys(shape.group)
+            return _list_subkeys(shape.item_shape)
+        case ShapeByYamlForm() if shape.mapping_shape is not None:
+            return _list_subkeys(shape.mapping_shape)
         case MappingOf():
             return _list_subkeys(shape.value)
-        case Choice():
-            return (*shape.words, *shape.common)
+        case TaggedGroup():
+            return (*shape.keywords, *shape.common_keys)
         case _:
             return ()
 
@@ -147,26 +159,29 @@ def _add_article(noun: str) -> str:
 
 
 @cache
-def build_lexicon() -> Mapping[str, tuple[Entry, ...]]:
+def build_lexicon() -> Mapping[str, tuple[LexiconEntry, ...]]:
     """Map each word, in alphabetical order, to its uses. Places where it has the same meaning share one entry."""
-    uses_by_word: dict[str, dict[Entry, list[str]]] = {}
-    for word, entry in (*_collect_entries(TOP, "key at the top of a scenario"), *_collect_guarantee_entries()):
+    uses_by_word: dict[str, dict[LexiconEntry, list[str]]] = {}
+    for word, entry in (
+        *_collect_entries(TOP_LEVEL_KEYS, "key at the top of a scenario"),
+        *_collect_guarantee_entries(),
+    ):
         places_by_entry = uses_by_word.setdefault(word, {})
-        places = places_by_entry.setdefault(replace(entry, place=""), [])
-        if entry.place not in places:
-            places.append(entry.place)
+        places = places_by_entry.setdefault(replace(entry, location=""), [])
+        if entry.location not in places:
+            places.append(entry.location)
 
     entries_by_word = {}
     for word in sorted(uses_by_word):
         uses = uses_by_word[word].items()
-        entries_by_word[word] = tuple(replace(entry, place=_join_places(places)) for entry, places in uses)
+        entries_by_word[word] = tuple(replace(entry, location=_join_places(places)) for entry, places in uses)
     return MappingProxyType(entries_by_word)
 
 
-def _collect_guarantee_entries() -> Iterator[tuple[str, Entry]]:
+def _collect_guarantee_entries() -> Iterator[tuple[str, LexiconEntry]]:
     for word in GUARANTEES:
         meaning = GUARANTEE_DESCRIPTIONS[word]
-        yield word, Entry("guarantee", meaning)
+        yield word, LexiconEntry("guarantee", meaning)
 
 
 def _join_places(places: list[str]) -> str:
@@ -181,7 +196,7 @@ def _join_places(places: list[str]) -> str:
 
 
 @cache
-def load_alarm_entries() -> Mapping[str, Entry]:
+def load_alarm_entries() -> Mapping[str, LexiconEntry]:
     """Load the names that an alarm can report: checks of a search, audit rules, and refusals of invalid messages."""
     source = files(__package__).joinpath("alarms.toml").read_bytes()
     tables = toml.decode(source, type=dict[str, dict[str, str]])
@@ -195,9 +210,9 @@ def load_alarm_entries() -> Mapping[str, Entry]:
         for name, meaning in (shared_rules | model_rules).items():
             rules[f"{model}.{name}"] = meaning
 
-    entries = {name: Entry("check of a search", meaning) for name, meaning in checks.items()}
-    entries |= {name: Entry("refusal of a message", meaning) for name, meaning in refusals.items()}
-    entries |= {name: Entry("rule of messages-keep-rules", meaning) for name, meaning in rules.items()}
+    entries = {name: LexiconEntry("check of a search", meaning) for name, meaning in checks.items()}
+    entries |= {name: LexiconEntry("refusal of a message", meaning) for name, meaning in refusals.items()}
+    entries |= {name: LexiconEntry("rule of messages-keep-rules", meaning) for name, meaning in rules.items()}
     return entries
 
 

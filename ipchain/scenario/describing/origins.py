@@ -3,7 +3,7 @@
 from functools import lru_cache
 
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.binding import TRIAL
+from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.reading.corrections import apply_corrections
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.repair import parse_with_repairs
@@ -27,8 +27,8 @@ class ValueOrigins:
 
     def find_remark(self, line: YamlLine) -> str:
         """Return the comment for a line: its own remark, else the origin of its value. Empty if it has neither."""
-        if line.remark:
-            return line.remark
+        if line.comment:
+            return line.comment
         return self.describe_origin(line.path) if line.path else ""
 
     def describe_origin(self, path: str) -> str:
@@ -51,9 +51,9 @@ class ValueOrigins:
     def _find_path_in_file(self, path: str) -> str:
         """Redirect the path into `variants` if this is a cell of a comparison and the path's first key varies."""
         key = path.partition(".")[0]
-        trial = self._variants_by_key.get(TRIAL)
-        if trial is not None and _find_line_number(self._tree, ["variants", TRIAL, trial, key]):
-            return f"variants.{TRIAL}.{trial}.{path}"
+        trial = self._variants_by_key.get(TRIAL_AXIS)
+        if trial is not None and _find_line_number(self._tree, ["variants", TRIAL_AXIS, trial, key]):
+            return f"variants.{TRIAL_AXIS}.{trial}.{path}"
         if key in self._variants_by_key:
             return f"variants.{key}.{self._variants_by_key[key]}{path.removeprefix(key)}"
         return path
@@ -70,7 +70,7 @@ def _find_line_number(node: Node | None, path: list[str]) -> int | None:
     """Find the line of the key at this path, or None if the file does not write it."""
     line_number: int | None = None
     for key in path:
-        entry = node.entry(key) if isinstance(node, MapNode) else None
+        entry = node.get_entry(key) if isinstance(node, MapNode) else None
         if entry is None:
             # `consensus: raft` is short for `consensus: {model: raft}`.
             is_shorthand = isinstance(node, ScalarNode) and key in {"model", "profile"}

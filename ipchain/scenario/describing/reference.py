@@ -10,25 +10,25 @@ from ipchain.scenario.checking.limits import LONGEST_RUN_US, MAX_FAULTS, MAX_REQ
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, MAX_OFFICES, list_real_offices
 from ipchain.scenario.describing.lexicon import is_unavailable
 from ipchain.scenario.reading.binding import (
-    MAX_LISTED_WORDS,
-    ByForm,
-    Choice,
-    Group,
+    MAX_LISTED_KEYWORDS,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
-    Pair,
+    RangeOf,
     Scalar,
     Shape,
+    ShapeByYamlForm,
+    TaggedGroup,
     Variants,
 )
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS, MAX_COMPARISON_RUNS, MAX_SEEDS
-from ipchain.scenario.sections.governance import DECISION_WORDS
-from ipchain.scenario.sections.guarantee_words import GUARANTEE_BY_BREACH
+from ipchain.scenario.sections.governance import DECISION_KEYWORDS
+from ipchain.scenario.sections.guarantee_words import GUARANTEE_BY_VIOLATION
 from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO_LIMITS, MAX_NESTING_DEPTH, SCENARIO_LIMITS
 from ipchain.scenario.yaml.values import MAX_DURATION_US, MAX_NAME_LENGTH, MAX_TEXT_LENGTH
 
@@ -68,7 +68,7 @@ def format_reference() -> str:
     sections = _collect_sections()
     common_rows = _find_common_rows([keys for section in sections for keys in section.values()])
 
-    lines = [_INTRODUCTION, "## Top level", "", *_format_table(TOP.fields, ())]
+    lines = [_INTRODUCTION, "## Top level", "", *_format_table(TOP_LEVEL_KEYS.fields, ())]
     for section in sections:
         for index, (title, keys) in enumerate(section.items()):
             heading_level = "##" if index == 0 else "###"
@@ -83,10 +83,10 @@ def _collect_sections() -> list[Mapping[str, tuple[Key, ...]]]:
     """Collect the groups below each top-level key, by title. Equal groups appear once, under all their titles."""
     titles_by_table: dict[tuple[str, ...], list[str]] = {}
     sections: list[list[tuple[list[str], tuple[Key, ...]]]] = []
-    for field in TOP.fields:
+    for field in TOP_LEVEL_KEYS.fields:
         section: list[tuple[list[str], tuple[Key, ...]]] = []
         sections.append(section)
-        for title, keys in _collect_groups(field.key, field.shape):
+        for title, keys in _collect_groups(field.name, field.shape):
             table = tuple(_format_table(keys, ()))
             if table not in titles_by_table:
                 titles_by_table[table] = []
@@ -101,33 +101,33 @@ def _collect_sections() -> list[Mapping[str, tuple[Key, ...]]]:
 
 def _find_common_rows(groups: list[tuple[Key, ...]]) -> dict[str, str]:
     """Find the rows that many groups share, by key. If a key has several, the most frequent one wins."""
-    row_counts = Counter((key.key, _format_row(key)) for keys in groups for key in keys)
+    row_counts = Counter((key.name, _format_row(key)) for keys in groups for key in keys)
     return {key: row for (key, row), count in reversed(row_counts.most_common()) if count >= _MIN_GROUPS_FOR_COMMON}
 
 
 def _collect_groups(name: str, shape: Shape | None) -> Iterator[tuple[str, tuple[Key, ...]]]:
     """Yield the title and the keys of every group below a key."""
     match shape:
-        case Group():
+        case KeyGroup():
             yield f"`{name}`", shape.fields
             for field in shape.fields:
-                yield from _collect_groups(f"{name}.{field.key}", field.shape)
-        case Choice():
-            yield f"`{name}`", shape.common
-            yield f"One {shape.noun} per entry", shape.words
-            for field in (*shape.common, *shape.words):
-                yield from _collect_groups(field.key, field.shape)
+                yield from _collect_groups(f"{name}.{field.name}", field.shape)
+        case TaggedGroup():
+            yield f"`{name}`", shape.common_keys
+            yield f"One {shape.noun} per entry", shape.keywords
+            for field in (*shape.common_keys, *shape.keywords):
+                yield from _collect_groups(field.name, field.shape)
         case ListOf():
-            yield from _collect_groups(name, shape.of)
+            yield from _collect_groups(name, shape.item_shape)
         case MappingOf():
             yield from _collect_groups(name, shape.value)
-        case ByForm():
-            yield from _collect_groups(name, shape.group)
+        case ShapeByYamlForm():
+            yield from _collect_groups(name, shape.mapping_shape)
 
 
 def _format_table(keys: tuple[Key, ...], common_rows: Collection[tuple[str, str]]) -> Iterator[str]:
     """Yield the table of a group. Common and inherited keys are only listed above it."""
-    common_keys = [key for key in keys if (key.key, _format_row(key)) in common_rows]
+    common_keys = [key for key in keys if (key.name, _format_row(key)) in common_rows]
     inherited_keys = [key for key in keys if key.default == _INHERITED]
     table_keys = [key for key in keys if key not in (*common_keys, *inherited_keys)]
 
@@ -145,7 +145,7 @@ def _format_table(keys: tuple[Key, ...], common_rows: Collection[tuple[str, str]
 
 
 def _format_name(key: Key) -> str:
-    return f"**`{key.key}`**" if key.required else f"`{key.key}`"
+    return f"**`{key.name}`**" if key.is_required else f"`{key.name}`"
 
 
 def _format_row(key: Key) -> str:
@@ -160,27 +160,29 @@ def _format_type(shape: Shape) -> str:
     match shape:
         case Scalar():
             return shape.kind
-        case OneOf() if shape.words == DECISION_WORDS.words:
-            return "decision" + "".join(f" (`{word}`{_UNAVAILABLE_MARK})" for word in shape.unavailable)
-        case OneOf() if len(shape.words) > MAX_LISTED_WORDS:
+        case OneOf() if shape.keywords == DECISION_KEYWORDS.keywords:
+            return "decision" + "".join(f" (`{word}`{_UNAVAILABLE_MARK})" for word in shape.unavailable_keywords)
+        case OneOf() if len(shape.keywords) > MAX_LISTED_KEYWORDS:
             return f"see `ipchain explain '{shape.noun}'`"
         case OneOf():
             return ", ".join(
-                f"`{word}`{_UNAVAILABLE_MARK if word in shape.unavailable else ''}" for word in shape.words
+                f"`{word}`{_UNAVAILABLE_MARK if word in shape.unavailable_keywords else ''}" for word in shape.keywords
             )
         case ListOf():
-            return f"[{_format_type(shape.of)}]"
-        case Pair():
-            return f"[{shape.of.kind}, {shape.of.kind}]"
+            return f"[{_format_type(shape.item_shape)}]"
+        case RangeOf():
+            return f"[{shape.item_shape.kind}, {shape.item_shape.kind}]"
         case MappingOf():
             return f"{{{_format_type(shape.key)}: {_format_type(shape.value)}}}"
-        case ByForm():
+        case ShapeByYamlForm():
             return " or ".join(
-                _format_type(form) for form in (shape.single, shape.items, shape.group) if form is not None
+                _format_type(form)
+                for form in (shape.scalar_shape, shape.list_shape, shape.mapping_shape)
+                if form is not None
             )
         case Variants():
             return "{key: {name: value}}"
-        case Group() | Choice():
+        case KeyGroup() | TaggedGroup():
             return "group"
         case _:
             assert_never(shape)
@@ -188,16 +190,16 @@ def _format_type(shape: Shape) -> str:
 
 def _format_guarantees_and_metrics() -> Iterator[str]:
     yield from (_GUARANTEES, "`never` | is the same as `always`", "---|---")
-    yield from (f"`{event}` | `{guarantee}`" for event, guarantee in GUARANTEE_BY_BREACH.items())
+    yield from (f"`{event}` | `{guarantee}`" for event, guarantee in GUARANTEE_BY_VIOLATION.items())
     yield from ("", "## Metrics", "", "Metric | Unit, statistic, narrowed by | Meaning", "---|---|---")
     for name, metric in ALL_METRICS.items():
         filters = []
-        if metric.by_verb:
+        if metric.has_verb_filter:
             filters.append("`of`")
-        if metric.by_office:
+        if metric.has_office_filter:
             filters.append("`at_office`")
-        facts = ", ".join([metric.unit, metric.stat, *filters])
-        yield f"`{name}`{_UNAVAILABLE_MARK if metric.unavailable else ''} | {facts} | {metric.meaning}"
+        facts = ", ".join([metric.unit, metric.default_stat, *filters])
+        yield f"`{name}`{_UNAVAILABLE_MARK if metric.is_unavailable else ''} | {facts} | {metric.meaning}"
     yield from ("", f"Statistics: {', '.join(f'`{name}` ({meaning})' for name, meaning in STATS.items())}.", "")
 
 
@@ -207,7 +209,7 @@ def _format_types() -> Iterator[str]:
         names_by_description.setdefault(kind.description, []).append(name)
     yield from ("## Types", "", "Type | Write", "---|---")
     yield from (f"{', '.join(names)} | {description}" for description, names in names_by_description.items())
-    yield f"decision | {', '.join(f'`{word}`' for word in DECISION_WORDS.words)}"
+    yield f"decision | {', '.join(f'`{word}`' for word in DECISION_KEYWORDS.keywords)}"
 
 
 def _format_limits() -> Iterator[str]:
@@ -223,8 +225,8 @@ requests of `load` | {MAX_REQUESTS:,} | any
 simulated days | {LONGEST_RUN_US // DAY} | {MAX_DURATION_US // DAY:,}
 cells of a comparison | {MAX_CELLS} | {MAX_COMBINATIONS:,}
 runs of a comparison | {MAX_COMPARISON_RUNS:,} | {MAX_SEEDS:,} per cell
-file size | {SCENARIO_LIMITS.size_bytes >> 20} MiB | {LARGE_SCENARIO_LIMITS.size_bytes >> 20} MiB
-keys, values and brackets | {SCENARIO_LIMITS.events:,} | {LARGE_SCENARIO_LIMITS.events:,}
+file size | {SCENARIO_LIMITS.max_bytes >> 20} MiB | {LARGE_SCENARIO_LIMITS.max_bytes >> 20} MiB
+keys, values and brackets | {SCENARIO_LIMITS.max_events:,} | {LARGE_SCENARIO_LIMITS.max_events:,}
 
 There are codes for {len(list_real_offices())} real and {len(ALL_INVENTED_CODES)} invented offices.
 A text has at most {MAX_TEXT_LENGTH:,} characters, a name {MAX_NAME_LENGTH}, \

@@ -39,12 +39,12 @@ from ipchain.governance.game import build_blocking_game, build_voting_game
 from ipchain.governance.motions import Ballot, Motion
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.governance.power import (
+    compute_mean_shapley_shubik,
     compute_power_over_turns,
-    fewest_to_decide,
+    count_fewest_to_decide,
     find_lightest_winning_size,
-    mean_shapley_shubik,
 )
-from ipchain.governance.tally import Count
+from ipchain.governance.tally import ChamberCount
 from ipchain.governance.voting_record import Poll
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
@@ -54,42 +54,42 @@ from ipchain.scenario.sections.steps import Propose, Refound, Step, Vote
 from ipchain.sentences.amounts import format_count
 
 
-class PowerFacts(Struct, frozen=True):
+class VotingPowerSummary(Struct, frozen=True):
     """Who can block alone, how few offices can block or decide together, and who has the largest share of power.
 
     Shares are Shapley-Shubik indices, above 0 and at most 1; counts lie between 1 and the number of members.
-    `fewest_to_decide` assumes that the other offices are absent. Offices block by a no or by absence, while the others
+    `min_to_decide` assumes that the other offices are absent. Offices block by a no or by absence, while the others
     vote yes. The remaining fields assume that every member votes.
     """
 
     veto_players: tuple[OfficeId, ...]
-    fewest_to_block: int
-    fewest_to_decide: int
+    min_to_block: int
+    min_to_decide: int
     largest_share: Fraction
-    strongest: tuple[OfficeId, ...]
-    least_share: Fraction = Fraction(0)
-    fewest_if_all_vote: int = 0
+    strongest_offices: tuple[OfficeId, ...]
+    smallest_share: Fraction = Fraction(0)
+    min_to_decide_if_all_vote: int = 0
 
 
-def compute_power_facts(constitution: Constitution, kind: DecisionKind) -> PowerFacts:
+def summarise_voting_power(constitution: Constitution, kind: DecisionKind) -> VotingPowerSummary:
     """Compute the voting power for decisions of this kind. Raises GameTooLarge if an exact count is infeasible."""
     powers = compute_power_over_turns(constitution, kind)
-    shares = mean_shapley_shubik(powers)
+    shares = compute_mean_shapley_shubik(powers)
     largest_share = max(share for _, share in shares)
     electorates = list_electorates_by_turn(constitution, kind)
     games = [build_blocking_game(electorate) for electorate in electorates]
-    return PowerFacts(
+    return VotingPowerSummary(
         veto_players=tuple(sorted({office for game in games for office in game.veto_players})),
-        fewest_to_block=min(game.fewest_to_block for game in games),
-        fewest_to_decide=min(map(fewest_to_decide, electorates)),
+        min_to_block=min(game.smallest_blocking_size for game in games),
+        min_to_decide=min(map(count_fewest_to_decide, electorates)),
         largest_share=largest_share,
-        strongest=tuple(office for office, share in shares if share == largest_share),
-        least_share=min(share for _, share in shares),
-        fewest_if_all_vote=min(power.fewest_to_decide for power in powers),
+        strongest_offices=tuple(office for office, share in shares if share == largest_share),
+        smallest_share=min(share for _, share in shares),
+        min_to_decide_if_all_vote=min(power.smallest_winning_size for power in powers),
     )
 
 
-def compute_least_filing_share(
+def compute_min_filing_share(
     constitution: Constitution, kind: DecisionKind, filings: Mapping[OfficeId, int]
 ) -> Fraction:
     """Compute the smallest share of all filings that any winning coalition represents. Raises GameTooLarge."""
@@ -110,7 +110,7 @@ def group_kinds_by_rule(constitution: Constitution) -> tuple[tuple[DecisionKind,
     return tuple(tuple(group) for group in sorted(groups, key=len, reverse=True))
 
 
-class Refusal(Struct, frozen=True):
+class PredictedRefusal(Struct, frozen=True):
     """A motion or ballot that the ledger will refuse, with its reason code."""
 
     step: Step
@@ -118,15 +118,15 @@ class Refusal(Struct, frozen=True):
     reason: str
 
 
-class Forecast(Struct, frozen=True):
+class VoteForecast(Struct, frozen=True):
     """The accepted motions in order of proposal, all refusals, and the motions whose outcome depends on step order."""
 
     polls: tuple[Poll, ...]
-    refusals: tuple[Refusal, ...]
-    undetermined: tuple[str, ...] = ()
+    refusals: tuple[PredictedRefusal, ...]
+    order_dependent_motions: tuple[str, ...] = ()
 
 
-def forecast_votes(scenario: Scenario) -> Forecast:
+def forecast_votes(scenario: Scenario) -> VoteForecast:
     """Predict the outcome of every motion from the ballots in the file."""
     forward = _Forecaster(scenario, direction=1).run()
     backward = _Forecaster(scenario, direction=-1).run()
@@ -137,14 +137,14 @@ def forecast_votes(scenario: Scenario) -> Forecast:
         for name in forward_outcomes | backward_outcomes
         if forward_outcomes.get(name) != backward_outcomes.get(name)
     )
-    return Forecast(
+    return VoteForecast(
         tuple(poll for poll in forward.polls if poll.motion.name not in undetermined),
         tuple(refusal for refusal in forward.refusals if refusal in backward.refusals),
         undetermined,
     )
 
 
-def _index_outcomes(forecast: Forecast) -> dict[str, object]:
+def _index_outcomes(forecast: VoteForecast) -> dict[str, object]:
     return {poll.motion.name: (poll.status, poll.electorate, poll.choices) for poll in forecast.polls}
 
 
@@ -156,7 +156,7 @@ class _Forecaster:
 
     def __init__(self, scenario: Scenario, direction: int) -> None:
         self.council = Council(scenario.governance.constitution)
-        self.refusals: list[Refusal] = []
+        self.refusals: list[PredictedRefusal] = []
         self._height: Height = 1
         self._end_us = scenario.duration_us
         self._tie_breakers = {step.id: direction * index for index, step in enumerate(scenario.steps)}
@@ -168,7 +168,7 @@ class _Forecaster:
             else:
                 heappush(self._queue, (step.at_us or 0, self._tie_breakers[step.id], step))
 
-    def run(self) -> Forecast:
+    def run(self) -> VoteForecast:
         """Apply every step, then close the polls that expire before the run ends."""
         while self._queue:
             due_us, _, step = heappop(self._queue)
@@ -178,7 +178,7 @@ class _Forecaster:
                 heappush(self._queue, (follower_due_us, self._tie_breakers[follower.id], follower))
 
         self._close_expired_polls(self._end_us)
-        return Forecast(self.council.polls, tuple(self.refusals))
+        return VoteForecast(self.council.polls, tuple(self.refusals))
 
     def _apply_step(self, due_us: Micros, step: Step) -> Micros:
         """Apply a step, and return the time at which it is decided."""
@@ -193,7 +193,7 @@ class _Forecaster:
             self._close_expired_polls(due_us)
             ballots = tuple((office, Ballot(act.proposal, choice)) for office, choice in act.ballots)
             is_any_accepted = self._enter_block(due_us, step, ballots)
-            poll = self.council.poll(act.proposal)
+            poll = self.council.get_poll(act.proposal)
             if poll is not None and is_any_accepted:
                 ended_us = poll.closes_at if poll.decided_at is None else poll.decided_at
                 return max(due_us, ended_us)
@@ -204,10 +204,10 @@ class _Forecaster:
         refused_count = 0
         for index, (office, act) in enumerate(acts):
             entry_id = digest_of((step.id, index))
-            ruling, _ = self.council.enter(self._height, index, due_us, entry_id, office, act)
-            if not ruling.taken:
+            ruling, _ = self.council.execute_entry(self._height, index, due_us, entry_id, office, act)
+            if not ruling.is_accepted:
                 refused_count += 1
-                self.refusals.append(Refusal(step, office, ruling.reason))
+                self.refusals.append(PredictedRefusal(step, office, ruling.reason))
         self._end_block(due_us)
         return refused_count < len(acts)
 
@@ -250,7 +250,8 @@ def describe_ballots(scenario: Scenario) -> tuple[str, ...]:
     forecast = forecast_votes(scenario)
     sentences = [f'"{poll.motion.name}", by the given ballots: {_describe_outcome(poll)}.' for poll in forecast.polls]
     sentences += [
-        f'"{name}" depends on which of the steps with the same time is entered first.' for name in forecast.undetermined
+        f'"{name}" depends on which of the steps with the same time is entered first.'
+        for name in forecast.order_dependent_motions
     ]
 
     refused_offices: dict[tuple[str, str], list[str]] = {}
@@ -292,7 +293,7 @@ def _describe_rule(constitution: Constitution, kind: DecisionKind) -> str:
     has_chair = isinstance(constitution.model, RotatingChair)
     requirement = "the chair's yes is needed" if has_chair else " and ".join(chamber_quotas)
     veto = f"; a no of {join_with_and(rule.veto)} refuses" if rule.veto else ""
-    entitled_count = len(electorate.entitled)
+    entitled_count = len(electorate.eligible_voters)
     quorum = f"; {electorate.quorum} of {entitled_count} offices must take part" if electorate.quorum > 1 else ""
     return f"{requirement}{quorum}{veto}; votes can be cast for {format_duration(rule.period_us)}"
 
@@ -300,7 +301,7 @@ def _describe_rule(constitution: Constitution, kind: DecisionKind) -> str:
 def _describe_quota(electorate: Electorate, chamber: Chamber) -> str:
     rule = electorate.rule
     if rule.quota_of == "all" or len(chamber.weights) == 1:
-        needed_votes = electorate.needed(chamber, chamber.total)
+        needed_votes = electorate.count_needed_votes(chamber, chamber.total)
         if chamber.total == 1:
             return f"the yes of {chamber.weights[0][0]} is needed"
         return f"{needed_votes} of {chamber.total} votes are needed"
@@ -326,21 +327,21 @@ def _rank_by_votes(weight: tuple[str, int]) -> tuple[int, str]:
 def _describe_power(constitution: Constitution, kind: DecisionKind) -> str:
     """Describe who can block and decide: `QM can block alone; it takes 4 offices to decide`."""
     try:
-        facts = compute_power_facts(constitution, kind)
+        facts = summarise_voting_power(constitution, kind)
     except GameTooLarge:
         return "who can block is not counted: there are too many offices with too many votes"
 
     if facts.veto_players:
         blockers = f"{join_with_and(facts.veto_players)} can block alone"
     else:
-        blockers = f"nobody can block alone, it takes {facts.fewest_to_block} offices"
+        blockers = f"nobody can block alone, it takes {facts.min_to_block} offices"
     turns = ", in turn" if isinstance(constitution.model, RotatingChair) else ""
-    deciders = format_count(facts.fewest_to_decide, "office")
-    if facts.fewest_to_decide == facts.fewest_if_all_vote:
+    deciders = format_count(facts.min_to_decide, "office")
+    if facts.min_to_decide == facts.min_to_decide_if_all_vote:
         return f"{blockers}{turns}; it takes {deciders} to decide"
 
-    only = "only " if facts.fewest_to_decide < facts.fewest_if_all_vote else ""
-    full_turnout = f"it takes {facts.fewest_if_all_vote} to decide if all vote"
+    only = "only " if facts.min_to_decide < facts.min_to_decide_if_all_vote else ""
+    full_turnout = f"it takes {facts.min_to_decide_if_all_vote} to decide if all vote"
     return f"if the others vote yes, {blockers}{turns}; {full_turnout}, and {only}{deciders} if the others stay away"
 
 
@@ -349,8 +350,8 @@ def _describe_outcome(poll: Poll) -> str:
     tally = poll.tally()
     is_of_all_votes = poll.electorate.rule.quota_of == "all"
     counts = []
-    for count in tally.counts:
-        prefix = f"{count.chamber} " if len(tally.counts) > 1 else ""
+    for count in tally.chamber_counts:
+        prefix = f"{count.chamber} " if len(tally.chamber_counts) > 1 else ""
         counts.append(f"{prefix}{_describe_count(count, is_of_all_votes=is_of_all_votes)}")
     if len(poll.choices) < poll.electorate.quorum:
         counts = [f"{format_count(len(poll.choices), 'office')} present, {poll.electorate.quorum} needed"]
@@ -361,12 +362,12 @@ def _describe_outcome(poll: Poll) -> str:
     return f"{'; '.join(counts)}{veto}: {status}"
 
 
-def _describe_count(count: Count, *, is_of_all_votes: bool) -> str:
+def _describe_count(count: ChamberCount, *, is_of_all_votes: bool) -> str:
     total = count.yes + count.no
     if is_of_all_votes:
         total += count.abstain + count.absent
     suffix = "" if is_of_all_votes else " cast"
-    return f"{count.yes} of {format_count(total, 'vote')}{suffix}, {count.needed} needed"
+    return f"{count.yes} of {format_count(total, 'vote')}{suffix}, {count.required_yes} needed"
 
 
 def _capitalise(text: str) -> str:

@@ -21,7 +21,7 @@ ScenarioKeys = dict[str, Any]
 NeedValue = int | Fraction | tuple[OfficeId, ...]
 """The value of a need: a count, microseconds, bytes, a boolean, a share, or offices."""
 
-Part = Literal["", "rest", "region", "linked"]
+LedgerScope = Literal["", "rest", "region", "linked"]
 """The offices in a trial: all on one ledger (empty), one side of the partition, or both sides as linked ledgers."""
 
 Remedy = Literal["short", "quiet", "quick"]
@@ -34,7 +34,7 @@ MAX_VALIDATORS: Final = 40
 BANDWIDTH_BPS: Final = 100_000_000
 
 
-class Candidate(Struct, frozen=True):
+class CandidateDesign(Struct, frozen=True):
     """A design for the register. If it `is_linked`, the region and the rest each have their own ledger."""
 
     model: str
@@ -54,30 +54,30 @@ class Candidate(Struct, frozen=True):
         return self.model == "hub" and not self.is_linked
 
     @property
-    def whole(self) -> Part:
-        """The `Part` that covers all its ledgers."""
+    def full_scope(self) -> LedgerScope:
+        """The `LedgerScope` that covers all its ledgers."""
         return "linked" if self.is_linked else ""
 
     @property
-    def parts(self) -> tuple[Part, ...]:
-        """One `Part` for each of its ledgers."""
+    def ledger_scopes(self) -> tuple[LedgerScope, ...]:
+        """One `LedgerScope` for each of its ledgers."""
         return ("rest", "region") if self.is_linked else ("",)
 
 
 class Trial(Struct, frozen=True):
     """One scenario that tests a candidate. Its last filing has `patience_us` to become final.
 
-    `down` is the number of crashed offices, `liars` that of Byzantine ones, and `lie` their behaviour. `leader`
-    replaces the usual first leader. A trial of the kind `votes` has the name of a voting rule as its `model`.
+    The counts are of offices. `leader` replaces the default first leader. A trial of the kind `votes` has the name of a
+    voting rule as its `model`.
     """
 
     model: str
-    part: Part
+    scope: LedgerScope
     kind: Literal["calm", "down", "lie", "cut", "cut-both", "join", "rewrite", "witness", "idle", "busy", "votes"]
     remedies: frozenset[Remedy] = frozenset()
-    down: int = 0
-    liars: int = 0
-    lie: str = ""
+    crashed_count: int = 0
+    byzantine_count: int = 0
+    byzantine_behaviour: str = ""
     has_joiners: bool = False
     patience_us: Micros = 0
     leader: str = ""
@@ -85,9 +85,16 @@ class Trial(Struct, frozen=True):
     @property
     def name(self) -> str:
         """The name of its cell, such as `pbft-short-lie-1-censor-30s`."""
-        words = [self.model, self.part, *sorted(self.remedies), self.kind, self.liars, self.lie]
-        if self.down:
-            words.append(f"{self.down}-down")
+        words = [
+            self.model,
+            self.scope,
+            *sorted(self.remedies),
+            self.kind,
+            self.byzantine_count,
+            self.byzantine_behaviour,
+        ]
+        if self.crashed_count:
+            words.append(f"{self.crashed_count}-down")
         if self.has_joiners:
             words.append("joined")
         if self.leader:
@@ -97,7 +104,7 @@ class Trial(Struct, frozen=True):
         return "-".join(str(word) for word in words if word)
 
 
-class VotingHabits(Struct, frozen=True):
+class VotingAssumptions(Struct, frozen=True):
     """How members are assumed to vote: the probabilities of a ballot and of a yes, the mean delay, and the period."""
 
     turnout: Fraction = Fraction(4, 5)
@@ -107,11 +114,11 @@ class VotingHabits(Struct, frozen=True):
 
 
 class Needs(Struct, frozen=True, kw_only=True):
-    """A valid needs file.
+    """A valid needs file: a consortium's offices and its requirements.
 
-    `filings` has the filings per year of the `members` and of the offices that join later. `details` has the file's
-    other keys for each office, and `kinds` the kind of right that it files. `wanted` has the needs that require
-    something, in the order of `table.NEEDS`. `validators` is 0 if all members are validators.
+    `filings_per_year` covers the `members` and the offices that join later. `office_details` has the file's other keys
+    for each office, and `right_kinds` the kind of right that it files. `requirements` has the needs that require
+    something, in the order of `table.NEEDS`. `validator_count` is 0 if all members are validators.
     """
 
     name: str
@@ -121,81 +128,85 @@ class Needs(Struct, frozen=True, kw_only=True):
     language: str
     seed: int
     members: tuple[OfficeId, ...]
-    filings: Mapping[OfficeId, int]
-    details: Mapping[OfficeId, Mapping[str, str]]
-    kinds: Mapping[OfficeId, str]
+    filings_per_year: Mapping[OfficeId, int]
+    office_details: Mapping[OfficeId, Mapping[str, str]]
+    right_kinds: Mapping[OfficeId, str]
     entry_bytes: int
-    wanted: Mapping[str, NeedValue]
-    voters: VotingHabits = VotingHabits()
-    validators: int = 0
-    central: OfficeId | None = None
+    requirements: Mapping[str, NeedValue]
+    voters: VotingAssumptions = VotingAssumptions()
+    validator_count: int = 0
+    central_office: OfficeId | None = None
     bandwidth_bps: int = BANDWIDTH_BPS
     rule: Constitution | None = None
 
-    def count(self, need: str) -> int:
+    def get_int(self, need: str) -> int:
         """Return the value of a need that is an integer or a boolean; 0 if it is not required."""
-        value = self.wanted.get(need)
+        value = self.requirements.get(need)
         return value if isinstance(value, int) else 0
 
     def offices(self, need: str) -> tuple[OfficeId, ...]:
         """Return the offices that a need names."""
-        value = self.wanted.get(need)
+        value = self.requirements.get(need)
         return value if isinstance(value, tuple) else ()
 
     def with_need(self, need: str, value: NeedValue) -> "Needs":
         """Return a copy with another value for one need. The value 0 removes the need."""
-        values = {**self.wanted, need: value}
-        return replace(self, wanted={name: need_value for name, need_value in values.items() if need_value})
+        values = {**self.requirements, need: value}
+        return replace(self, requirements={name: need_value for name, need_value in values.items() if need_value})
 
-    def seated(self, part: Part, *, has_joiners: bool = False) -> tuple[OfficeId, ...]:
-        """List the offices of a part. Offices that join later belong to the rest, not to the region."""
+    def list_offices(self, part: LedgerScope, *, has_joiners: bool = False) -> tuple[OfficeId, ...]:
+        """List the offices in a scope. Offices that join later belong to the rest, not to the region."""
         region = self.offices("cut_off")
         if part == "region":
             return region
-        offices = self.filings if has_joiners else self.members
+        offices = self.filings_per_year if has_joiners else self.members
         return tuple(office for office in offices if part != "rest" or office not in region)
 
-    def part_of(self, layout: Part, office: OfficeId) -> Part:
-        """Find the ledger of an office. `layout` is the `Part` of a candidate or trial: empty for a single ledger."""
+    def find_scope(self, layout: LedgerScope, office: OfficeId) -> LedgerScope:
+        """Find the ledger of an office. `layout` is the scope of a candidate or trial: empty for a single ledger."""
         if not layout:
             return ""
         return "region" if office in self.offices("cut_off") else "rest"
 
-    def list_validators(self, part: Part = "") -> tuple[OfficeId, ...]:
+    def list_validators(self, part: LedgerScope = "") -> tuple[OfficeId, ...]:
         """List the validators of a ledger: its members with the most filings, the largest first."""
-        largest_first = sorted(self.seated(part), key=lambda office: -self.filings[office])
-        return tuple(largest_first[: self.validators or None])
+        largest_first = sorted(self.list_offices(part), key=lambda office: -self.filings_per_year[office])
+        return tuple(largest_first[: self.validator_count or None])
 
-    def largest(self, part: Part = "") -> OfficeId:
+    def find_largest_member(self, part: LedgerScope = "") -> OfficeId:
         """Find the member with the most filings."""
         return self.list_validators(part)[0]
 
-    def leader(self, model: str, part: Part = "") -> OfficeId:
+    def find_leader(self, model: str, part: LedgerScope = "") -> OfficeId:
         """Find the first leader or, for the model `hub`, the office that keeps the central database."""
-        if model == "hub" and self.central and self.central in self.seated(part):
-            return self.central
-        return self.largest(part)
+        if model == "hub" and self.central_office and self.central_office in self.list_offices(part):
+            return self.central_office
+        return self.find_largest_member(part)
 
     @property
-    def smallest(self) -> OfficeId:
+    def smallest_member(self) -> OfficeId:
         """The member with the fewest filings, to which the budgets apply."""
-        return min(reversed(self.members), key=self.filings.__getitem__)
+        return min(reversed(self.members), key=self.filings_per_year.__getitem__)
 
     @property
-    def candidates(self) -> tuple[Candidate, ...]:
+    def candidates(self) -> tuple[CandidateDesign, ...]:
         """The candidates in order of preference, without the models that need more validators than there are.
 
         If a rewrite of history must be noticed, each has a witness, and a central database is also listed without one.
         """
-        may_link = bool(self.offices("cut_off") and self.count("region_goes_on"))
+        may_link = bool(self.offices("cut_off") and self.get_int("region_goes_on"))
         link_options = (False, True) if may_link else (False,)
-        has_witness = "rewrite_noticed" in self.wanted
+        has_witness = "rewrite_noticed" in self.requirements
 
-        candidates = [Candidate("hub")] if has_witness else []
+        candidates = [CandidateDesign("hub")] if has_witness else []
         candidates += (
-            Candidate(model, is_linked, has_witness) for is_linked in link_options for model in MODELS_BY_PREFERENCE
+            CandidateDesign(model, is_linked, has_witness)
+            for is_linked in link_options
+            for model in MODELS_BY_PREFERENCE
         )
         return tuple(candidate for candidate in candidates if self._has_enough_validators(candidate))
 
-    def _has_enough_validators(self, candidate: Candidate) -> bool:
-        return all(len(self.list_validators(part)) >= MODELS[candidate.model].smallest for part in candidate.parts)
+    def _has_enough_validators(self, candidate: CandidateDesign) -> bool:
+        return all(
+            len(self.list_validators(part)) >= MODELS[candidate.model].smallest for part in candidate.ledger_scopes
+        )

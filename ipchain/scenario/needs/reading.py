@@ -24,26 +24,26 @@ from ipchain.scenario.data.offices import (
 )
 from ipchain.scenario.describing.json_schema import Schema, build_file_schema
 from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, find_scenario, is_needs_file, refuse_referenced_file
-from ipchain.scenario.needs.model import BANDWIDTH_BPS, MAX_VALIDATORS, Needs, NeedValue, VotingHabits
+from ipchain.scenario.needs.model import BANDWIDTH_BPS, MAX_VALIDATORS, Needs, NeedValue, VotingAssumptions
 from ipchain.scenario.needs.table import NEEDS
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Context,
     ExclusiveMinimum,
-    Group,
     Key,
+    KeyGroup,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
+    ShapeByYamlForm,
     build_group_value,
     read_value,
 )
 from ipchain.scenario.reading.corrections import apply_corrections
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport, iter_scalars
 from ipchain.scenario.reading.reader import read_typed_values
 from ipchain.scenario.reading.repair import parse_with_repairs
-from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_WORDS, OPEN_FOR, parse_governance
-from ipchain.scenario.sections.top_level import OFFICE, TOP
+from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_KEYWORDS, OPEN_FOR, parse_governance
+from ipchain.scenario.sections.top_level import OFFICE, TOP_LEVEL_KEYS
 from ipchain.scenario.sections.voters import DELAY, SUPPORT, TURNOUT
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
 from ipchain.suggestions import format_short_list
@@ -54,13 +54,14 @@ MAX_FILINGS: Final = 100_000_000
 MAX_ENTRY_BYTES: Final = 100_000
 DEFAULT_ENTRY_BYTES: Final = 2_000
 
-_COUNT: Final = Key("count", Scalar("whole"), "its filings in a year", required=True)
-_OFFICE_DETAILS: Final = tuple(key for key in OFFICE.fields if key.key in {"name", "near", "latitude", "longitude"})
+_COUNT: Final = Key("count", Scalar("whole"), "its filings in a year", is_required=True)
+_OFFICE_DETAILS: Final = tuple(key for key in OFFICE.fields if key.name in {"name", "near", "latitude", "longitude"})
 _OFFICES: Final = MappingOf(
-    Scalar("office"), ByForm(single=Scalar("whole"), group=Group("office", (_COUNT, *_OFFICE_DETAILS)))
+    Scalar("office"),
+    ShapeByYamlForm(scalar_shape=Scalar("whole"), mapping_shape=KeyGroup("office", (_COUNT, *_OFFICE_DETAILS))),
 )
 
-_VOTERS: Final = Group(
+_VOTERS: Final = KeyGroup(
     "voters",
     (
         replace(TURNOUT, default="80 %"),
@@ -68,16 +69,16 @@ _VOTERS: Final = Group(
         replace(DELAY, default="2 days"),
         replace(OPEN_FOR, default="14 days"),
     ),
-    value=VotingHabits,
+    value=VotingAssumptions,
 )
 
-_MODELS: Final = OneOf("governance model", dict(islice(GOVERNANCE_WORDS.words.items(), 3)))
-_RULE: Final = Group(
+_MODELS: Final = OneOf("governance model", dict(islice(GOVERNANCE_KEYWORDS.keywords.items(), 3)))
+_RULE: Final = KeyGroup(
     "rule",
     tuple(
-        replace(key, shape=_MODELS) if key.key == "model" else key
+        replace(key, shape=_MODELS) if key.name == "model" else key
         for key in GOVERNANCE.fields
-        if key.key in {"model", "quota", "more_than", "quota_of", "present", "veto", "weights"}
+        if key.name in {"model", "quota", "more_than", "quota_of", "present", "veto", "weights"}
     ),
 )
 _VALIDATORS: Final = Key(
@@ -85,21 +86,25 @@ _VALIDATORS: Final = Key(
     Scalar("whole"),
     "so many of the largest members order the ledger; the others file and vote",
     default="all",
-    above=ExclusiveMinimum(0, "somebody must order the ledger", "write 13, or take it away"),
+    exclusive_minimum=ExclusiveMinimum(0, "somebody must order the ledger", "write 13, or take it away"),
 )
 _BANDWIDTH: Final = Key(
     "bandwidth",
     Scalar("speed"),
     "how much each office can send",
     default=f"{BANDWIDTH_BPS // 10**6} Mbit/s",
-    above=ExclusiveMinimum(63_999, "advice tries no slower line than 64 kbit/s", "write '10 Mbit/s'"),
+    exclusive_minimum=ExclusiveMinimum(63_999, "advice tries no slower line than 64 kbit/s", "write '10 Mbit/s'"),
 )
 
-NEEDS_FILE: Final = Group(
+NEEDS_FILE: Final = KeyGroup(
     "needs file",
     (
-        *(replace(key, required=False) for key in TOP.fields if key.key in {"ipchain", "title", "language", "seed"}),
-        Key("filings", _OFFICES, "the members, each with its filings in a year", required=True),
+        *(
+            replace(key, is_required=False)
+            for key in TOP_LEVEL_KEYS.fields
+            if key.name in {"ipchain", "title", "language", "seed"}
+        ),
+        Key("filings", _OFFICES, "the members, each with its filings in a year", is_required=True),
         Key("joining", _OFFICES, "offices that join later, each with its filings in a year", default="none"),
         Key("entry", Scalar("size"), "the size of a filing", default=f"{DEFAULT_ENTRY_BYTES // 1000} KB"),
         _BANDWIDTH,
@@ -109,7 +114,7 @@ NEEDS_FILE: Final = Group(
         Key("voters", _VOTERS, "how the members vote"),
         Key(
             "needs",
-            Group("needs", tuple(need.key for need in NEEDS.values() if need.name != "joining")),
+            KeyGroup("needs", tuple(need.key for need in NEEDS.values() if need.name != "joining")),
             "what the register must do",
             default="none",
         ),
@@ -171,17 +176,17 @@ def _drop_empty_sections(tree: Node) -> Node:
 
 def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemReport) -> Needs:
     """Build the needs from the valid parts of the file, and report the rest."""
-    members = top.block("filings") or ParsedMapping(top.spot)
-    joining = top.block("joining") or ParsedMapping(top.spot)
-    needs_section = top.block("needs") or ParsedMapping(top.spot)
+    members = top.get_mapping("filings") or ParsedMapping(top.position)
+    joining = top.get_mapping("joining") or ParsedMapping(top.position)
+    needs_section = top.get_mapping("needs") or ParsedMapping(top.position)
     offices = _collect_offices(members, joining, report)
     profiles = _parse_profiles(members, joining, offices, report)
     if "filings" in top.fields and not members.key_positions:
-        report.add("E206", members.spot, "'filings' needs at least one office", "write 'filings: {EM: 160000}'")
+        report.add("E206", members.position, "'filings' needs at least one office", "write 'filings: {EM: 160000}'")
     _check_members(top, members, report)
 
     values: dict[str, NeedValue] = {
-        name: read_value(need.key, needs_section, Context(report)) for name, need in NEEDS.items()
+        name: read_value(need.key, needs_section, ReadContext(report)) for name, need in NEEDS.items()
     }
     values["joining"] = tuple(map(OfficeId, joining.fields))
     seed = top.get("seed", int)
@@ -195,30 +200,32 @@ def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemRepo
         language=top.get("language", str) or "en",
         seed=1 if seed is None else seed,
         members=tuple(map(OfficeId, members.fields)),
-        filings={code: office.get("count", int) or 0 for code, office in offices.items()},
-        details={code: _collect_details(office) for code, office in offices.items()},
-        kinds={profile.code: _choose_filing_kind(profile).value for profile in profiles},
+        filings_per_year={code: office.get("count", int) or 0 for code, office in offices.items()},
+        office_details={code: _collect_details(office) for code, office in offices.items()},
+        right_kinds={profile.code: _choose_filing_kind(profile).value for profile in profiles},
         entry_bytes=DEFAULT_ENTRY_BYTES if entry_bytes is None else entry_bytes,
-        voters=build_group_value(_VOTERS, top.block("voters") or ParsedMapping(top.spot), Context(report)),
-        wanted={name: value for name, value in values.items() if value},
-        validators=read_value(_VALIDATORS, top, Context(report)) or 0,
-        central=OfficeId(central) if central else None,
-        bandwidth_bps=read_value(_BANDWIDTH, top, Context(report)) or BANDWIDTH_BPS,
+        voters=build_group_value(
+            _VOTERS, top.get_mapping("voters") or ParsedMapping(top.position), ReadContext(report)
+        ),
+        requirements={name: value for name, value in values.items() if value},
+        validator_count=read_value(_VALIDATORS, top, ReadContext(report)) or 0,
+        central_office=OfficeId(central) if central else None,
+        bandwidth_bps=read_value(_BANDWIDTH, top, ReadContext(report)) or BANDWIDTH_BPS,
         rule=_parse_voting_rule(top, [profile for profile in profiles if profile.code in members.fields], report),
     )
 
     _check_size(needs, top, report)
     # If a value could not be read, an apparent contradiction may not be real.
     if not has_errors(report.problems):
-        for name in needs.wanted:
-            if contradiction := NEEDS[name].contradiction(needs):
-                report.add("E611", needs_section.fields[name].spot, *contradiction)
+        for name in needs.requirements:
+            if contradiction := NEEDS[name].find_contradiction(needs):
+                report.add("E611", needs_section.fields[name].position, *contradiction)
     return needs
 
 
 def _collect_details(office: ParsedMapping) -> dict[str, str]:
     """Collect the keys of an office other than its number of filings, as text."""
-    return {key: leaf.text for key, leaf in office.fields.items() if key != "count" and isinstance(leaf, Leaf)}
+    return {key: leaf.text for key, leaf in office.fields.items() if key != "count" and isinstance(leaf, ParsedScalar)}
 
 
 def _choose_filing_kind(profile: OfficeProfile) -> Kind:
@@ -234,9 +241,11 @@ def _check_members(top: ParsedMapping, members: ParsedMapping, report: ProblemRe
     references: list[tuple[str, Position]] = []
     for key in ("needs", "central", "rule"):
         if key in top.fields:
-            references += [(leaf.text, leaf.spot) for leaf in iter_leaves(top.fields[key]) if leaf.kind == "office"]
-    rule = top.block("rule")
-    weights = rule.block("weights") if rule else None
+            references += [
+                (leaf.text, leaf.position) for leaf in iter_scalars(top.fields[key]) if leaf.kind == "office"
+            ]
+    rule = top.get_mapping("rule")
+    weights = rule.get_mapping("weights") if rule else None
     if weights:
         references += weights.key_positions.items()
 
@@ -253,11 +262,11 @@ def _parse_voting_rule(
     top: ParsedMapping, members: Sequence[OfficeProfile], report: ProblemReport
 ) -> Constitution | None:
     """Parse the consortium's own voting rule like a scenario's `governance`. Return None if the file has none."""
-    rule = top.block("rule")
+    rule = top.get_mapping("rule")
     if rule is None:
         return None
 
-    as_scenario = ParsedMapping(top.spot, {"governance": rule.spot}, {"governance": rule})
+    as_scenario = ParsedMapping(top.position, {"governance": rule.position}, {"governance": rule})
     constitution = parse_governance(as_scenario, members, report).constitution
     if rivals := find_disjoint_winning_coalitions(build_voting_game(build_electorate(constitution, "upgrade"))):
         message = (
@@ -275,7 +284,9 @@ def _collect_offices(
         message = f"{truncate(code)} is a member already"
         report.add("E408", joining.key_positions[code], message, "take it away here, or under 'filings'")
     return {
-        OfficeId(code): value if isinstance(value, ParsedMapping) else ParsedMapping(value.spot, {}, {"count": value})
+        OfficeId(code): value
+        if isinstance(value, ParsedMapping)
+        else ParsedMapping(value.position, {}, {"count": value})
         for code, value in {**members.fields, **joining.fields}.items()
     }
 
@@ -287,9 +298,9 @@ def _parse_profiles(
     if not offices:
         return ()
     positions = {**members.key_positions, **joining.key_positions}
-    section = ParsedMapping(members.spot, positions, {str(code): office for code, office in offices.items()})
+    section = ParsedMapping(members.position, positions, {str(code): office for code, office in offices.items()})
     office_report = ProblemReport()
-    profiles = parse_offices(ParsedMapping(members.spot, {}, {"offices": section}), office_report)
+    profiles = parse_offices(ParsedMapping(members.position, {}, {"offices": section}), office_report)
 
     example = "write it like 'QM: {count: 800, name: Meridia, near: EM}'"
     for problem in office_report.problems:
@@ -300,18 +311,18 @@ def _parse_profiles(
 def _check_size(needs: Needs, top: ParsedMapping, report: ProblemReport) -> None:
     """Report more validators than members (E611), and sizes that would make the trials too long (E604)."""
     member_count = len(needs.members)
-    validator_count = needs.validators or len(needs.filings)
-    if needs.validators > member_count:
+    validator_count = needs.validator_count or len(needs.filings_per_year)
+    if needs.validator_count > member_count:
         message = f"validators are members, and 'filings' has {member_count}"
         report.add("E611", top.locate_key("validators"), message, f"write at most {member_count}")
     elif validator_count > MAX_VALIDATORS:
         message = f"advice tries at most {MAX_VALIDATORS} offices that order the ledger, and here are {validator_count}"
-        position = top.locate_key("validators" if needs.validators else "filings")
+        position = top.locate_key("validators" if needs.validator_count else "filings")
         report.add("E604", position, message, "write 'validators: 13'; the other members still file and vote")
 
     limits: tuple[tuple[Position, int, int, str], ...] = (
-        (top.locate_key("filings"), len(needs.filings), MAX_OFFICES, "offices"),
-        (top.locate_key("filings"), sum(needs.filings.values()), MAX_FILINGS, "filings a year"),
+        (top.locate_key("filings"), len(needs.filings_per_year), MAX_OFFICES, "offices"),
+        (top.locate_key("filings"), sum(needs.filings_per_year.values()), MAX_FILINGS, "filings a year"),
         (top.locate_key("entry"), needs.entry_bytes, MAX_ENTRY_BYTES, "bytes in a filing"),
     )
     for position, count, maximum, noun in limits:

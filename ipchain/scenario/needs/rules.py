@@ -1,4 +1,4 @@
-"""The voting rules that `ipchain advise` can recommend: some usual ones, and families that differ only in quota.
+"""The voting rules that `ipchain advise` can recommend: some common ones, and families that differ only in quota.
 
 Each rule is identified by a name. No rule here lets two disjoint coalitions both win.
 """
@@ -37,23 +37,23 @@ _RULE_NAME: Final = re.compile(r"(.+?)-(?:majority|(\d+)-of-(\d+))(-cast)?(?:-pr
 class VotingRule(Struct, frozen=True):
     """A voting rule.
 
-    `votes` says how votes are allotted: one each (`offices`), by `filings`, by their `square-root`, or `double`: in two
-    chambers, one by offices and one by filings. If `is_of_cast` is set, the quota is of the votes cast, not of all
-    votes. `present` is the quorum, as a share of the offices.
+    `weighting` says how votes are allotted: one each (`offices`), by `filings`, by their `square-root`, or `double`: in
+    two chambers, one by offices and one by filings. The quota is of all votes, unless `is_quota_of_votes_cast` is set.
+    `quorum_share` is the share of the offices that must be present.
     """
 
-    votes: str
+    weighting: str
     quota: Fraction
-    is_of_cast: bool = False
-    present: Fraction = Fraction(0)
+    is_quota_of_votes_cast: bool = False
+    quorum_share: Fraction = Fraction(0)
 
     @property
     def name(self) -> str:
         """The rule's name, such as `two-thirds`, `offices-7-of-8` or `offices-majority-cast-present-1-of-3`."""
         quota = "majority" if self.quota == MAJORITY else f"{self.quota.numerator}-of-{self.quota.denominator}"
-        cast = "-cast" if self.is_of_cast else ""
-        present = f"-present-1-of-{self.present.denominator}" if self.present else ""
-        return _SHORT_NAMES.get(self) or f"{self.votes}-{quota}{cast}{present}"
+        cast = "-cast" if self.is_quota_of_votes_cast else ""
+        present = f"-present-1-of-{self.quorum_share.denominator}" if self.quorum_share else ""
+        return _SHORT_NAMES.get(self) or f"{self.weighting}-{quota}{cast}{present}"
 
 
 _SHORT_NAMES: Final[Mapping[VotingRule, str]] = {
@@ -63,7 +63,7 @@ _SHORT_NAMES: Final[Mapping[VotingRule, str]] = {
     VotingRule("double", MAJORITY): "double-majority",
     VotingRule("offices", Fraction(1)): "unanimity",
 }
-USUAL_RULES: Final = (
+COMMON_RULES: Final = (
     "two-thirds",
     "three-quarters",
     "offices-2-of-3-cast-present-1-of-2",
@@ -115,26 +115,28 @@ def build_constitution(needs: Needs, name: str) -> Constitution:
     if name == OWN_RULE and needs.rule:
         return needs.rule
     if name == LEAD_OFFICE_RULE:
-        return Constitution(needs.members, LeadOffice(needs.largest()))
+        return Constitution(needs.members, LeadOffice(needs.find_largest_member()))
 
     voting = parse_rule_name(name) or next(rule for rule, short_name in _SHORT_NAMES.items() if short_name == name)
     model: Model
-    if voting.votes == "offices":
+    if voting.weighting == "offices":
         model = OneOfficeOneVote()
-    elif voting.votes == "double":
-        weights = _compute_weights(needs, voting.votes)
+    elif voting.weighting == "double":
+        weights = _compute_weights(needs, voting.weighting)
         model = TwoChamber(Chamber("offices", assign_one_vote_each(needs.members)), Chamber("weights", weights))
     else:
-        model = Weighted(_compute_weights(needs, voting.votes))
+        model = Weighted(_compute_weights(needs, voting.weighting))
 
-    quota_of: Literal["cast", "all"] = "cast" if voting.is_of_cast else "all"
+    quota_of: Literal["cast", "all"] = "cast" if voting.is_quota_of_votes_cast else "all"
     must_exceed_quota = voting.quota == MAJORITY
-    return Constitution(needs.members, model, Rule(voting.quota, quota_of, must_exceed_quota, present=voting.present))
+    return Constitution(
+        needs.members, model, Rule(voting.quota, quota_of, must_exceed_quota, present=voting.quorum_share)
+    )
 
 
 def _compute_weights(needs: Needs, weighting: str) -> Weights:
     """Allot about a thousand votes in proportion to filings or their square root, and at least one to each member."""
-    sizes = {office: needs.filings[office] for office in needs.members}
+    sizes = {office: needs.filings_per_year[office] for office in needs.members}
     if weighting == "square-root":
         sizes = {office: isqrt(filings * 10**6) for office, filings in sizes.items()}
     total_size = sum(sizes.values()) or 1

@@ -17,19 +17,19 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, MINUTE, SECOND, YEAR, Micros, OfficeId
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.needs.model import MAX_VALIDATORS, Needs, Part, ScenarioKeys, Trial
+from ipchain.scenario.needs.model import MAX_VALIDATORS, LedgerScope, Needs, ScenarioKeys, Trial
 from ipchain.scenario.needs.rules import build_governance_keys
 from ipchain.scenario.needs.timers import REMEDY_FACTOR, build_timer_keys
-from ipchain.scenario.reading.binding import TRIAL
+from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.reading.figures import format_duration, format_exact_share
 from ipchain.scenario.sections.costs import MAX_REQUEST_BYTES
 from ipchain.scenario.sections.witness import WITNESS_AGREES
 from ipchain.scenario.yaml.writing import format_yaml_document
 
-SAFETY: Final = ("same-ledger", "one-owner", "nothing-lost", "signed-by-its-office")
-IN_TIME: Final = "in-time"
-PROMISED: Final = "promised"
-STEADY: Final = "steady-leader"
+SAFETY_GUARANTEES: Final = ("same-ledger", "one-owner", "nothing-lost", "signed-by-its-office")
+IN_TIME_CHECK_ID: Final = "in-time"
+PROMISED_CHECK_ID: Final = "promised"
+STEADY_LEADER_GUARANTEE: Final = "steady-leader"
 NEEDS_FILE_NAME: Final = "needs.yaml"
 
 START_US: Final = 3 * SECOND
@@ -38,9 +38,9 @@ _SHORTEST_WAIT_US: Final = 10 * SECOND
 _LONGER_WAITS_US: Final = (30 * SECOND, 2 * MINUTE, 10 * MINUTE)
 LONGEST_WAIT_US: Final = _LONGER_WAITS_US[-1]
 
-MOTIONS: Final = 200
+MOTION_COUNT: Final = 200
 """The number of motions put to the vote under each constitution, at one per second."""
-VOTE_US: Final = 20 * SECOND
+VOTING_PERIOD_US: Final = 20 * SECOND
 """The simulated voting period. The voters' delays are shortened in proportion."""
 
 PEAK_LOAD_FACTOR: Final = 10
@@ -63,7 +63,7 @@ _CPU_COSTS: Final = {
 
 def list_wait_limits(needs: Needs, trial: Trial) -> tuple[Micros, ...]:
     """List how long a trial waits for its last filing: briefly at first, and longer after each inconclusive run."""
-    allowed_us = 0 if trial.kind == "calm" else needs.count("wait_in_trouble") or LONGEST_WAIT_US
+    allowed_us = 0 if trial.kind == "calm" else needs.get_int("wait_in_trouble") or LONGEST_WAIT_US
     rounded_us = ceil(allowed_us / SECOND) * SECOND
     first_wait_us = min(max(rounded_us, _SHORTEST_WAIT_US), _LONGER_WAITS_US[0])
     return (first_wait_us, *(wait_us for wait_us in _LONGER_WAITS_US if wait_us > first_wait_us))
@@ -76,8 +76,8 @@ def compute_filing_period_us(needs: Needs, trial: Trial) -> Micros:
     through the validators is enough.
     """
     first_wait_us = list_wait_limits(needs, trial)[0]
-    rotation_us = max(_SHORTEST_WAIT_US, 2 * SECOND * len(needs.list_validators(trial.part)))
-    base_us = first_wait_us if trial.liars else min(rotation_us, first_wait_us)
+    rotation_us = max(_SHORTEST_WAIT_US, 2 * SECOND * len(needs.list_validators(trial.scope)))
+    base_us = first_wait_us if trial.byzantine_count else min(rotation_us, first_wait_us)
     admissions_us = 6 * SECOND * len(needs.offices("joining")) if trial.kind == "join" else 0
     return base_us + admissions_us + 2 * SECOND
 
@@ -86,7 +86,7 @@ def build_comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -
     """Build a comparison with one cell per trial. Each runs with the file's seed and those that `trials` gives it."""
     names = {trial: trial.name for trial in trials}
     extra_seeds = {names[trial]: f"{seeds[0]}-{seeds[-1]}" for trial, seeds in trials.items() if seeds}
-    compare: ScenarioKeys = {"axes": {TRIAL: list(names.values())}, "seeds": str(needs.seed)}
+    compare: ScenarioKeys = {"axes": {TRIAL_AXIS: list(names.values())}, "seeds": str(needs.seed)}
     if extra_seeds:
         compare["more_seeds"] = extra_seeds
     compare["metrics"] = ["time_to_final.max", "traffic_per_year"]
@@ -94,7 +94,7 @@ def build_comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -
 
     keys = {
         **build_header_keys(needs, needs.title or needs.name),
-        "variants": {TRIAL: {name: build_trial_keys(needs, trial) for trial, name in names.items()}},
+        "variants": {TRIAL_AXIS: {name: build_trial_keys(needs, trial) for trial, name in names.items()}},
         "compare": compare,
         "measure": {"warm_up": format_duration(START_US), "bootstrap": "1000"},
     }
@@ -115,7 +115,7 @@ def build_header_keys(needs: Needs, title: str) -> ScenarioKeys:
 
 def build_office_keys(needs: Needs, offices: Iterable[OfficeId]) -> ScenarioKeys:
     """Build a scenario's `offices` section."""
-    return {office: dict(needs.details[office]) for office in offices}
+    return {office: dict(needs.office_details[office]) for office in offices}
 
 
 def build_trial_keys(needs: Needs, trial: Trial) -> ScenarioKeys:
@@ -131,14 +131,14 @@ def build_trial_keys(needs: Needs, trial: Trial) -> ScenarioKeys:
 def _build_voting_trial(needs: Needs, rule_name: str) -> ScenarioKeys:
     """Build a series of motions under one voting rule, on a ledger whose latency is negligible."""
     voters = needs.voters
-    until_us = START_US + MOTIONS * SECOND
-    delay_us = voters.delay_us * VOTE_US // voters.open_for_us
+    until_us = START_US + MOTION_COUNT * SECOND
+    delay_us = voters.delay_us * VOTING_PERIOD_US // voters.open_for_us
     return {
-        "duration": format_duration(until_us + VOTE_US + 10 * SECOND),
+        "duration": format_duration(until_us + VOTING_PERIOD_US + 10 * SECOND),
         "offices": build_office_keys(needs, needs.members),
         "consensus": {"model": "hub", "block_interval": "50 ms"},
         "network": {"profile": "lan"},
-        "governance": build_governance_keys(needs, rule_name) | {"open_for": format_duration(VOTE_US)},
+        "governance": build_governance_keys(needs, rule_name) | {"open_for": format_duration(VOTING_PERIOD_US)},
         "motions": {
             "rate": "1 / s",
             "model": "evenly-spaced",
@@ -160,8 +160,8 @@ def _build_rewrite_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
     """
     keys = build_ledger_keys(needs, trial)
     stand_ins = _replace_with_stand_ins(needs, keys)
-    largest_office = needs.largest(trial.part)
-    keys |= build_first_filing(needs.kinds[largest_office], stand_ins[largest_office])
+    largest_office = needs.find_largest_member(trial.scope)
+    keys |= build_first_filing(needs.right_kinds[largest_office], stand_ins[largest_office])
     keys["faults"] = [{"at": "2 s", "until": "12 s", "disk": {"office": "all", "what": "rolled-back"}}]
     if trial.kind == "rewrite":
         return keys | {"duration": "15 s", "expect": [{"id": "nothing-lost", "always": "nothing-lost"}]}
@@ -187,7 +187,7 @@ def _replace_with_stand_ins(needs: Needs, keys: ScenarioKeys) -> dict[OfficeId, 
     stand_ins = dict(zip(keys["offices"], invented_codes, strict=True))
     offices = {}
     for office, stand_in in stand_ins.items():
-        details = {**needs.details[office], "name": f"Stand-in {stand_in}"}
+        details = {**needs.office_details[office], "name": f"Stand-in {stand_in}"}
         has_own_location = bool(details.keys() - {"name"})
         if not has_own_location:
             details["near"] = office
@@ -205,8 +205,8 @@ def build_ledger_keys(needs: Needs, trial: Trial) -> ScenarioKeys:
     """Build the keys for a trial's offices, and for the consensus of its ledger or its two linked ledgers."""
     offices_by_part = {part: _select_participants(needs, trial, part) for part in _list_ledger_parts(trial)}
     offices = build_office_keys(needs, sorted(chain(*offices_by_part.values())))
-    if trial.part != "linked":
-        return {"offices": offices, **_build_consensus_keys(needs, trial, trial.part)}
+    if trial.scope != "linked":
+        return {"offices": offices, **_build_consensus_keys(needs, trial, trial.scope)}
 
     ledgers = {
         part: {"offices": participants, **_build_consensus_keys(needs, trial, part)}
@@ -215,34 +215,34 @@ def build_ledger_keys(needs: Needs, trial: Trial) -> ScenarioKeys:
     return {"offices": offices, "ledgers": ledgers, "links": [{"id": "link", "between": list(ledgers)}]}
 
 
-def _build_consensus_keys(needs: Needs, trial: Trial, part: Part) -> ScenarioKeys:
+def _build_consensus_keys(needs: Needs, trial: Trial, part: LedgerScope) -> ScenarioKeys:
     """Build `consensus` for one ledger, and `governance` if the needs limit the number of validators."""
-    leader = trial.leader if trial.leader in needs.list_validators(part) else needs.leader(trial.model, part)
+    leader = trial.leader if trial.leader in needs.list_validators(part) else needs.find_leader(trial.model, part)
     consensus = {
         "model": trial.model,
-        **build_timer_keys(trial.model, trial.remedies, len(needs.filings)),
+        **build_timer_keys(trial.model, trial.remedies, len(needs.filings_per_year)),
         "first_leader": leader,
     }
-    if not needs.validators or trial.model == "hub":
+    if not needs.validator_count or trial.model == "hub":
         return {"consensus": consensus}
     return {"consensus": consensus | {"members": sorted(needs.list_validators(part))}, "governance": {"members": "all"}}
 
 
-def _select_participants(needs: Needs, trial: Trial, part: Part) -> list[OfficeId]:
+def _select_participants(needs: Needs, trial: Trial, part: LedgerScope) -> list[OfficeId]:
     """Select the offices of one ledger. In a large consortium, a trial with faults has only a sample of them."""
-    offices = needs.seated(part, has_joiners=trial.has_joiners)
-    if len(needs.filings) <= MAX_VALIDATORS or trial.kind in {"calm", "idle", "busy"}:
+    offices = needs.list_offices(part, has_joiners=trial.has_joiners)
+    if len(needs.filings_per_year) <= MAX_VALIDATORS or trial.kind in {"calm", "idle", "busy"}:
         return sorted(offices)
 
-    essential = {*needs.list_validators(part), needs.leader(trial.model, part), *needs.offices("joining")}
-    essential |= {needs.largest("rest"), *needs.offices("cut_off")[:1]}
+    essential = {*needs.list_validators(part), needs.find_leader(trial.model, part), *needs.offices("joining")}
+    essential |= {needs.find_largest_member("rest"), *needs.offices("cut_off")[:1]}
     optional = [office for office in offices if office not in essential]
     stride = len(optional) // _SAMPLED_NON_VALIDATORS + 1
     return sorted({*essential.intersection(offices), *optional[::stride]})
 
 
-def _list_ledger_parts(trial: Trial) -> tuple[Part, ...]:
-    return ("rest", "region") if trial.part == "linked" else (trial.part,)
+def _list_ledger_parts(trial: Trial) -> tuple[LedgerScope, ...]:
+    return ("rest", "region") if trial.scope == "linked" else (trial.scope,)
 
 
 def count_entries_per_filing(needs: Needs) -> int:
@@ -277,19 +277,19 @@ def _compute_busy_rates(needs: Needs, trial: Trial) -> Iterator[tuple[dict[Offic
         return
 
     for part in _list_ledger_parts(trial):
-        offices = needs.seated(part, has_joiners=trial.has_joiners)
-        filings = {office: needs.filings[office] for office in offices if needs.filings[office]}
+        offices = needs.list_offices(part, has_joiners=trial.has_joiners)
+        filings = {office: needs.filings_per_year[office] for office in offices if needs.filings_per_year[office]}
         if not filings:
             continue
         # Where a block is final only after further blocks, those must not carry the next filing either.
-        validator_count = len(needs.list_validators(part)) if needs.validators else len(offices)
+        validator_count = len(needs.list_validators(part)) if needs.validator_count else len(offices)
         gap_us = max(_FILING_GAP_US, MODELS[trial.model].delays_for(validator_count) * SECOND)
         yield filings, max(sum(filings.values()), YEAR // gap_us)
 
 
 def compute_metered_period_us(needs: Needs, trial: Trial) -> Micros:
     """Compute how long an idle or a busy trial lasts after its warm-up."""
-    filing_count = _BUSY_FILINGS if len(needs.filings) <= MAX_VALIDATORS else _FEW_BUSY_FILINGS
+    filing_count = _BUSY_FILINGS if len(needs.filings_per_year) <= MAX_VALIDATORS else _FEW_BUSY_FILINGS
     units = REMEDY_FACTOR if "quiet" in trial.remedies else 1
     for _, rate in _compute_busy_rates(needs, trial):
         units = max(units, ceil(Fraction(filing_count * YEAR, rate * _METERING_UNIT_US)))
@@ -304,7 +304,7 @@ def _build_cost_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
         total = sum(filings.values())
         for office, count in filings.items():
             load = build_filing_load(
-                needs, needs.kinds[office], [office], Fraction(count * rate, total), end_us - 5 * SECOND
+                needs, needs.right_kinds[office], [office], Fraction(count * rate, total), end_us - 5 * SECOND
             )
             loads.append(load | {"model": "poisson" if rate == total else "evenly-spaced"})
     return {"duration": format_duration(end_us), **build_ledger_keys(needs, trial), "costs": _CPU_COSTS, "load": loads}
@@ -331,12 +331,12 @@ def _build_latency_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
     roles = _assign_roles(needs, trial, keys)
     filings_end_us = START_US + compute_filing_period_us(needs, trial)
     end_us = filings_end_us + trial.patience_us + SECOND
-    faults = _build_faults(roles, trial.lie, end_us)
+    faults = _build_faults(roles, trial.byzantine_behaviour, end_us)
 
     expectations = _build_basic_expectations(needs, trial)
     if roles.byzantine:
-        expectations.append({"id": PROMISED, "power": {"min_liars": str(trial.liars)}})
-    if roles.cut_off and trial.part != "linked":
+        expectations.append({"id": PROMISED_CHECK_ID, "power": {"min_liars": str(trial.byzantine_count)}})
+    if roles.cut_off and trial.scope != "linked":
         expectations.append(
             {"id": "heals", "eventually": {"same_ledger": "all"}, "after": "cut ends", "within": "1 min"}
         )
@@ -349,7 +349,7 @@ def _build_latency_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
         expectations.append({"id": "admitted", "limit": {"metric": "refused_share", "at_most": "0 %"}})
         keys["consensus"]["members"] = roles.validators
         keys["governance"] = {"model": "lead-office", "lead": roles.validators[0]}
-        if needs.validators:
+        if needs.validator_count:
             keys["governance"]["members"] = roles.members
 
     return {
@@ -367,15 +367,15 @@ def _assign_roles(needs: Needs, trial: Trial, keys: ScenarioKeys) -> _Roles:
     codes = {office: office for office in keys["offices"]}
     founders = [office for office in codes if office in needs.members]
     validators = keys.get("consensus", {}).get("members", founders)
-    leader_index = validators.index(needs.leader(trial.model, trial.part))
-    if trial.liars:
+    leader_index = validators.index(needs.find_leader(trial.model, trial.scope))
+    if trial.byzantine_count:
         codes = _replace_with_stand_ins(needs, keys)
 
-    kinds = {code: needs.kinds[office] for office, code in codes.items()}
+    kinds = {code: needs.right_kinds[office] for office, code in codes.items()}
     validators = [codes[office] for office in validators[leader_index:] + validators[:leader_index]]
     members = [*validators, *(codes[office] for office in founders if codes[office] not in validators)]
-    byzantine = validators[: trial.liars]
-    crashed = validators[trial.liars : trial.liars + trial.down]
+    byzantine = validators[: trial.byzantine_count]
+    crashed = validators[trial.byzantine_count : trial.byzantine_count + trial.crashed_count]
     cut_off = [office for office in needs.offices("cut_off") if office in members and trial.kind.startswith("cut")]
     joining = needs.offices("joining") if trial.kind == "join" else ()
 
@@ -401,16 +401,16 @@ def _build_faults(roles: _Roles, behaviour: str, end_us: Micros) -> list[Scenari
 
 def _build_basic_expectations(needs: Needs, trial: Trial) -> list[ScenarioKeys]:
     """Build the expectations of every latency trial: safety, and a limit on the time to finality of each ledger."""
-    guarantees = (*SAFETY, STEADY) if trial.kind == "calm" else SAFETY
+    guarantees = (*SAFETY_GUARANTEES, STEADY_LEADER_GUARANTEE) if trial.kind == "calm" else SAFETY_GUARANTEES
     expectations: list[ScenarioKeys] = [{"id": guarantee, "always": guarantee} for guarantee in guarantees]
 
-    allowed_us = needs.count("wait" if trial.kind == "calm" else "wait_in_trouble") or LONGEST_WAIT_US
+    allowed_us = needs.get_int("wait" if trial.kind == "calm" else "wait_in_trouble") or LONGEST_WAIT_US
     limit = {"metric": "time_to_final", "stat": "max", "at_most": format_duration(min(allowed_us, trial.patience_us))}
-    if trial.part == "linked":
+    if trial.scope == "linked":
         parts = _list_ledger_parts(trial)
-        expectations += [{"id": f"{IN_TIME}-{part}", "limit": limit, "ledger": part} for part in parts]
+        expectations += [{"id": f"{IN_TIME_CHECK_ID}-{part}", "limit": limit, "ledger": part} for part in parts]
     else:
-        expectations.append({"id": IN_TIME, "limit": limit})
+        expectations.append({"id": IN_TIME_CHECK_ID, "limit": limit})
     return expectations
 
 
@@ -430,7 +430,7 @@ def _build_admission_steps(roles: _Roles, filing_time_us: Micros) -> list[Scenar
 
 def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Micros) -> list[ScenarioKeys]:
     """Build one filing at the start, and a stream of filings on each side of the partition, if there is one."""
-    mean_rate = sum(needs.filings[office] for office in needs.seated(trial.part))
+    mean_rate = sum(needs.filings_per_year[office] for office in needs.list_offices(trial.scope))
     realistic_rate = PEAK_LOAD_FACTOR * mean_rate if trial.kind == "calm" else mean_rate
     # Filings arrive more often than in reality, so that one meets the worst moment. But the added ones fill at most a
     # quarter of an uplink.

@@ -13,7 +13,7 @@ from ipchain.plugins.imports import collect_plugin_files
 from ipchain.plugins.mistakes import PluginError
 from ipchain.plugins.plugin import BUILT_IN_PLUGINS, INSTALLED_PREFIX, Plugin, list_entry_points
 from ipchain.problems import Position
-from ipchain.scenario.files import NotReadable, ScenarioSource
+from ipchain.scenario.files import ScenarioSource, UnreadableFile
 from ipchain.scenario.plugins.interfaces import inspect_plugin, is_bridge, parse_plugin_arguments
 from ipchain.scenario.plugins.section import PLUGIN_DESCRIPTIONS_FILE, read_descriptions
 from ipchain.scenario.reading.parsed import ProblemReport
@@ -34,14 +34,18 @@ def load_plugin(declared: Plugin, position: Position, source: ScenarioSource, re
         return None
 
     try:
-        files = collect_plugin_files(file, source.neighbour(file), partial(_read_if_present, source)) if is_file else ()
-        if source.code.is_stored:
-            description = read_descriptions(source.neighbour(PLUGIN_DESCRIPTIONS_FILE)).get(declared.name)
+        files = (
+            collect_plugin_files(file, source.read_referenced_file(file), partial(_read_if_present, source))
+            if is_file
+            else ()
+        )
+        if source.code_access.is_stored:
+            description = read_descriptions(source.read_referenced_file(PLUGIN_DESCRIPTIONS_FILE)).get(declared.name)
             if description is not None:
                 return replace(declared, files=files, description=description)
             report.add("E121", position, f"{PLUGIN_DESCRIPTIONS_FILE} does not describe '{declared.name}'")
             return None
-    except NotReadable as error:
+    except UnreadableFile as error:
         report.add("E103", position, str(error), "name a file in this folder or below")
         return None
     except PluginError as error:
@@ -52,7 +56,7 @@ def load_plugin(declared: Plugin, position: Position, source: ScenarioSource, re
         message = f"no installed package has the {declared.kind} '{attribute}'"
         report.add("E121", position, message, f"install the one with this entry point in 'ipchain.{declared.kind}'")
         return None
-    if not all(source.code.allows(name) for name, _ in files):
+    if not all(source.code_access.allows(name) for name, _ in files):
         names = format_short_list([f"'{name}'" for name, _ in files])
         message = f"this would run the code in {names}"
         report.add("E120", position, message, "read it, then add --allow-code", _CODE_WARNING)
@@ -60,7 +64,7 @@ def load_plugin(declared: Plugin, position: Position, source: ScenarioSource, re
 
     plugin = replace(declared, files=files, is_allowed=True)
     try:
-        has_unapproved_parameters = is_installed and plugin.written and not source.code.allows(plugin.reference)
+        has_unapproved_parameters = is_installed and plugin.written and not source.code_access.allows(plugin.reference)
         if has_unapproved_parameters and is_bridge(plugin.definition()):
             parameters = format_short_list([f"{key}: {text!r}" for key, text in plugin.written])
             message = f"this would let '{plugin.name}' run a program with {parameters}"
@@ -75,6 +79,6 @@ def load_plugin(declared: Plugin, position: Position, source: ScenarioSource, re
 
 def _read_if_present(source: ScenarioSource, name: str) -> bytes | None:
     try:
-        return source.neighbour(name)
-    except NotReadable:
+        return source.read_referenced_file(name)
+    except UnreadableFile:
         return None

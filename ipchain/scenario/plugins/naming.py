@@ -20,19 +20,19 @@ from ipchain.plugins.plugin import INSTALLED_PREFIX, KINDS, Kind, Plugin, list_e
 from ipchain.problems import Position, has_errors
 from ipchain.scenario.files import ScenarioSource
 from ipchain.scenario.plugins.section import PLUGINS
-from ipchain.scenario.reading.binding import TRIAL
-from ipchain.scenario.reading.corrections import find_equivalent_word
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, PluginNode, ProblemReport
+from ipchain.scenario.reading.binding import TRIAL_AXIS
+from ipchain.scenario.reading.corrections import find_equivalent_keyword
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, PluginNode, ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX, TreeReader
 from ipchain.scenario.reading.scalars import parse_code_reference
-from ipchain.scenario.sections.consensus import MODEL_WORDS
-from ipchain.scenario.sections.governance import GOVERNANCE_WORDS
+from ipchain.scenario.sections.consensus import MODEL_KEYWORDS
+from ipchain.scenario.sections.governance import GOVERNANCE_KEYWORDS
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
-from ipchain.scenario.sections.metric_words import ALL_METRICS, OPEN_TO_PLUGINS
-from ipchain.scenario.sections.network import DELAY_SHAPE_WORDS
-from ipchain.scenario.sections.steps import LOAD_WORDS
-from ipchain.scenario.sections.top_level import TOP
-from ipchain.scenario.sections.voters import VOTER_WORDS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS_OVERRIDABLE_BY_PLUGINS
+from ipchain.scenario.sections.network import DELAY_SHAPE_KEYWORDS
+from ipchain.scenario.sections.steps import LOAD_KEYWORDS
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
+from ipchain.scenario.sections.voters import VOTER_KEYWORDS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
 _ANY: Final = "*"
@@ -48,15 +48,15 @@ _PATHS_BY_KIND: Final[Mapping[Kind, tuple[str, ...]]] = {
 }
 """The paths at which each kind of plugin may be named. The same paths apply within variants."""
 
-BUILT_IN: Final[Mapping[Kind, Collection[str]]] = {
-    "protocol": MODEL_WORDS.words,
-    "governance": GOVERNANCE_WORDS.words,
+BUILT_IN_NAMES_BY_KIND: Final[Mapping[Kind, Collection[str]]] = {
+    "protocol": MODEL_KEYWORDS.keywords,
+    "governance": GOVERNANCE_KEYWORDS.keywords,
     "check": GUARANTEE_DESCRIPTIONS,
-    "metric": ALL_METRICS.keys() - OPEN_TO_PLUGINS,
-    "load": LOAD_WORDS.words,
-    "delay": DELAY_SHAPE_WORDS.words,
+    "metric": ALL_METRICS.keys() - METRICS_OVERRIDABLE_BY_PLUGINS,
+    "load": LOAD_KEYWORDS.keywords,
+    "delay": DELAY_SHAPE_KEYWORDS.keywords,
     "liar": BYZANTINE_BEHAVIOURS,
-    "voter": VOTER_WORDS.words,
+    "voter": VOTER_KEYWORDS.keywords,
 }
 
 
@@ -64,14 +64,16 @@ def resolve_plugins(tree: MapNode, source: ScenarioSource, report: ProblemReport
     """Load the tree's plugins, mark each mention, and list them under `plugins`. None if one cannot be loaded."""
     earlier_problem_count = len(report.problems)
     registry = _PluginRegistry(source, report)
-    if (section := tree.entry("plugins")) is not None:
-        registry.declare_all(TreeReader(report, TOP).value(section.value, PLUGINS.shape, "plugins", section.key.spot))
+    if (section := tree.get_entry("plugins")) is not None:
+        registry.declare_all(
+            TreeReader(report, TOP_LEVEL_KEYS).value(section.value, PLUGINS.shape, "plugins", section.key.spot)
+        )
 
     for kind, dotted_paths in _PATHS_BY_KIND.items():
         for dotted_path in dotted_paths:
             key, *subkeys = dotted_path.split(".")
             variant_path = ["variants", key, _ANY, *subkeys]
-            trial_path = ["variants", TRIAL, _ANY, key, *subkeys]
+            trial_path = ["variants", TRIAL_AXIS, _ANY, key, *subkeys]
             for path in ([key, *subkeys], variant_path, trial_path):
                 marked_tree = _map_scalars(tree, path, partial(registry.mark, kind))
                 assert isinstance(marked_tree, MapNode)
@@ -138,11 +140,13 @@ class _PluginRegistry:
             kind = next((kind for kind in KINDS if kind in block.key_positions), None)
             if kind is None:
                 message = f"'{name}' does not say what it is: {', '.join(KINDS)}"
-                self._report.add("E203", block.spot, message, "write it like '{check: checks.py:my_check}'")
-            elif (reference := block.leaf(kind)) is not None:
-                fields = (block.block("with") or ParsedMapping(block.spot)).fields
-                parameters = tuple((key, value.text) for key, value in fields.items() if isinstance(value, Leaf))
-                self._declare(Plugin(kind, name, str(reference.value), written=parameters), reference.spot)
+                self._report.add("E203", block.position, message, "write it like '{check: checks.py:my_check}'")
+            elif (reference := block.get_scalar(kind)) is not None:
+                fields = (block.get_mapping("with") or ParsedMapping(block.position)).fields
+                parameters = tuple(
+                    (key, value.text) for key, value in fields.items() if isinstance(value, ParsedScalar)
+                )
+                self._declare(Plugin(kind, name, str(reference.value), written=parameters), reference.position)
 
     def mark(self, kind: Kind, node: ScalarNode) -> ScalarNode:
         """Return a `PluginNode` if the node names a plugin, loading it if necessary; otherwise return the node."""
@@ -151,7 +155,7 @@ class _PluginRegistry:
         assert match is not None
         text = match[1]
         statistic = (match[2] or "").replace(".p50", ".median")
-        if text in BUILT_IN[kind]:
+        if text in BUILT_IN_NAMES_BY_KIND[kind]:
             return node
 
         name = text.rpartition(":")[2]
@@ -162,7 +166,7 @@ class _PluginRegistry:
                 return node
             existing = self.declared.get(name)
             is_taken = existing is not None and existing.plugin.reference != reference
-            if find_equivalent_word(name, BUILT_IN[kind]) or is_taken:
+            if find_equivalent_keyword(name, BUILT_IN_NAMES_BY_KIND[kind]) or is_taken:
                 name = _derive_qualified_name(reference)
             self._declare(Plugin(kind, name, reference), node.spot)
         elif name not in self.declared and name not in self._failed and name in list_entry_points(kind):
@@ -185,7 +189,11 @@ class _PluginRegistry:
         if name in self._failed or (existing is not None and existing.plugin.reference == plugin.reference):
             return
 
-        if existing is not None or find_equivalent_word(name, BUILT_IN[plugin.kind]) or not name[0].isalpha():
+        if (
+            existing is not None
+            or find_equivalent_keyword(name, BUILT_IN_NAMES_BY_KIND[plugin.kind])
+            or not name[0].isalpha()
+        ):
             reason = f"stands for {existing.plugin.reference}" if existing else "is reserved"
             note = f"give it another under 'plugins': my-name: {{{plugin.kind}: {plugin.reference}}}"
             self._report.add("E121", position, f"the name '{name}' {reason}", note)
@@ -212,7 +220,7 @@ def _map_scalars(node: Node, path: list[str], transform: Callable[[ScalarNode], 
     key, *subkeys = path
     if isinstance(node, ListNode) and key == _ANY:
         return replace(node, items=tuple(_map_scalars(item, subkeys, transform) for item in node.items))
-    if not isinstance(node, MapNode) or (key != _ANY and node.entry(key) is None):
+    if not isinstance(node, MapNode) or (key != _ANY and node.get_entry(key) is None):
         return node
 
     entries = []
@@ -237,14 +245,14 @@ def _add_check_expectation(tree: MapNode, check: PluginNode) -> MapNode:
     if not isinstance(variants, MapNode):
         return _set_key(tree, "expect", append_to(tree.get("expect")))
 
-    trials = variants.get(TRIAL)
+    trials = variants.get(TRIAL_AXIS)
     if isinstance(trials, MapNode):
         updated_trials = trials
         for trial in trials.entries:
             if isinstance(trial.value, MapNode) and trial.value.get("expect") is not None:
                 updated_trial = _set_key(trial.value, "expect", append_to(trial.value.get("expect")))
                 updated_trials = _set_key(updated_trials, trial.key.text, updated_trial)
-        variants = _set_key(variants, TRIAL, updated_trials)
+        variants = _set_key(variants, TRIAL_AXIS, updated_trials)
         tree = _set_key(tree, "variants", variants)
 
     expect_variants = variants.get("expect")
@@ -260,7 +268,7 @@ def _make_mapping(position: Position, values: Mapping[str, Node]) -> MapNode:
 
 def _set_key(mapping: MapNode, key: str, value: Node) -> MapNode:
     """Return the mapping with this value under the key, which moves to the end."""
-    old_entry = mapping.entry(key)
+    old_entry = mapping.get_entry(key)
     other_entries = (entry for entry in mapping.entries if entry is not old_entry)
     key_node = old_entry.key if old_entry else ScalarNode(value.spot, key)
     return MapNode(mapping.spot, (*other_entries, Entry(key_node, value)))

@@ -6,8 +6,8 @@ from typing import Final
 import msgspec
 
 from ipchain.plugins.plugin import KINDS, Description, Plugin
-from ipchain.scenario.reading.binding import Group, Key, MappingOf, Scalar
-from ipchain.scenario.reading.parsed import ParsedMapping, iter_leaves
+from ipchain.scenario.reading.binding import Key, KeyGroup, MappingOf, Scalar
+from ipchain.scenario.reading.parsed import ParsedMapping, iter_scalars
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping, quote_if_needed
 
 PLUGIN_DESCRIPTIONS_FILE: Final = "plugins.json"
@@ -28,13 +28,13 @@ PLUGINS: Final = Key(
     "plugins",
     MappingOf(
         Scalar("identifier"),
-        Group(
+        KeyGroup(
             "plugin",
             (
                 *(Key(kind, Scalar("code"), _MEANINGS[kind]) for kind in KINDS),
                 Key("with", MappingOf(Scalar("identifier"), Scalar("text")), "its parameters", default="its own"),
             ),
-            exclusive=(KINDS,),
+            mutually_exclusive=(KINDS,),
         ),
     ),
     "names for code of your own; a file runs only with --allow-code",
@@ -44,7 +44,9 @@ PLUGINS: Final = Key(
 
 def list_plugins(top: ParsedMapping) -> tuple[Plugin, ...]:
     """List the plugins of a file, after `naming` has resolved them."""
-    return tuple(leaf.plugin for leaf in iter_leaves(top.block("plugins") or ParsedMapping(top.spot)) if leaf.plugin)
+    return tuple(
+        leaf.plugin for leaf in iter_scalars(top.get_mapping("plugins") or ParsedMapping(top.position)) if leaf.plugin
+    )
 
 
 def write_plugins_section(plugins: Iterable[Plugin]) -> Iterator[YamlLine]:
@@ -57,7 +59,7 @@ def write_plugins_section(plugins: Iterable[Plugin]) -> Iterator[YamlLine]:
             texts["with"] = format_inline_mapping(
                 {key: quote_if_needed(text, in_flow=True) for key, text in plugin.written}
             )
-        yield YamlLine(f"  {plugin.name}: {format_inline_mapping(texts)}", remark=plugin.description.version)
+        yield YamlLine(f"  {plugin.name}: {format_inline_mapping(texts)}", comment=plugin.description.version)
 
 
 def encode_descriptions(plugins: Iterable[Plugin]) -> bytes:

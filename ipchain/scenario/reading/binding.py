@@ -21,12 +21,19 @@ from msgspec import Struct
 from ipchain.governance.constitution import Constitution
 from ipchain.names import OfficeId
 from ipchain.problems import has_errors
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
+from ipchain.scenario.reading.parsed import (
+    ParsedList,
+    ParsedMapping,
+    ParsedScalar,
+    ParsedValue,
+    ProblemReport,
+    iter_scalars,
+)
 from ipchain.scenario.reading.scalars import SCALARS, ScalarName
 from ipchain.scenario.yaml.writing import format_inline_list, format_inline_mapping
 from ipchain.structs import replaceable
 
-MAX_LISTED_WORDS: Final = 12
+MAX_LISTED_KEYWORDS: Final = 12
 """The longest list of allowed words that is given inline. A longer list gets its own page, named by its noun."""
 
 
@@ -41,37 +48,37 @@ class Scalar(Struct, frozen=True):
 
 
 class OneOf(Struct, frozen=True):
-    """One word of a closed list.
+    """One keyword of a closed list.
 
-    `noun` says what the words are, and `words` maps each to its meaning. `unavailable` has the words that are reserved
-    for features not available yet. `code` is the error code for any other word.
+    `noun` says what the keywords are, and `keywords` maps each to its meaning. `unavailable_keywords` are reserved for
+    features not available yet. `error_code` is reported for any other text.
     """
 
     noun: str
-    words: Mapping[str, str]
-    unavailable: frozenset[str] = frozenset()
-    code: str = "E205"
+    keywords: Mapping[str, str]
+    unavailable_keywords: frozenset[str] = frozenset()
+    error_code: str = "E205"
     value: Callable[[str], object] = str
     """Converts the word to its value, such as a member of an enum."""
     takes_plugins: bool = False
     remedies: Mapping[str, str] = {}
     """For words that are not in the list: advice on what to write instead."""
-    since: Mapping[str, str] = {}
+    edition_by_keyword: Mapping[str, str] = {}
     """For words that older editions of the law lack: the edition that introduced each."""
 
 
 class ListOf(Struct, frozen=True):
-    """A list of at least `least` entries of the shape `of`. If `unique` is set, duplicates are dropped."""
+    """A list of at least `min_length` items of one shape."""
 
-    of: "Shape"
-    least: int = 1
-    unique: bool = False
+    item_shape: "Shape"
+    min_length: int = 1
+    drops_duplicates: bool = False
 
 
-class Pair(Struct, frozen=True):
+class RangeOf(Struct, frozen=True):
     """An inclusive range: two values, the lower first."""
 
-    of: Scalar
+    item_shape: Scalar
 
 
 class MappingOf(Struct, frozen=True):
@@ -82,15 +89,15 @@ class MappingOf(Struct, frozen=True):
 
 
 @replaceable
-class ByForm(Struct, frozen=True):
+class ShapeByYamlForm(Struct, frozen=True):
     """Alternative shapes, distinguished by their YAML form: a single value, a list, or a mapping."""
 
-    single: "Scalar | OneOf | None" = None
-    items: "ListOf | Pair | None" = None
-    group: "Group | MappingOf | Choice | None" = None
+    scalar_shape: "Scalar | OneOf | None" = None
+    list_shape: "ListOf | RangeOf | None" = None
+    mapping_shape: "KeyGroup | MappingOf | TaggedGroup | None" = None
 
 
-TRIAL: Final = "trial"
+TRIAL_AXIS: Final = "trial"
 """The axis of a comparison whose variants each replace several top-level keys."""
 
 
@@ -119,7 +126,7 @@ class KnownStep(Protocol):
 
 
 @replaceable
-class Context(Struct, frozen=True):
+class ReadContext(Struct, frozen=True):
     """The problem report, and the parts of the scenario read so far. `offices` is empty if any office is invalid."""
 
     report: ProblemReport
@@ -131,7 +138,7 @@ class Context(Struct, frozen=True):
 Fields = dict[str, Any]
 """Keyword arguments for a value class, by attribute name."""
 
-Check = Callable[[Fields, ParsedMapping, Context], None]
+Check = Callable[[Fields, ParsedMapping, ReadContext], None]
 """Reports keys that do not fit together, and fills in fields that depend on others."""
 
 
@@ -147,84 +154,84 @@ class ExclusiveMinimum(NamedTuple):
 class Key(Struct, frozen=True):
     """One key of the format. `meaning` is its documentation."""
 
-    key: str
+    name: str
     shape: "Shape"
     meaning: str
-    required: bool = False
+    is_required: bool = False
     default: str = ""
     """The default as documented. `document_defaults` takes it from the value class where it is a plain value."""
-    unavailable: bool = False
+    is_unavailable: bool = False
     """Part of the format, but not available yet."""
     models: tuple[str, ...] = ()
     """The consensus or governance models that have this key; empty for all."""
     attribute: str | tuple[str, ...] = ""
     """The attribute of the value class; by default the key, with `_us` for a duration. A tuple unpacks the value."""
-    always: bool = False
+    is_always_written: bool = False
     """Write the key even at its default. Leave this off for a new key: stored digests cover the written text."""
-    above: ExclusiveMinimum | None = None
-    read: Callable[[Any, Context], object] | None = None
+    exclusive_minimum: ExclusiveMinimum | None = None
+    read: Callable[[Any, ReadContext], object] | None = None
     """Replaces the shape's conversion of the parsed value. Returns None for an invalid one."""
     write: Callable[[Any], str] | None = None
-    since: str = ""
+    since_edition: str = ""
     """The edition of the law that introduced the key. It is an error in a file whose law is older."""
 
     @property
     def attributes(self) -> tuple[str, ...]:
         """The attributes that this key sets; none if its section handles it separately."""
-        if self.unavailable:
+        if self.is_unavailable:
             return ()
         if isinstance(self.attribute, tuple):
             return self.attribute
         is_duration = isinstance(self.shape, Scalar) and self.shape.kind == "duration"
-        return (self.attribute or (f"{self.key}_us" if is_duration else self.key),)
+        return (self.attribute or (f"{self.name}_us" if is_duration else self.name),)
 
 
 @replaceable
-class Group(Struct, frozen=True):
-    """A mapping with a fixed set of keys. The keys in each tuple of `exclusive` exclude each other.
+class KeyGroup(Struct, frozen=True):
+    """A mapping with a fixed set of keys. The keys in each tuple of `mutually_exclusive` exclude each other.
 
     `value` is the class that `build_group_value` constructs from them.
     """
 
     name: str
     fields: tuple[Key, ...]
-    exclusive: tuple[tuple[str, ...], ...] = ()
+    mutually_exclusive: tuple[tuple[str, ...], ...] = ()
     value: Callable[..., object] = dict
     check: Check | None = None
 
-    def field(self, key: str) -> Key | None:
+    def find_key(self, key: str) -> Key | None:
         """Find the declaration of this key, or None if the group has no such key."""
-        return next((field for field in self.fields if field.key == key), None)
+        return next((field for field in self.fields if field.name == key), None)
 
 
 @replaceable
-class Choice(Struct, frozen=True):
-    """A mapping with `common` keys and exactly one of `words`, which gives its type: an action, a fault or a check.
+class TaggedGroup(Struct, frozen=True):
+    """A mapping with `common_keys` and exactly one of `keywords`, its type key: an action, a fault or a check.
 
-    `noun` is what such a word is called (action, fault, check). `hint` is a sentence with examples.
+    `noun` is what such a type key is called (action, fault, check). `hint` is a sentence with examples.
     """
 
     name: str
     noun: str
     hint: str
-    common: tuple[Key, ...]
-    words: tuple[Key, ...]
-    exclusive: tuple[tuple[str, ...], ...] = ()
-    instead_of_text: str = ""
+    common_keys: tuple[Key, ...]
+    keywords: tuple[Key, ...]
+    mutually_exclusive: tuple[tuple[str, ...], ...] = ()
+    advice_for_plain_text: str = ""
     """The advice for an author who writes a sentence in place of the mapping."""
 
-    def field(self, key: str) -> Key | None:
-        """Find the declaration of this common key or word, or None if there is none."""
-        return next((field for field in (*self.common, *self.words) if field.key == key), None)
+    def find_key(self, key: str) -> Key | None:
+        """Find the declaration of this common key or type key, or None if there is none."""
+        return next((field for field in (*self.common_keys, *self.keywords) if field.name == key), None)
 
     def word(self, name: str) -> Key:
-        """Return the declaration of a word that is known to exist."""
-        return next(word for word in self.words if word.key == name)
+        """Return the declaration of a type key that is known to exist."""
+        return next(word for word in self.keywords if word.name == name)
 
 
-Shape = Scalar | OneOf | ListOf | Pair | MappingOf | ByForm | Variants | Group | Choice
+Shape = Scalar | OneOf | ListOf | RangeOf | MappingOf | ShapeByYamlForm | Variants | KeyGroup | TaggedGroup
 
-OFFICES: Final = ByForm(single=Scalar("office-or-all"), items=ListOf(Scalar("office")))
+OFFICES: Final = ShapeByYamlForm(scalar_shape=Scalar("office-or-all"), list_shape=ListOf(Scalar("office")))
 
 
 def make_dataclass_key(
@@ -237,8 +244,8 @@ def make_dataclass_key(
     since: str = "",
 ) -> Key:
     """Declare the key of a step, fault or check, with subkeys for the attributes of a dataclass."""
-    group = Group(name, document_defaults(value_class, *keys), exclusive, value_class, check)
-    return Key(name, group, meaning, since=since)
+    group = KeyGroup(name, document_defaults(value_class, *keys), exclusive, value_class, check)
+    return Key(name, group, meaning, since_edition=since)
 
 
 def document_defaults(value_class: type, *keys: Key) -> tuple[Key, ...]:
@@ -248,7 +255,7 @@ def document_defaults(value_class: type, *keys: Key) -> tuple[Key, ...]:
 
 
 def _document_default(key: Key, defaults: Fields) -> Key:
-    if key.default or key.required or len(key.attributes) != 1:
+    if key.default or key.is_required or len(key.attributes) != 1:
         return key
     default = defaults.get(key.attributes[0])
     if not default and default is not False:
@@ -264,35 +271,35 @@ def _collect_defaults(value_class: type) -> Fields:
 # ---- reading ------------------------------------------------------------------------------------
 
 
-def build_group_value(group: Group, block: ParsedMapping, context: Context, **given: object) -> Any:
+def build_group_value(group: KeyGroup, block: ParsedMapping, context: ReadContext, **given: object) -> Any:
     """Construct the group's value class from a parsed block. Return None after an error, which is in the report.
 
     `given` supplies further arguments; keys written in the block take precedence.
     """
     fields = given | read_fields(group.fields, block, context)
-    needed_keys = [key for key in group.fields if key.required]
+    needed_keys = [key for key in group.fields if key.is_required]
     if group.check is not None:
         earlier_problem_count = len(context.report.problems)
         group.check(fields, block, context)
         if has_errors(context.report.problems[earlier_problem_count:]):
             return None
         # The check is conclusive only if every written key was valid, so that the check saw it.
-        needed_keys += [key for key in group.fields if key.key in block.key_positions]
+        needed_keys += [key for key in group.fields if key.name in block.key_positions]
 
     is_complete = all(name in fields for key in needed_keys for name in key.attributes)
     return group.value(**fields) if is_complete else None
 
 
-def read_chosen_key(choice: Choice, block: ParsedMapping, context: Context) -> Any:
-    """Read the value under the word that gives a step, fault or check its type. None if invalid or unavailable."""
-    return read_value(choice.word(block.word), block, context) if block.word else None
+def read_chosen_key(choice: TaggedGroup, block: ParsedMapping, context: ReadContext) -> Any:
+    """Read the value under the key that gives a step, fault or check its type. None if invalid or unavailable."""
+    return read_value(choice.word(block.type_key), block, context) if block.type_key else None
 
 
-def read_fields(keys: Iterable[Key], block: ParsedMapping, context: Context) -> Fields:
+def read_fields(keys: Iterable[Key], block: ParsedMapping, context: ReadContext) -> Fields:
     """Read the keys that are written and valid, and return their values by attribute name."""
     fields: Fields = {}
     for key in keys:
-        if key.key not in block.fields or not key.attributes:
+        if key.name not in block.fields or not key.attributes:
             continue
         value = read_value(key, block, context)
         if value is None:
@@ -302,45 +309,45 @@ def read_fields(keys: Iterable[Key], block: ParsedMapping, context: Context) -> 
     return fields
 
 
-def read_value(key: Key, block: ParsedMapping, context: Context) -> Any:
+def read_value(key: Key, block: ParsedMapping, context: ReadContext) -> Any:
     """Read the value of one key of a block. Return None if it is absent or invalid."""
-    parsed = block.fields.get(key.key)
-    if parsed is None or key.unavailable:
+    parsed = block.fields.get(key.name)
+    if parsed is None or key.is_unavailable:
         return None
     value: Any = key.read(parsed, context) if key.read else _convert(key.shape, parsed, context)
-    if key.above is not None and value <= key.above.bound:
-        context.report.add("E302", parsed.spot, key.above.message, key.above.note)
+    if key.exclusive_minimum is not None and value <= key.exclusive_minimum.bound:
+        context.report.add("E302", parsed.position, key.exclusive_minimum.message, key.exclusive_minimum.note)
         return None
     return value
 
 
-def _convert(shape: Shape, parsed: Value, context: Context) -> object:
+def _convert(shape: Shape, parsed: ParsedValue, context: ReadContext) -> object:
     """Convert a parsed value to the Python value of its shape. Lists and mappings become tuples."""
     match shape, parsed:
-        case OneOf() as words, Leaf(text=text):
+        case OneOf() as words, ParsedScalar(text=text):
             return words.value(text)
-        case Scalar(), Leaf(value=value):
+        case Scalar(), ParsedScalar(value=value):
             return value
-        case ByForm(items=ListOf() as list_shape), Leaf() | ParsedList():
-            as_list = parsed if isinstance(parsed, ParsedList) else ParsedList(parsed.spot, (parsed,))
+        case ShapeByYamlForm(list_shape=ListOf() as list_shape), ParsedScalar() | ParsedList():
+            as_list = parsed if isinstance(parsed, ParsedList) else ParsedList(parsed.position, (parsed,))
             return _convert(list_shape, as_list, context)
-        case ListOf(of=item_shape) | Pair(of=item_shape), ParsedList() as parsed_list:
+        case ListOf(item_shape=item_shape) | RangeOf(item_shape=item_shape), ParsedList() as parsed_list:
             values = [_convert(item_shape, item, context) for item in parsed_list.items]
-            if parsed_list.unread and not values:
+            if parsed_list.invalid_count and not values:
                 return None
-            if isinstance(shape, ListOf) and shape.unique:
+            if isinstance(shape, ListOf) and shape.drops_duplicates:
                 return tuple(dict.fromkeys(values))
             return tuple(values)
         case MappingOf(value=item_shape), ParsedMapping(fields=fields):
             return tuple((name, _convert(item_shape, item, context)) for name, item in fields.items())
-        case Group() as group, ParsedMapping() as block:
+        case KeyGroup() as group, ParsedMapping() as block:
             return build_group_value(group, block, context)
     raise AssertionError("this key needs its own 'read'", shape)
 
 
-def read_offices(parsed: Value, context: Context) -> tuple[OfficeId, ...]:
+def read_offices(parsed: ParsedValue, context: ReadContext) -> tuple[OfficeId, ...]:
     """Read a key of the shape `OFFICES`: the named offices without duplicates, or all offices for `all` or none."""
-    codes = tuple(dict.fromkeys(OfficeId(str(leaf.value)) for leaf in iter_leaves(parsed)))
+    codes = tuple(dict.fromkeys(OfficeId(str(leaf.value)) for leaf in iter_scalars(parsed)))
     return context.offices if not codes or "all" in codes else codes
 
 
@@ -348,15 +355,19 @@ def read_offices(parsed: Value, context: Context) -> tuple[OfficeId, ...]:
 
 
 def write_fields(keys: Iterable[Key], value: object) -> dict[str, str]:
-    """Format the attributes of a dataclass as YAML, by key. Leave out unset values, and defaults unless `always`."""
+    """Format a dataclass as YAML, by key. Leave out unset values, and defaults unless the key `is_always_written`."""
     defaults = _collect_defaults(type(value))
     texts = {}
     for key in keys:
         names = key.attributes
         if not names or getattr(value, names[0]) in (None, ""):
             continue
-        if key.always or key.required or any(getattr(value, name) != defaults.get(name) for name in names):
-            texts[key.key] = write_value(key, attrgetter(*names)(value))
+        if (
+            key.is_always_written
+            or key.is_required
+            or any(getattr(value, name) != defaults.get(name) for name in names)
+        ):
+            texts[key.name] = write_value(key, attrgetter(*names)(value))
     return texts
 
 
@@ -371,12 +382,12 @@ def _format_value(shape: Shape, value: Any) -> str:
             return SCALARS[shape.kind].write(value)
         case OneOf():
             return str(value.value if isinstance(value, Enum) else value)
-        case ListOf(of=Scalar()) | ByForm():
+        case ListOf(item_shape=Scalar()) | ShapeByYamlForm():
             return format_inline_list(value)
-        case ListOf() | Pair():
-            return f"[{', '.join(_format_value(shape.of, item) for item in value)}]"
+        case ListOf() | RangeOf():
+            return f"[{', '.join(_format_value(shape.item_shape, item) for item in value)}]"
         case MappingOf():
             return format_inline_mapping({name: _format_value(shape.value, item) for name, item in value})
-        case Group():
+        case KeyGroup():
             return format_inline_mapping(write_fields(shape.fields, value))
     raise AssertionError("this key needs its own 'write'", shape)

@@ -25,17 +25,17 @@ from ipchain.scenario.data.offices import ALL_INVENTED_CODES, find_offices_by_na
 from ipchain.scenario.model import DEFAULT_CALENDAR
 from ipchain.scenario.reading.binding import (
     ALIASES,
-    TRIAL,
-    ByForm,
-    Choice,
-    Group,
+    TRIAL_AXIS,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
-    Pair,
+    RangeOf,
     Scalar,
     Shape,
+    ShapeByYamlForm,
+    TaggedGroup,
     Variants,
 )
 from ipchain.scenario.reading.edits import format_scalar, is_editable
@@ -45,7 +45,7 @@ from ipchain.scenario.reading.reader import NOTE_PREFIX, build_trial_shape
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.metric_bounds import parse_metric_bound
 from ipchain.scenario.sections.metric_words import ALL_METRICS
-from ipchain.scenario.sections.top_level import PARTIES, TOP
+from ipchain.scenario.sections.top_level import PARTIES, TOP_LEVEL_KEYS
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.guard import TYPOGRAPHIC_CHARACTERS, find_typographic_character
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, join_split_number
@@ -77,11 +77,11 @@ _OFFICE_ROLES: Final[Mapping[str, tuple[str, ...]]] = {
 _EXACT_KEYS: Final = frozenset({"extends", "confidential", "deposit"})
 """Never corrected: the base file is merged earlier, and `writer` detects a file with secrets by its raw bytes."""
 
-VARIANTS: Final = Group(
+VARIANTS: Final = KeyGroup(
     "variants",
     tuple(
-        Key(key.key, MappingOf(Scalar("name"), key.shape), key.meaning)
-        for key in (*TOP.fields, Key(TRIAL, build_trial_shape(TOP), ""))
+        Key(key.name, MappingOf(Scalar("name"), key.shape), key.meaning)
+        for key in (*TOP_LEVEL_KEYS.fields, Key(TRIAL_AXIS, build_trial_shape(TOP_LEVEL_KEYS), ""))
     ),
 )
 """The shape of `variants` as an ordinary group, so that it can be traversed like any other key."""
@@ -92,7 +92,7 @@ _DATED_KEYS: Final = ("at", "on", "date", "when")
 _SEPARATOR: Final = re.compile(r", and |[,;] ?| and ")
 
 
-def apply_corrections(tree: Node, report: ProblemReport, shape: Group = TOP) -> Node:
+def apply_corrections(tree: Node, report: ProblemReport, shape: KeyGroup = TOP_LEVEL_KEYS) -> Node:
     """Apply all corrections to the tree of a scenario, or of another file with this shape."""
     if not isinstance(tree, MapNode):
         return tree
@@ -116,10 +116,10 @@ class _Corrector:
         self._ids_by_kind = {"party": _index_declared_ids(top, "parties"), **_index_step_fault_and_right_ids(top)}
         self._metric = ""  # the metric named last, by which a bound is read
 
-    def correct_group(self, node: MapNode, shape: Group | Choice | MappingOf) -> MapNode:
+    def correct_group(self, node: MapNode, shape: KeyGroup | TaggedGroup | MappingOf) -> MapNode:
         """Correct the keys of a mapping and everything below them."""
         if metric := _get_text(node, "metric"):
-            self._metric = find_equivalent_word(metric, ALL_METRICS)
+            self._metric = find_equivalent_keyword(metric, ALL_METRICS)
 
         used_keys = set(node.keys())
         entries = []
@@ -130,7 +130,7 @@ class _Corrector:
                 entries.append(self._correct_entry(entry, shape, used_keys))
         return MapNode(node.spot, tuple(entries))
 
-    def _correct_entry(self, entry: Entry, shape: Group | Choice | MappingOf, used_keys: set[str]) -> Entry:
+    def _correct_entry(self, entry: Entry, shape: KeyGroup | TaggedGroup | MappingOf, used_keys: set[str]) -> Entry:
         """Correct a key, unless the result is among `used_keys`, and its value. A corrected key is added to the set."""
         key = entry.key
         intended_key = self._find_intended_key(entry, shape)
@@ -141,54 +141,54 @@ class _Corrector:
         value = entry.value
         if isinstance(shape, MappingOf):
             value = self._correct_value(value, shape.value)
-        elif field := shape.field(key.text):
+        elif field := shape.find_key(key.text):
             value = self._correct_value(value, field.shape)
 
         if key is entry.key and value is entry.value:
             return entry
         return Entry(key, value)
 
-    def _find_intended_key(self, entry: Entry, shape: Group | Choice | MappingOf) -> str:
+    def _find_intended_key(self, entry: Entry, shape: KeyGroup | TaggedGroup | MappingOf) -> str:
         """Find the valid spelling of the entry's key. The result is empty if there is nothing to replace it with."""
         text = entry.key.text
         if isinstance(shape, MappingOf):
             return self._find_valid_spelling(text, shape.key)
-        if shape.field(text) or not text.isascii():
+        if shape.find_key(text) or not text.isascii():
             return ""
-        if shape is TOP and _normalise_word(text) in _CALENDAR_KEYS and _parse_date(entry.value):
+        if shape is TOP_LEVEL_KEYS and _normalise_word(text) in _CALENDAR_KEYS and _parse_date(entry.value):
             return "calendar"
-        keys = shape.fields if isinstance(shape, Group) else (*shape.words, *shape.common)
-        return find_equivalent_word(text, [key.key for key in keys if key.key not in _EXACT_KEYS])
+        keys = shape.fields if isinstance(shape, KeyGroup) else (*shape.keywords, *shape.common_keys)
+        return find_equivalent_keyword(text, [key.name for key in keys if key.name not in _EXACT_KEYS])
 
     def _correct_value(self, node: Node, shape: Shape | None) -> Node:
         if shape is PARTIES:
             node = expand_parties(node, self._report)
-            if isinstance(node, MapNode) and PARTIES.group:
-                return self.correct_group(node, PARTIES.group)
+            if isinstance(node, MapNode) and PARTIES.mapping_shape:
+                return self.correct_group(node, PARTIES.mapping_shape)
             return node
         if isinstance(node, ScalarNode):
             return self._correct_scalar(node, shape)
 
-        if isinstance(shape, ByForm):
-            shape = shape.items if isinstance(node, ListNode) else shape.group
+        if isinstance(shape, ShapeByYamlForm):
+            shape = shape.list_shape if isinstance(node, ListNode) else shape.mapping_shape
         if isinstance(shape, Variants):
             shape = VARIANTS
-        if isinstance(node, ListNode) and isinstance(shape, ListOf | Pair):
+        if isinstance(node, ListNode) and isinstance(shape, ListOf | RangeOf):
             return self._correct_list(node, shape)
-        if isinstance(node, MapNode) and isinstance(shape, Group | Choice | MappingOf):
+        if isinstance(node, MapNode) and isinstance(shape, KeyGroup | TaggedGroup | MappingOf):
             return self.correct_group(node, shape)
         return node
 
-    def _correct_list(self, node: ListNode, shape: ListOf | Pair) -> ListNode:
-        written_items = _rejoin_split_numbers(node.items) if isinstance(shape, Pair) else node.items
+    def _correct_list(self, node: ListNode, shape: ListOf | RangeOf) -> ListNode:
+        written_items = _rejoin_split_numbers(node.items) if isinstance(shape, RangeOf) else node.items
         items: list[Node] = []
         for item in written_items:
-            items += [self._correct_value(part, shape.of) for part in self._split_at_and(item, shape)]
+            items += [self._correct_value(part, shape.item_shape) for part in self._split_at_and(item, shape)]
         return ListNode(node.spot, tuple(items))
 
-    def _split_at_and(self, item: Node, shape: ListOf | Pair) -> tuple[Node, ...]:
+    def _split_at_and(self, item: Node, shape: ListOf | RangeOf) -> tuple[Node, ...]:
         """Split a list item such as the last of `[EM, JP and US]`. This applies only to offices and Nice classes."""
-        item_shape = shape.of
+        item_shape = shape.item_shape
         if not isinstance(item, ScalarNode) or not isinstance(item_shape, Scalar):
             return (item,)
         if item_shape.kind not in {"office", "nice-class"}:
@@ -208,7 +208,7 @@ class _Corrector:
         return tuple(replace(item, text=part) for part in parts)
 
     def _correct_scalar(self, node: ScalarNode, shape: Shape | None) -> Node:
-        single_shape = shape.single if isinstance(shape, ByForm) else shape
+        single_shape = shape.scalar_shape if isinstance(shape, ShapeByYamlForm) else shape
         if isinstance(single_shape, Scalar | OneOf):
             spelling = self._find_valid_spelling(node.text, single_shape)
             if spelling and spelling == node.text:
@@ -217,14 +217,14 @@ class _Corrector:
                 is_word = isinstance(single_shape, OneOf) or single_shape.kind == "yes-no"
                 return self._replace_text(node, spelling, "the word here is" if is_word else "write")
 
-        list_shape = shape.items if isinstance(shape, ByForm) else shape
+        list_shape = shape.list_shape if isinstance(shape, ShapeByYamlForm) else shape
         if isinstance(list_shape, ListOf):
             return self._convert_to_list(node, list_shape)
         return node
 
     def _convert_to_list(self, node: ScalarNode, shape: ListOf) -> Node:
         """Turn a list that is written without brackets, such as `EM` or `EM, JP and US`, into a list node."""
-        item_shape = shape.of
+        item_shape = shape.item_shape
         if not isinstance(item_shape, Scalar | OneOf):
             return node
         if node.text.lower() in _NOT_LIST_ITEMS and node.text != "NO":  # `NO` is the code of Norway
@@ -233,7 +233,7 @@ class _Corrector:
         items = [self._find_valid_spelling(part.strip(), item_shape) for part in node.text.split(",")]
         if not all(items):
             items = [self._find_valid_spelling(part.strip(), item_shape) for part in _SEPARATOR.split(node.text)]
-        if not all(items) or len(items) < shape.least:
+        if not all(items) or len(items) < shape.min_length:
             return node
 
         # A comma in free text or in a number is ambiguous.
@@ -254,10 +254,10 @@ class _Corrector:
     def _find_valid_spelling(self, text: str, shape: Scalar | OneOf) -> str:
         """Return the text if it is valid, else its valid spelling. The result is empty if there is not exactly one."""
         if isinstance(shape, OneOf):
-            return text if text in shape.words else find_equivalent_word(_remove_typography(text), shape.words)
+            return text if text in shape.keywords else find_equivalent_keyword(_remove_typography(text), shape.keywords)
         if shape.kind in {"switch", "change"}:
             return _normalise_path(text)
-        if SCALARS[shape.kind].prose:
+        if SCALARS[shape.kind].is_prose:
             return text
         if shape.kind in _OFFICE_ROLES:
             return self._find_office_code(text, _OFFICE_ROLES[shape.kind])
@@ -279,7 +279,7 @@ class _Corrector:
         else:
             value = SCALARS[shape.kind].read(text)
         if isinstance(value, InvalidValue):
-            return value.meant
+            return value.correction
         return SCALARS[shape.kind].write(value) if shape.kind == "yes-no" else text
 
     def _find_office_code(self, text: str, roles: tuple[str, ...]) -> str:
@@ -303,7 +303,7 @@ class _Corrector:
         return _get_if_unique(codes)
 
 
-def _is_cut_by_comma(next_entry: Entry | None, shape: Group | Choice | MappingOf) -> bool:
+def _is_cut_by_comma(next_entry: Entry | None, shape: KeyGroup | TaggedGroup | MappingOf) -> bool:
     """Return whether the next entry may really be the rest of the current value.
 
     In braces, the comma of `to: EM, JP` ends the value, and `JP` looks like a key without a value.
@@ -316,9 +316,9 @@ def _is_cut_by_comma(next_entry: Entry | None, shape: Group | Choice | MappingOf
 
 def _index_declared_ids(top: MapNode, key: str) -> Mapping[str, set[str]]:
     """Index the ids under `offices` or `parties`, including their variants, by casefolded id and name."""
-    sections = [entry.value for entry in top.entries if find_equivalent_word(entry.key.text, [key])]
+    sections = [entry.value for entry in top.entries if find_equivalent_keyword(entry.key.text, [key])]
     for axis in _get_entries(top.get("variants")):
-        if find_equivalent_word(axis.key.text, [key]):
+        if find_equivalent_keyword(axis.key.text, [key]):
             sections += (variant.value for variant in _get_entries(axis.value))
     if key == "parties":
         sections = [expand_parties(section, ProblemReport()) for section in sections]
@@ -359,7 +359,7 @@ def _collect_list_items(top: MapNode, key: str) -> Iterator[Node]:
 
 def find_entry(group: MapNode, key: str) -> Entry | None:
     """Find the entry of a key under any accepted name: `nodes` for `offices`, `USPTO` for `US`, and the reverse."""
-    return group.entry(key) or next((entry for entry in group.entries if _is_same_key(entry.key.text, key)), None)
+    return group.get_entry(key) or next((entry for entry in group.entries if _is_same_key(entry.key.text, key)), None)
 
 
 def _is_same_key(first: str, second: str) -> bool:
@@ -386,8 +386,8 @@ def _normalise_path(text: str) -> str:
     return text
 
 
-def find_equivalent_word(text: str, words: Iterable[str]) -> str:
-    """Find the word that equals the text apart from case and separators, or is its synonym. Empty if none does."""
+def find_equivalent_keyword(text: str, words: Iterable[str]) -> str:
+    """Find the keyword that equals the text apart from case and separators, or is its synonym. Empty if none does."""
     words_by_spelling = {_normalise_word(word): word for word in words}
     spelling = _normalise_word(text)
     while spelling and spelling not in words_by_spelling:
@@ -545,5 +545,5 @@ def _parse_date(node: Node | None) -> date | None:
         return None
     day = values.parse_date(_remove_typography(node.text))
     if isinstance(day, InvalidValue):
-        return date.fromisoformat(day.meant) if day.meant else None
+        return date.fromisoformat(day.correction) if day.correction else None
     return day

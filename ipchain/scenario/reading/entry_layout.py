@@ -17,9 +17,9 @@ from itertools import permutations
 from typing import Final, NamedTuple
 
 from ipchain.problems import truncate
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, Scalar
-from ipchain.scenario.reading.corrections import find_equivalent_word
-from ipchain.scenario.reading.reader import NOTE_PREFIX, list_allowed_words
+from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar, ShapeByYamlForm, TaggedGroup
+from ipchain.scenario.reading.corrections import find_equivalent_keyword
+from ipchain.scenario.reading.reader import NOTE_PREFIX, list_allowed_keywords
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
 from ipchain.suggestions import did_you_mean, find_nearest_word, find_synonym
 
@@ -42,24 +42,24 @@ def guess_key(text: str, free_keys: Collection[str], written_keys: Collection[st
     that ipchain does not model.
     """
     all_keys = [*free_keys, *written_keys]
-    guess = find_equivalent_word(text, all_keys) or find_synonym(text, free_keys)
+    guess = find_equivalent_keyword(text, all_keys) or find_synonym(text, free_keys)
     if not guess and did_you_mean(text, all_keys).endswith("?"):
         guess = find_nearest_word(text, all_keys)
     return guess if guess is not None and guess in free_keys else ""
 
 
-def find_subkey_group(key: Key) -> Group | None:
+def find_subkey_group(key: Key) -> KeyGroup | None:
     """Find the declaration of the keys that can be nested below this key. None if it takes no fixed subkeys."""
-    shape = key.shape.group if isinstance(key.shape, ByForm) else key.shape
-    return shape if isinstance(shape, Group) else None
+    shape = key.shape.mapping_shape if isinstance(key.shape, ShapeByYamlForm) else key.shape
+    return shape if isinstance(shape, KeyGroup) else None
 
 
-def guess_layout(node: MapNode, shape: Choice) -> GuessedLayout | None:
+def guess_layout(node: MapNode, shape: TaggedGroup) -> GuessedLayout | None:
     """Guess the layout of an entry. None if its keys are on the right levels, or nothing can be guessed."""
     unknown_entries = [entry for entry in node.entries if _is_unknown(entry, shape)]
-    common_keys = [key.key for key in shape.common]
+    common_keys = [key.name for key in shape.common_keys]
     type_entries = [
-        entry for entry in node.entries if entry.key.text not in common_keys and shape.field(entry.key.text)
+        entry for entry in node.entries if entry.key.text not in common_keys and shape.find_key(entry.key.text)
     ]
     if len(type_entries) > 1:
         return None
@@ -74,12 +74,12 @@ def guess_layout(node: MapNode, shape: Choice) -> GuessedLayout | None:
     )
 
 
-def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> GuessedLayout | None:
+def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: TaggedGroup) -> GuessedLayout | None:
     """Rearrange an entry that has a result in place of its type key: `adopted: reform`."""
     if len(unknown_entries) != 1:
         return None
     entry = unknown_entries[0]
-    known_keys = [key.key for key in (*shape.words, *shape.common)]
+    known_keys = [key.name for key in (*shape.keywords, *shape.common_keys)]
     if not isinstance(entry.value, ScalarNode) or not entry.value.text or find_synonym(entry.key.text, known_keys):
         return None
 
@@ -87,28 +87,30 @@ def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: C
     if not candidates:
         return None
     best = candidates[0]
-    is_ambiguous = len(candidates) > 1 and candidates[1].choices == best.choices
+    is_ambiguous = len(candidates) > 1 and candidates[1].result_count == best.result_count
     if is_ambiguous:
         return None
 
-    message = f"'{entry.key.text}' is a value of '{best.result}' under '{best.word}', not a key"
+    message = f"'{entry.key.text}' is a value of '{best.result}' under '{best.type_key}', not a key"
     rearranged = _replace_with_type(node, entry, best, subject=entry.value, result=entry.key)
     return GuessedLayout(rearranged, entry.key, message)
 
 
-def _move_to_other_type(node: MapNode, type_entry: Entry, shape: Choice) -> GuessedLayout | None:
+def _move_to_other_type(node: MapNode, type_entry: Entry, shape: TaggedGroup) -> GuessedLayout | None:
     """Rearrange an entry whose details belong to another type key: `at_end: {motion: reform, status: adopted}`."""
     group = find_subkey_group(shape.word(type_entry.key.text))
     if group is None or not isinstance(type_entry.value, MapNode) or len(type_entry.value.entries) != 2:
         return None
 
-    detail_keys = [key.key for key in group.fields]
+    detail_keys = [key.name for key in group.fields]
     for subject, result in permutations(type_entry.value.entries):
         if not isinstance(result.value, ScalarNode) or guess_key(subject.key.text, detail_keys):
             continue
         for candidate in _find_types_with_result(shape, result.value.text):
             if subject.key.text == candidate.subject or find_synonym(subject.key.text, [candidate.subject]):
-                message = f"'{subject.key.text}' belongs under '{candidate.word}', not under '{type_entry.key.text}'"
+                message = (
+                    f"'{subject.key.text}' belongs under '{candidate.type_key}', not under '{type_entry.key.text}'"
+                )
                 rearranged = _replace_with_type(node, type_entry, candidate, subject.value, result.value)
                 return GuessedLayout(rearranged, subject.key, message)
     return None
@@ -117,28 +119,29 @@ def _move_to_other_type(node: MapNode, type_entry: Entry, shape: Choice) -> Gues
 class _SubjectAndResult(NamedTuple):
     """A type key with two required subkeys, as in `decision: {proposal: reform, is: adopted}`.
 
-    Here `word` is `decision`, `subject` is `proposal` and `result` is `is`. `choices` counts the allowed results.
+    Here `type_key` is `decision`, `subject` is `proposal` and `result` is `is`. `result_count` counts the allowed
+    results.
     """
 
-    word: str
+    type_key: str
     subject: str
     result: str
-    choices: int
+    result_count: int
 
 
-def _find_types_with_result(shape: Choice, result: str) -> list[_SubjectAndResult]:
+def _find_types_with_result(shape: TaggedGroup, result: str) -> list[_SubjectAndResult]:
     """Find the type keys that allow this result. The most specific, with the fewest allowed results, comes first."""
     candidates = []
-    for type_key in shape.words:
+    for type_key in shape.keywords:
         group = find_subkey_group(type_key)
-        required_keys = [key for key in group.fields if key.required] if group else []
+        required_keys = [key for key in group.fields if key.is_required] if group else []
         if len(required_keys) != 2:
             continue
         subject_key, result_key = required_keys
-        allowed_results = list_allowed_words(result_key)
+        allowed_results = list_allowed_keywords(result_key)
         if isinstance(subject_key.shape, Scalar) and result in allowed_results:
-            candidates.append(_SubjectAndResult(type_key.key, subject_key.key, result_key.key, len(allowed_results)))
-    return sorted(candidates, key=lambda candidate: candidate.choices)
+            candidates.append(_SubjectAndResult(type_key.name, subject_key.name, result_key.name, len(allowed_results)))
+    return sorted(candidates, key=lambda candidate: candidate.result_count)
 
 
 def _replace_with_type(
@@ -148,12 +151,12 @@ def _replace_with_type(
     subject_entry = Entry(replace(old_entry.key, text=keys.subject), subject)
     result_entry = Entry(replace(old_entry.key, text=keys.result), result)
     details = MapNode(old_entry.key.spot, (subject_entry, result_entry))
-    new_entry = Entry(replace(old_entry.key, text=keys.word), details)
+    new_entry = Entry(replace(old_entry.key, text=keys.type_key), details)
     return MapNode(node.spot, tuple(new_entry if entry is old_entry else entry for entry in node.entries))
 
 
 def _move_between_levels(
-    node: MapNode, type_entry: Entry, unknown_entries: Sequence[Entry], shape: Choice
+    node: MapNode, type_entry: Entry, unknown_entries: Sequence[Entry], shape: TaggedGroup
 ) -> GuessedLayout | None:
     """Move misplaced details down below the type key, and misplaced common keys up beside it."""
     type_key = shape.word(type_entry.key.text)
@@ -167,23 +170,23 @@ def _move_between_levels(
         return None
 
     written_details = {entry.key.text for entry in details}
-    free_details = [field.key for field in group.fields if field.key not in written_details]
-    free_common = [field.key for field in shape.common if node.entry(field.key) is None]
+    free_details = [field.name for field in group.fields if field.name not in written_details]
+    free_common = [field.name for field in shape.common_keys if node.get_entry(field.name) is None]
     moved_down = [entry for entry in unknown_entries if _should_move_down(entry, free_details, free_common)]
     moved_up = [entry for entry in unknown_details if _should_move_up(entry, free_details, free_common)]
     outer_entries = [entry for entry in node.entries if entry is not type_entry and entry not in moved_down]
 
     if not moved_down and not moved_up:
         # `crash: {node: US}` becomes `crash: US`: with its key corrected, the mapping would still lack another.
-        is_incomplete = len(details) == 1 and sum(field.required for field in group.fields) > 1
+        is_incomplete = len(details) == 1 and sum(field.is_required for field in group.fields) > 1
         if unknown_entries or not is_incomplete or not _takes_single_value(type_key):
             return None
         rearranged = _build_entry(node, shape, outer_entries, type_entry.key, details)
-        return GuessedLayout(rearranged, type_entry.key, f"'{type_key.key}' needs no keys for that")
+        return GuessedLayout(rearranged, type_entry.key, f"'{type_key.name}' needs no keys for that")
 
     misplaced_key = (moved_down or moved_up)[0].key
     preposition = "under" if moved_down else "beside"
-    message = f"'{truncate(misplaced_key.text)}' belongs {preposition} '{type_key.key}'"
+    message = f"'{truncate(misplaced_key.text)}' belongs {preposition} '{type_key.name}'"
     inner_entries = [entry for entry in details if entry not in moved_up]
     rearranged = _build_entry(node, shape, [*outer_entries, *moved_up], type_entry.key, [*inner_entries, *moved_down])
     return GuessedLayout(rearranged, misplaced_key, message)
@@ -191,7 +194,7 @@ def _move_between_levels(
 
 def _should_move_down(entry: Entry, free_details: Collection[str], free_common: Collection[str]) -> bool:
     """Return whether an unknown key beside the type key is one of its details."""
-    return _belongs_to(entry, free_details, rather_than=free_common) and not find_equivalent_word(
+    return _belongs_to(entry, free_details, rather_than=free_common) and not find_equivalent_keyword(
         entry.key.text, free_common
     )
 
@@ -203,13 +206,13 @@ def _should_move_up(entry: Entry, free_details: Collection[str], free_common: Co
     return entry.key.text == "at" or not find_synonym(entry.key.text, free_details)
 
 
-def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> GuessedLayout | None:
+def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shape: TaggedGroup) -> GuessedLayout | None:
     """Rearrange a flat entry that gives its type as a value: `action: register`."""
-    type_keys = [word.key for word in shape.words]
+    type_keys = [word.name for word in shape.keywords]
     for naming_entry in unknown_entries:
         if naming_entry.key.text not in _KEYS_NAMING_A_TYPE or not isinstance(naming_entry.value, ScalarNode):
             continue
-        type_key = find_equivalent_word(naming_entry.value.text, type_keys) or find_synonym(
+        type_key = find_equivalent_keyword(naming_entry.value.text, type_keys) or find_synonym(
             naming_entry.value.text, type_keys
         )
         if not type_key:
@@ -225,15 +228,17 @@ def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shap
     return None
 
 
-def _nest_under_implied_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> GuessedLayout | None:
+def _nest_under_implied_type(
+    node: MapNode, unknown_entries: Sequence[Entry], shape: TaggedGroup
+) -> GuessedLayout | None:
     """Rearrange an entry without a type key, if one of its keys is a detail of only one type: `owner`, of `at_end`."""
-    type_keys = [word.key for word in shape.words]
+    type_keys = [word.name for word in shape.keywords]
     if any(find_synonym(entry.key.text, type_keys) for entry in unknown_entries):
         return None
 
-    common_keys = [key.key for key in shape.common]
+    common_keys = [key.name for key in shape.common_keys]
     for detail in unknown_entries:
-        candidates = [word.key for word in shape.words if _has_subkey(word, detail.key.text)]
+        candidates = [word.name for word in shape.keywords if _has_subkey(word, detail.key.text)]
         if len(candidates) != 1 or guess_key(detail.key.text, common_keys):
             continue
         type_key = candidates[0]
@@ -250,7 +255,7 @@ def _nest_under_implied_type(node: MapNode, unknown_entries: Sequence[Entry], sh
 
 def _has_subkey(key: Key, name: str) -> bool:
     group = find_subkey_group(key)
-    return group is not None and group.field(name) is not None
+    return group is not None and group.find_key(name) is not None
 
 
 def _flatten(detail: Entry) -> Sequence[Entry]:
@@ -269,11 +274,11 @@ def _flatten(detail: Entry) -> Sequence[Entry]:
     return [Entry(detail.key, entry.value) if entry is value_entry else entry for entry in entries]
 
 
-def _split_levels(entries: Sequence[Entry], shape: Choice, type_key: str) -> tuple[list[Entry], list[Entry]]:
+def _split_levels(entries: Sequence[Entry], shape: TaggedGroup, type_key: str) -> tuple[list[Entry], list[Entry]]:
     """Divide the keys of a flat entry into the common ones and the details of the type key."""
     group = find_subkey_group(shape.word(type_key))
-    common_keys = [key.key for key in shape.common]
-    detail_keys = [key.key for key in group.fields] if group else []
+    common_keys = [key.name for key in shape.common_keys]
+    detail_keys = [key.name for key in group.fields] if group else []
 
     # In a flat entry `id` names the IP right, unless another key does.
     other_keys = {entry.key.text for entry in entries} - {"id", "name"}
@@ -293,25 +298,31 @@ def _split_levels(entries: Sequence[Entry], shape: Choice, type_key: str) -> tup
 def _belongs_to(entry: Entry, keys: Collection[str], *, rather_than: Collection[str]) -> bool:
     """Return whether the entry's key is one of `keys`, or a synonym of one of them that fits none of `rather_than`."""
     text = entry.key.text
-    if find_equivalent_word(text, keys):
+    if find_equivalent_keyword(text, keys):
         return True
     synonym = find_synonym(text, keys)
     if not synonym:
         return False
     if synonym == "at" and looks_like_time(entry):
         return True
-    return not (find_equivalent_word(text, rather_than) or find_synonym(text, rather_than))
+    return not (find_equivalent_keyword(text, rather_than) or find_synonym(text, rather_than))
 
 
 def _build_entry(
-    node: MapNode, shape: Choice, outer_entries: Sequence[Entry], type_node: ScalarNode, inner_entries: Sequence[Entry]
+    node: MapNode,
+    shape: TaggedGroup,
+    outer_entries: Sequence[Entry],
+    type_node: ScalarNode,
+    inner_entries: Sequence[Entry],
 ) -> MapNode:
     """Build the entry from its two levels. A type key that takes a scalar gets its only detail as that scalar."""
     entries: dict[str, Entry] = {}
     for entry in outer_entries:
         name = entry.key.text
         if _is_unknown(entry, shape):
-            free_keys = [key.key for key in shape.common if key.key not in entries and node.entry(key.key) is None]
+            free_keys = [
+                key.name for key in shape.common_keys if key.name not in entries and node.get_entry(key.name) is None
+            ]
             name = guess_key(name, free_keys) or name
         entries[name] = Entry(replace(entry.key, text=name), entry.value)
 
@@ -322,11 +333,13 @@ def _build_entry(
 
 
 def _takes_single_value(key: Key) -> bool:
-    return find_subkey_group(key) is None or (isinstance(key.shape, ByForm) and key.shape.single is not None)
+    return find_subkey_group(key) is None or (
+        isinstance(key.shape, ShapeByYamlForm) and key.shape.scalar_shape is not None
+    )
 
 
-def _is_unknown(entry: Entry, shape: Group | Choice) -> bool:
-    return shape.field(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
+def _is_unknown(entry: Entry, shape: KeyGroup | TaggedGroup) -> bool:
+    return shape.find_key(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
 
 
 def looks_like_time(entry: Entry) -> bool:

@@ -18,18 +18,18 @@ from typing import Final
 from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, InvalidValue, Position, truncate
 from ipchain.scenario.data.offices import find_offices_by_name, is_office_code
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Choice,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
     Scalar,
     Shape,
+    ShapeByYamlForm,
+    TaggedGroup,
     Variants,
 )
-from ipchain.scenario.reading.corrections import VARIANTS, apply_corrections, find_equivalent_word
+from ipchain.scenario.reading.corrections import VARIANTS, apply_corrections, find_equivalent_keyword
 from ipchain.scenario.reading.edits import (
     insert_before,
     insert_key,
@@ -45,7 +45,7 @@ from ipchain.scenario.reading.reader import NOTE_PREFIX, describe_wrong_form, fi
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.steps import STEP
-from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP
+from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP_LEVEL_KEYS
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
@@ -93,7 +93,7 @@ class _Guesser:
 
     def guess_sections(self, top: MapNode) -> MapNode:
         """Correct the top-level keys. They come first, because they define the offices and parties."""
-        return self._guess_keys(top, TOP, "", top.spot)
+        return self._guess_keys(top, TOP_LEVEL_KEYS, "", top.spot)
 
     def guess_below_sections(self, top: MapNode) -> MapNode:
         """Correct everything below the top-level keys."""
@@ -102,7 +102,7 @@ class _Guesser:
             full_names = (_get_text(party.value, "name") for party in parties.entries)
             self._parties = {*parties.keys(), *full_names} - {""}
 
-        guessed_top = self._guess_values(top, TOP)
+        guessed_top = self._guess_values(top, TOP_LEVEL_KEYS)
         for fault, fault_type in self._faults_among_steps:
             self._report_fault_among_steps(guessed_top, fault, fault_type)
         return guessed_top
@@ -112,29 +112,31 @@ class _Guesser:
             return node
         if isinstance(node, ScalarNode):
             return self._guess_scalar(node, shape, label, position)
-        if isinstance(shape, ByForm):
-            shape = shape.items if isinstance(node, ListNode) else shape.group
+        if isinstance(shape, ShapeByYamlForm):
+            shape = shape.list_shape if isinstance(node, ListNode) else shape.mapping_shape
 
         match node, shape:
-            case ListNode(), ListOf(of=item_shape):
+            case ListNode(), ListOf(item_shape=item_shape):
                 return self._guess_items(node, item_shape, label)
-            case MapNode(), ListOf(of=Choice() | Group() as item_shape) if _looks_like_one_item(node, item_shape):
+            case MapNode(), ListOf(item_shape=TaggedGroup() | KeyGroup() as item_shape) if _looks_like_one_item(
+                node, item_shape
+            ):
                 return self._wrap_in_list(node, item_shape, label)
             case MapNode(), MappingOf(value=value_shape):
                 return MapNode(node.spot, tuple(self._guess_entry(entry, value_shape) for entry in node.entries))
             case MapNode(), Variants():
                 return self._guess_values(node, VARIANTS)
-            case MapNode(), Group() as group:
+            case MapNode(), KeyGroup() as group:
                 guessed_node = self._guess_keys(node, group, label, position)
                 self._remember_right(guessed_node, group)
                 return self._guess_values(guessed_node, group)
-            case MapNode(), Choice() as choice:
+            case MapNode(), TaggedGroup() as choice:
                 return self._guess_choice(node, choice)
         return node
 
     def _guess_items(self, node: ListNode, item_shape: Shape, label: str) -> ListNode:
         """Correct each item of a list. A fault that is listed under `steps` is left out."""
-        item_label = item_shape.name if isinstance(item_shape, Choice | Group) else label
+        item_label = item_shape.name if isinstance(item_shape, TaggedGroup | KeyGroup) else label
         items = []
         for item in node.items:
             if item_shape is STEP and self._set_aside_if_fault(item):
@@ -147,10 +149,10 @@ class _Guesser:
             return entry
         return Entry(entry.key, self._guess_value(entry.value, shape, entry.key.text, entry.key.spot))
 
-    def _guess_values(self, node: MapNode, shape: Group | Choice) -> MapNode:
+    def _guess_values(self, node: MapNode, shape: KeyGroup | TaggedGroup) -> MapNode:
         entries = []
         for entry in node.entries:
-            key = shape.field(entry.key.text)
+            key = shape.find_key(entry.key.text)
             entries.append(self._guess_entry(entry, key.shape) if key else entry)
         return MapNode(node.spot, tuple(entries))
 
@@ -166,21 +168,21 @@ class _Guesser:
         if shape is PARTY:
             party_key = "home" if _names_an_office(node.text) else "name"
             return self._correct_form(node, label, PARTY, {party_key: node.text})
-        if isinstance(shape, Group) and (key := self._find_key_for(node, shape)):
+        if isinstance(shape, KeyGroup) and (key := self._find_key_for(node, shape)):
             mapping = self._correct_form(node, label, shape, {key: node.text})
             return self._guess_value(mapping, shape, label, position)
 
-        scalar_shape = shape.single if isinstance(shape, ByForm) else shape
+        scalar_shape = shape.scalar_shape if isinstance(shape, ShapeByYamlForm) else shape
         return self._correct_id(node, scalar_shape) if isinstance(scalar_shape, Scalar) else node
 
-    def _find_key_for(self, value: ScalarNode, group: Group) -> str:
+    def _find_key_for(self, value: ScalarNode, group: KeyGroup) -> str:
         """Find the only key of a group that a scalar fits, preferring required keys. Empty unless there is just one."""
-        candidates = [key for key in group.fields if not key.unavailable and self._fits(value, key.shape)]
-        candidates = [key for key in candidates if key.required] or candidates
-        return candidates[0].key if len(candidates) == 1 else ""
+        candidates = [key for key in group.fields if not key.is_unavailable and self._fits(value, key.shape)]
+        candidates = [key for key in candidates if key.is_required] or candidates
+        return candidates[0].name if len(candidates) == 1 else ""
 
     def _fits(self, value: ScalarNode, shape: Shape) -> bool:
-        scalar_shape = shape.single if isinstance(shape, ByForm) else shape
+        scalar_shape = shape.scalar_shape if isinstance(shape, ShapeByYamlForm) else shape
         if scalar_shape == Scalar("selection"):
             return _names_an_office(value.text) or value.text in {"leader", "minority", "all"}
         if isinstance(scalar_shape, Scalar) and scalar_shape.kind in _QUANTITY_KINDS:
@@ -232,12 +234,14 @@ class _Guesser:
 
     # ---- groups ----------------------------------------------------------------------------------
 
-    def _guess_keys(self, node: MapNode, shape: Group, label: str, position: Position) -> MapNode:
+    def _guess_keys(self, node: MapNode, shape: KeyGroup, label: str, position: Position) -> MapNode:
         """Rename the unknown keys of a mapping, and add the missing ones, as far as they can be guessed."""
-        location = f"at the top of a {shape.name}" if shape is TOP else f"in '{label}'"
+        location = f"at the top of a {shape.name}" if shape is TOP_LEVEL_KEYS else f"in '{label}'"
         for entry in _find_unknown_entries(node, shape)[:_MAX_GUESSES]:
             message = f"unknown key '{truncate(entry.key.text)}' {location}"
-            may_be_setting = shape is TOP and not find_synonym(entry.key.text, _list_free_keys(node, shape.fields))
+            may_be_setting = shape is TOP_LEVEL_KEYS and not find_synonym(
+                entry.key.text, _list_free_keys(node, shape.fields)
+            )
             if may_be_setting and (setting_path := _find_setting(entry.key.text)):
                 section, setting = setting_path
                 self._report.add("E201", entry.key.spot, message, f"write it under '{section}', as '{setting}'")
@@ -249,41 +253,41 @@ class _Guesser:
                 node = _rename_key(node, entry, guess)
         return self._add_missing_keys(node, shape, label, position)
 
-    def _guess_key(self, entry: Entry, node: MapNode, shape: Group) -> str:
+    def _guess_key(self, entry: Entry, node: MapNode, shape: KeyGroup) -> str:
         """Guess which key an unknown one stands for, from its meaning, its spelling or its value; else empty."""
         text = entry.key.text
         free_keys = _list_free_keys(node, shape.fields)
-        missing_keys = [key for key in shape.fields if key.required and key.key in free_keys]
+        missing_keys = [key for key in shape.fields if key.is_required and key.name in free_keys]
         unknown_entries = _find_unknown_entries(node, shape)[:_MAX_GUESSES]
         other_unknown_keys = [unknown.key.text for unknown in unknown_entries if unknown is not entry]
 
         # `name` means the IP right, unless another key stands for that; then it means the words of the mark.
-        guess = find_synonym(text, [key.key for key in missing_keys])
+        guess = find_synonym(text, [key.name for key in missing_keys])
         if guess and all(find_synonym(other_key, free_keys) != guess for other_key in other_unknown_keys):
             return guess
         if guess := guess_key(text, free_keys, _list_written_keys(node, shape)):
             return guess
 
-        fitting_keys = [key.key for key in missing_keys if self._is_typical(entry.value, key.shape)]
+        fitting_keys = [key.name for key in missing_keys if self._is_typical(entry.value, key.shape)]
         if len(fitting_keys) == 1:
             return fitting_keys[0]
         if other_unknown_keys or len(missing_keys) != 1:
             return ""
         is_name = isinstance(entry.value, ScalarNode) and entry.value.text[:1].isalpha()
-        return missing_keys[0].key if is_name and missing_keys[0].shape in _NAME_SHAPES else ""
+        return missing_keys[0].name if is_name and missing_keys[0].shape in _NAME_SHAPES else ""
 
     def _is_typical(self, value: Node, shape: Shape | None) -> bool:
         """Return whether the value clearly belongs to this shape: as a word of its list, or as a known name."""
-        if isinstance(shape, ByForm):
-            return self._is_typical(value, shape.single) or self._is_typical(value, shape.items)
+        if isinstance(shape, ShapeByYamlForm):
+            return self._is_typical(value, shape.scalar_shape) or self._is_typical(value, shape.list_shape)
         if isinstance(shape, ListOf):
             items = value.items if isinstance(value, ListNode) else (value,)
-            return bool(items) and all(self._is_typical(item, shape.of) for item in items)
+            return bool(items) and all(self._is_typical(item, shape.item_shape) for item in items)
         match value, shape:
-            case ScalarNode(), Group(fields=(only_key,)):
+            case ScalarNode(), KeyGroup(fields=(only_key,)):
                 return self._is_typical(value, only_key.shape)
-            case ScalarNode(text=text), OneOf(words=words):
-                return bool(find_equivalent_word(text, words))
+            case ScalarNode(text=text), OneOf(keywords=words):
+                return bool(find_equivalent_keyword(text, words))
             case ScalarNode(text=text), Scalar(kind="office"):
                 return _names_an_office(text)
             case ScalarNode(text=text), Scalar(kind="party"):
@@ -292,39 +296,39 @@ class _Guesser:
                 return text in self._owners
         return False
 
-    def _add_missing_keys(self, node: MapNode, shape: Group, label: str, position: Position) -> MapNode:
+    def _add_missing_keys(self, node: MapNode, shape: KeyGroup, label: str, position: Position) -> MapNode:
         """Report and add the required keys for which the file suggests a value. The reader reports the others."""
         added_entries = []
         for key in shape.fields:
-            if not key.required or node.entry(key.key) is not None:
+            if not key.is_required or node.get_entry(key.name) is not None:
                 continue
             value = self._propose_value(key, node, shape)
             if not value:
                 continue
 
-            subject = f"a {shape.name}" if shape is TOP else f"'{label}'"
-            message = f"{subject} needs the key '{key.key}': {key.meaning}"
+            subject = f"a {shape.name}" if shape is TOP_LEVEL_KEYS else f"'{label}'"
+            message = f"{subject} needs the key '{key.name}': {key.meaning}"
             text = format_inline_yaml(value)
-            note = f"write '{key.key}: {truncate(text)}'"
-            self._report.add("E203", position, message, note, edits=insert_key(node, key.key, text))
-            added_entries.append(Entry(ScalarNode(position, key.key), _build_node(value, position)))
+            note = f"write '{key.name}: {truncate(text)}'"
+            self._report.add("E203", position, message, note, edits=insert_key(node, key.name, text))
+            added_entries.append(Entry(ScalarNode(position, key.name), _build_node(value, position)))
         return MapNode(node.spot, (*node.entries, *added_entries))
 
-    def _propose_value(self, key: Key, node: MapNode, shape: Group) -> YamlData:
+    def _propose_value(self, key: Key, node: MapNode, shape: KeyGroup) -> YamlData:
         """Propose a value for a missing key. Empty if the file suggests none."""
-        if shape is TOP:
-            return {"ipchain": "1", "title": "My scenario"}.get(key.key, "")
+        if shape is TOP_LEVEL_KEYS:
+            return {"ipchain": "1", "title": "My scenario"}.get(key.name, "")
         right = _get_text(node, "right")
         office = self._filing_offices.get(right, "")
-        if key.key == "territory":
+        if key.name == "territory":
             return [office] if office else ""
-        if key.key == "at_office":
+        if key.name == "at_office":
             return office
-        if key.key == "from":
+        if key.name == "from":
             return self._owners.get(right, "")
         return ""
 
-    def _remember_right(self, node: MapNode, shape: Group) -> None:
+    def _remember_right(self, node: MapNode, shape: KeyGroup) -> None:
         """Remember the owner of a right that a step registers or assigns, and the office that registers it."""
         if shape.name not in {"register", "assign"}:
             return
@@ -338,7 +342,7 @@ class _Guesser:
 
     # ---- steps, faults and expectations ----------------------------------------------------------
 
-    def _guess_choice(self, node: MapNode, shape: Choice) -> MapNode:
+    def _guess_choice(self, node: MapNode, shape: TaggedGroup) -> MapNode:
         """Correct a step, fault or expectation: its layout as a whole, or else its unknown keys one by one."""
         if layout := guess_layout(node, shape):
             with self._suppress_problems():
@@ -351,11 +355,11 @@ class _Guesser:
 
         article = "an" if shape.name[0] in "aeiou" else "a"
         for entry in _find_unknown_entries(node, shape)[:_MAX_GUESSES]:
-            candidates = shape.common if _find_type_key(node, shape) else (*shape.words, *shape.common)
+            candidates = shape.common_keys if _find_type_key(node, shape) else (*shape.keywords, *shape.common_keys)
             if not looks_like_time(entry):
-                candidates = tuple(key for key in candidates if key.key != "until")  # `restart: US` gives no time
+                candidates = tuple(key for key in candidates if key.name != "until")  # `restart: US` gives no time
             guess = guess_key(entry.key.text, _list_free_keys(node, candidates), _list_written_keys(node, shape))
-            if guess and self._can_take(shape.field(guess), entry.value):
+            if guess and self._can_take(shape.find_key(guess), entry.value):
                 message = f"unknown word '{truncate(entry.key.text)}' in {article} {shape.name}"
                 edits = replace_scalar(entry.key, guess)
                 self._report.add("E202", entry.key.spot, message, f"did you mean '{guess}'?", edits=edits)
@@ -364,7 +368,7 @@ class _Guesser:
 
     def _can_take(self, key: Key | None, value: Node) -> bool:
         """Return False for a scalar that fits none of the key's subkeys: the corrected line would be rejected."""
-        if key is None or not isinstance(key.shape, Group):
+        if key is None or not isinstance(key.shape, KeyGroup):
             return True
         if not isinstance(value, ScalarNode) or not value.text:
             return True
@@ -374,7 +378,7 @@ class _Guesser:
         """Return whether an item under `steps` is really a fault, and if so remember it for a later error."""
         if not isinstance(item, MapNode) or _find_type_key(item, STEP) or guess_layout(item, STEP):
             return False
-        actions = [word.key for word in STEP.words]
+        actions = [word.name for word in STEP.keywords]
         could_be_step = any(guess_key(entry.key.text, actions) for entry in _find_unknown_entries(item, STEP))
         if could_be_step and not _find_type_key(item, FAULT) and not guess_layout(item, FAULT):
             return False
@@ -404,7 +408,7 @@ class _Guesser:
 def _insert_faults(top: MapNode, lines: Sequence[str]) -> tuple[Edit, ...]:
     """Build the edit that adds these items to `faults`, creating that key if needed. Empty if the layout is unclear."""
     faults = top.get("faults")
-    steps = top.entry("steps")
+    steps = top.get_entry("steps")
     if faults is None and steps is not None:
         return insert_before(steps.key.spot, "\n  - ".join(("faults:", *lines)))
     if not isinstance(faults, ListNode) or not faults.items:
@@ -415,48 +419,48 @@ def _insert_faults(top: MapNode, lines: Sequence[str]) -> tuple[Edit, ...]:
     return insert_before(replace(first_fault, column=1), "\n".join(first_fault.before + line for line in lines))
 
 
-def _find_unknown_entries(node: MapNode, shape: Group | Choice) -> list[Entry]:
+def _find_unknown_entries(node: MapNode, shape: KeyGroup | TaggedGroup) -> list[Entry]:
     """Find the unknown keys, except those the reader explains better: text cut by a comma, and typographic damage."""
     unknown_entries = []
     for previous_entry, entry in zip((None, *node.entries), node.entries, strict=False):
-        if shape.field(entry.key.text) is not None or entry.key.text.startswith(NOTE_PREFIX):
+        if shape.find_key(entry.key.text) is not None or entry.key.text.startswith(NOTE_PREFIX):
             continue
         if not find_cut_text(previous_entry, entry, shape) and not values.check_typography(entry.key.text):
             unknown_entries.append(entry)
     return unknown_entries
 
 
-def _looks_like_one_item(node: MapNode, shape: Group | Choice) -> bool:
+def _looks_like_one_item(node: MapNode, shape: KeyGroup | TaggedGroup) -> bool:
     """Return whether a mapping is one list item, and not several by name, as in `{first: {...}, second: {...}}`."""
-    if isinstance(shape, Choice) and guess_layout(node, shape) is not None:
+    if isinstance(shape, TaggedGroup) and guess_layout(node, shape) is not None:
         return True
-    return any(shape.field(entry.key.text) for entry in node.entries)
+    return any(shape.find_key(entry.key.text) for entry in node.entries)
 
 
-def _find_type_key(node: MapNode, shape: Choice) -> str:
+def _find_type_key(node: MapNode, shape: TaggedGroup) -> str:
     """Find the key that gives a step, fault or expectation its type, such as `crash`. Empty if there is none."""
     written_keys = set(node.keys())
-    return next((word.key for word in shape.words if word.key in written_keys), "")
+    return next((word.name for word in shape.keywords if word.name in written_keys), "")
 
 
 def _find_setting(text: str) -> tuple[str, str] | None:
     """Find the section and the key of a setting that is written at the top level, such as `latency`."""
-    for section in TOP.fields:
-        group = find_subkey_group(section) if section.key in {"network", "consensus", "governance"} else None
-        keys = [key.key for key in group.fields] if group else []
-        if setting := find_equivalent_word(text, keys) or find_synonym(text, keys):
-            return section.key, setting
+    for section in TOP_LEVEL_KEYS.fields:
+        group = find_subkey_group(section) if section.name in {"network", "consensus", "governance"} else None
+        keys = [key.name for key in group.fields] if group else []
+        if setting := find_equivalent_keyword(text, keys) or find_synonym(text, keys):
+            return section.name, setting
     return None
 
 
 def _list_free_keys(node: MapNode, keys: Sequence[Key]) -> Collection[str]:
     """List the available keys that the mapping does not use yet."""
     written_keys = set(node.keys())
-    return [key.key for key in keys if key.key not in written_keys and not key.unavailable]
+    return [key.name for key in keys if key.name not in written_keys and not key.is_unavailable]
 
 
-def _list_written_keys(node: MapNode, shape: Group | Choice) -> list[str]:
-    return [entry.key.text for entry in node.entries if shape.field(entry.key.text)]
+def _list_written_keys(node: MapNode, shape: KeyGroup | TaggedGroup) -> list[str]:
+    return [entry.key.text for entry in node.entries if shape.find_key(entry.key.text)]
 
 
 def _names_an_office(text: str) -> bool:

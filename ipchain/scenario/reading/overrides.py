@@ -11,18 +11,18 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Source, truncate
-from ipchain.scenario.reading.binding import Group
-from ipchain.scenario.reading.corrections import find_entry, find_equivalent_word
+from ipchain.scenario.reading.binding import KeyGroup
+from ipchain.scenario.reading.corrections import find_entry, find_equivalent_keyword
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.party_lists import expand_parties_in_file
 from ipchain.scenario.reading.reader import NOTE_PREFIX
-from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_WORDS
+from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_KEYWORDS
 from ipchain.scenario.sections.governance import GOVERNANCE
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, parse_tree
 
 UNMERGED_KEYS = frozenset({"extends"})
 
-_SECTIONS_WITH_MODEL: Final[Mapping[str, Group]] = {"consensus": CONSENSUS, "governance": GOVERNANCE}
+_SECTIONS_WITH_MODEL: Final[Mapping[str, KeyGroup]] = {"consensus": CONSENSUS, "governance": GOVERNANCE}
 
 
 # ---- `extends` ----------------------------------------------------------------------------------
@@ -38,7 +38,7 @@ def merge_over_base(base: MapNode, derived: MapNode, report: ProblemReport | Non
     derived = expand_parties_in_file(MapNode(derived.spot, entries), report)
     base = expand_parties_in_file(base, report)
 
-    if derived.entry("ask"):
+    if derived.get_entry("ask"):
         # Merging two questions by key would give one question of two kinds.
         return _merge_mappings(_remove_key(base, "ask"), derived)
     if _names_a_check(derived.get("answers")):
@@ -55,7 +55,7 @@ def _merge_mappings(base: MapNode, derived: MapNode) -> MapNode:
         if override is not None:
             # If the base has both a key and its alias, the override belongs to the one that is spelt the same.
             is_alias = override.key.text != base_entry.key.text
-            is_for_another_entry = is_alias and base.entry(override.key.text) is not None
+            is_for_another_entry = is_alias and base.get_entry(override.key.text) is not None
             override = None if is_for_another_entry else unmerged_entries.pop(override.key.text, None)
 
         if override is None:
@@ -93,8 +93,8 @@ def _replace_question(tree: MapNode, report: ProblemReport) -> MapNode:
 
     The first question's change `central=` moves to `answers.central`. Whatever else is lost is reported.
     """
-    ask = tree.entry("ask")
-    answers = tree.entry("answers")
+    ask = tree.get_entry("ask")
+    answers = tree.get_entry("answers")
     if ask is None or answers is None:
         return tree
     tree = _remove_key(tree, "ask")
@@ -268,15 +268,15 @@ def _drop_foreign_settings(parent: Node, section_key: str, model: Node, report: 
     """Remove the settings of a section that the new model lacks. Report those that earlier overrides had set."""
     if not isinstance(parent, MapNode) or not isinstance(model, ScalarNode):
         return parent
-    section = parent.entry(section_key)
+    section = parent.get_entry(section_key)
     if section is None or not isinstance(section.value, MapNode):
         return parent
-    if section_key == "consensus" and not find_equivalent_word(model.text, MODEL_WORDS.words):
+    if section_key == "consensus" and not find_equivalent_keyword(model.text, MODEL_KEYWORDS.keywords):
         return parent
 
     fields = _SECTIONS_WITH_MODEL[section_key].fields
     foreign_keys = {
-        field.key for field in fields if field.models and not find_equivalent_word(model.text, field.models)
+        field.name for field in fields if field.models and not find_equivalent_keyword(model.text, field.models)
     }
     for entry in section.value.entries:
         if entry.key.text in foreign_keys and entry.value.spot.source.name == OVERRIDE_SOURCE:

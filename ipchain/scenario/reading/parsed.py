@@ -22,10 +22,10 @@ _SUGGESTED_VALUE: Final = re.compile(r"write '([\w+][\w ./%-]*)'")
 
 
 @replaceable
-class Leaf(Struct, frozen=True):
-    """A scalar: its `text` as written, and the parsed `value`. `kind` is `word` for a word from a closed list."""
+class ParsedScalar(Struct, frozen=True):
+    """A scalar: its `text` as written, and the parsed `value`. `kind` is `word` for a keyword from a closed list."""
 
-    spot: Position
+    position: Position
     text: str
     kind: str
     value: object
@@ -40,55 +40,58 @@ class PluginNode(ScalarNode):
 
 
 class ParsedList(Struct, frozen=True):
-    """A list of the valid items. `unread` counts the invalid items, which are left out."""
+    """A list of the valid items. `invalid_count` counts those that are left out."""
 
-    spot: Position
-    items: tuple["Value", ...]
-    unread: int = 0
+    position: Position
+    items: tuple["ParsedValue", ...]
+    invalid_count: int = 0
 
 
 @replaceable
 class ParsedMapping(Struct, frozen=True):
     """A mapping of keys to typed values.
 
-    `key_positions` has the position of every written key, and `fields` the valid values. `word` is the key that gives
-    a step, fault or expectation its type, and empty otherwise. Errors about the whole mapping point at `spot`.
+    `key_positions` has the position of every written key, and `fields` the valid values. `type_key` is the key that
+    gives a step, fault or expectation its type, and empty otherwise. Errors about the whole mapping point at
+    `position`.
     """
 
-    spot: Position
+    position: Position
     key_positions: Mapping[str, Position] = {}
-    fields: Mapping[str, "Value"] = {}
-    word: str = ""
+    fields: Mapping[str, "ParsedValue"] = {}
+    type_key: str = ""
 
     def get(self, key: str, kind: type[ValueT]) -> ValueT | None:
         """Return the scalar value of a key, or None if it is absent or not of this Python type."""
         field = self.fields.get(key)
-        return field.value if isinstance(field, Leaf) and isinstance(field.value, kind) else None
+        return field.value if isinstance(field, ParsedScalar) and isinstance(field.value, kind) else None
 
-    def leaf(self, key: str) -> Leaf | None:
+    def get_scalar(self, key: str) -> ParsedScalar | None:
         """Return the scalar under a key with its position, or None if the key has no valid scalar."""
         field = self.fields.get(key)
-        return field if isinstance(field, Leaf) else None
+        return field if isinstance(field, ParsedScalar) else None
 
-    def block(self, key: str) -> "ParsedMapping | None":
+    def get_mapping(self, key: str) -> "ParsedMapping | None":
         """Return the mapping nested under a key, or None if the key has no valid mapping."""
         field = self.fields.get(key)
         return field if isinstance(field, ParsedMapping) else None
 
-    def items(self, key: str) -> tuple["Value", ...]:
+    def items(self, key: str) -> tuple["ParsedValue", ...]:
         """Return the items of the list under a key. A scalar counts as a list of one."""
         field = self.fields.get(key)
         if isinstance(field, ParsedList):
             return field.items
-        return (field,) if isinstance(field, Leaf) else ()
+        return (field,) if isinstance(field, ParsedScalar) else ()
 
     def blocks(self, key: str) -> list["ParsedMapping"]:
         """Return the mappings in the list under a key."""
         return [item for item in self.items(key) if isinstance(item, ParsedMapping)]
 
-    def values(self, key: str, kind: type[ValueT]) -> tuple[ValueT, ...]:
+    def get_values(self, key: str, kind: type[ValueT]) -> tuple[ValueT, ...]:
         """Return the scalar values of this Python type in the list under a key."""
-        return tuple(item.value for item in self.items(key) if isinstance(item, Leaf) and isinstance(item.value, kind))
+        return tuple(
+            item.value for item in self.items(key) if isinstance(item, ParsedScalar) and isinstance(item.value, kind)
+        )
 
     def is_whole(self) -> bool:
         """Return whether every written key has a valid value."""
@@ -96,23 +99,23 @@ class ParsedMapping(Struct, frozen=True):
 
     def locate_key(self, key: str) -> Position:
         """Return the position of a key, or that of the mapping if the key is not written."""
-        return self.key_positions.get(key, self.spot)
+        return self.key_positions.get(key, self.position)
 
 
-Value = Leaf | ParsedList | ParsedMapping
+ParsedValue = ParsedScalar | ParsedList | ParsedMapping
 
 
-def iter_leaves(value: Value) -> Iterator[Leaf]:
+def iter_scalars(value: ParsedValue) -> Iterator[ParsedScalar]:
     """Yield all scalars in a value, at any depth, in file order."""
     match value:
-        case Leaf():
+        case ParsedScalar():
             yield value
         case ParsedList():
             for item in value.items:
-                yield from iter_leaves(item)
+                yield from iter_scalars(item)
         case ParsedMapping():
             for field in value.fields.values():
-                yield from iter_leaves(field)
+                yield from iter_scalars(field)
         case _:
             assert_never(value)
 

@@ -12,22 +12,29 @@ from typing import Final, assert_never
 
 from ipchain.problems import InvalidValue, Position, truncate
 from ipchain.scenario.reading.binding import (
-    MAX_LISTED_WORDS,
-    TRIAL,
-    ByForm,
-    Choice,
-    Group,
+    MAX_LISTED_KEYWORDS,
+    TRIAL_AXIS,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
-    Pair,
+    RangeOf,
     Scalar,
     Shape,
+    ShapeByYamlForm,
+    TaggedGroup,
     Variants,
 )
 from ipchain.scenario.reading.edits import insert_key
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, PluginNode, ProblemReport, Value
+from ipchain.scenario.reading.parsed import (
+    ParsedList,
+    ParsedMapping,
+    ParsedScalar,
+    ParsedValue,
+    PluginNode,
+    ProblemReport,
+)
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import check_typography
@@ -46,10 +53,10 @@ _UNAVAILABLE_WORD_CODES: Final = {"metric": "E693"}
 """The error code for a word that is not available yet, by the noun of its list. The default is E690."""
 
 _UNAVAILABLE_KEY_CODES: Final = {"step": "E691", "expectation": "E693"}
-"""The error code for a key that is not available yet, by the name of its `Choice`."""
+"""The error code for a key that is not available yet, by the name of its `TaggedGroup`."""
 
 
-def read_typed_values(tree: Node, top: Group, report: ProblemReport) -> ParsedMapping | None:
+def read_typed_values(tree: Node, top: KeyGroup, report: ProblemReport) -> ParsedMapping | None:
     """Read a whole file, whose top-level keys `top` declares. Return None if the file is not a mapping."""
     if not isinstance(tree, MapNode):
         report.add("E206", tree.spot, f"a {top.name} is a group of keys", "begin with 'ipchain: 1'")
@@ -59,21 +66,22 @@ def read_typed_values(tree: Node, top: Group, report: ProblemReport) -> ParsedMa
     return value if isinstance(value, ParsedMapping) else None
 
 
-def build_trial_shape(top: Group) -> Group:
+def build_trial_shape(top: KeyGroup) -> KeyGroup:
     """Build the shape of a variant on the axis `trial`, which may set any top-level key that can vary."""
-    return Group(
-        TRIAL, tuple(replace(key, required=False) for key in top.fields if key.key not in KEYS_WITHOUT_VARIANTS)
+    return KeyGroup(
+        TRIAL_AXIS,
+        tuple(replace(key, is_required=False) for key in top.fields if key.name not in KEYS_WITHOUT_VARIANTS),
     )
 
 
 class TreeReader:
     """Reads the nodes of one tree and adds their problems to a report. `top` declares the file's top-level keys."""
 
-    def __init__(self, report: ProblemReport, top: Group) -> None:
+    def __init__(self, report: ProblemReport, top: KeyGroup) -> None:
         self._report = report
         self._top = top
 
-    def value(self, node: Node, shape: Shape, label: str, position: Position) -> Value | None:
+    def value(self, node: Node, shape: Shape, label: str, position: Position) -> ParsedValue | None:
         """Read a node as a value of this shape. Return None if it is invalid.
 
         `label` and `position` are the name and the position of the node's key, for error messages.
@@ -83,15 +91,15 @@ class TreeReader:
                 return self._read_scalar(node, shape, label)
             case ListOf():
                 return self._read_list(node, shape, label, position)
-            case Pair():
+            case RangeOf():
                 return self._read_pair(node, shape, label)
             case MappingOf():
                 return self._read_mapping(node, shape, label, position)
-            case ByForm():
+            case ShapeByYamlForm():
                 return self._read_by_form(node, shape, label, position)
-            case Group():
+            case KeyGroup():
                 return self._read_group(node, shape, label, position)
-            case Choice():
+            case TaggedGroup():
                 return self._read_choice(node, shape, label)
             case Variants():
                 return self._read_variants(node, label, position)
@@ -100,9 +108,9 @@ class TreeReader:
 
     # ---- scalars ---------------------------------------------------------------------------------
 
-    def _read_scalar(self, node: Node, shape: Scalar | OneOf, label: str) -> Leaf | None:
+    def _read_scalar(self, node: Node, shape: Scalar | OneOf, label: str) -> ParsedScalar | None:
         if isinstance(node, PluginNode):
-            return Leaf(node.spot, node.text, "word", node.text, node.plugin)
+            return ParsedScalar(node.spot, node.text, "word", node.text, node.plugin)
         if not isinstance(node, ScalarNode):
             self._report_wrong_form(node, label, shape)
             return None
@@ -123,23 +131,23 @@ class TreeReader:
         if isinstance(value, InvalidValue):
             self._report.add_invalid(value, node.spot)
             return None
-        return Leaf(node.spot, node.text, shape.kind, value)
+        return ParsedScalar(node.spot, node.text, shape.kind, value)
 
-    def _read_word(self, node: ScalarNode, shape: OneOf) -> Leaf | None:
+    def _read_word(self, node: ScalarNode, shape: OneOf) -> ParsedScalar | None:
         """Read a word from a closed list. A word that is not available yet is reported, but still returned."""
-        if node.text not in shape.words:
-            note = shape.remedies.get(node.text.lower()) or did_you_mean(node.text, shape.words)
-            advice = f"Known here: {format_short_list(shape.words)}."
-            if len(shape.words) > MAX_LISTED_WORDS:
+        if node.text not in shape.keywords:
+            note = shape.remedies.get(node.text.lower()) or did_you_mean(node.text, shape.keywords)
+            advice = f"Known here: {format_short_list(shape.keywords)}."
+            if len(shape.keywords) > MAX_LISTED_KEYWORDS:
                 advice += f" All of them: ipchain explain '{shape.noun}'."
             message = f"'{truncate(node.text)}' is not {_add_article(shape.noun)}"
-            self._report.add(shape.code, node.spot, message, note, advice)
+            self._report.add(shape.error_code, node.spot, message, note, advice)
             return None
 
-        if node.text in shape.unavailable:
+        if node.text in shape.unavailable_keywords:
             code = _UNAVAILABLE_WORD_CODES.get(shape.noun, "E690")
             self._report.add(code, node.spot, f"the {shape.noun} '{node.text}' is not available yet")
-        return Leaf(node.spot, node.text, "word", node.text)
+        return ParsedScalar(node.spot, node.text, "word", node.text)
 
     # ---- lists -----------------------------------------------------------------------------------
 
@@ -147,24 +155,24 @@ class TreeReader:
         if not isinstance(node, ListNode):
             self._report_wrong_form(node, label, shape, _suggest_list(node, shape))
             return None
-        if len(node.items) < shape.least:
-            minimum = f"at least {shape.least} entries" if shape.least > 1 else "at least one entry"
+        if len(node.items) < shape.min_length:
+            minimum = f"at least {shape.min_length} entries" if shape.min_length > 1 else "at least one entry"
             self._report.add("E206", position, f"'{label}' needs {minimum}", "fill the list, or take the key away")
             return None
 
-        item_label = shape.of.name if isinstance(shape.of, Choice | Group) else label
-        values = [self.value(item, shape.of, item_label, item.spot) for item in node.items]
+        item_label = shape.item_shape.name if isinstance(shape.item_shape, TaggedGroup | KeyGroup) else label
+        values = [self.value(item, shape.item_shape, item_label, item.spot) for item in node.items]
         valid_values = tuple(value for value in values if value is not None)
-        return ParsedList(node.spot, valid_values, unread=values.count(None))
+        return ParsedList(node.spot, valid_values, invalid_count=values.count(None))
 
-    def _read_pair(self, node: Node, shape: Pair, label: str) -> ParsedList | None:
+    def _read_pair(self, node: Node, shape: RangeOf, label: str) -> ParsedList | None:
         if not isinstance(node, ListNode) or len(node.items) != 2:
             message = f"'{label}' must be a list of two values"
             self._report.add("E206", node.spot, message, "write the lower first: [1 s, 2 s]")
             return None
 
-        low, high = (self.value(item, shape.of, label, item.spot) for item in node.items)
-        if not isinstance(low, Leaf) or not isinstance(high, Leaf):
+        low, high = (self.value(item, shape.item_shape, label, item.spot) for item in node.items)
+        if not isinstance(low, ParsedScalar) or not isinstance(high, ParsedScalar):
             return None
         if isinstance(low.value, int) and isinstance(high.value, int) and low.value > high.value:
             self._report.add("E309", node.spot, f"'{label}' runs backwards", f"write '[{high.text}, {low.text}]'")
@@ -181,7 +189,7 @@ class TreeReader:
             return None
 
         key_positions: dict[str, Position] = {}
-        fields: dict[str, Value] = {}
+        fields: dict[str, ParsedValue] = {}
         for entry in node.entries:
             name = entry.key.text
             if name.startswith(NOTE_PREFIX):
@@ -190,14 +198,14 @@ class TreeReader:
             key = self._read_scalar(entry.key, shape.key, label)
 
             value_node = entry.value
-            if _is_empty(value_node) and isinstance(shape.value, Group):
+            if _is_empty(value_node) and isinstance(shape.value, KeyGroup):
                 value_node = MapNode(value_node.spot, ())  # "EM:" on a line of its own means "EM: {}"
             value = self.value(value_node, shape.value, name, entry.key.spot)
             if key is not None and value is not None:
                 fields[name] = value
         return ParsedMapping(position, key_positions, fields)
 
-    def _read_by_form(self, node: Node, shape: ByForm, label: str, position: Position) -> Value | None:
+    def _read_by_form(self, node: Node, shape: ShapeByYamlForm, label: str, position: Position) -> ParsedValue | None:
         """Read a node as the alternative that matches its YAML form: scalar, list or mapping."""
         if keyed_form := _suggest_keyed_form(node, shape):
             message = f"'{label}' needs a key for a single value"
@@ -207,18 +215,18 @@ class TreeReader:
         alternative: Shape | None
         match node:
             case ScalarNode():
-                alternative = shape.single
-                if alternative is None and node.text and isinstance(shape.group, Choice):
-                    alternative = shape.group  # a `Choice` has its own error for free text
+                alternative = shape.scalar_shape
+                if alternative is None and node.text and isinstance(shape.mapping_shape, TaggedGroup):
+                    alternative = shape.mapping_shape  # a `TaggedGroup` has its own error for free text
             case ListNode():
-                alternative = shape.items
+                alternative = shape.list_shape
                 nested_mapping = next((item for item in node.items if isinstance(item, MapNode) and item.entries), None)
-                details_need_mapping = isinstance(shape.group, MappingOf) and _is_scalar_list(shape.items)
+                details_need_mapping = isinstance(shape.mapping_shape, MappingOf) and _is_scalar_list(shape.list_shape)
                 if nested_mapping is not None and details_need_mapping:
                     self._report_details_in_list(node, nested_mapping, label)
                     return None
             case MapNode():
-                alternative = shape.group
+                alternative = shape.mapping_shape
                 if bare_value := _suggest_bare_value(node, shape):
                     note = f"write '{label}: {truncate(bare_value)}'"
                     self._report.add("E206", position, f"'{label}' needs no keys for that", note)
@@ -234,7 +242,7 @@ class TreeReader:
             self._report_wrong_form(node, label, shape)
         return None
 
-    def _read_group(self, node: Node, shape: Group, label: str, position: Position) -> ParsedMapping | None:
+    def _read_group(self, node: Node, shape: KeyGroup, label: str, position: Position) -> ParsedMapping | None:
         """Read a mapping with a fixed set of keys, and report the required keys that it lacks."""
         if not isinstance(node, MapNode):
             self._report_wrong_form(node, label, shape)
@@ -245,23 +253,23 @@ class TreeReader:
         written_keys = set(key_positions)
         if shape is self._top:
             written_keys |= _find_varied_keys(fields)
-        missing_keys = [key for key in shape.fields if key.required and key.key not in written_keys]
+        missing_keys = [key for key in shape.fields if key.is_required and key.name not in written_keys]
         if missing_keys and not self._mention_at_unknown_key(missing_keys, node, first_problem):
             subject = f"a {shape.name}" if shape is self._top else f"'{label}'"
             for key in missing_keys:
-                message = f"{subject} needs the key '{key.key}': {key.meaning}"
+                message = f"{subject} needs the key '{key.name}': {key.meaning}"
                 advice = _describe_allowed_words(key)
-                edits = insert_key(node, key.key, "...")
-                self._report.add("E203", position, message, f"write '{key.key}: ...'", *advice, edits=edits)
+                edits = insert_key(node, key.name, "...")
+                self._report.add("E203", position, message, f"write '{key.name}: ...'", *advice, edits=edits)
 
-        self._check_exclusive_keys(shape.exclusive, key_positions)
+        self._check_exclusive_keys(shape.mutually_exclusive, key_positions)
         return ParsedMapping(position, key_positions, fields)
 
-    def _read_choice(self, node: Node, shape: Choice, label: str) -> ParsedMapping | None:
+    def _read_choice(self, node: Node, shape: TaggedGroup, label: str) -> ParsedMapping | None:
         """Read a step, fault or expectation. Exactly one of its keys must give its type, such as `crash`."""
-        if isinstance(node, ScalarNode) and node.text and shape.instead_of_text:
-            advice = f"Known here: {format_short_list((word.key for word in shape.words), 40)}."
-            self._report.add("E206", node.spot, f"a {shape.name} is not free text", shape.instead_of_text, advice)
+        if isinstance(node, ScalarNode) and node.text and shape.advice_for_plain_text:
+            advice = f"Known here: {format_short_list((word.name for word in shape.keywords), 40)}."
+            self._report.add("E206", node.spot, f"a {shape.name} is not free text", shape.advice_for_plain_text, advice)
             return None
         if not isinstance(node, MapNode):
             self._report_wrong_form(node, label, shape)
@@ -272,7 +280,7 @@ class TreeReader:
         has_unknown_key = any(problem.code == "E202" for problem in self._report.problems[first_problem:])
         start = node.entries[0].key.spot if node.entries else node.spot
 
-        type_keys = [word.key for word in shape.words if word.key in key_positions]
+        type_keys = [word.name for word in shape.keywords if word.name in key_positions]
         type_keys.sort(key=lambda key: (key_positions[key].line, key_positions[key].column))
         if not type_keys and not has_unknown_key:
             self._report.add("E203", start, f"this {shape.name} has no {shape.noun}", "", shape.hint)
@@ -280,25 +288,25 @@ class TreeReader:
             subject = _add_article(shape.name)
             message = f"{subject} with two {shape.noun}s: '{type_keys[0]}' and '{extra_key}'"
             self._report.add("E204", key_positions[extra_key], message, f"make it {subject} of its own", shape.hint)
-        self._check_exclusive_keys(shape.exclusive, key_positions)
+        self._check_exclusive_keys(shape.mutually_exclusive, key_positions)
 
         if len(type_keys) != 1:
             # Keep the other keys, so that references to the entry's id still resolve.
             return ParsedMapping(start, key_positions, fields)
-        return ParsedMapping(key_positions[type_keys[0]], key_positions, fields, word=type_keys[0])
+        return ParsedMapping(key_positions[type_keys[0]], key_positions, fields, type_key=type_keys[0])
 
     def _read_fields(
-        self, node: MapNode, shape: Group | Choice, label: str
-    ) -> tuple[dict[str, Position], dict[str, Value]]:
+        self, node: MapNode, shape: KeyGroup | TaggedGroup, label: str
+    ) -> tuple[dict[str, Position], dict[str, ParsedValue]]:
         """Return the position of each known key that is written, and the value of each that is valid."""
         key_positions: dict[str, Position] = {}
-        fields: dict[str, Value] = {}
+        fields: dict[str, ParsedValue] = {}
         for previous_entry, entry in zip((None, *node.entries), node.entries, strict=False):
             key = entry.key.text
             if key.startswith(NOTE_PREFIX):
                 continue
 
-            declaration = shape.field(key)
+            declaration = shape.find_key(key)
             if declaration is None:
                 if full_text := find_cut_text(previous_entry, entry, shape):
                     message = f"a comma ends the text, so '{truncate(key)}' is read as a key"
@@ -309,7 +317,7 @@ class TreeReader:
                 continue
 
             key_positions[key] = entry.key.spot
-            if declaration.unavailable:
+            if declaration.is_unavailable:
                 message = f"'{key}' is understood, and not available yet"
                 self._report.add(_choose_unavailable_code(shape), entry.key.spot, message, declaration.meaning)
             value = self.value(entry.value, declaration.shape, key, entry.key.spot)
@@ -324,13 +332,15 @@ class TreeReader:
             return None
 
         key_positions: dict[str, Position] = {}
-        fields: dict[str, Value] = {}
+        fields: dict[str, ParsedValue] = {}
         for entry in node.entries:
             key = entry.key.text
             if key.startswith(NOTE_PREFIX):
                 continue
 
-            declaration = Key(TRIAL, build_trial_shape(self._top), "") if key == TRIAL else self._top.field(key)
+            declaration = (
+                Key(TRIAL_AXIS, build_trial_shape(self._top), "") if key == TRIAL_AXIS else self._top.find_key(key)
+            )
             if declaration is None:
                 self._report_unknown_key(entry.key, self._top, label)
                 continue
@@ -348,20 +358,20 @@ class TreeReader:
 
     # ---- reporting -------------------------------------------------------------------------------
 
-    def _report_unknown_key(self, key: ScalarNode, shape: Group | Choice, label: str) -> None:
+    def _report_unknown_key(self, key: ScalarNode, shape: KeyGroup | TaggedGroup, label: str) -> None:
         if damage := check_typography(key.text):
             self._report.add_invalid(damage, key.spot)
             return
 
-        if isinstance(shape, Choice):
-            known_keys = [field.key for field in (*shape.words, *shape.common)]
+        if isinstance(shape, TaggedGroup):
+            known_keys = [field.name for field in (*shape.keywords, *shape.common_keys)]
             message = f"unknown word '{truncate(key.text)}' in {_add_article(shape.name)}"
             suggestion = did_you_mean(key.text, known_keys)
             hints = [shape.hint] if suggestion.endswith("?") else []
             self._report.add("E202", key.spot, message, suggestion, *hints, _describe_type_keys(shape))
             return
 
-        known_keys = [field.key for field in shape.fields]
+        known_keys = [field.name for field in shape.fields]
         location = f"at the top of a {shape.name}" if shape is self._top else f"in '{label}'"
         message = f"unknown key '{truncate(key.text)}' {location}"
         advice = f"Known here: {format_short_list(known_keys, 24)}."
@@ -378,7 +388,7 @@ class TreeReader:
             problem = problems[index]
             if problem.code != "E201" or problem.spot not in positions:
                 continue
-            advice = [f"The key '{key.key}' is missing: {key.meaning}." for key in missing_keys]
+            advice = [f"The key '{key.name}' is missing: {key.meaning}." for key in missing_keys]
             for key in missing_keys:
                 advice.extend(_describe_allowed_words(key))
             problems[index] = replace(problem, advice=(*advice, *problem.advice))
@@ -412,7 +422,7 @@ class TreeReader:
 
     def _report_wrong_form(self, node: Node, label: str, shape: Shape, expected: str = "") -> None:
         """Report a node of the wrong YAML form. `expected` replaces the usual description of what to write."""
-        advice = [_describe_type_keys(shape)] if isinstance(shape, Choice) else []
+        advice = [_describe_type_keys(shape)] if isinstance(shape, TaggedGroup) else []
         message = describe_wrong_form(node, label, shape)
         self._report.add("E206", node.spot, message, f"write {expected or _describe_expected(shape)}", *advice)
 
@@ -420,15 +430,15 @@ class TreeReader:
 # ---- nodes and shapes ---------------------------------------------------------------------------
 
 
-def list_allowed_words(key: Key) -> list[str]:
-    """List the available words that a key takes as its scalar value. Empty if it has no closed list."""
-    shape = key.shape.single if isinstance(key.shape, ByForm) else key.shape
+def list_allowed_keywords(key: Key) -> list[str]:
+    """List the available keywords that a key takes as its scalar value. Empty if it has no closed list."""
+    shape = key.shape.scalar_shape if isinstance(key.shape, ShapeByYamlForm) else key.shape
     if not isinstance(shape, OneOf):
         return []
-    return [word for word in shape.words if word not in shape.unavailable]
+    return [word for word in shape.keywords if word not in shape.unavailable_keywords]
 
 
-def _find_varied_keys(top_fields: Mapping[str, Value]) -> set[str]:
+def _find_varied_keys(top_fields: Mapping[str, ParsedValue]) -> set[str]:
     """Find the top-level keys that the variants of a comparison supply.
 
     The file itself may omit them. A cell that lacks a required one is reported when that cell is read.
@@ -438,19 +448,19 @@ def _find_varied_keys(top_fields: Mapping[str, Value]) -> set[str]:
         return set()
 
     keys = set(variants.key_positions)
-    trials = variants.block(TRIAL) or ParsedMapping(variants.spot)
+    trials = variants.get_mapping(TRIAL_AXIS) or ParsedMapping(variants.position)
     for trial in trials.fields.values():
         if isinstance(trial, ParsedMapping):
             keys.update(trial.key_positions)
     return keys
 
 
-def _is_scalar_list(shape: ListOf | Pair | None) -> bool:
-    return isinstance(shape, ListOf) and isinstance(shape.of, Scalar)
+def _is_scalar_list(shape: ListOf | RangeOf | None) -> bool:
+    return isinstance(shape, ListOf) and isinstance(shape.item_shape, Scalar)
 
 
 def _is_prose(shape: Shape) -> bool:
-    return isinstance(shape, Scalar) and SCALARS[shape.kind].prose
+    return isinstance(shape, Scalar) and SCALARS[shape.kind].is_prose
 
 
 def _is_empty(node: Node) -> bool:
@@ -461,7 +471,7 @@ def _is_empty(node: Node) -> bool:
 # ---- corrections for common mistakes ------------------------------------------------------------
 
 
-def find_cut_text(previous_entry: Entry | None, entry: Entry, shape: Group | Choice) -> str:
+def find_cut_text(previous_entry: Entry | None, entry: Entry, shape: KeyGroup | TaggedGroup) -> str:
     """Rejoin free text that a comma cut in two. Return an empty string if that is not what happened.
 
     YAML reads `{name: Acme, Inc.}` as the name `Acme`, followed by a key `Inc.` without a value.
@@ -473,7 +483,7 @@ def find_cut_text(previous_entry: Entry | None, entry: Entry, shape: Group | Cho
     first_part = previous_entry.value
     position = entry.key.spot
 
-    declaration = shape.field(previous_entry.key.text)
+    declaration = shape.find_key(previous_entry.key.text)
     is_prose = declaration is not None and _is_prose(declaration.shape)
     text_after_key = position.source.lines[position.line - 1][position.column - 1 + position.length :]
     if not is_prose or text_after_key.startswith(":"):
@@ -487,33 +497,33 @@ def _suggest_list(node: Node, shape: ListOf) -> str:
     """Suggest the list that a scalar probably stands for. Empty if there is no suggestion."""
     if not isinstance(node, ScalarNode):
         return ""
-    if node.text.lower() in {"none", "nobody", "no"} and not shape.least:
+    if node.text.lower() in {"none", "nobody", "no"} and not shape.min_length:
         return "an empty list: []"
-    if node.text and isinstance(shape.of, Scalar) and shape.least <= 1:
+    if node.text and isinstance(shape.item_shape, Scalar) and shape.min_length <= 1:
         return f"a list: [{truncate(node.text)}]"
     return ""
 
 
-def _suggest_bare_value(node: MapNode, shape: ByForm) -> str:
+def _suggest_bare_value(node: MapNode, shape: ShapeByYamlForm) -> str:
     """Suggest `US` for `{office: US}`, where that mapping lacks a required key and a scalar is allowed; else empty."""
-    if len(node.entries) != 1 or shape.single is None or not isinstance(shape.group, Group):
+    if len(node.entries) != 1 or shape.scalar_shape is None or not isinstance(shape.mapping_shape, KeyGroup):
         return ""
     entry = node.entries[0]
     if not isinstance(entry.value, ScalarNode):
         return ""
-    required_keys = {field.key for field in shape.group.fields if field.required}
+    required_keys = {field.name for field in shape.mapping_shape.fields if field.is_required}
     is_incomplete = entry.key.text in required_keys and len(required_keys) > 1
     return entry.value.text if is_incomplete else ""
 
 
-def _suggest_keyed_form(node: Node, shape: ByForm) -> str:
+def _suggest_keyed_form(node: Node, shape: ShapeByYamlForm) -> str:
     """Suggest `{isolate: DE}` for `DE`, `[DE]` or `[[DE]]`, where a list needs several entries; else empty."""
-    if shape.single or not isinstance(shape.items, ListOf) or shape.items.least < 2:
+    if shape.scalar_shape or not isinstance(shape.list_shape, ListOf) or shape.list_shape.min_length < 2:
         return ""
     while isinstance(node, ListNode) and len(node.items) == 1:
         node = node.items[0]
-    if isinstance(node, ScalarNode) and node.text and isinstance(shape.group, Group):
-        return f"{{{shape.group.fields[0].key}: {truncate(node.text)}}}"
+    if isinstance(node, ScalarNode) and node.text and isinstance(shape.mapping_shape, KeyGroup):
+        return f"{{{shape.mapping_shape.fields[0].name}: {truncate(node.text)}}}"
     return ""
 
 
@@ -528,11 +538,11 @@ def describe_wrong_form(node: Node, label: str, shape: Shape) -> str:
 
 
 def _describe_form(shape: Shape) -> str:
-    if isinstance(shape, ByForm):
+    if isinstance(shape, ShapeByYamlForm):
         return " or ".join(_describe_form(alternative) for alternative in _list_alternatives(shape))
     if isinstance(shape, Scalar | OneOf):
         return "a single value"
-    return "a list" if isinstance(shape, ListOf | Pair) else "a group of keys"
+    return "a list" if isinstance(shape, ListOf | RangeOf) else "a group of keys"
 
 
 def _describe_expected(shape: Shape) -> str:
@@ -541,44 +551,48 @@ def _describe_expected(shape: Shape) -> str:
         case Scalar():
             return SCALARS[shape.kind].description
         case OneOf():
-            return f"one of {format_short_list(shape.words, 6)}"
-        case ListOf(of=ListOf() as inner_list):
-            return f"a list of lists: [[{_describe_expected(inner_list.of)}]]"
+            return f"one of {format_short_list(shape.keywords, 6)}"
+        case ListOf(item_shape=ListOf() as inner_list):
+            return f"a list of lists: [[{_describe_expected(inner_list.item_shape)}]]"
         case ListOf():
-            return f"a list: [{_describe_expected(shape.of)}]"
-        case Pair():
+            return f"a list: [{_describe_expected(shape.item_shape)}]"
+        case RangeOf():
             return "two values: [1 s, 2 s]"
-        case ByForm():
+        case ShapeByYamlForm():
             return " or ".join(_describe_expected(alternative) for alternative in _list_alternatives(shape))
         case MappingOf() | Variants():
             return "names with values"
-        case Group():
-            if required_keys := [f"{key.key}: ..." for key in shape.fields if key.required]:
+        case KeyGroup():
+            if required_keys := [f"{key.name}: ..." for key in shape.fields if key.is_required]:
                 return f"{{{', '.join(required_keys)}}}"
-            return f"keys with values, out of {format_short_list((key.key for key in shape.fields), 6)}"
-        case Choice():
-            return f"keys such as '{shape.words[0].key}: ...'"
+            return f"keys with values, out of {format_short_list((key.name for key in shape.fields), 6)}"
+        case TaggedGroup():
+            return f"keys such as '{shape.keywords[0].name}: ...'"
         case _:
             assert_never(shape)
 
 
-def _list_alternatives(shape: ByForm) -> list[Shape]:
-    return [alternative for alternative in (shape.single, shape.items, shape.group) if alternative is not None]
+def _list_alternatives(shape: ShapeByYamlForm) -> list[Shape]:
+    return [
+        alternative
+        for alternative in (shape.scalar_shape, shape.list_shape, shape.mapping_shape)
+        if alternative is not None
+    ]
 
 
-def _describe_type_keys(shape: Choice) -> str:
-    return f"Known here: {', '.join(word.key for word in shape.words if not word.unavailable)}."
+def _describe_type_keys(shape: TaggedGroup) -> str:
+    return f"Known here: {', '.join(word.name for word in shape.keywords if not word.is_unavailable)}."
 
 
 def _describe_allowed_words(key: Key) -> tuple[str, ...]:
     """Return a sentence that lists the words that a key takes, or no sentence if it has no closed list."""
-    words = list_allowed_words(key)
-    return (f"'{key.key}' is one of {format_short_list(words)}.",) if words else ()
+    words = list_allowed_keywords(key)
+    return (f"'{key.name}' is one of {format_short_list(words)}.",) if words else ()
 
 
-def _choose_unavailable_code(shape: Group | Choice) -> str:
+def _choose_unavailable_code(shape: KeyGroup | TaggedGroup) -> str:
     """Choose the error code for a key of this shape that is not available yet."""
-    if isinstance(shape, Choice):
+    if isinstance(shape, TaggedGroup):
         return _UNAVAILABLE_KEY_CODES[shape.name]
     return "E693" if shape.name == "eventually" else "E695"
 

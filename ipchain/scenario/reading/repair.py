@@ -13,7 +13,7 @@ from ipchain.problems import Edit, Position, Problem, Source
 from ipchain.scenario.reading.corrections import apply_corrections
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import read_typed_values
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import detect_encoding
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, parse_scenario_tree
 
@@ -191,7 +191,7 @@ def _list_errors(result: RepairedTree) -> list[Problem]:
     """List the syntax errors, and the errors from validating the tree against the format."""
     report = ProblemReport(list(result.problems))
     if result.tree is not None:
-        read_typed_values(apply_corrections(result.tree, report), TOP, report)
+        read_typed_values(apply_corrections(result.tree, report), TOP_LEVEL_KEYS, report)
     return [problem for problem in report.problems if problem.severity == "error"]
 
 

@@ -49,13 +49,13 @@ FORMAT_VERSION: Final = 1
 class ScalarKind(Struct, frozen=True):
     """One kind of scalar: its parser, its description in errors, its JSON Schema pattern and its formatter.
 
-    `prose` values are for people and may contain any character.
+    If `is_prose` is set, its values are for people and may contain any character.
     """
 
     read: Callable[[str], object]
     description: str
     pattern: str = ""
-    prose: bool = False
+    is_prose: bool = False
     write: Callable[[Any], str] = str
 
 
@@ -63,13 +63,13 @@ MAX_CLOCK_DRIFT_PPM: Final = 9_999_990_000
 
 
 class Slowdown(NamedTuple):
-    """A slowdown of messages. The new delay is the usual delay x `times` + `plus_us`."""
+    """A slowdown of messages. The new delay is the normal delay x `factor` + `added_delay_us`."""
 
-    plus_us: Micros = 0
-    times: Fraction = Fraction(1)
+    added_delay_us: Micros = 0
+    factor: Fraction = Fraction(1)
 
 
-class Moment(NamedTuple):
+class EventBoundary(NamedTuple):
     """The start or the end of the fault or step `name`. `edge` is `starts` or `ends`."""
 
     name: str
@@ -89,7 +89,7 @@ def keep_as_written(text: str) -> str:
 
 def parse_nice_class(text: str) -> int | InvalidValue:
     """Parse a class of the Nice Classification, 1 to 45."""
-    number = values.parse_whole_number(text)
+    number = values.parse_non_negative_integer(text)
     if isinstance(number, int) and not 1 <= number <= 45:
         return InvalidValue("E302", f"there is no Nice class {number}", "classes go from 1 to 45")
     return number
@@ -100,7 +100,7 @@ MAX_INVENTED_OFFICES: Final = 256
 
 def parse_office_count(text: str) -> int | InvalidValue:
     """Parse the number of invented offices that take part."""
-    number = values.parse_whole_number(text)
+    number = values.parse_non_negative_integer(text)
     if isinstance(number, InvalidValue):
         message = f"'{truncate(text)}' is neither a list of offices nor their number"
         return InvalidValue("E206", message, "write 'offices: [EM, JP]' or 'offices: 4'")
@@ -111,7 +111,7 @@ def parse_office_count(text: str) -> int | InvalidValue:
 
 def parse_format_version(text: str) -> int | InvalidValue:
     """Parse the version of the file format. Only `FORMAT_VERSION` is accepted."""
-    number = values.parse_whole_number(text)
+    number = values.parse_non_negative_integer(text)
     if isinstance(number, int) and number != FORMAT_VERSION:
         message = f"this file says version {number}; this program reads {FORMAT_VERSION}"
         note = "get a newer ipchain" if number > FORMAT_VERSION else f"write {FORMAT_VERSION}"
@@ -169,18 +169,20 @@ def parse_slowdown(text: str) -> Slowdown | InvalidValue:
         factor = Fraction(match[1])
         if factor < 1:
             return InvalidValue("E302", "this would be faster", "write 'x 2' or more")
-        return Slowdown(times=factor)
+        return Slowdown(factor=factor)
     if match := re.fullmatch(r"([1-9]\d{0,5}(?:\.\d{1,6})?) ?(?:[x\u00d7]|times)", stripped, re.ASCII):
-        return InvalidValue("E305", "the factor stands after the 'x'", f"write 'x {match[1]}'", meant=f"x {match[1]}")
+        return InvalidValue(
+            "E305", "the factor stands after the 'x'", f"write 'x {match[1]}'", correction=f"x {match[1]}"
+        )
 
     delay = values.parse_duration(stripped.removeprefix("+"))
     if not isinstance(delay, InvalidValue):
-        return Slowdown(plus_us=delay)
+        return Slowdown(added_delay_us=delay)
     if not delay.note.startswith("write '"):
         return replace(delay, note="write it like '+200 ms' or 'x 5'")
     # Put the plus sign before the duration that the error suggests.
-    correction = f"+{delay.meant}" if delay.meant else ""
-    return replace(delay, note=delay.note.replace("'", "'+", 1), meant=correction)
+    correction = f"+{delay.correction}" if delay.correction else ""
+    return replace(delay, note=delay.note.replace("'", "'+", 1), correction=correction)
 
 
 def _format_slowdown(delay: tuple[Micros, Fraction]) -> str:
@@ -188,11 +190,11 @@ def _format_slowdown(delay: tuple[Micros, Fraction]) -> str:
     return f"x {format_decimal(times)}" if times != 1 else f"+{format_duration(plus_us)}"
 
 
-def parse_moment(text: str) -> Moment | InvalidValue:
+def parse_moment(text: str) -> EventBoundary | InvalidValue:
     """Parse the name of a fault or step, followed by `starts` or `ends`: `cable-cut ends`."""
     match text.split():
         case [name, "starts" | "ends" as edge]:
-            return Moment(name, edge)
+            return EventBoundary(name, edge)
         case [name]:
             return InvalidValue("E205", f"is it the start or the end of '{truncate(name)}'?", f"write '{name} ends'")
         case _:
@@ -222,14 +224,14 @@ def parse_seed_range(text: str) -> range | InvalidValue:
             return InvalidValue("E309", f"'{truncate(text)}' runs backwards", f"write '{last}-{first}'")
         return range(first, last + 1)
 
-    seed = values.parse_whole_number(text)
+    seed = values.parse_non_negative_integer(text)
     if isinstance(seed, int):
         return range(seed, seed + 1)
 
     # `1 to 30` and `1..30` are invalid, but their meaning is clear.
     match = re.fullmatch(r"(\d{1,18}) ?(?:to|\.\.) ?(\d{1,18})", text.strip(), re.ASCII)
     correction = f"{match[1]}-{match[2]}" if match and int(match[1]) <= int(match[2]) else ""
-    return InvalidValue("E301", seed.message, "write it like '1-30'", meant=correction)
+    return InvalidValue("E301", seed.message, "write it like '1-30'", correction=correction)
 
 
 def parse_office_selection(text: str) -> str | RandomOffices | InvalidValue:
@@ -251,9 +253,9 @@ def parse_clock_offset(text: str) -> Micros | InvalidValue:
     sign = "-" if stripped.startswith("-") else "+"
     offset = values.parse_duration(stripped.lstrip("+-"), MAX_CLOCK_OFFSET_US)
     if isinstance(offset, InvalidValue):
-        correction = f"{sign}{offset.meant}" if offset.meant else ""
+        correction = f"{sign}{offset.correction}" if offset.correction else ""
         note = f"write '{correction}'" if correction else "write it like '+3 s'"
-        return InvalidValue(offset.code, offset.message, note, meant=correction)
+        return InvalidValue(offset.code, offset.message, note, correction=correction)
     return -offset if sign == "-" else offset
 
 
@@ -319,7 +321,7 @@ _OFFICE_CODE_PATTERN: Final = r"^[A-Z][A-Z0-9]$"
 
 SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
     {
-        "text": ScalarKind(values.parse_free_text, "some words", prose=True, write=quote_if_needed),
+        "text": ScalarKind(values.parse_free_text, "some words", is_prose=True, write=quote_if_needed),
         "name": ScalarKind(
             values.parse_name, "letters, digits and hyphens, such as cable-cut", _NAME_PATTERN, write=quote_if_needed
         ),
@@ -366,14 +368,14 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "yes-no": ScalarKind(
             values.parse_bool, "yes or no", r"^(yes|no|true|false)$", write=lambda value: format_yes_no(value=value)
         ),
-        "whole": ScalarKind(values.parse_whole_number, "a whole number, such as 42", r"^(0|[1-9]\d{0,17})$"),
+        "whole": ScalarKind(values.parse_non_negative_integer, "a whole number, such as 42", r"^(0|[1-9]\d{0,17})$"),
         "latitude": ScalarKind(
             lambda text: values.parse_degrees(text, 90), "degrees north, such as -4.05", write=format_degrees
         ),
         "longitude": ScalarKind(
             lambda text: values.parse_degrees(text, 180), "degrees east, such as 39.67", write=format_degrees
         ),
-        "money": ScalarKind(parse_money, "an amount of money, such as 1000 USD", prose=True),
+        "money": ScalarKind(parse_money, "an amount of money, such as 1000 USD", is_prose=True),
         "date": ScalarKind(values.parse_date, "a date, such as 2026-01-31", _DATE_PATTERN),
         "day-or-term": ScalarKind(
             values.parse_date_or_term,
@@ -385,7 +387,7 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
             "unknown, or a date, such as 2026-01-31",
             f"^unknown$|{_DATE_PATTERN}",
         ),
-        "law": ScalarKind(keep_as_written, "an edition, such as 2026-11", prose=True, write=quote_if_needed),
+        "law": ScalarKind(keep_as_written, "an edition, such as 2026-11", is_prose=True, write=quote_if_needed),
         "format-version": ScalarKind(parse_format_version, "1", r"^1$"),
         "nice-class": ScalarKind(parse_nice_class, "a Nice class, 1 to 45", r"^([1-9]|[1-3]\d|4[0-5])$"),
         "office": ScalarKind(
@@ -409,10 +411,10 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "step": ScalarKind(keep_as_written, "the id of a step", _NAME_PATTERN, write=quote_if_needed),
         "fault": ScalarKind(keep_as_written, "the id of a fault", _NAME_PATTERN, write=quote_if_needed),
         "switch": ScalarKind(
-            keep_as_written, "an id or a setting, such as cable-cut or dated_by", prose=True, write=quote_if_needed
+            keep_as_written, "an id or a setting, such as cable-cut or dated_by", is_prose=True, write=quote_if_needed
         ),
         "change": ScalarKind(
-            keep_as_written, "a change, such as cable-cut or dated_by=receipt", prose=True, write=quote_if_needed
+            keep_as_written, "a change, such as cable-cut or dated_by=receipt", is_prose=True, write=quote_if_needed
         ),
         "ledger": ScalarKind(
             keep_as_written, "the name of a ledger of this file", _NAME_PATTERN, write=quote_if_needed
@@ -433,7 +435,7 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "path": ScalarKind(
             keep_as_written,
             "a file beside this one",
-            prose=True,
+            is_prose=True,
             write=lambda name: quote_if_needed(name, in_flow=True),
         ),
         "seeds": ScalarKind(parse_seed_range, "seeds, such as 1-30", r"^\d+(\s*-\s*\d+)?$"),

@@ -13,8 +13,8 @@ from typing import Final, Literal, cast, get_args
 from msgspec import structs
 
 from ipchain.problems import truncate
-from ipchain.scenario.reading.binding import ByForm, Group, Key, OneOf, Scalar
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.binding import Key, KeyGroup, OneOf, Scalar, ShapeByYamlForm
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import assign_ids
@@ -25,9 +25,9 @@ IfHolds = Literal["yes", "no", "neither"]
 
 ANSWERS: Final = Key(
     "answers",
-    ByForm(
-        single=Scalar("name"),
-        group=Group(
+    ShapeByYamlForm(
+        scalar_shape=Scalar("name"),
+        mapping_shape=KeyGroup(
             "answers",
             (
                 Key("check", Scalar("name"), "the id of that expectation", default="none; only beside 'ask'"),
@@ -57,10 +57,10 @@ _OPEN_QUESTION: Final = re.compile(
 )
 
 
-def find_answering_check(top: ParsedMapping) -> Leaf | None:
+def find_answering_check(top: ParsedMapping) -> ParsedScalar | None:
     """Find the id of the expectation that `answers` names, in either form of the key."""
-    block = top.block("answers")
-    return top.leaf("answers") if block is None else block.leaf("check")
+    block = top.get_mapping("answers")
+    return top.get_scalar("answers") if block is None else block.get_scalar("check")
 
 
 def mark_answering_expectation(expectations: Sequence[Expectation], top: ParsedMapping) -> tuple[Expectation, ...]:
@@ -69,7 +69,7 @@ def mark_answering_expectation(expectations: Sequence[Expectation], top: ParsedM
     if check_id is None:
         return tuple(expectations)
 
-    answers = top.block("answers") or ParsedMapping(top.spot)
+    answers = top.get_mapping("answers") or ParsedMapping(top.position)
     title = top.get("title", str) or ""
     default_if_holds = "neither" if _OPEN_QUESTION.search(title) else "yes"
     if_holds = cast("IfHolds", answers.get("if_holds", str) or default_if_holds)
@@ -82,7 +82,7 @@ def mark_answering_expectation(expectations: Sequence[Expectation], top: ParsedM
 
 def add_central_change(questions: tuple[Question, ...], top: ParsedMapping) -> tuple[Question, ...]:
     """Give the first question under `ask` the central database that `answers` names, in place of its own."""
-    answers = top.block("answers")
+    answers = top.get_mapping("answers")
     office = answers.get("central", str) if answers else None
     if not questions or not office:
         return questions
@@ -96,10 +96,10 @@ def check_answers(top: ParsedMapping, report: ProblemReport) -> None:
 
     The name is not checked if a variant, an override or an extending file replaces the expectations.
     """
-    answers = top.block("answers")
+    answers = top.get_mapping("answers")
     if answers and "check" not in answers.key_positions and "ask" not in top.key_positions:
         message = "'answers' needs the key 'check': the id of an expectation"
-        report.add("E203", answers.spot, message, "write 'check: ...'")
+        report.add("E203", answers.position, message, "write 'check: ...'")
 
     check_id = find_answering_check(top)
     if check_id is None or _are_expectations_replaced(top, check_id):
@@ -113,17 +113,17 @@ def check_answers(top: ParsedMapping, report: ProblemReport) -> None:
     else:
         advice = "Write the check under 'expect', and give it this id."
     message = f"there is no expectation '{truncate(check_id.text)}'"
-    report.add("E404", check_id.spot, message, did_you_mean(check_id.text, known_ids), advice)
+    report.add("E404", check_id.position, message, did_you_mean(check_id.text, known_ids), advice)
 
 
-def _are_expectations_replaced(top: ParsedMapping, check_id: Leaf) -> bool:
+def _are_expectations_replaced(top: ParsedMapping, check_id: ParsedScalar) -> bool:
     """Return whether `expect` has variants, or comes from another source than the file that names the check."""
-    variants = top.block("variants")
+    variants = top.get_mapping("variants")
     if variants is not None and "expect" in variants.key_positions:
         return True
     expectations = top.fields.get("expect")
-    source = check_id.spot.source
-    return isinstance(expectations, ParsedList) and source.name != "--set" and source != expectations.spot.source
+    source = check_id.position.source
+    return isinstance(expectations, ParsedList) and source.name != "--set" and source != expectations.position.source
 
 
 def write_answers_lines(expectations: Sequence[Expectation]) -> Iterator[YamlLine]:

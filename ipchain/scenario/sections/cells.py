@@ -9,7 +9,7 @@ Not here: parsing `compare`, which defines the cells (`comparison`).
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
-from ipchain.scenario.reading.binding import TRIAL
+from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.sections.steps import generate_id
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
@@ -80,7 +80,7 @@ def _collect_replacements(tree: MapNode, cell: CellCoordinates) -> dict[str, Ent
         if variant is not None:
             replacements[axis] = variant
 
-    trial = replacements.pop(TRIAL, None)
+    trial = replacements.pop(TRIAL_AXIS, None)
     if trial is not None and isinstance(trial.value, MapNode):
         replacements |= {entry.key.text: entry for entry in trial.value.entries}
     return replacements
@@ -89,7 +89,7 @@ def _collect_replacements(tree: MapNode, cell: CellCoordinates) -> dict[str, Ent
 def _find_variant(tree: MapNode, axis: str, name: str) -> Entry | None:
     variants = tree.get("variants")
     axis_variants = variants.get(axis) if isinstance(variants, MapNode) else None
-    return axis_variants.entry(name) if isinstance(axis_variants, MapNode) else None
+    return axis_variants.get_entry(name) if isinstance(axis_variants, MapNode) else None
 
 
 def _filter_expectations(entry: Entry, cell: CellCoordinates) -> Entry:

@@ -18,9 +18,9 @@ from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.problems import Position, truncate
-from ipchain.scenario.reading.binding import TRIAL, ByForm, Group, Key, ListOf, MappingOf, Scalar
+from ipchain.scenario.reading.binding import TRIAL_AXIS, Key, KeyGroup, ListOf, MappingOf, Scalar, ShapeByYamlForm
 from ipchain.scenario.reading.figures import format_duration, format_exact_share, join_with_and
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ParsedValue, ProblemReport
 from ipchain.scenario.sections.cells import (
     CellCoordinates,
     applies_to_cell,
@@ -131,27 +131,29 @@ _DefinedVariants = Mapping[str, Sequence[str]]
 """The names of the variants that the file defines, by the top-level key that they replace."""
 
 
-_CELL_FILTER: Final = MappingOf(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=ListOf(Scalar("axis-cell"))))
+_CELL_FILTER: Final = MappingOf(
+    Scalar("axis"), ShapeByYamlForm(scalar_shape=Scalar("axis-cell"), list_shape=ListOf(Scalar("axis-cell")))
+)
 
-_PLOT: Final = Group(
+_PLOT: Final = KeyGroup(
     "plot",
     (
-        Key("x", Scalar("metric-name"), "the figure from left to right", required=True),
-        Key("y", Scalar("metric-name"), "the figure from bottom to top", required=True),
+        Key("x", Scalar("metric-name"), "the figure from left to right", is_required=True),
+        Key("y", Scalar("metric-name"), "the figure from bottom to top", is_required=True),
         Key("along", Scalar("axis"), "the axis whose variants a line joins", default="the first with numbers"),
         Key("log", Scalar("yes-no"), "y is logarithmic", default="no"),
     ),
 )
-_SEEDS: Final = ByForm(single=Scalar("seeds"), items=ListOf(Scalar("whole")))
+_SEEDS: Final = ShapeByYamlForm(scalar_shape=Scalar("seeds"), list_shape=ListOf(Scalar("whole")))
 
-COMPARE: Final = Group(
+COMPARE: Final = KeyGroup(
     "compare",
     (
         Key(
             "axes",
             MappingOf(Scalar("axis"), ListOf(Scalar("axis-cell"))),
             "what varies: names of 'variants'",
-            required=True,
+            is_required=True,
         ),
         Key(
             "labels",
@@ -180,7 +182,7 @@ COMPARE: Final = Group(
     ),
 )
 
-MEASURE: Final = Group(
+MEASURE: Final = KeyGroup(
     "measure",
     (
         Key(
@@ -196,7 +198,7 @@ MEASURE: Final = Group(
             default=format_exact_share(DEFAULT_CONFIDENCE),
         ),
         Key("bootstrap", Scalar("whole"), "draws for the intervals of a comparison", default=str(DEFAULT_RESAMPLES)),
-        Key("windows", Scalar("duration"), "length of the windows of a time plot", unavailable=True),
+        Key("windows", Scalar("duration"), "length of the windows of a time plot", is_unavailable=True),
     ),
 )
 
@@ -209,7 +211,7 @@ def parse_comparison(top: ParsedMapping, report: ProblemReport) -> ComparisonPla
 
     Unknown axes and variants are skipped here, and reported by `references`.
     """
-    compare = top.block("compare")
+    compare = top.get_mapping("compare")
     if compare is None:
         return None
 
@@ -217,13 +219,13 @@ def parse_comparison(top: ParsedMapping, report: ProblemReport) -> ComparisonPla
     axes = _parse_axes(compare, defined_variants)
     if not axes or not all(axis.variants for axis in axes):
         return None
-    axes = tuple(_add_trial_keys(axis, axes, top, report) if axis.key == TRIAL else axis for axis in axes)
+    axes = tuple(_add_trial_keys(axis, axes, top, report) if axis.key == TRIAL_AXIS else axis for axis in axes)
     _check_duplicate_variants(compare, report)
 
     cells = _parse_cells(compare, axes, defined_variants, report)
     if not cells:
         return None
-    axes = tuple(_add_labels(axis, cells, compare.block("labels"), report) for axis in axes)
+    axes = tuple(_add_labels(axis, cells, compare.get_mapping("labels"), report) for axis in axes)
 
     seeds = _parse_seeds(compare, "seeds", report) or DEFAULT_SEEDS
     plots = tuple(_parse_plots(compare, axes, report))
@@ -231,8 +233,8 @@ def parse_comparison(top: ParsedMapping, report: ProblemReport) -> ComparisonPla
     listed_metrics = _parse_metrics(compare, report)
     plotted_metrics = [metric for plot in plots for metric in (plot.x, plot.y)]
 
-    measure = top.block("measure") or ParsedMapping(top.spot)
-    budget = top.block("budget") or ParsedMapping(top.spot)
+    measure = top.get_mapping("measure") or ParsedMapping(top.position)
+    budget = top.get_mapping("budget") or ParsedMapping(top.position)
     return ComparisonPlan(
         axes=axes,
         cells=cells,
@@ -253,7 +255,7 @@ def check_expectation_cells(top: ParsedMapping, plan: ComparisonPlan, report: Pr
     """Report each expectation whose `where` matches no cell (E410)."""
     defined_variants = _list_defined_variants(top)
     for expectation in top.blocks("expect"):
-        where = expectation.block("where")
+        where = expectation.get_mapping("where")
         if where is None or not _names_defined_variants(where, defined_variants):
             continue
         if not _select_cells(where, plan.cells):
@@ -264,13 +266,13 @@ def check_expectation_cells(top: ParsedMapping, plan: ComparisonPlan, report: Pr
 def check_comparison_only_keys(top: ParsedMapping, report: ProblemReport) -> None:
     """Report the keys that need `compare`, in a file that has no comparison (E209, E410, W608)."""
     note = "take it away, or write 'compare'"
-    measure = top.block("measure")
+    measure = top.get_mapping("measure")
     for key in ("confidence", "bootstrap"):
         if measure is not None and key in measure.key_positions:
             message = f"'{key}' is about intervals over the runs of a comparison, and this file has none"
             report.add("E209", measure.key_positions[key], message, note)
 
-    if top.block("variants") is not None:
+    if top.get_mapping("variants") is not None:
         message = "variants are given, and there is no 'compare' that uses them"
         advice = "Write 'compare: {axes: ...}', or take them away."
         report.add("W608", top.key_positions["variants"], message, "", advice)
@@ -299,14 +301,14 @@ def check_comparison_size(plan: ComparisonPlan, compare: ParsedMapping, report: 
 
 def get_cell_limit(plan: ComparisonPlan) -> int:
     """Return how many cells are allowed without `--allow-large`. Trials alone do not multiply, so more are allowed."""
-    return MAX_TRIALS if _collect_axis_keys(plan.axes) == {TRIAL} else MAX_CELLS
+    return MAX_TRIALS if _collect_axis_keys(plan.axes) == {TRIAL_AXIS} else MAX_CELLS
 
 
 # ---- axes ---------------------------------------------------------------------------------------
 
 
 def _list_defined_variants(top: ParsedMapping) -> _DefinedVariants:
-    variants = top.block("variants") or ParsedMapping(top.spot)
+    variants = top.get_mapping("variants") or ParsedMapping(top.position)
     return {
         key: tuple(group.key_positions) for key, group in variants.fields.items() if isinstance(group, ParsedMapping)
     }
@@ -314,7 +316,7 @@ def _list_defined_variants(top: ParsedMapping) -> _DefinedVariants:
 
 def _parse_axes(compare: ParsedMapping, defined_variants: _DefinedVariants) -> tuple[Axis, ...]:
     """Parse `axes`, skipping duplicates and whatever `variants` does not define."""
-    axes_block = compare.block("axes") or ParsedMapping(compare.spot)
+    axes_block = compare.get_mapping("axes") or ParsedMapping(compare.position)
     axes = []
     for key, value in axes_block.fields.items():
         if key in defined_variants:
@@ -325,8 +327,8 @@ def _parse_axes(compare: ParsedMapping, defined_variants: _DefinedVariants) -> t
 
 def _add_trial_keys(axis: Axis, axes: Sequence[Axis], top: ParsedMapping, report: ProblemReport) -> Axis:
     """Return the axis `trial` with the keys that its variants set. Report those that are axes too (E208)."""
-    variants = top.block("variants") or ParsedMapping(top.spot)
-    trials = variants.block(TRIAL) or ParsedMapping(top.spot)
+    variants = top.get_mapping("variants") or ParsedMapping(top.position)
+    trials = variants.get_mapping(TRIAL_AXIS) or ParsedMapping(top.position)
     key_positions: dict[str, Position] = {}
     for trial in trials.fields.values():
         if isinstance(trial, ParsedMapping):
@@ -341,32 +343,32 @@ def _add_trial_keys(axis: Axis, axes: Sequence[Axis], top: ParsedMapping, report
 def _add_labels(axis: Axis, cells: Sequence[Cell], all_labels: ParsedMapping | None, report: ProblemReport) -> Axis:
     """Return the axis with the labels of the variants that some cell uses. Report a duplicate label (E408)."""
     used_variants = {dict(cell.choice)[axis.key] for cell in cells}
-    axis_labels = all_labels.block(axis.key) if all_labels else None
+    axis_labels = all_labels.get_mapping(axis.key) if all_labels else None
     label_values = axis_labels.fields if axis_labels else {}
 
     labels: dict[str, str] = {}
     for variant, value in label_values.items():
-        if variant not in used_variants or not isinstance(value, Leaf):
+        if variant not in used_variants or not isinstance(value, ParsedScalar):
             continue
         label = " ".join(value.text.split())
         if not label:
             continue
         if label in labels.values():
-            report.add("E408", value.spot, f"'{truncate(label)}' stands twice in this axis", "name it once")
+            report.add("E408", value.position, f"'{truncate(label)}' stands twice in this axis", "name it once")
         labels[variant] = label
     return Axis(axis.key, axis.variants, axis.sets, tuple(labels.items()))
 
 
 def _check_duplicate_variants(compare: ParsedMapping, report: ProblemReport) -> None:
-    axes_block = compare.block("axes") or ParsedMapping(compare.spot)
+    axes_block = compare.get_mapping("axes") or ParsedMapping(compare.position)
     for key in axes_block.fields:
         earlier_names: set[str] = set()
         for variant in axes_block.items(key):
-            if not isinstance(variant, Leaf):
+            if not isinstance(variant, ParsedScalar):
                 continue
             if variant.text in earlier_names:
                 report.add(
-                    "E408", variant.spot, f"'{truncate(variant.text)}' stands twice in this axis", "name it once"
+                    "E408", variant.position, f"'{truncate(variant.text)}' stands twice in this axis", "name it once"
                 )
             earlier_names.add(variant.text)
 
@@ -375,9 +377,9 @@ def _collect_axis_keys(axes: Iterable[Axis]) -> set[str]:
     return {axis.key for axis in axes}
 
 
-def _list_names(value: Value) -> tuple[str, ...]:
+def _list_names(value: ParsedValue) -> tuple[str, ...]:
     items = value.items if isinstance(value, ParsedList) else (value,)
-    return tuple(item.text for item in items if isinstance(item, Leaf))
+    return tuple(item.text for item in items if isinstance(item, ParsedScalar))
 
 
 # ---- cells --------------------------------------------------------------------------------------
@@ -419,7 +421,7 @@ def _find_excluded_cells(
             continue
         matching_cells = _select_cells(exclusion, combinations)
         if not matching_cells:
-            report.add("E410", exclusion.spot, "this excludes no cell", "", _describe_cells(combinations))
+            report.add("E410", exclusion.position, "this excludes no cell", "", _describe_cells(combinations))
         excluded_cells.update(matching_cells)
     return excluded_cells
 
@@ -435,7 +437,7 @@ def _parse_included_cells(
         if missing_axes := [axis.key for axis in axes if axis.key not in variant_by_axis]:
             message = f"a further cell takes a variant of every axis; {join_with_and(missing_axes)} is missing"
             example_variant = defined_variants[missing_axes[0]][0]
-            report.add("E410", inclusion.spot, message, f"write '{missing_axes[0]}: {example_variant}' too")
+            report.add("E410", inclusion.position, message, f"write '{missing_axes[0]}: {example_variant}' too")
         else:
             yield Cell(tuple((axis.key, variant_by_axis[axis.key]) for axis in axes))
 
@@ -444,7 +446,7 @@ def _find_baseline(
     compare: ParsedMapping, cells: Sequence[Cell], defined_variants: _DefinedVariants, report: ProblemReport
 ) -> Cell:
     """Find the cell that `baseline` names, by default the first. Report unless it matches exactly one (E410)."""
-    baseline = compare.block("baseline")
+    baseline = compare.get_mapping("baseline")
     if baseline is None or not _names_defined_variants(baseline, defined_variants):
         return cells[0]
 
@@ -493,7 +495,7 @@ def _parse_extra_seeds(
     compare: ParsedMapping, cells: Sequence[Cell], report: ProblemReport
 ) -> Iterator[tuple[str, tuple[int, ...]]]:
     """Yield the name of each cell under `more_seeds`, with its extra seeds."""
-    more_seeds = compare.block("more_seeds") or ParsedMapping(compare.spot)
+    more_seeds = compare.get_mapping("more_seeds") or ParsedMapping(compare.position)
     cell_names = {cell.name for cell in cells}
     for name in more_seeds.fields:
         if name in cell_names:
@@ -507,7 +509,7 @@ def _parse_seeds(block: ParsedMapping, key: str, report: ProblemReport) -> tuple
     """Parse a range or a list of seeds. Report too large a range (E604) and duplicates (E408)."""
     seeds: dict[int, None] = {}  # an ordered set
     for item in block.items(key):
-        if not isinstance(item, Leaf) or not isinstance(item.value, range | int):
+        if not isinstance(item, ParsedScalar) or not isinstance(item.value, range | int):
             continue
         new_seeds = item.value if isinstance(item.value, range) else (item.value,)
         if len(new_seeds) > MAX_SEEDS:
@@ -517,7 +519,7 @@ def _parse_seeds(block: ParsedMapping, key: str, report: ProblemReport) -> tuple
 
         for seed in new_seeds:
             if seed in seeds:
-                report.add("E408", item.spot, f"the seed {seed} stands twice", "name it once")
+                report.add("E408", item.position, f"the seed {seed} stands twice", "name it once")
                 break
             seeds[seed] = None
     return tuple(seeds)
@@ -525,7 +527,7 @@ def _parse_seeds(block: ParsedMapping, key: str, report: ProblemReport) -> tuple
 
 def _parse_metrics(compare: ParsedMapping, report: ProblemReport) -> tuple[Compared, ...]:
     if "metrics" not in compare.fields:
-        return tuple(Compared(name, ALL_METRICS[name].stat) for name in DEFAULT_METRICS)
+        return tuple(Compared(name, ALL_METRICS[name].default_stat) for name in DEFAULT_METRICS)
 
     parsed_metrics = [_parse_metric(item, report) for item in compare.items("metrics")]
     listed_metrics = [metric for metric in parsed_metrics if metric is not None]
@@ -538,22 +540,22 @@ def _parse_metrics(compare: ParsedMapping, report: ProblemReport) -> tuple[Compa
     return (*listed_metrics, *wire_metrics)
 
 
-def _parse_metric(item: Value | None, report: ProblemReport) -> Compared | None:
+def _parse_metric(item: ParsedValue | None, report: ProblemReport) -> Compared | None:
     """Parse `metric` or `metric.statistic`. Report a statistic that the metric lacks. None if absent or invalid."""
-    if not isinstance(item, Leaf) or not isinstance(item.value, str):
+    if not isinstance(item, ParsedScalar) or not isinstance(item.value, str):
         return None
     name, _, statistic = item.value.partition(".")
     metric = ALL_METRICS[name]
 
-    if metric.unavailable:
-        report.add("E693", item.spot, f"the metric '{name}' is not available yet")
-    elif statistic and statistic != metric.stat and metric.is_one_figure:
+    if metric.is_unavailable:
+        report.add("E693", item.position, f"the metric '{name}' is not available yet")
+    elif statistic and statistic != metric.default_stat and metric.is_single_value:
         message = f"'{name}' is one figure for each run and has no '{statistic}'"
-        report.add("E205", item.spot, message, f"write '{name}' or '{name}.{metric.stat}'")
+        report.add("E205", item.position, message, f"write '{name}' or '{name}.{metric.default_stat}'")
     elif statistic and metric.is_whole_run and statistic not in metric.stats:
         alternatives = " or ".join(f"'{name}.{valid_statistic}'" for valid_statistic in metric.stats)
-        report.add("E205", item.spot, f"'{name}' has no statistic '{statistic}'", f"write {alternatives}")
-    return Compared(name, statistic or metric.stat)
+        report.add("E205", item.position, f"'{name}' has no statistic '{statistic}'", f"write {alternatives}")
+    return Compared(name, statistic or metric.default_stat)
 
 
 def _parse_plots(compare: ParsedMapping, axes: Sequence[Axis], report: ProblemReport) -> Iterator[Plot]:
@@ -564,7 +566,7 @@ def _parse_plots(compare: ParsedMapping, axes: Sequence[Axis], report: ProblemRe
         if along and along not in _collect_axis_keys(axes):
             message = f"'{truncate(along)}' is no axis of this comparison"
             note = f"write one of {format_short_list([axis.key for axis in axes])}"
-            report.add("E410", plot.fields["along"].spot, message, note)
+            report.add("E410", plot.fields["along"].position, message, note)
         if x and y:
             yield Plot(x, y, along, bool(plot.get("log", bool)))
 
@@ -575,7 +577,7 @@ def _parse_confidence(measure: ParsedMapping, report: ProblemReport) -> Fraction
         return DEFAULT_CONFIDENCE
     if not Fraction(1, 2) <= confidence <= Fraction(999, 1000):
         note = "write a share from 50 % to 99.9 %, such as '95 %'"
-        report.add("E302", measure.fields["confidence"].spot, "no useful interval has this confidence", note)
+        report.add("E302", measure.fields["confidence"].position, "no useful interval has this confidence", note)
         return DEFAULT_CONFIDENCE
     return confidence
 
@@ -587,7 +589,7 @@ def _parse_resamples(measure: ParsedMapping, report: ProblemReport) -> int:
     if not MIN_RESAMPLES <= resamples <= MAX_RESAMPLES:
         message = f"{resamples:,} draws are too {'few' if resamples < MIN_RESAMPLES else 'many'} for an interval"
         note = f"write a number from {MIN_RESAMPLES} to {MAX_RESAMPLES}, such as '10000'"
-        report.add("E302", measure.fields["bootstrap"].spot, message, note)
+        report.add("E302", measure.fields["bootstrap"].position, message, note)
         return DEFAULT_RESAMPLES
     return resamples
 

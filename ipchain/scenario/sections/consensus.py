@@ -27,20 +27,20 @@ from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.reading.binding import (
     OFFICES,
     Check,
-    Context,
     ExclusiveMinimum,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     OneOf,
-    Pair,
+    RangeOf,
+    ReadContext,
     Scalar,
     build_group_value,
     document_defaults,
     read_fields,
     write_fields,
 )
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, Value
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ParsedValue, ProblemReport
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list
 from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
@@ -79,7 +79,7 @@ class Consensus(Struct, frozen=True):
         return office.weight if is_weighted else 1
 
 
-MODEL_WORDS: Final = OneOf(
+MODEL_KEYWORDS: Final = OneOf(
     "consensus model",
     {
         "raft": "a leader and a majority; offices may stop but never lie",
@@ -96,7 +96,7 @@ MODEL_WORDS: Final = OneOf(
 def _declare_timer(key: str, meaning: str) -> Key:
     """Declare the interval of a repeating timer. Below a millisecond, its events would swamp the run."""
     minimum = ExclusiveMinimum(MILLISECOND - 1, f"'{key}' is at least 1 ms", "write '250 ms'")
-    return Key(key, Scalar("duration"), meaning, always=True, above=minimum)
+    return Key(key, Scalar("duration"), meaning, is_always_written=True, exclusive_minimum=minimum)
 
 
 def _require_positive(key: str) -> ExclusiveMinimum:
@@ -108,7 +108,7 @@ def _build_cap_check(defaults: Settings, key: str) -> Check:
     timeout_field = f"{key}_us"
     cap_field = f"{key}_cap_us"
 
-    def check(fields: Fields, block: ParsedMapping, context: Context) -> None:
+    def check(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
         timeout_us = fields.get(timeout_field, getattr(defaults, timeout_field))
         default_cap_us = max(timeout_us, getattr(defaults, cap_field))
         cap_us = fields.setdefault(cap_field, default_cap_us)
@@ -119,7 +119,7 @@ def _build_cap_check(defaults: Settings, key: str) -> Check:
     return check
 
 
-def _check_raft(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_raft(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     if fields.get("leader_returns") and "first_leader" not in block.key_positions:
         message = "nobody is named to whom the lead could return"
         note = "add 'first_leader', or take the key away"
@@ -134,7 +134,7 @@ def _check_raft(fields: Fields, block: ParsedMapping, context: Context) -> None:
         context.report.add("E603", block.locate_key(key), message, note)
 
 
-def _check_hotstuff(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_hotstuff(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     _build_cap_check(HotStuffSettings(), "pacemaker_timeout")(fields, block, context)
     if fields.get("leader_window", LEAST_WINDOW) < LEAST_WINDOW:
         message = "no leader would have time for a whole chain, and one silent office could stop the ledger"
@@ -142,39 +142,43 @@ def _check_hotstuff(fields: Fields, block: ParsedMapping, context: Context) -> N
 
 
 _BLOCK_KEYS: Final = (
-    Key("block_interval", Scalar("duration"), "the least time between two blocks", always=True),
+    Key("block_interval", Scalar("duration"), "the least time between two blocks", is_always_written=True),
     Key(
-        "block_size", Scalar("whole"), "the most entries in a block", always=True, above=_require_positive("block_size")
+        "block_size",
+        Scalar("whole"),
+        "the most entries in a block",
+        is_always_written=True,
+        exclusive_minimum=_require_positive("block_size"),
     ),
 )
 _FIRST_LEADER: Final = Key("first_leader", Scalar("office"), "who leads first", default="by the model's own rule")
 _STATUS_INTERVAL: Final = _declare_timer("status_interval", "how often status is exchanged")
 
 
-def _declare_protocol(settings: type[Settings], *keys: Key, check: Check | None = None) -> Group:
-    return Group(
+def _declare_protocol(settings: type[Settings], *keys: Key, check: Check | None = None) -> KeyGroup:
+    return KeyGroup(
         "consensus", document_defaults(settings, *_BLOCK_KEYS, _FIRST_LEADER, *keys), value=settings, check=check
     )
 
 
-_PROTOCOLS: Final[Mapping[str, Group]] = {
+_PROTOCOLS: Final[Mapping[str, KeyGroup]] = {
     "raft": _declare_protocol(
         RaftSettings,
         _declare_timer("heartbeat", "the time between a leader's heartbeats"),
         Key(
             "election_timeout",
-            Pair(Scalar("duration")),
+            RangeOf(Scalar("duration")),
             "how long a silent leader is waited for",
             attribute="election_timeout_us",
-            always=True,
+            is_always_written=True,
         ),
         Key(
             "pre_vote",
             Scalar("yes-no"),
             "poll before an election, so that a returning office does not unseat the leader",
-            always=True,
+            is_always_written=True,
         ),
-        Key("check_quorum", Scalar("yes-no"), "a leader that hears no majority steps down", always=True),
+        Key("check_quorum", Scalar("yes-no"), "a leader that hears no majority steps down", is_always_written=True),
         Key(
             "commit_notice",
             Scalar("yes-no"),
@@ -186,14 +190,14 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             Scalar("size"),
             "how much a leader puts into one message, but at least one entry",
             attribute="max_append_bytes",
-            above=_require_positive("append_size"),
+            exclusive_minimum=_require_positive("append_size"),
         ),
         Key(
             "in_flight",
             Scalar("whole"),
             "entries sent to an office before it answers",
             attribute="max_in_flight_entries",
-            above=_require_positive("in_flight"),
+            exclusive_minimum=_require_positive("in_flight"),
         ),
         Key("kept_entries", Scalar("whole"), "entries kept in memory; older ones are read from the ledger"),
         check=_check_raft,
@@ -206,8 +210,8 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             "checkpoint_interval",
             Scalar("whole"),
             "entries between checkpoints",
-            always=True,
-            above=_require_positive("checkpoint_interval"),
+            is_always_written=True,
+            exclusive_minimum=_require_positive("checkpoint_interval"),
         ),
         _STATUS_INTERVAL,
         _declare_timer(
@@ -218,7 +222,7 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             Scalar("whole"),
             "the primary changes after so many blocks",
             default="only when it fails",
-            above=_require_positive("rotate_after"),
+            exclusive_minimum=_require_positive("rotate_after"),
         ),
         check=_build_cap_check(PbftSettings(), "view_change_timeout"),
     ),
@@ -238,9 +242,9 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
                 },
             ),
             "how long the chain is that makes a block final",
-            always=True,
+            is_always_written=True,
         ),
-        Key("leader_window", Scalar("whole"), "how many views one office leads, at least 4", always=True),
+        Key("leader_window", Scalar("whole"), "how many views one office leads, at least 4", is_always_written=True),
         _STATUS_INTERVAL,
         check=_check_hotstuff,
     ),
@@ -254,7 +258,7 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             "voting_power",
             OneOf("voting power", {"equal": "one office, one vote", "weights": "the 'weight' of each office"}),
             "what a vote on a block counts",
-            always=True,
+            is_always_written=True,
         ),
     ),
     "authority": _declare_protocol(
@@ -263,7 +267,7 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             "spacing",
             Scalar("share"),
             "the share of offices that sign before one signs again; over a half, fewer may be away",
-            always=True,
+            is_always_written=True,
         ),
         _declare_timer("turn_timeout", "how long a silent office is waited for; grows by half with every failure"),
         _declare_timer("turn_timeout_cap", "the longest such wait"),
@@ -281,9 +285,9 @@ _PLUGIN_PROTOCOL: Final = _declare_protocol(PluginSettings)
 
 def _merge_protocol_keys() -> Iterator[Key]:
     """Yield each setting of any protocol once, marked with the models that have it unless all do."""
-    keys_by_name = {key.key: key for group in _PROTOCOLS.values() for key in group.fields}
+    keys_by_name = {key.name: key for group in _PROTOCOLS.values() for key in group.fields}
     for name, key in keys_by_name.items():
-        models = tuple(model for model, group in _PROTOCOLS.items() if group.field(name))
+        models = tuple(model for model, group in _PROTOCOLS.items() if group.find_key(name))
         yield key if len(models) == len(_PROTOCOLS) else replace(key, models=models)
 
 
@@ -304,14 +308,14 @@ _RELAY_KEYS: Final = document_defaults(
         Scalar("duration"),
         "how long an office waits for its entry's block before it sends the entry again",
         default="2 s, or twice the leader's timeout if that is less",
-        above=ExclusiveMinimum(MILLISECOND - 1, "'relay_again' is at least 1 ms", "write '2 s'"),
+        exclusive_minimum=ExclusiveMinimum(MILLISECOND - 1, "'relay_again' is at least 1 ms", "write '2 s'"),
     ),
 )
 
-CONSENSUS: Final = Group(
+CONSENSUS: Final = KeyGroup(
     "consensus",
     (
-        Key("model", MODEL_WORDS, "the protocol", default="raft"),
+        Key("model", MODEL_KEYWORDS, "the protocol", default="raft"),
         Key(
             "members",
             OFFICES,
@@ -333,13 +337,13 @@ CONSENSUS: Final = Group(
 
 def list_consensus_members(top: ParsedMapping, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
     """List the initial members in file order: all `offices`, unless `consensus.members` lists some."""
-    block = top.block("consensus")
-    listed_members = block.values("members", str) if block else ()
+    block = top.get_mapping("consensus")
+    listed_members = block.get_values("members", str) if block else ()
     return tuple(office for office in offices if office in listed_members) or offices
 
 
 def parse_consensus(
-    value: Value | None,
+    value: ParsedValue | None,
     position: Position,
     members: tuple[OfficeId, ...],
     report: ProblemReport,
@@ -351,7 +355,7 @@ def parse_consensus(
     every office. Under `hub` they then all follow the hub, by default the alphabetically first of the `members`.
     """
     block = value if isinstance(value, ParsedMapping) else ParsedMapping(position)
-    model_leaf = value if isinstance(value, Leaf) else block.leaf("model")
+    model_leaf = value if isinstance(value, ParsedScalar) else block.get_scalar("model")
     plugin = model_leaf.plugin if model_leaf else None
     model = model_leaf.text if model_leaf else "raft"
     if plugin and plugin.description.variant_of:
@@ -359,7 +363,7 @@ def parse_consensus(
     if model not in MODELS and plugin is None:
         return Consensus("raft", RaftSettings(), members)
 
-    _check_member_count(model, members, model_leaf.spot if model_leaf else position, report)
+    _check_member_count(model, members, model_leaf.position if model_leaf else position, report)
     _check_foreign_settings(block, model, model_leaf, report)
     others_follow_hub = model == "hub" and len(all_offices) > len(members)
     if "members" in block.key_positions:
@@ -369,13 +373,13 @@ def parse_consensus(
 
     protocol = _PROTOCOLS.get(model, _PLUGIN_PROTOCOL)
     extra_arguments = {} if model in _PROTOCOLS else {"plugin": plugin}
-    settings: Any = build_group_value(protocol, block, Context(report), **extra_arguments) or protocol.value(
+    settings: Any = build_group_value(protocol, block, ReadContext(report), **extra_arguments) or protocol.value(
         **extra_arguments
     )
     if others_follow_hub:
         settings = replace(settings, first_leader=settings.first_leader or min(members))
         members = all_offices
-    relay_settings = read_fields(_RELAY_KEYS, block, Context(report))
+    relay_settings = read_fields(_RELAY_KEYS, block, ReadContext(report))
     return Consensus(model, settings, members, **relay_settings, plugin=plugin)
 
 
@@ -387,14 +391,16 @@ def _check_member_count(model: str, members: tuple[OfficeId, ...], position: Pos
         report.add("E601", position, f"{model} needs at least {min_members} offices, and {actual_count}", note)
 
 
-def _check_foreign_settings(block: ParsedMapping, model: str, model_leaf: Leaf | None, report: ProblemReport) -> None:
+def _check_foreign_settings(
+    block: ParsedMapping, model: str, model_leaf: ParsedScalar | None, report: ProblemReport
+) -> None:
     """Report settings that belong to other models."""
-    is_model_overridden = model_leaf is not None and model_leaf.spot.source.name == OVERRIDE_SOURCE
+    is_model_overridden = model_leaf is not None and model_leaf.position.source.name == OVERRIDE_SOURCE
     for key, position in block.key_positions.items():
         # `--set` drops the settings of the file's model; which ones a plugin keeps is known only here.
         if is_model_overridden and position.source.name != OVERRIDE_SOURCE:
             continue
-        declaration = CONSENSUS.field(key)
+        declaration = CONSENSUS.find_key(key)
         if declaration and declaration.models and model not in declaration.models:
             message = f"'{key}' is a setting of {' and '.join(declaration.models)}, not of {model}"
             report.add("E201", position, message, "take it away")
@@ -412,18 +418,18 @@ def _check_members_key(
 
 
 def _check_first_leader(block: ParsedMapping, members: tuple[OfficeId, ...], report: ProblemReport) -> None:
-    leader = block.leaf("first_leader")
+    leader = block.get_scalar("first_leader")
     if leader and members and leader.text not in members:
         message = f"{leader.text} is no member of the consensus, and cannot lead"
-        report.add("E401", leader.spot, message, f"members: {format_short_list(members)}")
+        report.add("E401", leader.position, message, f"members: {format_short_list(members)}")
 
 
 def check_consensus_key_changes(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report changes of consensus keys under a model without epochs: such keys change only between epochs."""
     if MODELS[model].next_epoch is not None:
         return
-    rotations = [step.block("rotate-key") for step in top.blocks("steps")]
-    key_faults = [fault.block("key") for fault in top.blocks("faults")]
+    rotations = [step.get_mapping("rotate-key") for step in top.blocks("steps")]
+    key_faults = [fault.get_mapping("key") for fault in top.blocks("faults")]
     for key_change in (*rotations, *key_faults):
         if key_change is not None and key_change.get("role", str) == KeyRole.CONSENSUS.value:
             message = f"under {model} consensus keys stay as long as the network runs"
@@ -434,7 +440,7 @@ def check_consensus_key_changes(top: ParsedMapping, model: str, report: ProblemR
 def check_latest_queries(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report `latest: yes` under a model without linearizable reads."""
     for step in top.blocks("steps"):
-        query = step.block("query")
+        query = step.get_mapping("query")
         if query is not None and query.get("latest", bool) and not MODELS[model].confirms:
             message = f"under {model} an office cannot find out yet whether its copy is the latest"
             report.add("E690", query.key_positions["latest"], message, "take 'latest' away, or write 'consensus: raft'")

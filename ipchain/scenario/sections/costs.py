@@ -19,10 +19,10 @@ from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
 from ipchain.problems import has_errors, truncate
 from ipchain.scenario.reading.binding import (
-    Context,
-    Group,
     Key,
+    KeyGroup,
     MappingOf,
+    ReadContext,
     Scalar,
     build_group_value,
     document_defaults,
@@ -82,7 +82,7 @@ class Costs(Struct, frozen=True):
 
     def of(self, office: OfficeId, kind: str = "") -> Prices:
         """Return the cost of every operation at this office, for this kind of message. Unstated costs are zero."""
-        zero_costs = dict.fromkeys((key.key for key in _COST_KEYS), 0)
+        zero_costs = dict.fromkeys((key.name for key in _COST_KEYS), 0)
         return {**zero_costs, **self.general, **self.offices.get(office, {}), **self.messages.get(kind, {})}
 
 
@@ -123,14 +123,14 @@ _COST_KEYS: Final = (
     _declare_cost("verify", "to check a signature"),
     _declare_cost("execute", "to execute an entry"),
 )
-_COSTS_FILE: Final = Group(
+_COSTS_FILE: Final = KeyGroup(
     "costs",
     (
         *_COST_KEYS,
         Key("multicast", Scalar("yes-no"), "a broadcast costs as much as one copy", default="no"),
         Key(
             "messages",
-            MappingOf(Scalar("identifier"), Group("costs of a message", _MESSAGE_COST_KEYS)),
+            MappingOf(Scalar("identifier"), KeyGroup("costs of a message", _MESSAGE_COST_KEYS)),
             "other costs for kinds of message, such as Prepare, Request or Reply",
             default="none",
         ),
@@ -144,14 +144,14 @@ _SIZE_KEYS: Final = (
 _VALID_SIGNATURE_SIZES: Final = range(48, 50_001)
 """An ideal signature needs 32 bytes for its statement, and 16 for its signer."""
 
-COSTS: Final = Group(
+COSTS: Final = KeyGroup(
     "costs",
     (
         Key("file", Scalar("path"), "a file with times of work, as 'ipchain calibrate --costs' writes it"),
         *_COSTS_FILE.fields,
         Key(
             "offices",
-            MappingOf(Scalar("office"), Group("costs of an office", _COST_KEYS)),
+            MappingOf(Scalar("office"), KeyGroup("costs of an office", _COST_KEYS)),
             "other costs for single offices",
             default="none",
         ),
@@ -159,7 +159,7 @@ COSTS: Final = Group(
     ),
 )
 
-CLIENTS: Final = Group(
+CLIENTS: Final = KeyGroup(
     "clients",
     document_defaults(
         ClientLine,
@@ -184,9 +184,9 @@ CLIENTS: Final = Group(
 )
 
 
-def parse_clients(top: ParsedMapping, context: Context) -> ClientLine | None:
+def parse_clients(top: ParsedMapping, context: ReadContext) -> ClientLine | None:
     """Parse `clients`. Return None if the scenario has no such key: clients are then located at their office."""
-    block = top.block("clients")
+    block = top.get_mapping("clients")
     if block is None:
         return None
     client_link = cast("ClientLine", build_group_value(CLIENTS, block, context))
@@ -198,7 +198,7 @@ def parse_clients(top: ParsedMapping, context: Context) -> ClientLine | None:
 
 def parse_signature_sizes(top: ParsedMapping, report: ProblemReport) -> SignatureSizes | None:
     """Parse the signature sizes under `costs`. Return None if it states none."""
-    block = top.block("costs") or ParsedMapping(top.spot)
+    block = top.get_mapping("costs") or ParsedMapping(top.position)
     sizes = _read_numbers(block, _SIZE_KEYS)
     if not sizes:
         return None
@@ -206,7 +206,7 @@ def parse_signature_sizes(top: ParsedMapping, report: ProblemReport) -> Signatur
     for key, size in sizes.items():
         if size not in _VALID_SIGNATURE_SIZES:
             note = f"write a size from '{_VALID_SIGNATURE_SIZES[0]} B' to '{_VALID_SIGNATURE_SIZES[-1]} B'"
-            report.add("E302", block.fields[key].spot, f"a signature of {size:,} bytes cannot be played", note)
+            report.add("E302", block.fields[key].position, f"a signature of {size:,} bytes cannot be played", note)
     signature = sizes.get("signature", SIGNATURE_BYTES)
     return SignatureSizes(signature, sizes.get("frame_signature", signature))
 
@@ -218,10 +218,10 @@ def parse_costs(
 
     Return None if the scenario has no such key, or only signature sizes under it.
     """
-    block = top.block("costs")
+    block = top.get_mapping("costs")
     if block is None:
         return None
-    has_only_sizes = block.fields and block.fields.keys() <= {key.key for key in _SIZE_KEYS}
+    has_only_sizes = block.fields and block.fields.keys() <= {key.name for key in _SIZE_KEYS}
     if has_only_sizes:
         return None
 
@@ -234,8 +234,8 @@ def parse_costs(
         costs = replace(
             costs,
             general={**costs.general, **_read_prices(layer)},
-            messages=_merge_prices(costs.messages, layer.block("messages")),
-            offices=_merge_prices(costs.offices, layer.block("offices")),
+            messages=_merge_prices(costs.messages, layer.get_mapping("messages")),
+            offices=_merge_prices(costs.offices, layer.get_mapping("offices")),
             multicast=costs.multicast if multicast is None else multicast,
         )
     return costs
@@ -243,7 +243,7 @@ def parse_costs(
 
 def _read_costs_file(block: ParsedMapping, fetch: FileFetcher, report: ProblemReport) -> ParsedMapping | None:
     """Read the file that `costs.file` names. None if there is none, or it cannot be parsed."""
-    path = block.leaf("file")
+    path = block.get_scalar("file")
     if path is None:
         return None
     content = fetch(path)
@@ -264,13 +264,13 @@ def _read_prices(block: ParsedMapping | None) -> Prices:
 
 def _read_numbers(block: ParsedMapping, keys: tuple[Key, ...]) -> dict[str, int]:
     """Read those of the keys that have a valid value."""
-    numbers = {key.key: block.get(key.key, int) for key in keys}
+    numbers = {key.name: block.get(key.name, int) for key in keys}
     return {name: number for name, number in numbers.items() if number is not None}
 
 
 def _merge_prices(base: Mapping[str, Prices], block: ParsedMapping | None) -> Mapping[str, Prices]:
     """Merge the block's prices for offices or kinds of message over earlier ones, sorted by name."""
-    overrides = {name: _read_prices(block.block(name)) for name in block.fields} if block else {}
+    overrides = {name: _read_prices(block.get_mapping(name)) for name in block.fields} if block else {}
     return {name: {**base.get(name, {}), **overrides.get(name, {})} for name in sorted({*base, *overrides})}
 
 
@@ -279,7 +279,7 @@ def _check_message_kinds(block: ParsedMapping, model: str, plugins: tuple[Plugin
 
     The kinds of other protocols than `model` are valid, so that one table serves a comparison.
     """
-    messages = block.block("messages")
+    messages = block.get_mapping("messages")
     protocol_plugins = [plugin for plugin in plugins if plugin.kind == "protocol"]
     if messages is None or not all(plugin.is_allowed for plugin in protocol_plugins):
         return  # a stored run was checked when it ran
@@ -300,7 +300,7 @@ def _check_message_kinds(block: ParsedMapping, model: str, plugins: tuple[Plugin
 
 def format_prices(prices: Prices) -> dict[str, str]:
     """Format the stated costs as a scenario file writes them, by key."""
-    return {key.key: format_cpu_time(prices[key.key]) for key in _COST_KEYS if key.key in prices}
+    return {key.name: format_cpu_time(prices[key.name]) for key in _COST_KEYS if key.name in prices}
 
 
 def format_costs_inline(costs: Costs) -> str:
@@ -326,7 +326,7 @@ def write_cost_lines(
         yield YamlLine("costs:", "costs")
     if sizes is not None:
         for size_key in _SIZE_KEYS:
-            yield YamlLine(f"  {size_key.key}: {getattr(sizes, size_key.key)} B")
+            yield YamlLine(f"  {size_key.name}: {getattr(sizes, size_key.name)} B")
 
     if costs is not None:
         for key, text in format_prices(costs.general).items():

@@ -4,9 +4,18 @@ from typing import Final
 
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import DatedBy
-from ipchain.scenario.reading.binding import ByForm, Context, Fields, Group, Key, OneOf, Scalar, build_group_value
+from ipchain.scenario.reading.binding import (
+    Fields,
+    Key,
+    KeyGroup,
+    OneOf,
+    ReadContext,
+    Scalar,
+    ShapeByYamlForm,
+    build_group_value,
+)
 from ipchain.scenario.reading.figures import format_legal_term
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar
 from ipchain.scenario.yaml.writing import format_inline_mapping
 
 _MODELS: Final = OneOf(
@@ -18,13 +27,13 @@ _MODELS: Final = OneOf(
 )
 
 
-def _check_at_most(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_at_most(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     if fields.get("model") == "order" and "at_most" in details.key_positions:
         message = "under 'order' no act counts from an earlier day"
         context.report.add("E209", details.key_positions["at_most"], message, "take it away, or write 'model: receipt'")
 
 
-_GROUP: Final = Group(
+_GROUP: Final = KeyGroup(
     "dated_by",
     (
         Key("model", _MODELS, "from which day an act counts", default="receipt"),
@@ -40,8 +49,8 @@ _GROUP: Final = Group(
 )
 
 
-def _read_dated_by(parsed: Leaf | ParsedMapping, context: Context) -> DatedBy | None:
-    if isinstance(parsed, Leaf):
+def _read_dated_by(parsed: ParsedScalar | ParsedMapping, context: ReadContext) -> DatedBy | None:
+    if isinstance(parsed, ParsedScalar):
         return DatedBy("order" if parsed.text == "order" else "receipt")
     dated_by: DatedBy | None = build_group_value(_GROUP, parsed, context)
     return dated_by
@@ -58,10 +67,10 @@ def _write_dated_by(dated_by: DatedBy) -> str:
 
 DATED_BY: Final = Key(
     "dated_by",
-    ByForm(single=_MODELS, group=_GROUP),
+    ShapeByYamlForm(scalar_shape=_MODELS, mapping_shape=_GROUP),
     "from which day an act counts",
     default="receipt",
     read=_read_dated_by,
     write=_write_dated_by,
-    since=EDITION_2027,
+    since_edition=EDITION_2027,
 )

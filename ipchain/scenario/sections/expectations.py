@@ -27,17 +27,17 @@ from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.reading.binding import (
     OFFICES,
-    ByForm,
-    Choice,
-    Context,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
-    Pair,
+    RangeOf,
+    ReadContext,
     Scalar,
+    ShapeByYamlForm,
+    TaggedGroup,
     make_dataclass_key,
     read_chosen_key,
     read_fields,
@@ -46,20 +46,27 @@ from ipchain.scenario.reading.binding import (
     write_value,
 )
 from ipchain.scenario.reading.figures import format_decimal, format_exact_share
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.comparison import read_cell_filter
 from ipchain.scenario.sections.following import FITS, Fits
-from ipchain.scenario.sections.governance import DECISION_WORDS, OFFICES_OR_NONE, declare_office_list_key
+from ipchain.scenario.sections.governance import DECISION_KEYWORDS, OFFICES_OR_NONE, declare_office_list_key
 from ipchain.scenario.sections.guarantee_words import (
     AGREE_AFTER_FAULTS,
-    BREACHES,
-    GUARANTEE_BY_BREACH,
+    GUARANTEE_BY_VIOLATION,
     GUARANTEE_DESCRIPTIONS,
+    VIOLATION_DESCRIPTIONS,
 )
 from ipchain.scenario.sections.law_expectations import LAW_CHECKS, LawCheck
 from ipchain.scenario.sections.metric_bounds import format_metric_bound, is_amount_per_period, parse_metric_bound
 from ipchain.scenario.sections.metric_words import ALL_METRICS, STATS, YEARLY_METRIC_NAMES
-from ipchain.scenario.sections.steps import ON_LEDGER, OUTCOME_WORDS, OUTCOMES_BY_VERB, STEP, VOTE_RESULTS, assign_ids
+from ipchain.scenario.sections.steps import (
+    ON_LEDGER,
+    OUTCOME_KEYWORDS,
+    OUTCOMES_BY_VERB,
+    STEP,
+    VOTE_RESULTS,
+    assign_ids,
+)
 from ipchain.scenario.yaml.writing import (
     YamlLine,
     format_entry_lines,
@@ -243,7 +250,9 @@ class Expectation(Struct, frozen=True):
     """From `answers.central`: the office that keeps a central database when the scenario is rerun with one."""
 
 
-_BREACH_BY_GUARANTEE: Final[Mapping[str, str]] = {guarantee: event for event, guarantee in GUARANTEE_BY_BREACH.items()}
+_BREACH_BY_GUARANTEE: Final[Mapping[str, str]] = {
+    guarantee: event for event, guarantee in GUARANTEE_BY_VIOLATION.items()
+}
 
 BOUND_KEYS: Final = ("below", "at_most", "above", "at_least", "exactly", "between")
 
@@ -273,7 +282,7 @@ _SHARE_OF_BEFORE: Final = re.compile(r"(\d{1,6}(?:\.\d{1,3})?\s*%)\s+of\s+before
 # ---- modifiers ----------------------------------------------------------------------------------
 
 
-def _read_runs(leaf: Leaf, context: Context) -> Runs:
+def _read_runs(leaf: ParsedScalar, context: ReadContext) -> Runs:
     """Read `all`, `at least 1` or `at least 95 %`. After an error, fall back to all runs."""
     amount = leaf.text.strip().removeprefix("at least").strip()
     if amount == "all":
@@ -282,10 +291,10 @@ def _read_runs(leaf: Leaf, context: Context) -> Runs:
 
     note = "write 'at least 1' or 'all'"
     if runs.share > 1:
-        context.report.add("E306", leaf.spot, f"no check can hold in {amount} of the runs", note)
+        context.report.add("E306", leaf.position, f"no check can hold in {amount} of the runs", note)
         return ALL_RUNS
     if runs.needed(1) < 1:
-        context.report.add("E302", leaf.spot, "this asks for no run at all", note)
+        context.report.add("E302", leaf.position, "this asks for no run at all", note)
         return ALL_RUNS
     return runs
 
@@ -301,7 +310,7 @@ def _parse_percentage(text: str) -> Fraction:
 
 def _check_time_keys(expectation: ParsedMapping, report: ProblemReport) -> None:
     """Report a deadline or a time window that does not fit the expectation's check."""
-    kind = expectation.word
+    kind = expectation.type_key
     positions = expectation.key_positions
 
     is_convergence_check = kind == "always" and expectation.get("always", str) == AGREE_AFTER_FAULTS
@@ -316,7 +325,7 @@ def _check_time_keys(expectation: ParsedMapping, report: ProblemReport) -> None:
     _check_windows_of_plugin(expectation, report)
     _check_windows_of_metric(expectation, report)
 
-    eventually = expectation.block("eventually")
+    eventually = expectation.get_mapping("eventually")
     if eventually is None:
         return
     has_starting_point = "entry" in eventually.key_positions or "after" in positions
@@ -327,8 +336,8 @@ def _check_time_keys(expectation: ParsedMapping, report: ProblemReport) -> None:
 
 def _check_windows_of_plugin(expectation: ParsedMapping, report: ProblemReport) -> None:
     """Report time windows on a guarantee or metric from a plugin that sees only the whole run."""
-    limit = expectation.block("limit") or expectation
-    guarantee_or_metric = expectation.leaf(expectation.word) or limit.leaf("metric")
+    limit = expectation.get_mapping("limit") or expectation
+    guarantee_or_metric = expectation.get_scalar(expectation.type_key) or limit.get_scalar("metric")
     plugin = guarantee_or_metric.plugin if guarantee_or_metric else None
     if not plugin or not plugin.description.is_whole_run:
         return
@@ -340,7 +349,7 @@ def _check_windows_of_plugin(expectation: ParsedMapping, report: ProblemReport) 
 
 def _check_windows_of_metric(expectation: ParsedMapping, report: ProblemReport) -> None:
     """Report time windows on a metric that is measured over the whole run."""
-    limit = expectation.block("limit")
+    limit = expectation.get_mapping("limit")
     name = limit.get("metric", str) if limit else None
     if name is None or not ALL_METRICS[name].is_whole_run:
         return
@@ -354,7 +363,7 @@ def _check_windows_of_metric(expectation: ParsedMapping, report: ProblemReport) 
 # ---- `outcome`, `eventually`, `at_end` and `power` ----------------------------------------------
 
 
-def _check_outcome(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_outcome(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     """Report an outcome that the step's action cannot have, and a reason for an outcome that takes none."""
     step = context.steps.get(fields.get("step", ""))
     outcome = fields.get("outcome")
@@ -363,7 +372,7 @@ def _check_outcome(fields: Fields, details: ParsedMapping, context: Context) -> 
     if step is not None and outcome not in OUTCOMES_BY_VERB[step.verb]:
         message = f"a step with '{step.verb}' never ends as '{outcome}'"
         context.report.add(
-            "E205", details.fields["is"].spot, message, f"write one of {', '.join(OUTCOMES_BY_VERB[step.verb])}"
+            "E205", details.fields["is"].position, message, f"write one of {', '.join(OUTCOMES_BY_VERB[step.verb])}"
         )
 
     # A registration can succeed and still lose its priority, for a reason.
@@ -374,7 +383,7 @@ def _check_outcome(fields: Fields, details: ParsedMapping, context: Context) -> 
         context.report.add("E209", details.key_positions["because"], message, "take it away, or write 'is: refused'")
 
 
-def _read_eventually(details: ParsedMapping, context: Context) -> Eventually | None:
+def _read_eventually(details: ParsedMapping, context: ReadContext) -> Eventually | None:
     listed_offices = details.fields.get("same_ledger") or details.fields.get("at_offices")
     offices = context.offices if listed_offices is None else read_offices(listed_offices, context)
 
@@ -393,7 +402,7 @@ def _read_eventually(details: ParsedMapping, context: Context) -> Eventually | N
 
     # The reader has already reported `member`, which is not available yet.
     if "member" not in details.key_positions:
-        context.report.add("E203", details.spot, "it does not say what comes true", "write 'same_ledger: all'")
+        context.report.add("E203", details.position, "it does not say what comes true", "write 'same_ledger: all'")
     return None
 
 
@@ -412,7 +421,7 @@ def _read_evidence(details: ParsedMapping, offices: tuple[OfficeId, ...], report
     if other_offices and not 1 <= min_holders <= len(other_offices):
         message = f"{min_holders} offices cannot hold it: there are {len(other_offices)} others"
         note = f"write 'at least {len(other_offices)} offices' or fewer"
-        report.add("E302", details.fields["held_by"].spot, message, note)
+        report.add("E302", details.fields["held_by"].position, message, note)
     return Eventually("evidence", other_offices, offence=offence, against=OfficeId(accused), least=min_holders)
 
 
@@ -432,14 +441,14 @@ def _write_eventually(check: Eventually) -> str:
             assert_never(check.what)
 
 
-def _check_at_end(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_at_end(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     """Default to all offices, and report an `at_end` that lacks a subject or a fitting fact about it."""
     fields.setdefault("at_offices", context.offices)
     report = context.report
     positions = details.key_positions
 
     if "right" not in positions and "office" not in positions:
-        report.add("E203", details.spot, "it does not say what is looked at", "write 'right: ...' or 'office: ...'")
+        report.add("E203", details.position, "it does not say what is looked at", "write 'right: ...' or 'office: ...'")
         return
     if "right" in positions and positions.keys().isdisjoint(_FACTS_OF_A_RIGHT):
         report.add("E203", positions["right"], "it does not say what is true of the right", "write 'owner: ...'")
@@ -456,16 +465,16 @@ def _check_at_end(fields: Fields, details: ParsedMapping, context: Context) -> N
             report.add("E209", positions[key], f"'{key}' is not said of {subject}", "make it an expectation of its own")
 
 
-def _check_power(_fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_power(_fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     """Report a `power` without a bound, `min_behind` without filings, and impossible numbers of offices."""
     report = context.report
     bound_keys = set(details.key_positions) - {"decision", "filings"}
     if not bound_keys:
         message = "it does not say what is true of the power"
-        report.add("E203", details.spot, message, "write 'veto_players: none' or 'min_to_block: 3'")
+        report.add("E203", details.position, message, "write 'veto_players: none' or 'min_to_block: 3'")
         return
 
-    filings = details.block("filings") or ParsedMapping(details.spot)
+    filings = details.get_mapping("filings") or ParsedMapping(details.position)
     has_filings = any(filings.get(office, int) for office in filings.fields)
     if "min_behind" in details.key_positions and not has_filings:
         message = "'min_behind' is a share of the filings, and no office has any"
@@ -476,23 +485,23 @@ def _check_power(_fields: Fields, details: ParsedMapping, context: Context) -> N
         count = details.get(key, int)
         if count is not None and not 1 <= count <= office_count:
             message = f"{count} offices are none" if count == 0 else f"{count} offices are more than take part"
-            report.add("E302", details.fields[key].spot, message, f"write a number from 1 to {office_count}")
+            report.add("E302", details.fields[key].position, message, f"write a number from 1 to {office_count}")
 
 
 # ---- `limit` ------------------------------------------------------------------------------------
 
 
-def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
+def _read_limit(details: ParsedMapping, context: ReadContext) -> Limit | None:
     report = context.report
     name = details.get("metric", str)
     bound_keys = [key for key in BOUND_KEYS if key in details.key_positions]
     if not bound_keys:
-        report.add("E203", details.spot, "the limit has no bound", "write 'below: ...' or 'at_least: ...'")
+        report.add("E203", details.position, "the limit has no bound", "write 'below: ...' or 'at_least: ...'")
     if name is None or len(bound_keys) != 1:
         return None
 
     metric = ALL_METRICS[name]
-    for key, is_supported in (("of", metric.by_verb), ("at_office", metric.by_office)):
+    for key, is_supported in (("of", metric.has_verb_filter), ("at_office", metric.has_office_filter)):
         if key in details.key_positions and not is_supported:
             message = f"'{name}' is one figure for the whole run; '{key}' cannot narrow it"
             report.add("E209", details.key_positions[key], message, "take it away")
@@ -500,22 +509,22 @@ def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
     office = details.get("at_office", str)
     limit = Limit(
         metric=name,
-        stat=details.get("stat", str) or metric.stat,
+        stat=details.get("stat", str) or metric.default_stat,
         of=details.get("of", str),
         at_office=OfficeId(office) if office is not None else None,
     )
     if metric.is_whole_run and limit.stat not in metric.stats:
         message = f"'{name}' has no statistic '{limit.stat}'"
-        report.add("E205", details.fields["stat"].spot, message, f"write {' or '.join(metric.stats)}")
+        report.add("E205", details.fields["stat"].position, message, f"write {' or '.join(metric.stats)}")
 
     bounded_limit = _add_bounds(limit, details, bound_keys[0], report)
     # The reader has already reported a metric that is not available yet.
-    return None if metric.unavailable else bounded_limit
+    return None if metric.is_unavailable else bounded_limit
 
 
 def _add_bounds(limit: Limit, details: ParsedMapping, key: str, report: ProblemReport) -> Limit | None:
     """Return the limit with the bounds written under `key`, such as `below` or `between`. None if they are invalid."""
-    leaves = [item for item in details.items(key) if isinstance(item, Leaf)]
+    leaves = [item for item in details.items(key) if isinstance(item, ParsedScalar)]
     expected_count = 2 if key == "between" else 1
     if len(leaves) != expected_count:
         return None
@@ -523,7 +532,7 @@ def _add_bounds(limit: Limit, details: ParsedMapping, key: str, report: ProblemR
     share_of_before = _SHARE_OF_BEFORE.fullmatch(leaves[0].text) if key != "between" else None
     if share_of_before and ALL_METRICS[limit.metric].is_whole_run:
         message = f"'{limit.metric}' is measured over the whole run, so it has no value before a window"
-        report.add("E209", leaves[0].spot, message, "write a fixed bound")
+        report.add("E209", leaves[0].position, message, "write a fixed bound")
         return None
     if share_of_before:
         bounds = [_parse_percentage(share_of_before[1])]
@@ -538,7 +547,7 @@ def _add_bounds(limit: Limit, details: ParsedMapping, key: str, report: ProblemR
     if limit.metric in YEARLY_METRIC_NAMES and any(yearly_flags):
         if not all(yearly_flags):
             message = "one bound is for a year, and the other for the run"
-            report.add("E309", details.fields[key].spot, message, "write '/ year' after both, or after neither")
+            report.add("E309", details.fields[key].position, message, "write '/ year' after both, or after neither")
             return None
         limit = replace(limit, metric=YEARLY_METRIC_NAMES[limit.metric])
 
@@ -556,18 +565,18 @@ def _add_bounds(limit: Limit, details: ParsedMapping, key: str, report: ProblemR
         case _:
             if bounds[0] > bounds[1]:
                 note = f"write '[{leaves[1].text}, {leaves[0].text}]'"
-                report.add("E309", details.fields[key].spot, "'between' runs backwards", note)
+                report.add("E309", details.fields[key].position, "'between' runs backwards", note)
                 return None
             return replace(limit, low=bounds[0], high=bounds[1])
 
 
-def _parse_valid_bounds(leaves: list[Leaf], metric: str, report: ProblemReport) -> list[Fraction]:
+def _parse_valid_bounds(leaves: list[ParsedScalar], metric: str, report: ProblemReport) -> list[Fraction]:
     """Parse bounds in the unit of the metric. Invalid ones are reported and left out."""
     bounds = []
     for leaf in leaves:
         bound = parse_metric_bound(leaf.text, metric)
         if isinstance(bound, InvalidValue):
-            report.add_invalid(bound, leaf.spot)
+            report.add_invalid(bound, leaf.position)
         else:
             bounds.append(bound)
     return bounds
@@ -607,18 +616,18 @@ def _format_bound(bound: Fraction | None, limit: Limit) -> str:
 
 # ---- the keys of an expectation -----------------------------------------------------------------
 
-GUARANTEE_WORDS: Final = OneOf("guarantee", GUARANTEE_DESCRIPTIONS, takes_plugins=True)
-METRIC_WORDS: Final = OneOf(
+GUARANTEE_KEYWORDS: Final = OneOf("guarantee", GUARANTEE_DESCRIPTIONS, takes_plugins=True)
+METRIC_KEYWORDS: Final = OneOf(
     "metric",
     {name: metric.meaning for name, metric in ALL_METRICS.items()},
-    frozenset((name for name, metric in ALL_METRICS.items() if metric.unavailable)),
+    frozenset((name for name, metric in ALL_METRICS.items() if metric.is_unavailable)),
     takes_plugins=True,
 )
-EXPECTATION: Final = Choice(
+EXPECTATION: Final = TaggedGroup(
     "expectation",
     "check",
     "An expectation has exactly one check, for example always, outcome, eventually, limit.",
-    common=(
+    common_keys=(
         Key("id", Scalar("name"), "the name of this expectation in reports", default="its number"),
         Key("within", Scalar("duration"), "how long it may take, from the step or from 'after'"),
         Key("during", Scalar("fault"), "only while this fault lasts or this step is under way"),
@@ -654,7 +663,10 @@ EXPECTATION: Final = Choice(
         Key("say", Scalar("text"), "the sentence in reports", default="a generated sentence"),
         Key(
             "where",
-            MappingOf(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=ListOf(Scalar("axis-cell")))),
+            MappingOf(
+                Scalar("axis"),
+                ShapeByYamlForm(scalar_shape=Scalar("axis-cell"), list_shape=ListOf(Scalar("axis-cell"))),
+            ),
             "only in these cells of a comparison",
             read=lambda block, _: tuple(read_cell_filter(block).items()),
         ),
@@ -667,27 +679,27 @@ EXPECTATION: Final = Choice(
             write=_write_runs,
         ),
     ),
-    words=(
+    keywords=(
         Key(
             "always",
-            GUARANTEE_WORDS,
+            GUARANTEE_KEYWORDS,
             "a guarantee holds at every moment, at every honest office",
             read=lambda leaf, _: Always(leaf.text),
             write=lambda check: check.guarantee,
         ),
         Key(
             "never",
-            OneOf("event", BREACHES),
+            OneOf("event", VIOLATION_DESCRIPTIONS),
             "an event does not happen",
-            read=lambda leaf, _: Always(GUARANTEE_BY_BREACH[leaf.text]),
+            read=lambda leaf, _: Always(GUARANTEE_BY_VIOLATION[leaf.text]),
             write=lambda check: _BREACH_BY_GUARANTEE[check.guarantee],
         ),
         make_dataclass_key(
             "outcome",
             Outcome,
             "a step ends in a certain way",
-            Key("step", Scalar("step"), "the step", required=True),
-            Key("is", OUTCOME_WORDS, "how it ends", required=True, attribute="outcome"),
+            Key("step", Scalar("step"), "the step", is_required=True),
+            Key("is", OUTCOME_KEYWORDS, "how it ends", is_required=True, attribute="outcome"),
             Key(
                 "because",
                 OneOf(
@@ -706,7 +718,7 @@ EXPECTATION: Final = Choice(
         ),
         Key(
             "eventually",
-            Group(
+            KeyGroup(
                 "eventually",
                 (
                     Key("same_ledger", OFFICES, "these offices hold the same ledger"),
@@ -723,9 +735,9 @@ EXPECTATION: Final = Choice(
                     ),
                     Key("against", Scalar("office"), "the office that lied, beside 'evidence'"),
                     Key("held_by", Scalar("wanted-offices"), "how many others hold the evidence", default="all"),
-                    Key("member", Scalar("office"), "this office is a member", unavailable=True),
+                    Key("member", Scalar("office"), "this office is a member", is_unavailable=True),
                 ),
-                exclusive=(("same_ledger", "leader", "entry", "evidence", "member"),),
+                mutually_exclusive=(("same_ledger", "leader", "entry", "evidence", "member"),),
             ),
             "it becomes true sooner or later",
             read=_read_eventually,
@@ -737,34 +749,46 @@ EXPECTATION: Final = Choice(
             "it is true when the run is over",
             Key("right", Scalar("right"), "the right that is looked at"),
             Key("owner", Scalar("party"), "its owner of record"),
-            Key("licensees", ListOf(Scalar("party"), least=0), "all its licensees"),
+            Key("licensees", ListOf(Scalar("party"), min_length=0), "all its licensees"),
             Key("status", OneOf("status of a right", RIGHT_STATUSES), "its state in the register"),
             Key("office", Scalar("office"), "the office that is looked at"),
             Key("state", OneOf("state of an office", OFFICE_STATES), "its state"),
             Key("at_offices", OFFICES, "where one looks", default="all", read=read_offices),
-            Key("owner_in_law", Scalar("party"), "its owner under the register's law", since=EDITION_2027),
-            Key("classes", ListOf(Scalar("nice-class"), least=0), "the classes that live there", since=EDITION_2027),
-            Key("pledgees", ListOf(Scalar("party"), least=0), "all its pledgees, in order of rank", since=EDITION_2027),
-            Key("lost_from", Scalar("date"), "from when its last upheld challenge counts", since=EDITION_2027),
+            Key("owner_in_law", Scalar("party"), "its owner under the register's law", since_edition=EDITION_2027),
+            Key(
+                "classes",
+                ListOf(Scalar("nice-class"), min_length=0),
+                "the classes that live there",
+                since_edition=EDITION_2027,
+            ),
+            Key(
+                "pledgees",
+                ListOf(Scalar("party"), min_length=0),
+                "all its pledgees, in order of rank",
+                since_edition=EDITION_2027,
+            ),
+            Key("lost_from", Scalar("date"), "from when its last upheld challenge counts", since_edition=EDITION_2027),
             Key(
                 "last_day",
                 Scalar("day-or-unknown"),
                 "the last day on which it had effect in law, or by its present term will have",
-                since=EDITION_2027_02,
+                since_edition=EDITION_2027_02,
             ),
             exclusive=(("right", "office"),),
             check=_check_at_end,
         ),
         Key(
             "limit",
-            Group(
+            KeyGroup(
                 "limit",
                 (
-                    Key("metric", METRIC_WORDS, "the figure", required=True),
+                    Key("metric", METRIC_KEYWORDS, "the figure", is_required=True),
                     Key("stat", OneOf("statistic", STATS), "the statistic of it", default="the metric's own"),
                     Key(
                         "of",
-                        OneOf("verb", {word.key: word.meaning for word in STEP.words if word.key in OUTCOMES_BY_VERB}),
+                        OneOf(
+                            "verb", {word.name: word.meaning for word in STEP.keywords if word.name in OUTCOMES_BY_VERB}
+                        ),
                         "only requests with this verb",
                         default="all",
                     ),
@@ -774,9 +798,9 @@ EXPECTATION: Final = Choice(
                     Key("above", Scalar("bound"), "more than this"),
                     Key("at_least", Scalar("bound"), "this or more"),
                     Key("exactly", Scalar("bound"), "neither more nor less"),
-                    Key("between", Pair(Scalar("bound")), "from one to the other, both included"),
+                    Key("between", RangeOf(Scalar("bound")), "from one to the other, both included"),
                 ),
-                exclusive=(BOUND_KEYS,),
+                mutually_exclusive=(BOUND_KEYS,),
             ),
             "a figure stays within bounds",
             read=_read_limit,
@@ -786,14 +810,14 @@ EXPECTATION: Final = Choice(
             "decision",
             Decision,
             "a proposal is adopted, rejected or lapses",
-            Key("proposal", Scalar("step"), "the step that proposed it", required=True),
-            Key("is", VOTE_RESULTS, "its result", required=True, attribute="outcome"),
+            Key("proposal", Scalar("step"), "the step that proposed it", is_required=True),
+            Key("is", VOTE_RESULTS, "its result", is_required=True, attribute="outcome"),
         ),
         make_dataclass_key(
             "power",
             Power,
             "who can decide, and who can block, at the end",
-            Key("decision", DECISION_WORDS, "only for this kind of decision", default="every kind"),
+            Key("decision", DECISION_KEYWORDS, "only for this kind of decision", default="every kind"),
             declare_office_list_key("veto_players", OFFICES_OR_NONE, "exactly these can block alone"),
             Key("max_share", Scalar("share"), "no office has more of the power (Shapley-Shubik)"),
             Key("min_to_block", Scalar("whole"), "fewer offices cannot block"),
@@ -810,7 +834,7 @@ EXPECTATION: Final = Choice(
         *LAW_CHECKS,
         Key(
             "violates",
-            GUARANTEE_WORDS,
+            GUARANTEE_KEYWORDS,
             "this breaks as theory says: an expected failure",
             read=lambda leaf, _: Always(leaf.text),
             write=lambda check: check.guarantee,
@@ -822,22 +846,22 @@ EXPECTATION: Final = Choice(
 # ---- reading and writing ------------------------------------------------------------------------
 
 
-def parse_expectations(top: ParsedMapping, context: Context) -> tuple[Expectation, ...]:
+def parse_expectations(top: ParsedMapping, context: ReadContext) -> tuple[Expectation, ...]:
     """Parse the entries under `expect`, in file order. Invalid ones are reported and left out."""
     expectations = []
     for expectation_id, block in assign_ids(top.blocks("expect"), "check"):
         _check_time_keys(block, context.report)
         fields: Fields = {"id": expectation_id, "severity": "must", "workstream": "", "why": "", "say": ""}
-        fields |= read_fields(EXPECTATION.common, block, context)
+        fields |= read_fields(EXPECTATION.common_keys, block, context)
         if check := read_chosen_key(EXPECTATION, block, context):
-            kind = cast("CheckKind", block.word)
-            expectations.append(Expectation(kind=kind, check=check, line=block.spot.line, **fields))
+            kind = cast("CheckKind", block.type_key)
+            expectations.append(Expectation(kind=kind, check=check, line=block.position.line, **fields))
     return tuple(expectations)
 
 
 def write_expectation_lines(expectation: Expectation) -> Iterator[YamlLine]:
     """Write an expectation as lines of a scenario file, with its sentence as a comment."""
-    common_texts = write_fields(EXPECTATION.common, expectation)
+    common_texts = write_fields(EXPECTATION.common_keys, expectation)
     check_text = write_value(EXPECTATION.word(expectation.kind), expectation.check)
     texts = {"id": common_texts["id"], expectation.kind: check_text, **common_texts}
     return format_entry_lines(texts, expectation.line, id=expectation.required)

@@ -1,7 +1,8 @@
 """The `faults` section of a scenario file: the faults to inject into a run, and how each is read and written.
 
-Each kind of fault has a struct for its details and a `FaultWord` that declares its keys. `Fault` adds the timing; a
-fault without an end lasts until the run is over. `FAULT` collects all keys, for reading, writing and documentation.
+Each kind of fault has a struct for its details and a `FaultDeclaration` that declares its keys. `Fault` adds the
+timing; a fault without an end lasts until the run is over. `FAULT` collects all keys, for reading, writing and
+documentation.
 
 Not here: injecting faults (`ipchain.scenario_driver`), and their captions (`ipchain.scenario.completing.captions`).
 """
@@ -20,17 +21,17 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.data.offices import INVENTED_CODES, is_real_office
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Choice,
-    Context,
     ExclusiveMinimum,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     OneOf,
-    Pair,
+    RangeOf,
+    ReadContext,
     Scalar,
+    ShapeByYamlForm,
+    TaggedGroup,
     build_group_value,
     document_defaults,
     make_dataclass_key,
@@ -38,10 +39,17 @@ from ipchain.scenario.reading.binding import (
     write_fields,
     write_value,
 )
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, iter_leaves
+from ipchain.scenario.reading.parsed import (
+    ParsedList,
+    ParsedMapping,
+    ParsedScalar,
+    ParsedValue,
+    ProblemReport,
+    iter_scalars,
+)
 from ipchain.scenario.reading.scalars import RandomOffices, Slowdown
 from ipchain.scenario.sections.network import declare_link_key
-from ipchain.scenario.sections.steps import KEY_ROLE, ON_LEDGER, REACHES, Reaches, assign_ids
+from ipchain.scenario.sections.steps import KEY_ROLE, ON_LEDGER, REACHES, StepStage, assign_ids
 from ipchain.scenario.yaml.writing import YamlLine, format_entry_lines, format_inline_list, format_inline_mapping
 from ipchain.sentences.sentence import Section
 from ipchain.structs import replaceable
@@ -181,7 +189,7 @@ class FullDisk(Struct, frozen=True):
         return "full"
 
 
-DiskTrouble = Literal[
+DiskFaultMode = Literal[
     "slow", "failing", "lying", "lose-last-writes", "rolled-back", "corrupt", "zeroed", "stale", "misdirected",
     "unwitnessed", "unreadable", "lost",
 ]  # fmt: skip
@@ -193,7 +201,7 @@ class DiskFault(Struct, frozen=True):
     """The target's disk loses, damages or delays data."""
 
     target: Target
-    how: DiskTrouble
+    how: DiskFaultMode
 
 
 @replaceable
@@ -230,7 +238,7 @@ class Byzantine(Struct, frozen=True):
     behaviours: tuple[str, ...]
 
 
-RelayTrouble = Literal["silent", "slow", "repeating", "forging", "lying"]
+RelayFaultMode = Literal["silent", "slow", "repeating", "forging", "lying"]
 
 
 @replaceable
@@ -242,7 +250,7 @@ class RelayFault(Struct, frozen=True):
     """
 
     link: str
-    how: RelayTrouble
+    how: RelayFaultMode
     relayers: int | None = None
     delay_us: Micros = 30 * SECOND
     signers: tuple[OfficeId, ...] = ()
@@ -293,17 +301,17 @@ class Fault(Struct, frozen=True):
     say: str
     line: int
     ledger: str = ""
-    reaches: Reaches = "final"
+    reaches: StepStage = "final"
 
     @property
     def can_miss(self) -> bool:
         """Whether the fault may affect nothing. Such a fault reports its number of hits when it ends."""
-        return FAULT_WORDS[self.kind].can_miss(self.what)
+        return FAULT_DECLARATIONS[self.kind].can_miss(self.what)
 
     @property
     def is_simulated_only(self) -> bool:
         """Whether the fault can be injected only in a simulation, and not in a live run."""
-        return FAULT_WORDS[self.kind].simulated_only(self.what)
+        return FAULT_DECLARATIONS[self.kind].is_simulated_only(self.what)
 
     @property
     def target(self) -> Target:
@@ -356,10 +364,10 @@ DEFAULT_CHAOS_KINDS: Final[tuple[FaultKind, ...]] = (
 # ---- targets, and rules that involve several keys -------------------------------------------------
 
 
-def _read_target(parsed: Value, context: Context) -> Target | None:
+def _read_target(parsed: ParsedValue, context: ReadContext) -> Target | None:
     """Read an office, a list of offices or a role. None for a list without a valid office."""
-    if not isinstance(parsed, Leaf):
-        offices = dict.fromkeys(OfficeId(leaf.text) for leaf in iter_leaves(parsed))
+    if not isinstance(parsed, ParsedScalar):
+        offices = dict.fromkeys(OfficeId(leaf.text) for leaf in iter_scalars(parsed))
         return tuple(offices) or None
 
     if isinstance(parsed.value, RandomOffices):
@@ -367,7 +375,7 @@ def _read_target(parsed: Value, context: Context) -> Target | None:
         office_count = len(context.offices)
         if 0 < office_count < drawn_count:
             message = f"{drawn_count} offices cannot be drawn: {office_count} take part"
-            context.report.add("E302", parsed.spot, message, f"write at most 'random {office_count}'")
+            context.report.add("E302", parsed.position, message, f"write at most 'random {office_count}'")
         return TargetRole("random", drawn_count)
 
     for target in (TargetRole("leader"), TargetRole("minority"), TargetRole("all")):
@@ -382,12 +390,12 @@ def _write_target(target: Target) -> str:
     return target[0] if len(target) == 1 else format_inline_list(target)
 
 
-def _read_pause(parsed: Value, context: Context) -> Pause | None:
+def _read_pause(parsed: ParsedValue, context: ReadContext) -> Pause | None:
     target = _read_target(parsed, context)
     return Pause(target) if target else None
 
 
-def _read_crash(parsed: Value, context: Context) -> object:
+def _read_crash(parsed: ParsedValue, context: ReadContext) -> object:
     if isinstance(parsed, ParsedMapping):
         return build_group_value(_CRASH, parsed, context)
     target = _read_target(parsed, context)
@@ -398,7 +406,7 @@ def _write_crash(crash: Crash) -> str:
     return format_inline_mapping(write_fields(_CRASH.fields, crash)) if crash.at else _write_target(crash.target)
 
 
-def _read_partition(parsed: ParsedList | ParsedMapping, context: Context) -> object:
+def _read_partition(parsed: ParsedList | ParsedMapping, context: ReadContext) -> object:
     if isinstance(parsed, ParsedMapping):
         return build_group_value(_PARTITION, parsed, context)
     return Partition(_read_groups(parsed, context))
@@ -409,12 +417,14 @@ def _write_partition(partition: Partition) -> str:
     return texts["groups"] if set(texts) == {"groups"} else format_inline_mapping(texts)
 
 
-def _read_groups(parsed: ParsedList, context: Context) -> tuple[tuple[OfficeId, ...], ...]:
+def _read_groups(parsed: ParsedList, context: ReadContext) -> tuple[tuple[OfficeId, ...], ...]:
     """Read the groups of a partition. Report an office that is not in exactly one."""
     grouped_offices: set[str] = set()
-    for member in iter_leaves(parsed):
+    for member in iter_scalars(parsed):
         if member.text in grouped_offices:
-            context.report.add("E409", member.spot, f"{member.text} stands in two groups", "take one of the two away")
+            context.report.add(
+                "E409", member.position, f"{member.text} stands in two groups", "take one of the two away"
+            )
         grouped_offices.add(member.text)
 
     ungrouped_offices = [office for office in context.offices if office not in grouped_offices]
@@ -422,11 +432,11 @@ def _read_groups(parsed: ParsedList, context: Context) -> tuple[tuple[OfficeId, 
     if ungrouped_offices and names_only_known_offices:
         office = ungrouped_offices[0]
         note = f"add it to a group, or write another: [{office}]"
-        context.report.add("E409", parsed.spot, f"{office} stands in no group", note)
-    return tuple(tuple(OfficeId(member.text) for member in iter_leaves(group)) for group in parsed.items)
+        context.report.add("E409", parsed.position, f"{office} stands in no group", note)
+    return tuple(tuple(OfficeId(member.text) for member in iter_scalars(group)) for group in parsed.items)
 
 
-def _check_partition(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_partition(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Report a partition that is incomplete, or that would cut no link."""
     report = context.report
     positions = block.key_positions
@@ -435,15 +445,15 @@ def _check_partition(fields: Fields, block: ParsedMapping, context: Context) -> 
     elif fields.get("is_ring"):
         if 0 < len(context.offices) < 4:
             message = f"in a ring of {len(context.offices)} everybody still reaches everybody"
-            report.add("W618", block.fields["ring"].spot, message, "", "This cuts no line. A ring needs 4 offices.")
+            report.add("W618", block.fields["ring"].position, message, "", "This cuts no line. A ring needs 4 offices.")
     elif positions.keys().isdisjoint({"isolate", "from", "bridge", "groups"}):
         message = "'partition' does not say who is cut off from whom"
-        report.add("E203", block.spot, message, "write 'isolate: EM', or a list of groups")
+        report.add("E203", block.position, message, "write 'isolate: EM', or a list of groups")
     elif target := fields.get("unheard") or fields.get("bridge"):
         _check_one_way_or_bridge(target, fields, block, context)
 
 
-def _check_one_way_or_bridge(target: Target, fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_one_way_or_bridge(target: Target, fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Report a `from` or `bridge` partition whose target leaves no office to be cut off."""
     if isinstance(target, tuple):
         target_offices = target
@@ -456,7 +466,7 @@ def _check_one_way_or_bridge(target: Target, fields: Fields, block: ParsedMappin
     if receivers:
         if len(target_offices) == 1 and set(receivers) <= set(target_offices):
             message = f"{target_offices[0]} always hears itself, so this cuts nobody off"
-            context.report.add("E302", block.fields["to"].spot, message, "name another office")
+            context.report.add("E302", block.fields["to"].position, message, "name another office")
         return
 
     key = "from" if "unheard" in fields else "bridge"
@@ -464,47 +474,47 @@ def _check_one_way_or_bridge(target: Target, fields: Fields, block: ParsedMappin
     other_offices = set(context.offices) - set(target_offices)
     if context.offices and len(other_offices) < min_other_offices:
         message = f"beside the offices of '{key}' too few are left to be cut off"
-        context.report.add("E302", block.fields[key].spot, message, "name fewer offices")
+        context.report.add("E302", block.fields[key].position, message, "name fewer offices")
 
 
-def _check_slow(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_slow(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     report = context.report
     if "office" not in block.key_positions and "link" not in block.key_positions:
-        report.add("E203", block.spot, "'slow' needs an office or a link", "write 'office: EM' or 'link: [EM, AU]'")
+        report.add("E203", block.position, "'slow' needs an office or a link", "write 'office: EM' or 'link: [EM, AU]'")
 
     delay = block.get("delay", Slowdown)
     if delay == Slowdown():
         message = "a fault that delays no message is none"
-        report.add("E302", block.fields["delay"].spot, message, "write '+200 ms' or 'x 5'")
-    if delay is not None and fields.get("is_uneven") and not delay.plus_us:
+        report.add("E302", block.fields["delay"].position, message, "write '+200 ms' or 'x 5'")
+    if delay is not None and fields.get("is_uneven") and not delay.added_delay_us:
         report.add("E209", block.key_positions["uneven"], "'uneven' is about an added delay", "write 'delay: +200 ms'")
 
 
-def _check_clog(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_clog(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     if fields.get("in_turns") and "link" in fields:
         note = "write 'office: random 3' instead of the link"
         context.report.add("E209", block.key_positions["in_turns"], "one link alone cannot take turns", note)
 
 
-def _check_skew(_fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_skew(_fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Report a clock fault that states no deviation, or only deviations of zero."""
     note = "write 'by: +3 s' or 'drift: 100 ppm'"
     deviation_keys = [key for key in block.key_positions if key != "office"]
     if not deviation_keys:
-        context.report.add("E203", block.spot, "'skew' does not say how wrong the clock is", note)
+        context.report.add("E203", block.position, "'skew' does not say how wrong the clock is", note)
         return
-    deviations = [leaf for leaf in map(block.leaf, deviation_keys) if leaf is not None]
+    deviations = [leaf for leaf in map(block.get_scalar, deviation_keys) if leaf is not None]
     if deviations and not any(leaf.value for leaf in deviations):
-        context.report.add("E302", deviations[0].spot, "a clock that stays right is no fault", note)
+        context.report.add("E302", deviations[0].position, "a clock that stays right is no fault", note)
 
 
-def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_byzantine(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Report a real office as the target: only invented offices are shown as dishonest."""
     if "office" in fields and is_real_office(fields["office"]):
         message = f"{fields['office']} is a real office, and no real office is shown lying"
         note = "let an invented one lie: QM to QY are free"
         advice = _suggest_invented_office(fields["office"], context.offices)
-        context.report.add("E605", block.fields["office"].spot, message, note, *advice)
+        context.report.add("E605", block.fields["office"].position, message, note, *advice)
 
 
 def _suggest_invented_office(real_office: OfficeId, offices: tuple[OfficeId, ...]) -> tuple[str, ...]:
@@ -522,7 +532,7 @@ def _suggest_invented_office(real_office: OfficeId, offices: tuple[OfficeId, ...
     )
 
 
-def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_relay(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Report keys that belong to another kind of relayer fault, and real offices as signers of a false list."""
     if "delay" in block.key_positions and fields.get("how", "slow") != "slow":
         message = "'delay' is about slow relayers"
@@ -532,12 +542,12 @@ def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None
         context.report.add("E209", block.key_positions["signers"], message, "write 'what: lying', or take it away")
 
     for signer in block.items("signers"):
-        if isinstance(signer, Leaf) and is_real_office(signer.text):
+        if isinstance(signer, ParsedScalar) and is_real_office(signer.text):
             message = f"{signer.text} is a real office, and no real office is shown lying"
-            context.report.add("E605", signer.spot, message, "let an invented one lie, or let its key be stolen")
+            context.report.add("E605", signer.position, message, "let an invented one lie, or let its key be stolen")
 
 
-def _build_disk_fault(target: Target, how: DiskTrouble | Literal["full"]) -> FullDisk | DiskFault:
+def _build_disk_fault(target: Target, how: DiskFaultMode | Literal["full"]) -> FullDisk | DiskFault:
     return FullDisk(target) if how == "full" else DiskFault(target, how)
 
 
@@ -560,20 +570,20 @@ def _is_other_than_full(disk: FullDisk | DiskFault) -> bool:
     return disk.how != "full"
 
 
-class FaultWord(Struct, frozen=True):
+class FaultDeclaration(Struct, frozen=True):
     """The declaration of one kind of fault: its key in scenario files, and its properties.
 
-    `can_miss` and `simulated_only` take the details of a fault; see the properties of `Fault` for their meaning.
+    `can_miss` and `is_simulated_only` take the details of a fault; see the properties of `Fault` for their meaning.
     """
 
     key: Key
     can_miss: Callable[[Any], bool] = _never
-    simulated_only: Callable[[Any], bool] = _never
+    is_simulated_only: Callable[[Any], bool] = _never
     falsifies_times: bool = False
     """Whether the timestamps in blocks are unreliable once such a fault has begun."""
 
 
-TARGET: Final = ByForm(single=Scalar("selection"), items=ListOf(Scalar("office")))
+TARGET: Final = ShapeByYamlForm(scalar_shape=Scalar("selection"), list_shape=ListOf(Scalar("office")))
 """An office, a list of offices, `leader`, `minority`, `all`, or `random 2`."""
 
 
@@ -588,19 +598,19 @@ def _declare_message_fault(name: str, meaning: str, *extra_keys: Key) -> Key:
 
 
 _OFFICE: Final = _declare_target_key("office", "the office, or leader, minority, random 1", "target")
-_REQUIRED_OFFICE: Final = replace(_OFFICE, required=True)
-_ONE_OFFICE: Final = Key("office", Scalar("office"), "the office", required=True)
+_REQUIRED_OFFICE: Final = replace(_OFFICE, is_required=True)
+_ONE_OFFICE: Final = Key("office", Scalar("office"), "the office", is_required=True)
 _LINK: Final = declare_link_key("link", "the two offices at its ends")
 _SHARE: Final = Key(
     "share",
     Scalar("share"),
     "the share of messages affected",
-    required=True,
-    above=ExclusiveMinimum(0, "a fault that touches no message is none", "write more than '0 %'"),
+    is_required=True,
+    exclusive_minimum=ExclusiveMinimum(0, "a fault that touches no message is none", "write more than '0 %'"),
 )
-_SPREAD: Final = Key("spread", Scalar("duration"), "how much later", always=True)
-_GROUPS: Final = ListOf(ListOf(Scalar("office")), least=2)
-_PARTITION: Final = Group(
+_SPREAD: Final = Key("spread", Scalar("duration"), "how much later", is_always_written=True)
+_GROUPS: Final = ListOf(ListOf(Scalar("office")), min_length=2)
+_PARTITION: Final = KeyGroup(
     "partition",
     document_defaults(
         Partition,
@@ -614,16 +624,16 @@ _PARTITION: Final = Group(
             "every",
             Scalar("duration"),
             "the partition flaps at this interval",
-            above=ExclusiveMinimum(
+            exclusive_minimum=ExclusiveMinimum(
                 0, "a partition that comes and goes takes longer than nothing", "write '3 s', or take the key away"
             ),
         ),
     ),
-    exclusive=(("isolate", "groups", "from", "bridge", "ring"),),
+    mutually_exclusive=(("isolate", "groups", "from", "bridge", "ring"),),
     value=Partition,
     check=_check_partition,
 )
-_CRASH: Final = Group(
+_CRASH: Final = KeyGroup(
     "crash",
     (
         _REQUIRED_OFFICE,
@@ -640,7 +650,7 @@ _CRASH: Final = Group(
                 },
             ),
             "it crashes when it next reaches this point",
-            required=True,
+            is_required=True,
             attribute="at",
         ),
     ),
@@ -664,49 +674,55 @@ BEHAVIOURS: Final = Section("behaviours")
 _BEHAVIOUR: Final = OneOf(
     "dishonest behaviour", {name: BEHAVIOURS[name] for name in BYZANTINE_BEHAVIOURS}, takes_plugins=True
 )
-_CHAOS: Final = Group(
+_CHAOS: Final = KeyGroup(
     "chaos",
     (
-        Key("count", Scalar("whole"), "how many faults are drawn", required=True),
+        Key("count", Scalar("whole"), "how many faults are drawn", is_required=True),
         Key("kinds", ListOf(OneOf("kind of fault", CHAOS_KINDS)), "of which kinds", default="all but disk"),
-        Key("between", Pair(Scalar("duration")), "from when to when", required=True, attribute=("from_us", "until_us")),
+        Key(
+            "between",
+            RangeOf(Scalar("duration")),
+            "from when to when",
+            is_required=True,
+            attribute=("from_us", "until_us"),
+        ),
     ),
     value=Chaos,
 )
 
 _WORDS: Final = (
-    FaultWord(
+    FaultDeclaration(
         Key(
             "partition",
-            ByForm(items=_GROUPS, group=_PARTITION),
+            ShapeByYamlForm(list_shape=_GROUPS, mapping_shape=_PARTITION),
             "messages between the groups are lost, also those already under way",
             read=_read_partition,
             write=_write_partition,
         )
     ),
-    FaultWord(
+    FaultDeclaration(
         Key(
             "crash",
-            replace(TARGET, group=_CRASH),
+            replace(TARGET, mapping_shape=_CRASH),
             "the process stops, memory is lost, the disk is kept; it restarts at the end",
             read=_read_crash,
             write=_write_crash,
         ),
         can_miss=_has_crash_point,
-        simulated_only=_has_crash_point,
+        is_simulated_only=_has_crash_point,
     ),
-    FaultWord(
+    FaultDeclaration(
         make_dataclass_key(
             "busy",
             Busy,
             "an office is slow: every message keeps it busy, and the next one waits",
             _REQUIRED_OFFICE,
-            Key("each", Scalar("duration"), "the processing time per message", required=True),
+            Key("each", Scalar("duration"), "the processing time per message", is_required=True),
         ),
         can_miss=_always,
-        simulated_only=_always,
+        is_simulated_only=_always,
     ),
-    FaultWord(
+    FaultDeclaration(
         Key(
             "pause",
             TARGET,
@@ -715,14 +731,14 @@ _WORDS: Final = (
             write=lambda pause: _write_target(pause.target),
         )
     ),
-    FaultWord(
+    FaultDeclaration(
         make_dataclass_key(
             "slow",
             Slow,
             "messages take longer",
             _OFFICE,
             _LINK,
-            Key("delay", Scalar("slowing"), "+200 ms, or x 5", required=True, attribute=("plus_us", "times")),
+            Key("delay", Scalar("slowing"), "+200 ms, or x 5", is_required=True, attribute=("plus_us", "times")),
             Key(
                 "uneven",
                 Scalar("yes-no"),
@@ -733,17 +749,17 @@ _WORDS: Final = (
             check=_check_slow,
         )
     ),
-    FaultWord(
+    FaultDeclaration(
         _declare_message_fault(
             "lose",
             "a share of the messages is lost",
             Key("burst", Scalar("duration"), "losses come in bursts of this length"),
         )
     ),
-    FaultWord(
+    FaultDeclaration(
         _declare_message_fault("garble", "a share of the messages arrives changed, and is refused"), can_miss=_always
     ),
-    FaultWord(
+    FaultDeclaration(
         make_dataclass_key(
             "clog",
             Clog,
@@ -756,9 +772,9 @@ _WORDS: Final = (
         ),
         can_miss=_always,
     ),
-    FaultWord(_declare_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD)),
-    FaultWord(_declare_message_fault("reorder", "a share of the messages is overtaken by later ones", _SPREAD)),
-    FaultWord(
+    FaultDeclaration(_declare_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD)),
+    FaultDeclaration(_declare_message_fault("reorder", "a share of the messages is overtaken by later ones", _SPREAD)),
+    FaultDeclaration(
         make_dataclass_key(
             "insist",
             Insist,
@@ -768,14 +784,14 @@ _WORDS: Final = (
                 "every",
                 Scalar("duration"),
                 "how often",
-                required=True,
-                above=ExclusiveMinimum(0, "nobody asks without end", "write '500 ms'"),
+                is_required=True,
+                exclusive_minimum=ExclusiveMinimum(0, "nobody asks without end", "write '500 ms'"),
             ),
             Key("elsewhere", Scalar("yes-no"), "at all other offices too"),
         ),
         can_miss=_always,
     ),
-    FaultWord(
+    FaultDeclaration(
         make_dataclass_key(
             "skew",
             Skew,
@@ -794,10 +810,10 @@ _WORDS: Final = (
         ),
         falsifies_times=True,
     ),
-    FaultWord(
+    FaultDeclaration(
         Key(
             "disk",
-            Group(
+            KeyGroup(
                 "disk",
                 (
                     _REQUIRED_OFFICE,
@@ -822,7 +838,7 @@ _WORDS: Final = (
                             },
                         ),
                         "what is wrong with it",
-                        required=True,
+                        is_required=True,
                         attribute="how",
                     ),
                 ),
@@ -831,9 +847,9 @@ _WORDS: Final = (
             "the disk of an office fails",
         ),
         can_miss=_is_other_than_full,
-        simulated_only=_is_other_than_full,
+        is_simulated_only=_is_other_than_full,
     ),
-    FaultWord(
+    FaultDeclaration(
         make_dataclass_key(
             "byzantine",
             Byzantine,
@@ -841,18 +857,18 @@ _WORDS: Final = (
             _ONE_OFFICE,
             Key(
                 "behaviour",
-                ByForm(single=_BEHAVIOUR, items=ListOf(_BEHAVIOUR, unique=True)),
+                ShapeByYamlForm(scalar_shape=_BEHAVIOUR, list_shape=ListOf(_BEHAVIOUR, drops_duplicates=True)),
                 "how it lies; several ways at once in a list",
-                required=True,
+                is_required=True,
                 attribute="behaviours",
             ),
             check=_check_byzantine,
         ),
         can_miss=_always,
-        simulated_only=_always,
+        is_simulated_only=_always,
         falsifies_times=True,
     ),
-    FaultWord(
+    FaultDeclaration(
         make_dataclass_key(
             "key",
             KeyFault,
@@ -869,12 +885,12 @@ _WORDS: Final = (
                     },
                 ),
                 "what happens to it",
-                required=True,
+                is_required=True,
             ),
             KEY_ROLE,
         )
     ),
-    FaultWord(
+    FaultDeclaration(
         Key(
             "broker",
             OneOf("broker fault", {"down": "no message passes", "slow": "every message waits a second"}),
@@ -883,12 +899,12 @@ _WORDS: Final = (
             write=lambda broker: broker.state,
         )
     ),
-    FaultWord(
+    FaultDeclaration(
         make_dataclass_key(
             "relay",
             RelayFault,
             "relayers of a link between ledgers misbehave",
-            Key("link", Scalar("link"), "the link", required=True),
+            Key("link", Scalar("link"), "the link", is_required=True),
             Key(
                 "what",
                 OneOf(
@@ -902,7 +918,7 @@ _WORDS: Final = (
                     },
                 ),
                 "what they do",
-                required=True,
+                is_required=True,
                 attribute="how",
             ),
             Key(
@@ -910,17 +926,19 @@ _WORDS: Final = (
                 Scalar("whole"),
                 "how many of them, counted from the first",
                 default="all",
-                above=ExclusiveMinimum(0, "a fault that touches no relayer is none", "write 1, or take the key away"),
+                exclusive_minimum=ExclusiveMinimum(
+                    0, "a fault that touches no relayer is none", "write 1, or take the key away"
+                ),
             ),
             Key(
                 "delay",
                 Scalar("duration"),
                 "how late slow ones are",
-                above=ExclusiveMinimum(0, "a fault that delays nothing is none", "write '30 s'"),
+                exclusive_minimum=ExclusiveMinimum(0, "a fault that delays nothing is none", "write '30 s'"),
             ),
             Key(
                 "signers",
-                ListOf(Scalar("office"), unique=True),
+                ListOf(Scalar("office"), drops_duplicates=True),
                 "the invented offices that sign the false list of lying ones",
                 default="none",
             ),
@@ -929,13 +947,13 @@ _WORDS: Final = (
     ),
 )
 
-FAULT_WORDS: Final[Mapping[str, FaultWord]] = MappingProxyType({word.key.key: word for word in _WORDS})
+FAULT_DECLARATIONS: Final[Mapping[str, FaultDeclaration]] = MappingProxyType({word.key.name: word for word in _WORDS})
 
-FAULT: Final = Choice(
+FAULT: Final = TaggedGroup(
     "fault",
     "fault",
     "A fault has exactly one word that says what goes wrong, for example partition, crash, slow.",
-    common=(
+    common_keys=(
         Key("id", Scalar("name"), "the name other places use for this fault", default="its number"),
         Key("at", Scalar("duration"), "when it begins, counted from the start", attribute="from_us"),
         Key("after", Scalar("step"), "it begins when this step is decided"),
@@ -945,20 +963,20 @@ FAULT: Final = Choice(
         ON_LEDGER,
         Key("say", Scalar("text"), "the caption in the report", default="a generated sentence"),
     ),
-    words=(*(word.key for word in _WORDS), Key("chaos", _CHAOS, "faults drawn from the seed")),
-    exclusive=(("at", "after"), ("for", "until")),
+    keywords=(*(word.key for word in _WORDS), Key("chaos", _CHAOS, "faults drawn from the seed")),
+    mutually_exclusive=(("at", "after"), ("for", "until")),
 )
 
 
 # ---- reading and writing ------------------------------------------------------------------------
 
 
-def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> tuple[Fault, ...]:
+def parse_faults(top: ParsedMapping, duration_us: Micros, context: ReadContext) -> tuple[Fault, ...]:
     """Parse the entries under `faults` other than `chaos`, in file order. Invalid ones are reported and left out."""
-    blocks = [block for block in top.blocks("faults") if block.word != "chaos"]
+    blocks = [block for block in top.blocks("faults") if block.type_key != "chaos"]
     faults = []
     for fault_id, block in assign_ids(blocks, "fault"):
-        if block.word not in block.fields:
+        if block.type_key not in block.fields:
             continue
         fault = _parse_fault(fault_id, block, duration_us, context)
         if fault is not None:
@@ -969,11 +987,11 @@ def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> t
     return tuple(faults)
 
 
-def _parse_fault(fault_id: str, block: ParsedMapping, run_duration_us: Micros, context: Context) -> Fault | None:
+def _parse_fault(fault_id: str, block: ParsedMapping, run_duration_us: Micros, context: ReadContext) -> Fault | None:
     details = read_chosen_key(FAULT, block, context)
     if "at" not in block.key_positions and "after" not in block.key_positions:
         message = f"the fault '{fault_id}' does not say when it begins"
-        context.report.add("E203", block.spot, message, "write 'at: 2 min'")
+        context.report.add("E203", block.position, message, "write 'at: 2 min'")
         return None
     invalid_keys = set(block.key_positions) - set(block.fields)
     if invalid_keys & {"at", "after", "for", "until"}:
@@ -988,15 +1006,15 @@ def _parse_fault(fault_id: str, block: ParsedMapping, run_duration_us: Micros, c
     reaches = block.get("reaches", str) if after else None
     return Fault(
         id=fault_id,
-        kind=cast("FaultKind", block.word),
+        kind=cast("FaultKind", block.type_key),
         what=details,
         from_us=from_us,
         after=after,
         for_us=for_us,
         say=block.get("say", str) or "",
-        line=block.spot.line,
+        line=block.position.line,
         ledger=block.get("ledger", str) or "",
-        reaches=cast("Reaches", reaches or "final"),
+        reaches=cast("StepStage", reaches or "final"),
     )
 
 
@@ -1008,11 +1026,11 @@ def _compute_duration(
     until_us = block.get("until", int)
     for_us = block.get("for", int)
     if for_us == 0:
-        report.add("E302", block.fields["for"].spot, "a fault lasts longer than nothing", "write '2 s' or '2 min'")
+        report.add("E302", block.fields["for"].position, "a fault lasts longer than nothing", "write '2 s' or '2 min'")
     if until_us is not None and from_us is None:
         report.add("E209", block.key_positions["until"], "'until' needs 'at'", "write 'for: ...' beside 'after'")
     elif until_us is not None and until_us <= start_us:
-        report.add("E503", block.fields["until"].spot, "the fault ends before it begins", "write a later moment")
+        report.add("E503", block.fields["until"].position, "the fault ends before it begins", "write a later moment")
 
     if for_us is not None:
         return for_us
@@ -1020,9 +1038,9 @@ def _compute_duration(
     return max(0, end_us - start_us)
 
 
-def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
+def parse_chaos(top: ParsedMapping, context: ReadContext) -> tuple[Chaos, ...]:
     """Parse the `chaos` entries under `faults`, in file order. Invalid ones are reported and left out."""
-    blocks = [block for block in top.blocks("faults") if block.word == "chaos"]
+    blocks = [block for block in top.blocks("faults") if block.type_key == "chaos"]
     entries = []
     for chaos_id, block in assign_ids(blocks, "chaos"):
         for key in ("at", "after", "reaches", "for", "until"):
@@ -1030,12 +1048,12 @@ def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
                 message = f"'{key}' has no meaning beside 'chaos'"
                 context.report.add("E209", block.key_positions[key], message, "write 'between: [1 min, 8 min]' in it")
 
-        details = block.block("chaos")
+        details = block.get_mapping("chaos")
         if details is None:
             continue
         ledger = block.get("ledger", str) or ""
         chaos = build_group_value(
-            _CHAOS, details, context, id=chaos_id, kinds=DEFAULT_CHAOS_KINDS, line=block.spot.line, ledger=ledger
+            _CHAOS, details, context, id=chaos_id, kinds=DEFAULT_CHAOS_KINDS, line=block.position.line, ledger=ledger
         )
         if chaos is not None:
             entries.append(chaos)
@@ -1045,22 +1063,22 @@ def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
 def check_byzantine_behaviours(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report built-in Byzantine behaviours that need a message which this consensus model lacks."""
     for fault in top.blocks("faults"):
-        byzantine = fault.block("byzantine")
+        byzantine = fault.get_mapping("byzantine")
         if byzantine is None:
             continue
         for behaviour in byzantine.items("behaviour"):
-            if not isinstance(behaviour, Leaf) or behaviour.plugin is not None:
+            if not isinstance(behaviour, ParsedScalar) or behaviour.plugin is not None:
                 continue
             if is_possible_under(behaviour.text, model):
                 continue
             suitable_models = format_short_list([name for name in MODELS if is_possible_under(behaviour.text, name)])
             message = f"under {model} nobody can lie like this: '{behaviour.text}'"
-            report.add("E606", behaviour.spot, message, f"choose another behaviour, or one of {suitable_models}")
+            report.add("E606", behaviour.position, message, f"choose another behaviour, or one of {suitable_models}")
 
 
 def write_fault_lines(fault: Fault) -> Iterator[YamlLine]:
     """Write a fault as lines of a scenario file."""
-    texts = write_fields(FAULT.common, fault)
+    texts = write_fields(FAULT.common_keys, fault)
     texts[fault.kind] = write_value(FAULT.word(fault.kind), fault.what)
     return format_entry_lines(texts, fault.line)
 

@@ -15,18 +15,18 @@ from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import FOLLOWING_TESTS, FollowingTest
 from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Context,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
+    ShapeByYamlForm,
     make_dataclass_key,
 )
-from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_scalars
 from ipchain.scenario.sections.governance import PROPOSABLE_DECISIONS
 from ipchain.scenario.yaml.writing import format_inline_list, format_inline_mapping, quote_if_needed
 from ipchain.structs import replaceable
@@ -65,7 +65,7 @@ class Fits(Struct, frozen=True):
         return lowest <= share <= highest and self.exactly in {None, share}
 
 
-def _read_follows(block: ParsedMapping, _context: Context) -> tuple[Follows, ...]:
+def _read_follows(block: ParsedMapping, _context: ReadContext) -> tuple[Follows, ...]:
     """Read each ledger's entry: one kind of decision, a list of kinds, or a mapping with `decisions` and `test`."""
     entries = []
     for ledger, value in block.fields.items():
@@ -76,7 +76,7 @@ def _read_follows(block: ParsedMapping, _context: Context) -> tuple[Follows, ...
             test = DEFAULT_TEST
             decisions = value
 
-        kind_leaves = iter_leaves(decisions) if decisions else ()
+        kind_leaves = iter_scalars(decisions) if decisions else ()
         kinds = dict.fromkeys(cast("DecisionKind", leaf.text) for leaf in kind_leaves)
         entries.append(Follows(ledger, tuple(kinds), cast("FollowingTest", test)))
     return tuple(entries)
@@ -90,10 +90,10 @@ def _write_follows(follows: tuple[Follows, ...]) -> str:
     return format_inline_mapping(texts)
 
 
-_FOLLOWED_DECISIONS: Final = Group(
+_FOLLOWED_DECISIONS: Final = KeyGroup(
     "what a ledger follows",
     (
-        Key("decisions", ListOf(PROPOSABLE_DECISIONS), "the kinds of decision", required=True),
+        Key("decisions", ListOf(PROPOSABLE_DECISIONS), "the kinds of decision", is_required=True),
         Key(
             "test",
             OneOf("test of a decision", cast("dict[str, str]", FOLLOWING_TESTS)),
@@ -107,7 +107,11 @@ FOLLOWS: Final = Key(
     "follows",
     MappingOf(
         Scalar("name"),
-        ByForm(single=PROPOSABLE_DECISIONS, items=ListOf(PROPOSABLE_DECISIONS), group=_FOLLOWED_DECISIONS),
+        ShapeByYamlForm(
+            scalar_shape=PROPOSABLE_DECISIONS,
+            list_shape=ListOf(PROPOSABLE_DECISIONS),
+            mapping_shape=_FOLLOWED_DECISIONS,
+        ),
     ),
     "for either ledger, the kinds of decision of the other that it follows",
     default="none",
@@ -116,22 +120,24 @@ FOLLOWS: Final = Key(
 )
 
 
-def _check_fits(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_fits(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     report = context.report
     if not {"at_least", "at_most", "exactly"} & set(details.key_positions):
-        report.add("E203", details.spot, "it does not say how well they fit", "write 'at_least: 100 %'")
+        report.add("E203", details.position, "it does not say how well they fit", "write 'at_least: 100 %'")
     elif "at" in fields and fields["at"] == fields.get("decisions_of"):
-        report.add("E409", details.fields["at"].spot, "a fit is between two different ledgers", "name another ledger")
+        report.add(
+            "E409", details.fields["at"].position, "a fit is between two different ledgers", "name another ledger"
+        )
     elif fields.get("at_least", 0) > fields.get("at_most", 1):
-        report.add("E309", details.fields["at_most"].spot, "'at_most' is below 'at_least'", "swap the two")
+        report.add("E309", details.fields["at_most"].position, "'at_most' is below 'at_least'", "swap the two")
 
 
 FITS: Final = make_dataclass_key(
     "fits",
     Fits,
     "the share of one ledger's winning coalitions that another would follow, at the end",
-    Key("decisions_of", Scalar("ledger"), "the ledger that decides", required=True),
-    Key("at", Scalar("ledger"), "the ledger that follows", required=True),
+    Key("decisions_of", Scalar("ledger"), "the ledger that decides", is_required=True),
+    Key("at", Scalar("ledger"), "the ledger that follows", is_required=True),
     Key("decision", PROPOSABLE_DECISIONS, "only for this kind of decision", default="every kind that it follows"),
     Key("at_least", Scalar("share"), "this or more"),
     Key("at_most", Scalar("share"), "this or less"),
@@ -144,22 +150,22 @@ FITS: Final = make_dataclass_key(
 def check_following(top: ParsedMapping, ledgers: Collection[str], report: ProblemReport) -> None:
     """Report a following ledger that is not an end of its link, and an unknown ledger in `fits` (E412)."""
     for link in top.blocks("links"):
-        follows = link.block("follows")
+        follows = link.get_mapping("follows")
         if follows is None:
             continue
-        ends = link.values("between", str)
+        ends = link.get_values("between", str)
         for name, position in follows.key_positions.items():
             if name not in ends:
                 report.add("E412", position, f"'{truncate(name)}' is no end of this link", _suggest_ledger(name, ends))
 
     for expectation in top.blocks("expect"):
-        fits = expectation.block("fits")
+        fits = expectation.get_mapping("fits")
         if fits is None:
             continue
-        for leaf in (fits.leaf("decisions_of"), fits.leaf("at")):
+        for leaf in (fits.get_scalar("decisions_of"), fits.get_scalar("at")):
             if leaf is not None and leaf.text not in ledgers:
                 message = f"there is no ledger '{truncate(leaf.text)}'"
-                report.add("E412", leaf.spot, message, _suggest_ledger(leaf.text, ledgers))
+                report.add("E412", leaf.position, message, _suggest_ledger(leaf.text, ledgers))
 
 
 def _suggest_ledger(name: str, candidates: Collection[str]) -> str:

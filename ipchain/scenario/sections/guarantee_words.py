@@ -67,7 +67,7 @@ GUARANTEE_DESCRIPTIONS: Final[Mapping[str, str]] = build_catalogue(
 )
 """The description of each guarantee, by name. Indexing also finds those of plugins."""
 
-GUARANTEE_BY_BREACH: Final[Mapping[str, str]] = MappingProxyType(
+GUARANTEE_BY_VIOLATION: Final[Mapping[str, str]] = MappingProxyType(
     {
         "two-owners": "one-owner",
         "fork": "same-ledger",
@@ -82,5 +82,5 @@ GUARANTEE_BY_BREACH: Final[Mapping[str, str]] = MappingProxyType(
 )
 """The events that `never` can name, each with the guarantee that it would violate."""
 
-BREACHES: Final = Section("breaches")
+VIOLATION_DESCRIPTIONS: Final = Section("breaches")
 """The description of each of these events."""

@@ -24,18 +24,18 @@ from ipchain.register_files.records import (
 from ipchain.rights.actions import Holding, Particulars
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Context,
     ExclusiveMinimum,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
+    ShapeByYamlForm,
     write_fields,
 )
-from ipchain.scenario.reading.parsed import ParsedMapping, Value, iter_leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedValue, iter_scalars
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping, quote_if_needed
 
 SKIP: Final = "skip"
@@ -95,23 +95,23 @@ def format_columns_by_field(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
     }
 
 
-def _read_columns(parsed: Value, _: Context) -> tuple[tuple[str, str], ...]:
+def _read_columns(parsed: ParsedValue, _: ReadContext) -> tuple[tuple[str, str], ...]:
     assert isinstance(parsed, ParsedMapping), parsed
-    return tuple((name, str(leaf.value)) for name, columns in parsed.fields.items() for leaf in iter_leaves(columns))
+    return tuple((name, str(leaf.value)) for name, columns in parsed.fields.items() for leaf in iter_scalars(columns))
 
 
 def _write_word_meanings(pairs: Sequence[tuple[str, str]]) -> str:
     return format_inline_mapping({quote_if_needed(word, in_flow=True): meaning for word, meaning in pairs})
 
 
-_TEXTS: Final = ByForm(single=Scalar("text"), items=ListOf(Scalar("text")))
+_TEXTS: Final = ShapeByYamlForm(scalar_shape=Scalar("text"), list_shape=ListOf(Scalar("text")))
 _KIND: Final = OneOf("kind of existing right", {kind.value: kind.value.replace("-", " ") for kind in Kind})
 _STATES: Final = dict.fromkeys(STATES, "as in the life cycle of its kind")
 _STATE: Final = OneOf("state of an existing right", _STATES)
 _STATUS_MEANING: Final = OneOf("meaning of a status", _STATES | {NO_STATE: "the dates and the kind code decide"})
-_FILES: Final = ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True))
+_FILES: Final = ShapeByYamlForm(scalar_shape=Scalar("path"), list_shape=ListOf(Scalar("path"), drops_duplicates=True))
 
-HOLDINGS_SOURCE: Final = Group(
+HOLDINGS_SOURCE: Final = KeyGroup(
     "register of an office",
     (
         Key("files", _FILES, "tables, XML or JSON files, archives or folders beside this file"),
@@ -187,19 +187,27 @@ HOLDINGS_SOURCE: Final = Group(
             Scalar("whole"),
             "the most rights in one entry",
             default="as many as fit",
-            above=ExclusiveMinimum(0, "an entry holds at least one right", "write 1 or more"),
+            exclusive_minimum=ExclusiveMinimum(0, "an entry holds at least one right", "write 1 or more"),
         ),
         Key("ledger", Scalar("ledger"), "which of several ledgers gets them", default="that of the office"),
-        Key("named", ListOf(Scalar("name"), least=0), "in place of the files, as ipchain writes it for real offices"),
+        Key(
+            "named",
+            ListOf(Scalar("name"), min_length=0),
+            "in place of the files, as ipchain writes it for real offices",
+        ),
     ),
-    exclusive=(("at", "after"), ("files", "named")),
+    mutually_exclusive=(("at", "after"), ("files", "named")),
 )
 
 HOLDINGS: Final = Key(
     "holdings",
     MappingOf(
         Scalar("office"),
-        ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True), group=HOLDINGS_SOURCE),
+        ShapeByYamlForm(
+            scalar_shape=Scalar("path"),
+            list_shape=ListOf(Scalar("path"), drops_duplicates=True),
+            mapping_shape=HOLDINGS_SOURCE,
+        ),
     ),
     "the files with each office's existing rights",
     default="none",

@@ -14,17 +14,17 @@ from ipchain.problems import truncate
 from ipchain.rights.acts import get_act_kind, list_verbs_where
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
-    Context,
     Fields,
     Key,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
     make_dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
-from ipchain.scenario.sections.steps.duties import DUTY_WORDS
+from ipchain.scenario.sections.steps.duties import DUTY_KEYWORDS
 from ipchain.scenario.yaml.money import Money
 from ipchain.structs import replaceable
 from ipchain.suggestions import did_you_mean, format_short_list
@@ -104,28 +104,32 @@ class Owed(Struct, frozen=True):
 LawCheck = LegalEffect | DealEnds | Settles | RanksFrom | Owed | ReadBy
 
 
-def _check_legal_effect(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_legal_effect(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     report = context.report
     step = context.steps.get(fields.get("step", ""))
     if step is not None and not get_act_kind(step.verb).has_legal_effect:
         message = f"'{fields['step']}' is a step with '{step.verb}', whose effect in law is not looked at"
         *verbs, last_verb = list_verbs_where(lambda act: act.has_legal_effect)
-        report.add("E209", details.fields["of"].spot, message, f"name a step with {', '.join(verbs)} or {last_verb}")
+        report.add(
+            "E209", details.fields["of"].position, message, f"name a step with {', '.join(verbs)} or {last_verb}"
+        )
         return
 
     first_key_by_office: dict[str, str] = {}
     for key in ("in", "not_in", "unknown_in"):
-        for office in details.values(key, str):
+        for office in details.get_values(key, str):
             first_key = first_key_by_office.setdefault(office, key)
             if first_key != key:
                 message = f"{office} stands under '{first_key}' and under '{key}'"
                 report.add("E209", details.key_positions[key], message, "one act has one answer at one office")
 
     if set(details.key_positions) <= {"of"}:
-        report.add("E203", details.spot, "it does not say what effect it has", "write 'in: [...]' or 'not_in: [...]'")
+        report.add(
+            "E203", details.position, "it does not say what effect it has", "write 'in: [...]' or 'not_in: [...]'"
+        )
 
 
-def _check_deal(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_deal(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     name = fields.get("deal")
     known_deals = dict.fromkeys(step.deal for step in context.steps.values() if step.deal)
     if name is None or name in known_deals:
@@ -134,28 +138,28 @@ def _check_deal(fields: Fields, details: ParsedMapping, context: Context) -> Non
     message = f"no step is part of a deal '{truncate(name)}'"
     note = did_you_mean(name, known_deals) or "write 'deal: ...' in the steps that belong to it"
     advice = [f"Known here: {format_short_list(known_deals)}."] if known_deals else []
-    context.report.add("E404", details.fields["name"].spot, message, note, *advice)
+    context.report.add("E404", details.fields["name"].position, message, note, *advice)
 
 
-def _check_settles(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_settles(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     if not {"days", "open_at"} & set(details.key_positions):
         message = "it does not say when it is settled"
-        context.report.add("E203", details.spot, message, "write 'days: {EM: 90}' or 'open_at: [DE]'")
+        context.report.add("E203", details.position, message, "write 'days: {EM: 90}' or 'open_at: [DE]'")
     for office, days in fields.get("days", ()):
         if office in fields.get("open_at", ()):
             message = f"{office} is settled after {days} days and open still"
             context.report.add("E209", details.key_positions["open_at"], message, "take one of the two away")
 
 
-def _check_confidential(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_confidential(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     step = context.steps.get(fields.get("step", ""))
     if step is not None and not step.readers:
         message = f"'{fields['step']}' enters no confidential text"
         note = "write 'confidential: {to: [...], text: ...}' there"
-        context.report.add("E209", details.fields["of"].spot, message, note)
+        context.report.add("E209", details.fields["of"].position, message, note)
 
 
-_OFFICES: Final = ListOf(Scalar("office"), unique=True)
+_OFFICES: Final = ListOf(Scalar("office"), drops_duplicates=True)
 
 
 LAW_CHECKS: Final = (
@@ -167,7 +171,7 @@ LAW_CHECKS: Final = (
             "of",
             Scalar("step"),
             "the step whose act is looked at: assign, license, pledge or extend",
-            required=True,
+            is_required=True,
             attribute="step",
         ),
         Key("in", _OFFICES, "offices where it has effect against third parties", attribute="has"),
@@ -181,7 +185,7 @@ LAW_CHECKS: Final = (
         "deal",
         DealEnds,
         "a deal of several steps ends in a certain way",
-        Key("name", Scalar("name"), "the name that its steps carry under 'deal'", required=True, attribute="deal"),
+        Key("name", Scalar("name"), "the name that its steps carry under 'deal'", is_required=True, attribute="deal"),
         Key(
             "is",
             OneOf(
@@ -193,7 +197,7 @@ LAW_CHECKS: Final = (
                 },
             ),
             "how it ends",
-            required=True,
+            is_required=True,
             attribute="ending",
         ),
         check=_check_deal,
@@ -202,7 +206,7 @@ LAW_CHECKS: Final = (
         "settles",
         Settles,
         "a right's status is settled: it can no longer be opposed",
-        Key("right", Scalar("right"), "the right that is looked at", required=True),
+        Key("right", Scalar("right"), "the right that is looked at", is_required=True),
         Key("days", MappingOf(Scalar("office"), Scalar("whole")), "days from the filing there until it is settled"),
         Key("open_at", _OFFICES, "offices where it is still open at the end"),
         check=_check_settles,
@@ -211,8 +215,8 @@ LAW_CHECKS: Final = (
         "ranks_from",
         RanksFrom,
         "a right ranks from a day: that of its filing, or an earlier one that it inherits",
-        Key("right", Scalar("right"), "the right that is looked at", required=True),
-        Key("day", Scalar("date"), "the day", required=True),
+        Key("right", Scalar("right"), "the right that is looked at", is_required=True),
+        Key("day", Scalar("date"), "the day", is_required=True),
         Key("at_office", Scalar("office"), "whose register is meant", default="the office where it was filed"),
         since=EDITION_2027,
     ),
@@ -220,23 +224,23 @@ LAW_CHECKS: Final = (
         "owed",
         Owed,
         "what is due and not paid at the end",
-        Key("by", Scalar("party"), "an owner or a licensee", required=True),
-        Key("to", Scalar("party-or-office"), "who gets the royalty, or the office", required=True),
-        Key("exactly", Scalar("money"), "the amount, with any surcharge", required=True),
+        Key("by", Scalar("party"), "an owner or a licensee", is_required=True),
+        Key("to", Scalar("party-or-office"), "who gets the royalty, or the office", is_required=True),
+        Key("exactly", Scalar("money"), "the amount, with any surcharge", is_required=True),
         Key("right", Scalar("right"), "only for this right", default="all rights"),
-        Key("for", DUTY_WORDS, "only this duty", default="all duties", attribute="duty"),
+        Key("for", DUTY_KEYWORDS, "only this duty", default="all duties", attribute="duty"),
         since=EDITION_2027,
     ),
     make_dataclass_key(
         "confidential",
         ReadBy,
         "a confidential text can be read by some offices and by no others",
-        Key("of", Scalar("step"), "the step with the confidential text", required=True, attribute="step"),
+        Key("of", Scalar("step"), "the step with the confidential text", is_required=True, attribute="step"),
         Key(
             "read_by",
-            ListOf(Scalar("office"), least=0, unique=True),
+            ListOf(Scalar("office"), min_length=0, drops_duplicates=True),
             "exactly these offices can read it; none after an erasure",
-            required=True,
+            is_required=True,
             attribute="readers",
         ),
         check=_check_confidential,

@@ -20,22 +20,22 @@ from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.neighbours import SHAREABLE_GROUPS
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Context,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     OneOf,
+    ReadContext,
     Scalar,
+    ShapeByYamlForm,
     build_group_value,
     document_defaults,
     write_fields,
 )
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
-from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_WORDS, Consensus, write_consensus_lines
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
+from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_KEYWORDS, Consensus, write_consensus_lines
 from ipchain.scenario.sections.following import FOLLOWS, Follows
-from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_WORDS, Governance, write_governance_lines
+from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_KEYWORDS, Governance, write_governance_lines
 from ipchain.scenario.sections.identities import LEDGER_ROLE
 from ipchain.scenario.sections.network import Network, compute_delays
 from ipchain.scenario.sections.steps import assign_ids
@@ -119,24 +119,24 @@ def find_link_between(links: Iterable[LedgerLink], first: str, second: str) -> L
     return next((link for link in links if set(link.between) == {first, second}), None)
 
 
-LEDGER: Final = Group(
+LEDGER: Final = KeyGroup(
     "ledger",
     (
         Key(
             "offices",
             ListOf(Scalar("office")),
             "the codes of its offices; who they are stands once, under the scenario's 'offices'",
-            required=True,
+            is_required=True,
         ),
         Key(
             "consensus",
-            ByForm(single=MODEL_WORDS, group=CONSENSUS),
+            ShapeByYamlForm(scalar_shape=MODEL_KEYWORDS, mapping_shape=CONSENSUS),
             "how its offices order it",
             default="the scenario's",
         ),
         Key(
             "governance",
-            ByForm(single=GOVERNANCE_WORDS, group=GOVERNANCE),
+            ShapeByYamlForm(scalar_shape=GOVERNANCE_KEYWORDS, mapping_shape=GOVERNANCE),
             "how its offices decide about themselves",
             default="the scenario's",
         ),
@@ -144,12 +144,12 @@ LEDGER: Final = Group(
     ),
 )
 
-LINK: Final = Group(
+LINK: Final = KeyGroup(
     "link between ledgers",
     document_defaults(
         LedgerLink,
         Key("id", Scalar("name"), "the name other places use for this link", default="its number"),
-        Key("between", ListOf(Scalar("ledger"), least=2), "the two ledgers", required=True),
+        Key("between", ListOf(Scalar("ledger"), min_length=2), "the two ledgers", is_required=True),
         Key(
             "proof",
             OneOf(
@@ -161,17 +161,29 @@ LINK: Final = Group(
                 },
             ),
             "what the receiving ledger believes",
-            always=True,
+            is_always_written=True,
         ),
-        Key("notaries", ListOf(Scalar("office"), unique=True), "the offices of both ledgers that sign", default="none"),
+        Key(
+            "notaries",
+            ListOf(Scalar("office"), drops_duplicates=True),
+            "the offices of both ledgers that sign",
+            default="none",
+        ),
         Key(
             "signatures",
             Scalar("whole"),
             "how many members or notaries of the sending ledger must sign",
             default="the quorum of its consensus; most of its notaries",
         ),
-        Key("relayers", Scalar("whole"), "how many carry its packets; one that works is enough", always=True),
-        Key("expires", Scalar("duration"), "how long a packet is valid, by the receiver's ledger time", always=True),
+        Key(
+            "relayers", Scalar("whole"), "how many carry its packets; one that works is enough", is_always_written=True
+        ),
+        Key(
+            "expires",
+            Scalar("duration"),
+            "how long a packet is valid, by the receiver's ledger time",
+            is_always_written=True,
+        ),
         Key(
             "heard_within",
             Scalar("duration"),
@@ -193,25 +205,27 @@ LINK: Final = Group(
                         "deposits": "the fingerprints of all deposits, and the rights that have one",
                     },
                 ),
-                least=0,
-                unique=True,
+                min_length=0,
+                drops_duplicates=True,
             ),
             "what the two ledgers publish of a right that both have, and of deposits",
             default="everything",
-            since=EDITION_2027,
+            since_edition=EDITION_2027,
         ),
     ),
     value=LedgerLink,
 )
 
 
-def check_ledger_or_link_name(leaf: Leaf, noun: str, known_names: Collection[str], report: ProblemReport) -> bool:
-    """Return whether the leaf names an existing ledger or link (as `noun` says). If not, report it (E412)."""
+def check_ledger_or_link_name(
+    leaf: ParsedScalar, noun: str, known_names: Collection[str], report: ProblemReport
+) -> bool:
+    """Return whether the scalar names an existing ledger or link (as `noun` says). If not, report it (E412)."""
     if leaf.text in known_names:
         return True
     fallback_note = f"write one of {format_short_list(known_names)}" if known_names else f"add it under '{noun}s'"
     note = did_you_mean(leaf.text, known_names) or fallback_note
-    report.add("E412", leaf.spot, f"there is no {noun} '{truncate(leaf.text)}'", note)
+    report.add("E412", leaf.position, f"there is no {noun} '{truncate(leaf.text)}'", note)
     return False
 
 
@@ -219,13 +233,15 @@ def parse_ledger_offices(
     top: ParsedMapping, offices: Sequence[OfficeId], report: ProblemReport
 ) -> dict[str, tuple[OfficeId, ...]]:
     """Parse the offices of each ledger, in the order of `offices`. Every office must belong to at least one."""
-    ledgers_block = top.block("ledgers") or ParsedMapping(top.locate_key("ledgers"))
+    ledgers_block = top.get_mapping("ledgers") or ParsedMapping(top.locate_key("ledgers"))
     ledger_count = len(ledgers_block.key_positions)
     if ledger_count < 2:
         note = "add another, or take 'ledgers' away: a scenario has one ledger"
-        report.add("E206", ledgers_block.spot, "'ledgers' needs at least two ledgers", note)
+        report.add("E206", ledgers_block.position, "'ledgers' needs at least two ledgers", note)
     elif ledger_count > MAX_LEDGERS:
-        report.add("E302", ledgers_block.spot, f"{ledger_count:,} ledgers are more than {MAX_LEDGERS}", "write fewer")
+        report.add(
+            "E302", ledgers_block.position, f"{ledger_count:,} ledgers are more than {MAX_LEDGERS}", "write fewer"
+        )
 
     offices_by_ledger: dict[str, tuple[OfficeId, ...]] = {}
     for name, block in ledgers_block.fields.items():
@@ -244,7 +260,7 @@ def parse_ledger_offices(
         verb = "sits" if len(unassigned_offices) == 1 else "sit"
         message = f"{format_short_list(unassigned_offices)} {verb} on no ledger"
         note = f"add {unassigned_offices[0]} to the 'offices' of a ledger, or take it away"
-        report.add("E409", ledgers_block.spot, message, note)
+        report.add("E409", ledgers_block.position, message, note)
     return offices_by_ledger
 
 
@@ -252,14 +268,14 @@ def _read_office_codes(ledger_block: ParsedMapping, report: ProblemReport) -> se
     """Read the codes under a ledger's `offices`, and report duplicates."""
     codes: set[str] = set()
     for leaf in ledger_block.items("offices"):
-        assert isinstance(leaf, Leaf)
+        assert isinstance(leaf, ParsedScalar)
         if leaf.text in codes:
-            report.add("E408", leaf.spot, f"the office '{leaf.text}' stands twice", "take one of the two away")
+            report.add("E408", leaf.position, f"the office '{leaf.text}' stands twice", "take one of the two away")
         codes.add(leaf.text)
     return codes
 
 
-def parse_links(top: ParsedMapping, ledgers: Collection[str], context: Context) -> tuple[LedgerLink, ...]:
+def parse_links(top: ParsedMapping, ledgers: Collection[str], context: ReadContext) -> tuple[LedgerLink, ...]:
     """Parse the valid links in file order."""
     report = context.report
     links: list[LedgerLink] = []
@@ -267,23 +283,23 @@ def parse_links(top: ParsedMapping, ledgers: Collection[str], context: Context) 
         link: LedgerLink | None = build_group_value(
             LINK, block, context, id=link_id, line=block.locate_key("between").line
         )
-        ends = [leaf for leaf in block.items("between") if isinstance(leaf, Leaf)]
+        ends = [leaf for leaf in block.items("between") if isinstance(leaf, ParsedScalar)]
         unknown_ends = [leaf for leaf in ends if not check_ledger_or_link_name(leaf, "ledger", ledgers, report)]
         if link is None or unknown_ends:
             continue
 
         if len(ends) != 2 or ends[0].text == ends[1].text:
             note = "name two ledgers, and write another link for each further pair"
-            report.add("E409", ends[-1].spot, "a link joins two different ledgers", note)
+            report.add("E409", ends[-1].position, "a link joins two different ledgers", note)
         elif duplicate := find_link_between(links, *link.between):
             message = f"'{duplicate.id}' in line {duplicate.line} joins these ledgers already, in both directions"
             report.add("E408", block.locate_key("between"), message, "take one of the two away")
         elif duplicate := next((earlier_link for earlier_link in links if earlier_link.id == link.id), None):
             message = f"the id '{link.id}' stands twice; line {duplicate.line} has it already"
-            report.add("E408", block.fields["id"].spot, message, "give one of the two another id")
+            report.add("E408", block.fields["id"].position, message, "give one of the two another id")
         elif not 1 <= link.relayers <= MAX_RELAYERS:
             message = f"a link has from 1 to {MAX_RELAYERS} relayers"
-            report.add("E302", block.fields["relayers"].spot, message, "write 2; a 'relay' fault can silence them")
+            report.add("E302", block.fields["relayers"].position, message, "write 2; a 'relay' fault can silence them")
         else:
             links.append(link)
     return tuple(links)
@@ -324,17 +340,17 @@ def _check_notaries(
     if not link.notaries:
         suggested_notaries = sorted({office for end in ends for office in end.offices[:3]})
         note = f"write 'notaries: {format_inline_list(suggested_notaries)}'"
-        report.add("E203", block.fields["proof"].spot, "the link does not say who its notaries are", note)
+        report.add("E203", block.fields["proof"].position, "the link does not say who its notaries are", note)
         return
 
     for leaf in block.items("notaries"):
-        if isinstance(leaf, Leaf) and not any(leaf.text in end.offices for end in ends):
+        if isinstance(leaf, ParsedScalar) and not any(leaf.text in end.offices for end in ends):
             message = f"{leaf.text} sits on neither ledger of the link, so it cannot see what leaves"
-            report.add("E413", leaf.spot, message, f"name an office of '{ends[0].name}' or '{ends[1].name}'")
+            report.add("E413", leaf.position, message, f"name an office of '{ends[0].name}' or '{ends[1].name}'")
     for end in ends:
         if not link.list_signers(end):
             message = f"no notary sits on '{end.name}', so nobody can sign its packets and answers"
-            report.add("E609", block.fields["notaries"].spot, message, f"add {end.offices[0]}")
+            report.add("E609", block.fields["notaries"].position, message, f"add {end.offices[0]}")
 
 
 def _check_signature_count(
@@ -362,7 +378,7 @@ def _check_signature_count(
     else:
         message = "a proof without a signature proves nothing"
     note = f"write a number from 1 to {signer_count}, or take 'signatures' away"
-    report.add("E609", block.fields["signatures"].spot, message, note)
+    report.add("E609", block.fields["signatures"].position, message, note)
 
 
 def _check_timeouts(
@@ -372,7 +388,7 @@ def _check_timeouts(
     slower_ledger = max(link.between, key=block_times_us.__getitem__)
     block_us = -(-block_times_us[slower_ledger] // 1000) * 1000  # rounded up to whole milliseconds
     if link.expires_us <= block_us:
-        position = block.fields["expires"].spot if "expires" in block.fields else block.locate_key("between")
+        position = block.fields["expires"].position if "expires" in block.fields else block.locate_key("between")
         message = (
             f"packets expire after {format_duration(link.expires_us)}, "
             f"and one block of '{slower_ledger}' takes {format_duration(block_us)}"
@@ -384,7 +400,7 @@ def _check_timeouts(
     if "heard_within" in block.fields and link.heard_within_us < minimum_us:
         minimum = format_duration(minimum_us)
         message = f"the link would sleep without any fault: a heartbeat and its answer can take {minimum}"
-        report.add("E609", block.fields["heard_within"].spot, message, f"write at least '{minimum}'")
+        report.add("E609", block.fields["heard_within"].position, message, f"write at least '{minimum}'")
 
 
 def write_ledger_model_lines(ledger: Ledger) -> dict[str, list[YamlLine]]:

@@ -10,14 +10,14 @@ from msgspec import Struct
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
-    Context,
     ExclusiveMinimum,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
     document_defaults,
 )
@@ -67,47 +67,52 @@ CROSS_OFFICE_ACTS: Final = {
     "extend": "an extension to an office of 'to'",
     "move": "a move of the title to an office of 'to'",
 }
-ACT_WORDS: Final = OneOf(
+ACT_KEYWORDS: Final = OneOf(
     "act of a load",
     {"register": "a filing", "assign": "a sale", "license": "a licence", "renew": "a renewal", **CROSS_OFFICE_ACTS},
 )
 
-_RATE_CHANGE: Final = Group(
+_RATE_CHANGE: Final = KeyGroup(
     "change of rate",
     document_defaults(
         RateChange,
-        Key("at", Scalar("duration"), "the moment of the run", required=True),
-        Key("rate", Scalar("rate"), "the rate from then on", required=True),
+        Key("at", Scalar("duration"), "the moment of the run", is_required=True),
+        Key("rate", Scalar("rate"), "the rate from then on", is_required=True),
         Key("ramp", Scalar("yes-no"), "the rate moves there evenly instead of jumping"),
     ),
     value=RateChange,
 )
 
-_RENEWALS: Final = Group(
+_RENEWALS: Final = KeyGroup(
     "renewals",
     (
         Key(
             "count",
             Scalar("whole"),
             "how many rights",
-            required=True,
-            above=ExclusiveMinimum(0, "it renews nothing", "write 1"),
+            is_required=True,
+            exclusive_minimum=ExclusiveMinimum(0, "it renews nothing", "write 1"),
         ),
-        Key("from", Scalar("duration"), "when the renewals begin", required=True),
+        Key("from", Scalar("duration"), "when the renewals begin", is_required=True),
     ),
     value=Renewals,
 )
 
 SHAPE_KEYS: Final = (
-    Key("mix", MappingOf(ACT_WORDS, Scalar("whole")), "the weight of each act", default="only filings"),
-    Key("to", ListOf(Scalar("office"), unique=True), "where the mix extends and moves rights to", since=EDITION_2027),
+    Key("mix", MappingOf(ACT_KEYWORDS, Scalar("whole")), "the weight of each act", default="only filings"),
+    Key(
+        "to",
+        ListOf(Scalar("office"), drops_duplicates=True),
+        "where the mix extends and moves rights to",
+        since_edition=EDITION_2027,
+    ),
     Key("changes", ListOf(_RATE_CHANGE), "later rates, in order", default="none"),
     Key(
         "clients",
         Scalar("whole"),
         "a closed loop: so many clients at each office wait for their last request",
         default="an open loop",
-        above=ExclusiveMinimum(0, "a closed loop needs a client", "write 1 or more"),
+        exclusive_minimum=ExclusiveMinimum(0, "a closed loop needs a client", "write 1 or more"),
     ),
     Key("renewals", _RENEWALS, "so many rights are filed, and later renewed, both evenly at 'rate'", default="none"),
     Key("replay", Scalar("path"), "a table of dated acts, played at the mean 'rate'", default="none"),
@@ -116,7 +121,7 @@ SHAPE_KEYS: Final = (
 SHAPE_EXCLUSIVE: Final = (("model", "changes", "clients", "replay", "renewals"), ("mix", "replay", "renewals"))
 
 
-def check_load_shape(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def check_load_shape(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Report the keys of a load that are out of range, or that do not fit together."""
     report = context.report
     _check_mix(fields, block, context)
@@ -133,7 +138,7 @@ def check_load_shape(fields: Fields, block: ParsedMapping, context: Context) -> 
     _check_rate_changes(fields, block, context)
 
 
-def _check_mix(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_mix(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Check that a mix has filings, and that `to` is written exactly if some act goes to another office."""
     report = context.report
     if "mix" in fields and not dict(fields["mix"]).get("register"):
@@ -148,7 +153,7 @@ def _check_mix(fields: Fields, block: ParsedMapping, context: Context) -> None:
         report.add("E209", block.key_positions["to"], "no act of this load goes anywhere", "add 'extend: 1' to 'mix'")
 
 
-def _check_renewals(renewals: Renewals, fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_renewals(renewals: Renewals, fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Check that the filings end before the renewals begin, and that the renewals end before the load does."""
     office_count = 1 if fields["shared"] else max(len(fields["at_offices"]), 1)
     phase_us = int(renewals.count * SECOND / (fields["rate"] * office_count))
@@ -160,7 +165,7 @@ def _check_renewals(renewals: Renewals, fields: Fields, block: ParsedMapping, co
         context.report.add("E503", block.locate_key("renewals"), message, note)
 
 
-def _check_rate_changes(fields: Fields, block: ParsedMapping, context: Context) -> None:
+def _check_rate_changes(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
     """Check that the changes are in ascending order, and within the time of the load."""
     changes = fields.get("changes", ())
     if not all(changes):

@@ -38,8 +38,8 @@ def parse_metric_bound(text: str, metric: str) -> Fraction | InvalidValue:
         return InvalidValue("E311", message, f"write it like '{example} / year'")
 
     bound = _parse_in_unit(amount.strip(), unit)
-    if isinstance(bound, InvalidValue) and bound.meant:
-        return replace(bound, note=f"write '{bound.meant} / year'", meant=f"{bound.meant} / year")
+    if isinstance(bound, InvalidValue) and bound.correction:
+        return replace(bound, note=f"write '{bound.correction} / year'", correction=f"{bound.correction} / year")
     return bound
 
 

@@ -26,38 +26,38 @@ class Metric(Struct, frozen=True):
     unit: Unit
     stats: tuple[str, ...]
     """The statistics that tables show. The first is the default."""
-    counts: str = ""
+    counted_noun: str = ""
     """The name of the things counted, where that is more specific than `unit`."""
-    needs: Literal["", "requests", "motions", "holdings", "costs", "clients", "witness"] = ""
+    prerequisite: Literal["", "requests", "motions", "holdings", "costs", "clients", "witness"] = ""
     """What a scenario must contain for the metric to have any samples."""
-    by_verb: bool = False
+    has_verb_filter: bool = False
     """Whether the key `of` can restrict it to one verb."""
-    by_office: bool = False
+    has_office_filter: bool = False
     """Whether the key `at_office` can restrict it to one office."""
-    by_kind: bool = False
+    has_message_kind_breakdown: bool = False
     """Whether its details are broken down by kind of message."""
-    is_one_figure: bool = False
+    is_single_value: bool = False
     """Whether a run yields a single value, so that only the first statistic applies."""
     more_is_better: bool = False
     """The direction of the metric, which decides which of several ledgers is the worst."""
-    unavailable: bool = False
+    is_unavailable: bool = False
     source: str = "docs/results.md"
     """The page that documents the metric, or the reference to its plugin."""
     is_whole_run: bool = False
     """Whether it always covers the whole run. It then takes no time window, and only the statistics in `stats`."""
-    without_sample: str = "no-sample"
+    no_sample_sentence_key: str = "no-sample"
     """The key of the sentence `limit.<key>` that explains why a run has no value."""
     is_plugin: bool = False
 
     @property
-    def stat(self) -> str:
+    def default_stat(self) -> str:
         """The default statistic."""
         return self.stats[0]
 
     @property
     def stored_unit(self) -> str:
         """The name of the unit in stored measurements and in tables."""
-        return self.counts or {"time": "us", "per second": "1/s"}.get(self.unit, self.unit)
+        return self.counted_noun or {"time": "us", "per second": "1/s"}.get(self.unit, self.unit)
 
     @property
     def definition(self) -> str:
@@ -88,73 +88,76 @@ _REGISTRY_PAGE: Final = "docs/common-identity.md"
 _INTEROPERABILITY: Final = (
     Metric(
         "round_trip_loss", "share of the fields of records that may be lost on the way to another office and back",
-        "share", ("mean",), by_office=True, without_sample="no-record",
+        "share", ("mean",), has_office_filter=True, no_sample_sentence_key="no-record",
     ),
     Metric(
-        "certain_round_trip_loss", "the part of 'round_trip_loss' that is certain", "share", ("mean",), by_office=True,
-        without_sample="no-record",
+        "certain_round_trip_loss", "the part of 'round_trip_loss' that is certain", "share", ("mean",),
+        has_office_filter=True,
+        no_sample_sentence_key="no-record",
     ),
     *(
         Metric(
             f"{layer}_pass_rate", f"share of the exchanges reaching the {layer} layer that pass it", "share", ("mean",),
-            by_office=True, more_is_better=True, without_sample="layer-not-reached",
+            has_office_filter=True, more_is_better=True, no_sample_sentence_key="layer-not-reached",
         )
         for layer in ("technical", "semantic", "organisational", "legal")
     ),
     Metric(
-        "strict_score", "the product of the four pass rates", "share", ("mean",), by_office=True, more_is_better=True,
-        without_sample="no-score",
+        "strict_score", "the product of the four pass rates", "share", ("mean",), has_office_filter=True,
+        more_is_better=True,
+        no_sample_sentence_key="no-score",
     ),
     Metric(
-        "weakest_link", "the lowest of the four pass rates", "share", ("mean",), by_office=True, more_is_better=True,
-        without_sample="no-score",
+        "weakest_link", "the lowest of the four pass rates", "share", ("mean",), has_office_filter=True,
+        more_is_better=True,
+        no_sample_sentence_key="no-score",
     ),
     Metric(
         "divergence", "share of rights whose status differs between two offices for over 10 s", "share", ("mean",),
-        without_sample="no-copies",
+        no_sample_sentence_key="no-copies",
     ),
     Metric(
-        "staleness", "age of an office's newest entry from another office", "time", ("p95",), by_office=True,
-        without_sample="no-foreign-entry",
+        "staleness", "age of an office's newest entry from another office", "time", ("p95",), has_office_filter=True,
+        no_sample_sentence_key="no-foreign-entry",
     ),
     Metric(
         "deadlines_met", "share of the claims due within a legal deadline that also count as in time", "share",
-        ("mean",), more_is_better=True, without_sample="no-claim",
+        ("mean",), more_is_better=True, no_sample_sentence_key="no-claim",
     ),
     Metric(
         "mapping_coverage", "share of an office's status codes with a common word at both offices of a pair", "share",
-        _PAIR_STATS, more_is_better=True, without_sample="no-pair",
+        _PAIR_STATS, more_is_better=True, no_sample_sentence_key="no-pair",
     ),
     Metric(
         "sourced_mapping_coverage", "'mapping_coverage' by published sources alone", "share", _PAIR_STATS,
-        more_is_better=True, without_sample="no-pair",
+        more_is_better=True, no_sample_sentence_key="no-pair",
     ),
     Metric(
         "status_agreement", "Cohen's kappa of the status words of a pair of offices, from -1 to 1", "kappa",
-        _PAIR_STATS, more_is_better=True, without_sample="no-kappa",
+        _PAIR_STATS, more_is_better=True, no_sample_sentence_key="no-kappa",
     ),
     Metric(
         "sourced_status_agreement", "'status_agreement' by published sources alone", "kappa", _PAIR_STATS,
-        more_is_better=True, without_sample="no-kappa",
+        more_is_better=True, no_sample_sentence_key="no-kappa",
     ),
     Metric(
         "status_contradictions", "meanings whose status labels map to different common words", "count", ("total",),
-        counts="contradictions", without_sample="no-labels",
+        counted_noun="contradictions", no_sample_sentence_key="no-labels",
     ),
 )  # fmt: skip
 
 _OFFICE_COSTS: Final = (
     Metric(
-        "office_storage", "what an office adds to its store", "bytes", _OFFICE_STATS, by_office=True,
+        "office_storage", "what an office adds to its store", "bytes", _OFFICE_STATS, has_office_filter=True,
         source=_COSTS_PAGE,
     ),
     Metric(
-        "office_traffic", "what an office sends and receives", "bytes", _OFFICE_STATS, by_office=True,
+        "office_traffic", "what an office sends and receives", "bytes", _OFFICE_STATS, has_office_filter=True,
         source=_COSTS_PAGE,
     ),
     Metric(
         "office_processor_time", "how long an office's processor works; needs 'costs'", "time", _OFFICE_STATS,
-        needs="costs", by_office=True, source=_COSTS_PAGE,
+        prerequisite="costs", has_office_filter=True, source=_COSTS_PAGE,
     ),
 )  # fmt: skip
 
@@ -173,90 +176,97 @@ WIRE_METRIC_BY_PAYLOAD_METRIC: Final[Mapping[str, str]] = MappingProxyType(
 METRICS: Final = _build_catalogue(
     Metric(
         "time_to_final", "from the moment a request was due until its office holds it as final", "time", _REQUEST_STATS,
-        needs="requests", by_verb=True, by_office=True,
+        prerequisite="requests", has_verb_filter=True, has_office_filter=True,
     ),
     Metric(
         "time_to_everywhere", "from the moment a request was due until every office holds it", "time", _REQUEST_STATS,
-        needs="requests", by_verb=True, by_office=True,
+        prerequisite="requests", has_verb_filter=True, has_office_filter=True,
     ),
     Metric(
         "time_to_reply",
         "from the moment a request of the load was due until its client has the reply; needs 'clients'", "time",
-        _REQUEST_STATS, needs="clients", by_verb=True, by_office=True,
+        _REQUEST_STATS, prerequisite="clients", has_verb_filter=True, has_office_filter=True,
     ),
     Metric(
-        "throughput", "entries that become final per second", "per second", ("mean", "min", "max"), counts="entries/s",
-        by_office=True, more_is_better=True,
+        "throughput", "entries that become final per second", "per second", ("mean", "min", "max"),
+        counted_noun="entries/s",
+        has_office_filter=True, more_is_better=True,
     ),
     Metric(
-        "availability", "share of requests decided within 10 s", "share", ("mean",), needs="requests", by_verb=True,
-        by_office=True, is_one_figure=True, more_is_better=True,
+        "availability", "share of requests decided within 10 s", "share", ("mean",), prerequisite="requests",
+        has_verb_filter=True,
+        has_office_filter=True, is_single_value=True, more_is_better=True,
     ),
-    Metric("office_lag", "entries behind the most advanced office", "entries", ("max", "mean"), by_office=True),
+    Metric("office_lag", "entries behind the most advanced office", "entries", ("max", "mean"), has_office_filter=True),
     Metric(
-        "final_entries", "entries that an office makes final", "entries", ("total",), by_office=True,
-        is_one_figure=True, more_is_better=True,
+        "final_entries", "entries that an office makes final", "entries", ("total",), has_office_filter=True,
+        is_single_value=True, more_is_better=True,
     ),
     Metric(
-        "messages_per_final", "messages sent for each final entry", "count", ("mean",), counts="messages",
-        is_one_figure=True,
+        "messages_per_final", "messages sent for each final entry", "count", ("mean",), counted_noun="messages",
+        is_single_value=True,
     ),
-    Metric("bytes_per_final", "bytes sent for each final entry", "bytes", ("mean",), is_one_figure=True),
+    Metric("bytes_per_final", "bytes sent for each final entry", "bytes", ("mean",), is_single_value=True),
     Metric("proposal_to_first_commit", "from a proposal until the first office commits it", "time", _BLOCK_STATS),
     Metric("proposal_to_last_commit", "from a proposal until the last office commits it", "time", _BLOCK_STATS),
     Metric(
-        "messages_per_decision", "messages sent for each block with entries", "count", ("mean",), counts="messages",
-        by_kind=True, is_one_figure=True,
+        "messages_per_decision", "messages sent for each block with entries", "count", ("mean",),
+        counted_noun="messages",
+        has_message_kind_breakdown=True, is_single_value=True,
     ),
     Metric(
-        "bytes_per_decision", "bytes sent for each block with entries", "bytes", ("mean",), by_kind=True,
-        is_one_figure=True,
+        "bytes_per_decision", "bytes sent for each block with entries", "bytes", ("mean",),
+        has_message_kind_breakdown=True,
+        is_single_value=True,
     ),
     Metric(
         "busy_share", "share of the time in which an office's processor works; needs 'costs'", "share",
-        ("max", "mean", "min"), needs="costs", by_office=True,
+        ("max", "mean", "min"), prerequisite="costs", has_office_filter=True,
     ),
     Metric(
-        "leader_changes", "how often the leader or primary changes", "count", ("total",), counts="changes",
-        is_one_figure=True,
+        "leader_changes", "how often the leader or primary changes", "count", ("total",), counted_noun="changes",
+        is_single_value=True,
     ),
     Metric("time_without_leader", "how long no office leads", "time", ("total", "max")),
     Metric("recovery_time", "from the end of a fault until work goes on", "time", ("max", "mean")),
     Metric(
         "decision_time", "from a proposal to its decision", "time", ("median", "p95", "p90", "mean", "min", "max"),
-        needs="motions",
+        prerequisite="motions",
     ),
     Metric(
-        "participation", "share of the entitled votes that were cast", "share", ("mean", "min", "max"), needs="motions",
+        "participation", "share of the entitled votes that were cast", "share", ("mean", "min", "max"),
+        prerequisite="motions",
         more_is_better=True,
     ),
     Metric(
-        "deadlock_rate", "share of proposals that lapsed without a result", "share", ("mean",), needs="motions",
-        is_one_figure=True,
+        "deadlock_rate", "share of proposals that lapsed without a result", "share", ("mean",), prerequisite="motions",
+        is_single_value=True,
     ),
     Metric(
         "losing_share", "share of an office's yes and no ballots that lost", "share", ("max", "mean", "min"),
-        needs="motions", by_office=True,
+        prerequisite="motions", has_office_filter=True,
     ),
     Metric(
-        "refused_share", "share of requests that were refused", "share", ("mean",), needs="requests", by_verb=True,
-        by_office=True, is_one_figure=True,
+        "refused_share", "share of requests that were refused", "share", ("mean",), prerequisite="requests",
+        has_verb_filter=True,
+        has_office_filter=True, is_single_value=True,
     ),
     Metric(
         "catch_up_time", "from the start of an office's import until it holds all of it", "time", ("max", "mean"),
-        needs="holdings", by_office=True,
+        prerequisite="holdings", has_office_filter=True,
     ),
     Metric(
         "refused_records", "share of the records of the holdings that were not entered", "share", ("mean",),
-        needs="holdings", by_office=True,
+        prerequisite="holdings", has_office_filter=True,
     ),
-    Metric("evidence_time", "from a lie until it is on record", "time", ("median",), unavailable=True),
+    Metric("evidence_time", "from a lie until it is on record", "time", ("median",), is_unavailable=True),
     Metric(
-        "wire_bytes_per_final", "bytes sent for each final entry, with frames", "bytes", ("mean",), is_one_figure=True,
+        "wire_bytes_per_final", "bytes sent for each final entry, with frames", "bytes", ("mean",),
+        is_single_value=True,
     ),
     Metric(
         "wire_bytes_per_decision", "bytes sent for each block with entries, with frames", "bytes", ("mean",),
-        by_kind=True, is_one_figure=True,
+        has_message_kind_breakdown=True, is_single_value=True,
     ),
     *_OFFICE_COSTS,
     *(
@@ -265,22 +275,23 @@ METRICS: Final = _build_catalogue(
     ),
     Metric(
         "lapsed_by_delay", "rights that ended although their renewal or fee was handed in in time", "count", ("total",),
-        counts="rights", needs="requests", by_office=True, is_one_figure=True,
+        counted_noun="rights", prerequisite="requests", has_office_filter=True, is_single_value=True,
     ),
     Metric(
         "charged_after_end", "instalments of royalties that were charged or paid for the time after the right", "count",
-        ("total",), counts="instalments", needs="requests", by_office=True, is_one_figure=True,
+        ("total",), counted_noun="instalments", prerequisite="requests", has_office_filter=True, is_single_value=True,
     ),
     Metric(
         "time_to_witnessed", "from final until the witness's fingerprint covers an entry; needs 'witness'", "time",
-        ("max", "median", "p95", "mean", "min"), needs="witness", source="docs/dishonest-offices.md",
+        ("max", "median", "p95", "mean", "min"), prerequisite="witness", source="docs/dishonest-offices.md",
     ),
     Metric(
-        "motions_adopted", "share of adopted motions among those that ended", "share", ("mean",), needs="motions",
-        is_one_figure=True, more_is_better=True, source="docs/governance.md", without_sample="no-motion",
+        "motions_adopted", "share of adopted motions among those that ended", "share", ("mean",),
+        prerequisite="motions",
+        is_single_value=True, more_is_better=True, source="docs/governance.md", no_sample_sentence_key="no-motion",
     ),
     *(
-        replace(metric, is_whole_run=True, is_one_figure=len(metric.stats) == 1, source="docs/interoperability.md")
+        replace(metric, is_whole_run=True, is_single_value=len(metric.stats) == 1, source="docs/interoperability.md")
         for metric in _INTEROPERABILITY
     ),
 )  # fmt: skip
@@ -304,29 +315,29 @@ REGISTRY_METRICS: Final = _build_catalogue(
 
 LINK_METRICS: Final = _build_catalogue(
     Metric(
-        "recognised", "share of the answered packets that took effect", "share", ("mean",), by_office=True,
+        "recognised", "share of the answered packets that took effect", "share", ("mean",), has_office_filter=True,
         source=_LINKS_PAGE,
     ),
     Metric(
         "crossing_time", "from sending a packet until its answer is back", "time",
-        ("median", "p95", "mean", "min", "max"), by_office=True, source=_LINKS_PAGE,
+        ("median", "p95", "mean", "min", "max"), has_office_filter=True, source=_LINKS_PAGE,
     ),
     Metric(
         "transit_time", "how long a title is on its way between ledgers", "time",
-        ("max", "median", "p95", "mean", "min"), by_office=True, source=_LINKS_PAGE,
+        ("max", "median", "p95", "mean", "min"), has_office_filter=True, source=_LINKS_PAGE,
     ),
     Metric(
-        "legal_gap", "licences on record for an office that refused them", "count", ("total",), counts="licences",
-        by_office=True, source=_LINKS_PAGE,
+        "legal_gap", "licences on record for an office that refused them", "count", ("total",), counted_noun="licences",
+        has_office_filter=True, source=_LINKS_PAGE,
     ),
     Metric(
-        "followed", "share of the answered decisions that were followed", "share", ("mean",), by_office=True,
+        "followed", "share of the answered decisions that were followed", "share", ("mean",), has_office_filter=True,
         source="docs/following.md",
     ),
     *REGISTRY_METRICS.values(),
     Metric(
-        "crossed", "entries that one ledger would have judged otherwise", "count", ("total",), counts="entries",
-        by_office=True, source=_LINKS_PAGE,
+        "crossed", "entries that one ledger would have judged otherwise", "count", ("total",), counted_noun="entries",
+        has_office_filter=True, source=_LINKS_PAGE,
     ),
     Metric(
         "news_time", "from a change of a shared right until its last copy", "time",
@@ -337,7 +348,7 @@ LINK_METRICS: Final = _build_catalogue(
 
 ALL_METRICS: Final = _build_catalogue(*METRICS.values(), *LINK_METRICS.values())
 
-OPEN_TO_PLUGINS: Final = frozenset({"motions_adopted", *(metric.name for metric in _INTEROPERABILITY)})
+METRICS_OVERRIDABLE_BY_PLUGINS: Final = frozenset({"motions_adopted", *(metric.name for metric in _INTEROPERABILITY)})
 """The built-in metrics that are newer than plugins. A plugin may already use such a name, so it takes precedence."""
 
 STATS: Final[Mapping[str, str]] = MappingProxyType(

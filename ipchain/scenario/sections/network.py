@@ -22,11 +22,11 @@ from ipchain.scenario.data.distances import one_way_delay_us
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.reading.binding import (
-    Context,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     OneOf,
+    ReadContext,
     Scalar,
     build_group_value,
     document_defaults,
@@ -34,7 +34,7 @@ from ipchain.scenario.reading.binding import (
     write_fields,
 )
 from ipchain.scenario.reading.figures import format_duration, format_exact_share
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.network_profile import parse_network_profile
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_mapping
 from ipchain.structs import replaceable
@@ -158,7 +158,7 @@ def read_network(raw: bytes, name: str) -> tuple[Network, str]:
         bandwidth_bps=profile.bandwidth_bps,
         disk_us=profile.disk_us,
     )
-    return network, profile.about
+    return network, profile.description
 
 
 def _build_jitter(spread: Fraction | Micros) -> Jitter:
@@ -235,7 +235,7 @@ def declare_link_key(key: str, meaning: str) -> Key:
     """Declare a key whose value is the two offices at the ends of a link."""
     return Key(
         key,
-        ListOf(Scalar("office"), least=2),
+        ListOf(Scalar("office"), min_length=2),
         meaning,
         read=lambda offices, context: _read_link_ends(offices, key, context.report),
     )
@@ -243,19 +243,21 @@ def declare_link_key(key: str, meaning: str) -> Key:
 
 def _read_link_ends(offices: ParsedList, key: str, report: ProblemReport) -> OfficePair | None:
     """Read exactly two different offices. Report any other list and return None."""
-    ends = [item for item in offices.items if isinstance(item, Leaf)]
+    ends = [item for item in offices.items if isinstance(item, ParsedScalar)]
     if len(offices.items) != 2 or len(ends) != 2:
-        report.add("E206", offices.spot, f"'{key}' is two offices", "write '[EM, AU]', and once more for another pair")
+        report.add(
+            "E206", offices.position, f"'{key}' is two offices", "write '[EM, AU]', and once more for another pair"
+        )
         return None
 
     first, second = ends
     if first.text == second.text:
-        report.add("E409", second.spot, f"a line from {first.text} to itself", "name two different offices")
+        report.add("E409", second.position, f"a line from {first.text} to itself", "name two different offices")
         return None
     return OfficeId(first.text), OfficeId(second.text)
 
 
-def _read_jitter(leaf: Leaf, _context: Context) -> Jitter:
+def _read_jitter(leaf: ParsedScalar, _context: ReadContext) -> Jitter:
     return _build_jitter(cast("Fraction | Micros", leaf.value))
 
 
@@ -269,21 +271,21 @@ _LOSS: Final = Key("loss", Scalar("share"), "the share of messages that is lost"
 _BANDWIDTH: Final = Key(
     "bandwidth", Scalar("speed"), "how much a line carries", default="no limit", attribute="bandwidth_bps"
 )
-_LINK: Final = Group(
+_LINK: Final = KeyGroup(
     "link",
     document_defaults(
         Link,
-        replace(declare_link_key("between", "the two offices"), required=True, attribute=("first", "second")),
+        replace(declare_link_key("between", "the two offices"), is_required=True, attribute=("first", "second")),
         _DELAY,
         _JITTER,
         _LOSS,
         _BANDWIDTH,
-        Key("one_way", Scalar("yes-no"), "only from the first to the second", always=True),
+        Key("one_way", Scalar("yes-no"), "only from the first to the second", is_always_written=True),
     ),
     value=Link,
 )
 
-DELAY_SHAPE_WORDS: Final = OneOf(
+DELAY_SHAPE_KEYWORDS: Final = OneOf(
     "shape",
     {
         "normal": "a bell curve",
@@ -294,7 +296,7 @@ DELAY_SHAPE_WORDS: Final = OneOf(
     takes_plugins=True,
 )
 
-NETWORK: Final = Group(
+NETWORK: Final = KeyGroup(
     "network",
     (
         Key(
@@ -327,7 +329,7 @@ NETWORK: Final = Group(
         _JITTER,
         Key(
             "shape",
-            DELAY_SHAPE_WORDS,
+            DELAY_SHAPE_KEYWORDS,
             "how the variation is spread",
             default="the profile's",
         ),
@@ -359,20 +361,20 @@ NETWORK: Final = Group(
 )
 
 
-FileFetcher = Callable[[Leaf], bytes | None]
+FileFetcher = Callable[[ParsedScalar], bytes | None]
 """Reads a file that a scenario names, in or below the scenario's folder. On failure, reports why and returns None."""
 
 
-def parse_network_settings(top: ParsedMapping, fetch: FileFetcher, context: Context) -> Network:
+def parse_network_settings(top: ParsedMapping, fetch: FileFetcher, context: ReadContext) -> Network:
     """Parse `network`: load its profile and apply the scenario's overrides. `fetch` reads the table of delays."""
     report = context.report
-    block = top.block("network") or ParsedMapping(top.locate_key("network"))
+    block = top.get_mapping("network") or ParsedMapping(top.locate_key("network"))
     profile = block.get("profile", str) or "geographic"
     defaults = load_network(profile)
 
     overrides = read_fields(NETWORK.fields, block, context)
     links = _parse_links(block, context)
-    shape = block.leaf("shape")
+    shape = block.get_scalar("shape")
     delays_us, samples = _load_delay_table(block, profile, context.offices, fetch, report)
     network = replace(
         defaults,
@@ -391,7 +393,7 @@ def parse_network_settings(top: ParsedMapping, fetch: FileFetcher, context: Cont
     return network
 
 
-def _parse_links(block: ParsedMapping, context: Context) -> tuple[Link, ...]:
+def _parse_links(block: ParsedMapping, context: ReadContext) -> tuple[Link, ...]:
     """Parse the valid links, and report each that repeats a direction of an earlier one."""
     links_by_pair: dict[OfficePair, Link] = {}
     for link_block in block.blocks("links"):
@@ -436,14 +438,14 @@ def _load_delay_table(
 
     for first, second in combinations(offices, 2):
         if (first, second) not in delays_us and (second, first) not in delays_us:
-            report.add("E409", path.spot, f"'{path.text}' has no line for {first} and {second}", "add the line")
+            report.add("E409", path.position, f"'{path.text}' has no line for {first} and {second}", "add the line")
             break
     return delays_us, samples
 
 
-def _find_delay_table_path(block: ParsedMapping, profile: str, report: ProblemReport) -> Leaf | None:
+def _find_delay_table_path(block: ParsedMapping, profile: str, report: ProblemReport) -> ParsedScalar | None:
     """Find the path under `delays`. The profile `measured` requires that key, and no other profile allows it."""
-    path = block.leaf("delays")
+    path = block.get_scalar("delays")
     if profile != _MEASURED:
         if path is not None:
             message = f"'delays' have no meaning under '{profile}'"
@@ -464,7 +466,7 @@ def write_network_lines(network: Network, origin_of: Callable[[str], str]) -> It
     for key, text in texts.items():
         origin = origin_of(f"network.{key}")
         remark = f"profile {network.profile}" if origin.startswith("default") else origin
-        yield YamlLine(f"  {key}: {text}", remark=remark)
+        yield YamlLine(f"  {key}: {text}", comment=remark)
 
     if network.links:
         yield YamlLine("  links:", "network.links")

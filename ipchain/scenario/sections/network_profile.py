@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.problems import InvalidValue, Problem, ScenarioError
-from ipchain.scenario.yaml.forms import Form, Parse, Value, explain_unlisted_word, open_form
+from ipchain.scenario.yaml.forms import Form, Parse, Value, explain_invalid_choice, open_form
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.values import parse_bandwidth, parse_duration, parse_free_text, parse_share
 
@@ -30,14 +30,14 @@ _SHAPES: Final[Mapping[str, Distribution]] = {"normal": "normal", "uniform": "un
 
 
 class NetworkProfile(Struct, frozen=True):
-    """The contents of a profile's file. `about` is its one-line description.
+    """The contents of a profile's file, with its one-line `description`.
 
-    `delay_us` is None if delays come from distances or from a table, and `bandwidth_bps` is None for no limit.
-    `jitter` is a share of the delay, or a time in microseconds.
+    `delay_us` is None if delays come from distances or from a table, and `bandwidth_bps` is None for no limit. `jitter`
+    is a share of the delay, or a time in microseconds.
     """
 
     name: str
-    about: str
+    description: str
     topology: Topology
     delay_us: Micros | None
     jitter: Fraction | Micros
@@ -88,7 +88,7 @@ def _read_profile(file: Form) -> NetworkProfile | None:
         return None
     return NetworkProfile(
         name=name,
-        about=about,
+        description=about,
         topology=topology,
         delay_us=delay.us,
         jitter=jitter,
@@ -102,7 +102,7 @@ def _read_profile(file: Form) -> NetworkProfile | None:
 
 def _read_sourced_value(file: Form, key: str, parse: Parse[Value]) -> Value | None:
     """Read the value from `{value: ..., source: ...}`. The source is required, but may be the word "illustrative"."""
-    group = file.part(key, ("value", "source"))
+    group = file.open_subform(key, ("value", "source"))
     if group is None:
         return None
     group.value("source", parse_free_text)
@@ -131,6 +131,6 @@ def _parse_jitter(text: str) -> Fraction | Micros | InvalidValue:
 
 def _make_word_parser(words: Mapping[str, Value]) -> Parse[Value]:
     def parse(text: str) -> Value | InvalidValue:
-        return words[text] if text in words else explain_unlisted_word(text, tuple(words))
+        return words[text] if text in words else explain_invalid_choice(text, tuple(words))
 
     return parse

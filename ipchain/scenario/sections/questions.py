@@ -12,9 +12,9 @@ from typing import Any, Final, Literal, cast
 
 from msgspec import Struct
 
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, ListOf, OneOf, Scalar
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
-from ipchain.scenario.sections.expectations import GUARANTEE_WORDS, METRIC_WORDS, Expectation
+from ipchain.scenario.reading.binding import Key, KeyGroup, ListOf, OneOf, Scalar, ShapeByYamlForm, TaggedGroup
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar
+from ipchain.scenario.sections.expectations import GUARANTEE_KEYWORDS, METRIC_KEYWORDS, Expectation
 from ipchain.scenario.sections.metric_words import STATS
 from ipchain.scenario.yaml.writing import YamlData, YamlLine, format_inline_yaml
 from ipchain.structs import replaceable
@@ -47,10 +47,10 @@ class Question(Struct, frozen=True):
     """The `limit` under `answers` that a metric question comes from. It supplies the verb, time window and ledger."""
 
 
-_RIGHT: Final = Key("right", Scalar("right"), "the right that is looked at", required=True)
+_RIGHT: Final = Key("right", Scalar("right"), "the right that is looked at", is_required=True)
 _AT_OFFICE: Final = Key("at_office", Scalar("office"), "only at this office", default="all")
 _AS_OF: Final = Key("as_of", Scalar("date"), "the day that is asked about", default="the last day of the run")
-_PROPOSAL: Final = Key("proposal", Scalar("step"), "the step that proposed it", required=True)
+_PROPOSAL: Final = Key("proposal", Scalar("step"), "the step that proposed it", is_required=True)
 
 _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
     "owner": ("who owns a right, on the record and in law", (_RIGHT, _AT_OFFICE, _AS_OF)),
@@ -71,7 +71,7 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
                 "of",
                 Scalar("step"),
                 "the step whose act is looked at: assign, license, pledge or extend",
-                required=True,
+                is_required=True,
             ),
             _AT_OFFICE,
             _AS_OF,
@@ -80,7 +80,7 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
     "owed": (
         "what a party owes",
         (
-            Key("by", Scalar("party"), "an owner or a licensee", required=True),
+            Key("by", Scalar("party"), "an owner or a licensee", is_required=True),
             Key("right", Scalar("right"), "only for this right", default="all rights"),
             _AS_OF,
         ),
@@ -94,28 +94,28 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
     ),
     "confidential": (
         "which offices can read a confidential text",
-        (Key("of", Scalar("step"), "the step with the confidential text", required=True),),
+        (Key("of", Scalar("step"), "the step with the confidential text", is_required=True),),
     ),
     "decision": ("whether a motion passed", (_PROPOSAL,)),
     "power": ("who can block a motion", (_PROPOSAL,)),
-    "always": ("whether a guarantee held", (Key("guarantee", GUARANTEE_WORDS, "the guarantee", required=True),)),
+    "always": ("whether a guarantee held", (Key("guarantee", GUARANTEE_KEYWORDS, "the guarantee", is_required=True),)),
     "metric": (
         "how long, how many or how much",
         (
-            Key("name", METRIC_WORDS, "the figure", required=True),
+            Key("name", METRIC_KEYWORDS, "the figure", is_required=True),
             Key("stat", OneOf("statistic", STATS), "the statistic of it", default="the metric's own"),
             _AT_OFFICE,
         ),
     ),
     "noticed": (
         "whether it is noticed, and when, if the offices take an entry back",
-        (Key("of", Scalar("step"), "the step that made the entry", required=True),),
+        (Key("of", Scalar("step"), "the step that made the entry", is_required=True),),
     ),
 }
 """The meaning and the slots of each kind of question."""
 
 QUESTION_SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
-    kind: tuple(slot.key for slot in slots) for kind, (_, slots) in _KINDS.items()
+    kind: tuple(slot.name for slot in slots) for kind, (_, slots) in _KINDS.items()
 }
 """The names of the slots of each kind. A single value, as in `{owner: RIGHT}`, fills the first."""
 
@@ -123,28 +123,28 @@ QUESTION_SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
 def _declare_kind(kind: str, meaning: str, slots: tuple[Key, ...]) -> Key:
     first_shape = cast("Scalar | OneOf", slots[0].shape)
     exclusive = (("step", "deal"),) if kind == "outcome" else ()
-    return Key(kind, ByForm(single=first_shape, group=Group(kind, slots, exclusive)), meaning)
+    return Key(kind, ShapeByYamlForm(scalar_shape=first_shape, mapping_shape=KeyGroup(kind, slots, exclusive)), meaning)
 
 
-QUESTION: Final = Choice(
+QUESTION: Final = TaggedGroup(
     "question",
     "kind",
     "A question has exactly one kind, for example owner, status, outcome, always.",
-    common=(
+    common_keys=(
         Key(
             "but_for",
-            ByForm(single=Scalar("change"), items=ListOf(Scalar("change"), least=0)),
+            ShapeByYamlForm(scalar_shape=Scalar("change"), list_shape=ListOf(Scalar("change"), min_length=0)),
             "played again without FAULT, STEP or STEP.KEY; with STEP.KEY=X, KEY=X or central=EM",
             default="none",
         ),
     ),
-    words=tuple(_declare_kind(kind, meaning, slots) for kind, (meaning, slots) in _KINDS.items()),
-    instead_of_text="name a kind and its subject, such as '{owner: RIGHT}'; your own words belong in 'title'",
+    keywords=tuple(_declare_kind(kind, meaning, slots) for kind, (meaning, slots) in _KINDS.items()),
+    advice_for_plain_text="name a kind and its subject, such as '{owner: RIGHT}'; your own words belong in 'title'",
 )
 
 ASK: Final = Key(
     "ask",
-    ByForm(items=ListOf(QUESTION, least=0), group=QUESTION),
+    ShapeByYamlForm(list_shape=ListOf(QUESTION, min_length=0), mapping_shape=QUESTION),
     "the question that a run answers first, or a list of them",
     default="that of the check under 'answers', or else of the last step",
 )
@@ -152,27 +152,27 @@ ASK: Final = Key(
 
 def list_question_blocks(top: ParsedMapping) -> list[ParsedMapping]:
     """List the mappings under `ask`, which has either one question or a list of them."""
-    single_question = top.block(ASK.key)
-    return top.blocks(ASK.key) if single_question is None else [single_question]
+    single_question = top.get_mapping(ASK.name)
+    return top.blocks(ASK.name) if single_question is None else [single_question]
 
 
-def read_slot_leaves(block: ParsedMapping) -> dict[str, Leaf]:
+def read_slot_scalars(block: ParsedMapping) -> dict[str, ParsedScalar]:
     """Return the written values of a valid question by slot, with their positions in the file."""
-    slots = QUESTION_SLOTS[cast("QuestionKind", block.word)]
-    if single_value := block.leaf(block.word):
+    slots = QUESTION_SLOTS[cast("QuestionKind", block.type_key)]
+    if single_value := block.get_scalar(block.type_key):
         return {slots[0]: single_value}
 
-    details = block.block(block.word) or block
-    leaves_by_slot = {slot: details.leaf(slot) for slot in slots}
+    details = block.get_mapping(block.type_key) or block
+    leaves_by_slot = {slot: details.get_scalar(slot) for slot in slots}
     return {slot: leaf for slot, leaf in leaves_by_slot.items() if leaf is not None}
 
 
 def parse_question(block: ParsedMapping) -> Question:
     """Parse a valid question, without its `but_for`."""
-    slots: dict[str, Any] = {slot: leaf.value for slot, leaf in read_slot_leaves(block).items()}
+    slots: dict[str, Any] = {slot: leaf.value for slot, leaf in read_slot_scalars(block).items()}
     if slots.get("stat") == "p50":
         slots["stat"] = "median"
-    return Question(cast("QuestionKind", block.word), **slots)
+    return Question(cast("QuestionKind", block.type_key), **slots)
 
 
 def format_slots(question: Question) -> dict[str, str]:
@@ -182,7 +182,7 @@ def format_slots(question: Question) -> dict[str, str]:
 
 
 def encode_question(question: Question) -> dict[str, YamlData]:
-    """Convert a question to plain data, which `loader.question_of` reads back."""
+    """Convert a question to plain data, which `loader.build_question` reads back."""
     slots: dict[str, YamlData] = {**format_slots(question)}
     data: dict[str, YamlData] = {question.kind: slots}
     if question.but_for:
@@ -193,6 +193,6 @@ def encode_question(question: Question) -> dict[str, YamlData]:
 def write_ask_lines(questions: Sequence[Question]) -> Iterator[YamlLine]:
     """Write `ask` as lines of a scenario file. Write nothing if there is no question."""
     if questions:
-        yield YamlLine(f"{ASK.key}:", ASK.key)
+        yield YamlLine(f"{ASK.name}:", ASK.name)
     for question in questions:
         yield YamlLine(f"  - {format_inline_yaml(encode_question(question))}")

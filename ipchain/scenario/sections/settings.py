@@ -9,23 +9,29 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.governance.settings import Emergency, Endorse, LedgerSettings, SettingsChange, parse_settings_change
+from ipchain.governance.settings import (
+    Emergency,
+    EndorsementPolicy,
+    LedgerSettings,
+    SettingsChange,
+    parse_settings_change,
+)
 from ipchain.office.endorsements import ENDORSABLE_ACTS
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
-    Context,
     ExclusiveMinimum,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
     read_fields,
     read_value,
 )
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, iter_leaves
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport, iter_scalars
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping
 from ipchain.suggestions import format_short_list
 
@@ -33,21 +39,23 @@ MAX_BLOCK_NUMBER: Final = 999_999_999
 """The highest block number that a motion may name."""
 
 
-def _read_endorse(block: ParsedMapping, context: Context) -> Endorse:
+def _read_endorse(block: ParsedMapping, context: ReadContext) -> EndorsementPolicy:
     """Read how many offices must sign each act, sorted by act. Report and skip the counts that are impossible."""
     if not block.key_positions:
-        context.report.add("E206", block.spot, "'endorse' names no act", "write 'endorse: {assign: 2}'")
+        context.report.add("E206", block.position, "'endorse' names no act", "write 'endorse: {assign: 2}'")
 
     counts = {}
     office_count = len(context.offices)  # 0 if the offices are invalid
     for act, leaf in block.fields.items():
-        if not isinstance(leaf, Leaf) or not isinstance(leaf.value, int):
+        if not isinstance(leaf, ParsedScalar) or not isinstance(leaf.value, int):
             continue
         if leaf.value < 1:
-            context.report.add("E302", leaf.spot, "the office that enters an act always signs it", "write 1 or more")
+            context.report.add(
+                "E302", leaf.position, "the office that enters an act always signs it", "write 1 or more"
+            )
         elif office_count and leaf.value > office_count:
             message = f"'{act}' would need {leaf.value} offices, and only {office_count} can sign"
-            context.report.add("E614", leaf.spot, message, f"write {office_count} or less")
+            context.report.add("E614", leaf.position, message, f"write {office_count} or less")
         else:
             counts[act] = leaf.value
     return tuple(sorted(counts.items()))
@@ -59,46 +67,53 @@ ENDORSE: Final = Key(
     "how many offices must sign each of these acts, the one that enters it included",
     default="one",
     read=_read_endorse,
-    since=EDITION_2027,
+    since_edition=EDITION_2027,
 )
 
-_EMERGENCY_CLAUSE: Final = Group(
+_EMERGENCY_CLAUSE: Final = KeyGroup(
     "emergency",
     (
-        Key("signers", ListOf(Scalar("office"), unique=True), "the members that may sign a 'refound'", required=True),
+        Key(
+            "signers",
+            ListOf(Scalar("office"), drops_duplicates=True),
+            "the members that may sign a 'refound'",
+            is_required=True,
+        ),
         Key(
             "after",
             Scalar("duration"),
             "how long they must have been without a quorum",
-            required=True,
-            above=ExclusiveMinimum(0, "a quorum may be missing for a moment at any time", "write '5 min'"),
+            is_required=True,
+            exclusive_minimum=ExclusiveMinimum(0, "a quorum may be missing for a moment at any time", "write '5 min'"),
         ),
         Key(
             "needed",
             Scalar("whole"),
             "how many of them must sign",
             default="all",
-            above=ExclusiveMinimum(0, "somebody must sign a refounding", "write 1 or more"),
+            exclusive_minimum=ExclusiveMinimum(0, "somebody must sign a refounding", "write 1 or more"),
         ),
     ),
 )
 
 
-def _read_emergency(block: ParsedMapping, context: Context) -> Emergency | None:
+def _read_emergency(block: ParsedMapping, context: ReadContext) -> Emergency | None:
     fields = read_fields(_EMERGENCY_CLAUSE.fields, block, context)
     if not {"signers", "after_us"} <= fields.keys():
         return None
 
-    for leaf in iter_leaves(block.fields["signers"]):
+    for leaf in iter_scalars(block.fields["signers"]):
         if context.offices and leaf.text not in context.offices:
             message = f"{leaf.text} is no member, and cannot sign in an emergency"
-            context.report.add("E614", leaf.spot, message, f"name members: {format_short_list(context.offices)}")
+            context.report.add("E614", leaf.position, message, f"name members: {format_short_list(context.offices)}")
 
     signer_count = len(fields["signers"])
     needed_count = fields.setdefault("needed", signer_count)
     if needed_count > signer_count:
         message = f"{needed_count} must sign, and the clause names only {signer_count}"
-        context.report.add("E614", block.fields["needed"].spot, message, f"name more signers, or write {signer_count}")
+        context.report.add(
+            "E614", block.fields["needed"].position, message, f"name more signers, or write {signer_count}"
+        )
     return Emergency(**fields)
 
 
@@ -108,7 +123,7 @@ EMERGENCY: Final = Key(
     "who may name new members when no quorum is left (simulation only)",
     default="nobody",
     read=_read_emergency,
-    since=EDITION_2027,
+    since_edition=EDITION_2027,
 )
 
 FROM_BLOCK: Final = Key(
@@ -116,27 +131,29 @@ FROM_BLOCK: Final = Key(
     Scalar("whole"),
     "with a schema or 'endorse': the first block under the new setting",
     default="the block after the decision",
-    above=ExclusiveMinimum(0, "blocks count from 1", "write a later block, or take the key away"),
-    since=EDITION_2027,
+    exclusive_minimum=ExclusiveMinimum(0, "blocks count from 1", "write a later block, or take the key away"),
+    since_edition=EDITION_2027,
 )
 
 
-def parse_settings(governance: ParsedMapping, context: Context) -> LedgerSettings:
+def parse_settings(governance: ParsedMapping, context: ReadContext) -> LedgerSettings:
     """Parse the settings that apply from the first block. `context.offices` must be the members."""
     return LedgerSettings(**read_fields((ENDORSE, EMERGENCY), governance, context))
 
 
-def read_proposed_settings(motion: ParsedMapping, context: Context) -> SettingsChange | None:
+def read_proposed_settings(motion: ParsedMapping, context: ReadContext) -> SettingsChange | None:
     """Read the change that an `upgrade` motion with `endorse` or `from_block` proposes. Return None after an error."""
     from_block = read_value(FROM_BLOCK, motion, context) or 0
     if from_block > MAX_BLOCK_NUMBER:
-        context.report.add("E302", motion.fields["from_block"].spot, "no run has so many blocks", "write a smaller one")
+        context.report.add(
+            "E302", motion.fields["from_block"].position, "no run has so many blocks", "write a smaller one"
+        )
 
     if "endorse" in motion.key_positions:
         endorse = read_value(ENDORSE, motion, context)
         return SettingsChange(0, endorse, from_block) if endorse else None
 
-    version = motion.leaf("version")
+    version = motion.get_scalar("version")
     if version is None:
         return None
     change = parse_settings_change(version.text)
@@ -148,12 +165,12 @@ def read_proposed_settings(motion: ParsedMapping, context: Context) -> SettingsC
     return replace(change, from_block=from_block)
 
 
-def read_schema(leaf: Leaf, context: Context) -> int | None:
+def read_schema(leaf: ParsedScalar, context: ReadContext) -> int | None:
     """Read the number from a version such as `schema 2`. Report any other text and return None."""
     change = parse_settings_change(leaf.text)
     if change is None or change != SettingsChange(change.schema):
         message = "a version here is the word 'schema' and a whole number"
-        context.report.add("E302", leaf.spot, message, "write 'schema 2'")
+        context.report.add("E302", leaf.position, message, "write 'schema 2'")
         return None
     return change.schema
 
@@ -175,9 +192,9 @@ def write_settings_lines(settings: LedgerSettings) -> Iterator[YamlLine]:
 def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool, has_non_validators: bool) -> None:
     """Report each `refound` that can never succeed (E614)."""
     steps = top.blocks("steps")
-    governance = top.block("governance")
+    governance = top.get_mapping("governance")
     for step in steps:
-        details = step.block("refound")
+        details = step.get_mapping("refound")
         if details is None:
             continue
 
@@ -193,13 +210,13 @@ def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool,
         elif governance is None or "emergency" not in governance.key_positions:
             note = "write 'governance: {emergency: {signers: [...], after: 5 min}}'"
             report.add("E614", position, "no emergency clause was agreed beforehand", note)
-        elif any(other_step.word == "new-store" for other_step in steps):
+        elif any(other_step.type_key == "new-store" for other_step in steps):
             message = "'refound' and 'new-store' cannot be played in one run"
             report.add("E614", position, message, "take 'new-store' away: a refounding gives each member a new store")
 
-        office = details.leaf("at_office")
-        members = details.values("members", str)
+        office = details.get_scalar("at_office")
+        members = details.get_values("members", str)
         if office is not None and members and office.text not in members:
             message = f"{office.text} refounds the ledger, and is none of the new members"
             note = f"add {office.text} to 'members', or write 'at_office: {members[0]}'"
-            report.add("E614", office.spot, message, note)
+            report.add("E614", office.position, message, note)

@@ -1,4 +1,4 @@
-"""The top-level keys of a scenario file. `TOP` is the root of the format's declaration.
+"""The top-level keys of a scenario file. `TOP_LEVEL_KEYS` is the root of the format's declaration.
 
 The larger sections, such as `network` and `steps`, are declared in the other modules of this package.
 """
@@ -9,28 +9,28 @@ from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.plugins.section import PLUGINS
 from ipchain.scenario.reading.binding import (
-    ByForm,
-    Context,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
+    ShapeByYamlForm,
     Variants,
     document_defaults,
 )
-from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar
 from ipchain.scenario.sections.answers import ANSWERS
 from ipchain.scenario.sections.comparison import COMPARE, MEASURE
 from ipchain.scenario.sections.consensus import CONSENSUS
-from ipchain.scenario.sections.consensus import MODEL_WORDS as CONSENSUS_MODELS
+from ipchain.scenario.sections.consensus import MODEL_KEYWORDS as CONSENSUS_MODELS
 from ipchain.scenario.sections.costs import CLIENTS, COSTS
 from ipchain.scenario.sections.dating import DATED_BY
 from ipchain.scenario.sections.expectations import EXPECTATION
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.governance import GOVERNANCE
-from ipchain.scenario.sections.governance import GOVERNANCE_WORDS as GOVERNANCE_MODELS
+from ipchain.scenario.sections.governance import GOVERNANCE_KEYWORDS as GOVERNANCE_MODELS
 from ipchain.scenario.sections.holdings import HOLDINGS
 from ipchain.scenario.sections.ledgers import LEDGER, LINK
 from ipchain.scenario.sections.network import NETWORK
@@ -40,7 +40,7 @@ from ipchain.scenario.sections.voters import MOTIONS, VOTERS
 from ipchain.scenario.sections.witness import WITNESS
 from ipchain.scenario.yaml.writing import format_inline_list
 
-OFFICE: Final = Group(
+OFFICE: Final = KeyGroup(
     "office",
     (
         Key("name", Scalar("text"), "the name of an invented office"),
@@ -54,19 +54,19 @@ OFFICE: Final = Group(
             "what an invented office is, if it is no IP office",
         ),
         Key("weight", Scalar("whole"), "its weight", default="1"),
-        Key("keys", OneOf("kind of keys", {"own": "it keeps its own key"}), "who keeps its key", unavailable=True),
+        Key("keys", OneOf("kind of keys", {"own": "it keeps its own key"}), "who keeps its key", is_unavailable=True),
         Key("review", Scalar("duration"), "how long a clerk takes for each request", default="0 s"),
         Key(
             "closed",
-            ListOf(Scalar("date"), unique=True),
+            ListOf(Scalar("date"), drops_duplicates=True),
             "days on which it is closed, besides its weekend",
             default="none",
-            since=EDITION_2027,
+            since_edition=EDITION_2027,
         ),
     ),
 )
 
-PARTY: Final = Group(
+PARTY: Final = KeyGroup(
     "party",
     (
         Key("name", Scalar("text"), "its name; parties are invented", default="its id"),
@@ -79,10 +79,12 @@ PARTY: Final = Group(
     ),
 )
 
-PARTIES: Final = ByForm(items=ListOf(Scalar("text"), least=0), group=MappingOf(Scalar("name"), PARTY))
+PARTIES: Final = ShapeByYamlForm(
+    list_shape=ListOf(Scalar("text"), min_length=0), mapping_shape=MappingOf(Scalar("name"), PARTY)
+)
 """The shape of `parties`. `reading.party_lists` converts the list form to the mapping before the file is read."""
 
-BUDGET: Final = Group(
+BUDGET: Final = KeyGroup(
     "budget",
     (
         Key(
@@ -102,29 +104,29 @@ BUDGET: Final = Group(
 )
 
 
-def _read_authors(authors: ParsedList, _context: Context) -> tuple[str, ...]:
+def _read_authors(authors: ParsedList, _context: ReadContext) -> tuple[str, ...]:
     """Read the names of the authors, each of whom is written as a name or as a mapping with `name`."""
     names = []
     for author in authors.items:
-        name = author.leaf("name") if isinstance(author, ParsedMapping) else author
-        if isinstance(name, Leaf):
+        name = author.get_scalar("name") if isinstance(author, ParsedMapping) else author
+        if isinstance(name, ParsedScalar):
             names.append(str(name.value))
     return tuple(names)
 
 
 HEADER: Final = document_defaults(
     Scenario,
-    Key("title", Scalar("text"), "one line for humans", required=True),
+    Key("title", Scalar("text"), "one line for humans", is_required=True),
     Key("description", Scalar("text"), "why this scenario exists", default="none"),
     Key(
         "authors",
         ListOf(
-            ByForm(
-                single=Scalar("text"),
-                group=Group(
+            ShapeByYamlForm(
+                scalar_shape=Scalar("text"),
+                mapping_shape=KeyGroup(
                     "author",
                     (
-                        Key("name", Scalar("text"), "who wrote it", required=True),
+                        Key("name", Scalar("text"), "who wrote it", is_required=True),
                         Key("orcid", Scalar("text"), "a researcher's number"),
                         Key("affiliation", Scalar("text"), "where they work"),
                     ),
@@ -142,20 +144,20 @@ HEADER: Final = document_defaults(
         OneOf(
             "language",
             {"en": "English", "zh": "Chinese", "fr": "French", "es": "Spanish", "ru": "Russian", "ar": "Arabic"},
-            code="E207",
+            error_code="E207",
         ),
         "the language of the report",
-        always=True,
+        is_always_written=True,
     ),
-    Key("calendar", Scalar("date"), "the legal date of the first second", always=True),
+    Key("calendar", Scalar("date"), "the legal date of the first second", is_always_written=True),
     Key(
         "law",
         Scalar("law"),
         "the edition of the offices' law",
         default="2027-02, with what your office files change",
-        always=True,
+        is_always_written=True,
     ),
-    Key("seed", Scalar("whole"), "the random seed", always=True),
+    Key("seed", Scalar("whole"), "the random seed", is_always_written=True),
     Key(
         "trace",
         OneOf(
@@ -172,15 +174,15 @@ HEADER: Final = document_defaults(
 
 SWITCHED_OFF: Final = Key(
     "switched_off",
-    ListOf(Scalar("switch"), least=0),
+    ListOf(Scalar("switch"), min_length=0),
     "steps, faults and loads that are not played, and settings that go back to their default",
     default="none",
 )
 
-TOP: Final = Group(
+TOP_LEVEL_KEYS: Final = KeyGroup(
     "scenario",
     (
-        Key("ipchain", Scalar("format-version"), "the version of this file format: 1", required=True),
+        Key("ipchain", Scalar("format-version"), "the version of this file format: 1", is_required=True),
         *HEADER,
         Key("duration", Scalar("duration"), "simulated length of a run", default="the last thing that happens + 2 min"),
         Key("extends", Scalar("path"), "another scenario, in this folder or below, to build on"),
@@ -188,22 +190,24 @@ TOP: Final = Group(
         DATED_BY,
         Key(
             "offices",
-            ByForm(
-                single=Scalar("office-count"), items=ListOf(Scalar("office")), group=MappingOf(Scalar("office"), OFFICE)
+            ShapeByYamlForm(
+                scalar_shape=Scalar("office-count"),
+                list_shape=ListOf(Scalar("office")),
+                mapping_shape=MappingOf(Scalar("office"), OFFICE),
             ),
             "who takes part: codes of WIPO ST.3, codes with details, or a number of invented offices",
-            required=True,
+            is_required=True,
         ),
         Key("parties", PARTIES, "applicants, owners and licensees: their names, or ids with details", default="none"),
         Key(
             "consensus",
-            ByForm(single=CONSENSUS_MODELS, group=CONSENSUS),
+            ShapeByYamlForm(scalar_shape=CONSENSUS_MODELS, mapping_shape=CONSENSUS),
             "how the offices order the ledger",
             default="raft",
         ),
         Key(
             "governance",
-            ByForm(single=GOVERNANCE_MODELS, group=GOVERNANCE),
+            ShapeByYamlForm(scalar_shape=GOVERNANCE_MODELS, mapping_shape=GOVERNANCE),
             "how the offices decide about themselves",
             default="one-office-one-vote",
         ),
@@ -213,7 +217,7 @@ TOP: Final = Group(
             "several ledgers, each with its offices",
             default="one ledger of all offices",
         ),
-        Key("links", ListOf(LINK, least=0), "which ledgers take each other's packets", default="none"),
+        Key("links", ListOf(LINK, min_length=0), "which ledgers take each other's packets", default="none"),
         Key("network", NETWORK, "how messages travel", default="geographic"),
         Key(
             "costs",
@@ -224,13 +228,13 @@ TOP: Final = Group(
         Key("clients", CLIENTS, "the line between an office and the clients of its load", default="none"),
         Key("witness", WITNESS, "somebody outside who keeps fingerprints of the ledger", default="none"),
         HOLDINGS,
-        Key("steps", ListOf(STEP, least=0), "what happens, in order", default="none"),
-        Key("load", ListOf(LOAD, least=0), "background traffic", default="none"),
+        Key("steps", ListOf(STEP, min_length=0), "what happens, in order", default="none"),
+        Key("load", ListOf(LOAD, min_length=0), "background traffic", default="none"),
         Key("motions", MOTIONS, "a load of motions, under the rule for upgrades; they change nothing", default="none"),
         Key("voters", VOTERS, "how the offices vote on these motions", default="all vote yes at once"),
-        Key("faults", ListOf(FAULT, least=0), "what goes wrong", default="none"),
+        Key("faults", ListOf(FAULT, min_length=0), "what goes wrong", default="none"),
         SWITCHED_OFF,
-        Key("expect", ListOf(EXPECTATION, least=0), "what must hold", default="nothing to judge"),
+        Key("expect", ListOf(EXPECTATION, min_length=0), "what must hold", default="nothing to judge"),
         ASK,
         ANSWERS,
         Key(

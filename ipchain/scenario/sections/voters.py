@@ -14,13 +14,13 @@ from ipchain.governance.constitution import DecisionKind
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.reading.binding import (
     OFFICES,
-    Context,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
     build_group_value,
     read_fields,
@@ -28,15 +28,15 @@ from ipchain.scenario.reading.binding import (
     write_fields,
 )
 from ipchain.scenario.reading.figures import format_duration
-from ipchain.scenario.reading.parsed import ParsedMapping, iter_leaves
-from ipchain.scenario.sections.steps.loads import LOAD_WORDS
+from ipchain.scenario.reading.parsed import ParsedMapping, iter_scalars
+from ipchain.scenario.sections.steps.loads import LOAD_KEYWORDS
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping, quote_if_needed
 
 LOAD_MOTION_KIND: Final[DecisionKind] = "upgrade"
 """The kind of every motion of the load. Its version names no law or setting, so adopting it changes nothing."""
 LOAD_MOTION_PREFIX: Final = "motions/"
 """The prefix of the names of these motions. No step can have such a name."""
-DRAWN: Final = "drawn"
+RANDOM_VOTER_MODEL: Final = "drawn"
 _CLOSING_US: Final[Micros] = 15 * SECOND
 """The time reserved after the last vote, for the entry that closes it."""
 
@@ -65,7 +65,7 @@ class Voter:
     delay_us: Micros = 0
     support: Fraction = Fraction(1)
     abstain: Fraction = Fraction(0)
-    model: str = DRAWN
+    model: str = RANDOM_VOTER_MODEL
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,14 +93,16 @@ class Voting(Struct, frozen=True):
         return int(self.motions.count) * (1 + len(self.voters))
 
 
-VOTER_WORDS: Final = OneOf("voter", {DRAWN: "turnout, delay and choice are drawn for each motion"}, takes_plugins=True)
+VOTER_KEYWORDS: Final = OneOf(
+    "voter", {RANDOM_VOTER_MODEL: "turnout, delay and choice are drawn for each motion"}, takes_plugins=True
+)
 
-MOTIONS: Final = Group(
+MOTIONS: Final = KeyGroup(
     "motions",
     (
-        Key("rate", Scalar("rate"), "how often a motion is proposed, over all offices", required=True),
+        Key("rate", Scalar("rate"), "how often a motion is proposed, over all offices", is_required=True),
         Key("at_offices", OFFICES, "who proposes, in turn", default="the members", read=read_offices),
-        Key("model", OneOf("motion model", LOAD_WORDS.words), "when the motions arrive", default="poisson"),
+        Key("model", OneOf("motion model", LOAD_KEYWORDS.keywords), "when the motions arrive", default="poisson"),
         Key("from", Scalar("duration"), "when they begin", default="0 s"),
         Key("until", Scalar("duration"), "when they end", default="in time for the last vote to end"),
     ),
@@ -115,25 +117,25 @@ _VOTER_KEYS: Final = (
     DELAY,
     SUPPORT,
     Key("abstain", Scalar("share"), "the chance that its ballot is an abstention", default="0 %"),
-    Key("model", VOTER_WORDS, "what makes its ballot", default=DRAWN),
+    Key("model", VOTER_KEYWORDS, "what makes its ballot", default=RANDOM_VOTER_MODEL),
 )
 _INHERITED_KEYS: Final = tuple(replace(key, default="as above") for key in _VOTER_KEYS)
 _COHESION: Final = Key("cohesion", Scalar("share"), "the chance that a member follows the bloc's line", default="100 %")
-_BLOC_MEMBERS: Final = Key("offices", ListOf(Scalar("office"), unique=True), "its members", required=True)
+_BLOC_MEMBERS: Final = Key("offices", ListOf(Scalar("office"), drops_duplicates=True), "its members", is_required=True)
 
-VOTERS: Final = Group(
+VOTERS: Final = KeyGroup(
     "voters",
     (
         *_VOTER_KEYS,
         Key(
             "blocs",
-            MappingOf(Scalar("name"), Group("bloc", (_BLOC_MEMBERS, _COHESION, *_INHERITED_KEYS))),
+            MappingOf(Scalar("name"), KeyGroup("bloc", (_BLOC_MEMBERS, _COHESION, *_INHERITED_KEYS))),
             "offices that take one line on each motion, and their settings",
             default="none",
         ),
         Key(
             "offices",
-            MappingOf(Scalar("office"), Group("voter", _INHERITED_KEYS)),
+            MappingOf(Scalar("office"), KeyGroup("voter", _INHERITED_KEYS)),
             "other settings for single offices",
             default="none",
         ),
@@ -141,14 +143,14 @@ VOTERS: Final = Group(
 )
 
 
-def parse_voting(top: ParsedMapping, duration_us: Micros, context: Context) -> Voting | None:
+def parse_voting(top: ParsedMapping, duration_us: Micros, context: ReadContext) -> Voting | None:
     """Parse `motions` and `voters`. Return None if there is no key `motions`, or if it cannot be used."""
     report = context.report
     if "voters" in top.key_positions and "motions" not in top.key_positions:
         message = "'voters' vote on a load of motions, and there is none"
         report.add("E203", top.key_positions["voters"], message, "write 'motions: {rate: 6 / min}'")
 
-    block = top.block("motions")
+    block = top.get_mapping("motions")
     constitution = context.constitution
     if block is None or constitution is None:
         return None
@@ -169,13 +171,13 @@ def parse_voting(top: ParsedMapping, duration_us: Micros, context: Context) -> V
         else:
             message = f"no time is left for motions: each vote is open for {format_duration(voting_period_us)}"
         note = f"write a later 'until', or a 'duration' above {format_duration(motions.from_us + reserved_us)}"
-        report.add("E302", block.spot, message, note)
+        report.add("E302", block.position, message, note)
 
-    voters, blocs = _parse_voters(top.block("voters") or ParsedMapping(top.spot), context)
+    voters, blocs = _parse_voters(top.get_mapping("voters") or ParsedMapping(top.position), context)
     return Voting(motions, voters, blocs)
 
 
-def _parse_voters(block: ParsedMapping, context: Context) -> tuple[dict[OfficeId, Voter], dict[str, Bloc]]:
+def _parse_voters(block: ParsedMapping, context: ReadContext) -> tuple[dict[OfficeId, Voter], dict[str, Bloc]]:
     """Parse the voters and blocs. An office's own settings override its bloc's, which override the general ones."""
     default_voter = Voter(**read_fields(_VOTER_KEYS, block, context))
     voters = dict.fromkeys(context.offices, default_voter)
@@ -188,11 +190,11 @@ def _parse_voters(block: ParsedMapping, context: Context) -> tuple[dict[OfficeId
         blocs[name] = Bloc(support=bloc_voter.support, **fields)
         if "offices" not in bloc_block.fields:
             continue
-        for leaf in iter_leaves(bloc_block.fields["offices"]):
+        for leaf in iter_scalars(bloc_block.fields["offices"]):
             first_bloc = bloc_by_office.setdefault(leaf.text, name)
             if first_bloc != name:
                 message = f"{leaf.text} is in the bloc '{first_bloc}' already"
-                context.report.add("E408", leaf.spot, message, "take one away")
+                context.report.add("E408", leaf.position, message, "take one away")
             voters[OfficeId(leaf.text)] = bloc_voter
 
     for code, office_block in _list_named_blocks(block, "offices"):
@@ -203,7 +205,7 @@ def _parse_voters(block: ParsedMapping, context: Context) -> tuple[dict[OfficeId
 
 def _list_named_blocks(block: ParsedMapping, key: str) -> list[tuple[str, ParsedMapping]]:
     """List the mappings under a key, each with its name."""
-    parent = block.block(key) or ParsedMapping(block.spot)
+    parent = block.get_mapping(key) or ParsedMapping(block.position)
     return [(name, value) for name, value in parent.fields.items() if isinstance(value, ParsedMapping)]
 
 
@@ -220,6 +222,6 @@ def write_voting_lines(voting: Voting | None) -> Iterator[YamlLine]:
         yield YamlLine(f"    {quote_if_needed(name)}: {format_inline_mapping(texts)}")
 
     yield YamlLine("  offices:")
-    always_written_keys = [replace(key, always=True) for key in _VOTER_KEYS]
+    always_written_keys = [replace(key, is_always_written=True) for key in _VOTER_KEYS]
     for office, voter in voting.voters.items():
         yield YamlLine(f"    {office}: {format_inline_mapping(write_fields(always_written_keys, voter))}")

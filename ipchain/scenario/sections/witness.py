@@ -12,10 +12,10 @@ from msgspec import Struct
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.reading.binding import (
     OFFICES,
-    Context,
     ExclusiveMinimum,
-    Group,
     Key,
+    KeyGroup,
+    ReadContext,
     Scalar,
     build_group_value,
     read_offices,
@@ -41,7 +41,7 @@ class Witness(Struct, frozen=True):
     settles_after_us: Micros = 0
 
 
-WITNESS: Final = Group(
+WITNESS: Final = KeyGroup(
     "witness",
     (
         Key("reads", OFFICES, "the offices whose ledger it reads", default="all", read=read_offices),
@@ -49,8 +49,10 @@ WITNESS: Final = Group(
             "every",
             Scalar("duration"),
             "the time between two looks",
-            required=True,
-            above=ExclusiveMinimum(0, "a witness needs time between two looks", "write 'every: 6 h', for example"),
+            is_required=True,
+            exclusive_minimum=ExclusiveMinimum(
+                0, "a witness needs time between two looks", "write 'every: 6 h', for example"
+            ),
         ),
         Key("settles_after", Scalar("duration"), "how long a fingerprint takes to become public", default="0 s"),
     ),
@@ -58,9 +60,9 @@ WITNESS: Final = Group(
 )
 
 
-def parse_witness(top: ParsedMapping, context: Context) -> Witness | None:
+def parse_witness(top: ParsedMapping, context: ReadContext) -> Witness | None:
     """Parse `witness`. Return None if the key is absent or invalid."""
-    block = top.block("witness")
+    block = top.get_mapping("witness")
     return None if block is None else build_group_value(WITNESS, block, context, reads=context.offices)
 
 
@@ -72,10 +74,10 @@ def check_has_witness(top: ParsedMapping, report: ProblemReport) -> None:
     if "witness" in top.key_positions or "switched_off" in top.key_positions:
         return
     for expectation in top.blocks("expect"):
-        metric_block = expectation.block("limit") or expectation
-        leaf = expectation.leaf(expectation.word) or metric_block.leaf("metric")
+        metric_block = expectation.get_mapping("limit") or expectation
+        leaf = expectation.get_scalar(expectation.type_key) or metric_block.get_scalar("metric")
         if leaf and leaf.text in {WITNESS_AGREES, TIME_TO_WITNESSED}:
-            report.add("E209", leaf.spot, *describe_missing_witness(leaf.text))
+            report.add("E209", leaf.position, *describe_missing_witness(leaf.text))
 
 
 def describe_missing_witness(word: str) -> tuple[str, str]:

@@ -17,7 +17,7 @@ from ipchain.scenario.yaml.values import parse_date, parse_free_text
 from ipchain.suggestions import did_you_mean
 
 Value = TypeVar("Value")
-Word = TypeVar("Word", bound=Enum)
+EnumMember = TypeVar("EnumMember", bound=Enum)
 Parse = Callable[[str], Value | InvalidValue]
 """A function that parses a text or returns the error, like those in `values`."""
 
@@ -27,14 +27,14 @@ ARTICLE: Final = "article"
 
 
 class Form(Struct, frozen=True):
-    """A mapping with a fixed set of keys. `what` names it in messages, and `spot` is where it begins.
+    """A YAML mapping with a fixed set of keys. `description` names it in messages, and `position` is where it begins.
 
     The methods add each error to `problems`, which all forms of a file share. A key is required if `needed` is true.
     """
 
     node: MapNode
-    what: str
-    spot: Position
+    description: str
+    position: Position
     problems: list[Problem]
 
     def value(self, key: str, parse: Parse[Value], *, needed: bool = True) -> Value | None:
@@ -43,26 +43,26 @@ class Form(Struct, frozen=True):
         if node is None:
             return None
         if not isinstance(node, ScalarNode):
-            self._report("E206", node.spot, f"'{key}' in {self.what} is one value, not a group or list")
+            self._report("E206", node.spot, f"'{key}' in {self.description} is one value, not a group or list")
             return None
         return self._parse_scalar(node, parse)
 
-    def values(self, key: str, parse: Parse[Value]) -> tuple[Value, ...]:
+    def parse_list(self, key: str, parse: Parse[Value]) -> tuple[Value, ...]:
         """Parse the list of scalars under a key. Report and skip the invalid items."""
         node = self._find_node(key, needed=True)
         if node is None:
             return ()
         if not isinstance(node, ListNode):
-            self._report("E206", node.spot, f"'{key}' in {self.what} is a list", "write '[a, b]'")
+            self._report("E206", node.spot, f"'{key}' in {self.description} is a list", "write '[a, b]'")
             return ()
         parsed_items = [self._parse_scalar(item, parse) for item in node.items if isinstance(item, ScalarNode)]
         if len(parsed_items) < len(node.items):
-            self._report("E206", node.spot, f"the list '{key}' in {self.what} has plain values only")
+            self._report("E206", node.spot, f"the list '{key}' in {self.description} has plain values only")
         return tuple(value for value in parsed_items if value is not None)
 
-    def fact(self, key: str, parse: Parse[Value], *, needed: bool = True) -> Fact[Value] | None:
+    def parse_fact(self, key: str, parse: Parse[Value], *, needed: bool = True) -> Fact[Value] | None:
         """Parse the legal value under a key, with its source. Return None if it is absent or incomplete."""
-        fact_form = self.part(key, (*FACT_KEYS, ARTICLE), needed=needed)
+        fact_form = self.open_subform(key, (*FACT_KEYS, ARTICLE), needed=needed)
         if fact_form is None:
             return None
         value = fact_form.value("value", parse)
@@ -75,10 +75,10 @@ class Form(Struct, frozen=True):
             return None
         return Fact(value, source, as_of, confidence, note or "", article or "")
 
-    def part(self, key: str, keys: Sequence[str], *, needed: bool = True) -> "Form | None":
+    def open_subform(self, key: str, keys: Sequence[str], *, needed: bool = True) -> "Form | None":
         """Open the mapping under a key as a form with these keys. Return None if it is absent or not a mapping."""
         node = self._find_node(key, needed=needed)
-        entry = self.node.entry(key)
+        entry = self.node.get_entry(key)
         if node is None or entry is None:
             return None
         return open_form(node, f"'{key}'", keys, self.problems, entry.key.spot)
@@ -86,7 +86,7 @@ class Form(Struct, frozen=True):
     def _find_node(self, key: str, *, needed: bool) -> Node | None:
         node = self.node.get(key)
         if node is None and needed:
-            self._report("E203", self.spot, f"{self.what} has no '{key}'", f"write '{key}: ...'")
+            self._report("E203", self.position, f"{self.description} has no '{key}'", f"write '{key}: ...'")
         return node
 
     def _parse_scalar(self, node: ScalarNode, parse: Parse[Value]) -> Value | None:
@@ -115,25 +115,25 @@ def open_form(
     return Form(node, description, spot or node.spot, problems)
 
 
-def make_enum_parser(words: type[Word]) -> Parse[Word]:
-    """Make a parser that converts a word to the member of the enum that has it as its value."""
+def make_enum_parser(words: type[EnumMember]) -> Parse[EnumMember]:
+    """Make a parser that converts a text to the enum member with that value."""
     members_by_word = {str(word.value): word for word in words}
 
-    def parse(text: str) -> Word | InvalidValue:
-        return members_by_word.get(text) or explain_unlisted_word(text, tuple(members_by_word))
+    def parse(text: str) -> EnumMember | InvalidValue:
+        return members_by_word.get(text) or explain_invalid_choice(text, tuple(members_by_word))
 
     return parse
 
 
 def make_choice_parser(choices: Sequence[str]) -> Parse[str]:
-    """Make a parser that accepts only these words."""
+    """Make a parser that accepts only these choices."""
 
     def parse(text: str) -> str | InvalidValue:
-        return text if text in choices else explain_unlisted_word(text, choices)
+        return text if text in choices else explain_invalid_choice(text, choices)
 
     return parse
 
 
-def explain_unlisted_word(text: str, choices: Sequence[str]) -> InvalidValue:
-    """Build the error for a word that is not among the choices, and suggest the closest one."""
+def explain_invalid_choice(text: str, choices: Sequence[str]) -> InvalidValue:
+    """Build the error for a value that is not among the choices, and suggest the closest one."""
     return InvalidValue("E202", f"'{truncate(text)}' is not one of {', '.join(choices)}", did_you_mean(text, choices))

@@ -12,14 +12,14 @@ from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
 from ipchain.problems import Position, Problem, Source
-from ipchain.scenario.yaml.parser import Event
+from ipchain.scenario.yaml.parser import ParserEvent
 
 
 class TypographicCharacter(NamedTuple):
     """A typographic character: its common name, and the plain replacement as an error message describes it."""
 
     name: str
-    instead: str
+    replacement: str
 
 
 _CURLY: Final = "a curly quote"
@@ -84,8 +84,8 @@ MAX_NESTING_DEPTH: Final = 24
 class TextLimits(NamedTuple):
     """The maximum size and number of parser events of a text, and the advice for a text that exceeds them."""
 
-    size_bytes: int
-    events: int
+    max_bytes: int
+    max_events: int
     advice: tuple[str, ...] = ()
 
 
@@ -120,7 +120,7 @@ _SAVE_AS_UTF8: Final = "save the file as 'UTF-8'"
 _STRUCTURE: Final = re.compile(r"[,\[{]|: ")
 
 
-class Refused(Exception):
+class YamlRejected(Exception):
     """Raised to stop reading a text. It carries the problem."""
 
     def __init__(self, problem: Problem) -> None:
@@ -129,28 +129,28 @@ class Refused(Exception):
 
 
 def decode_and_check_text(raw: str | bytes, name: str, limits: TextLimits = DATA_FILE_LIMITS) -> tuple[Source, str]:
-    """Decode a YAML text and prepare it for the parser. Raise Refused if it is too large or has forbidden characters.
+    """Decode a YAML text for the parser. Raise YamlRejected if it is too large or has forbidden characters.
 
     A tab that indents is refused, except in JSON, because its width would decide what the file means. Any other tab
     becomes a space.
     """
     size = len(raw) if isinstance(raw, bytes) else len(raw.encode("utf-8", "surrogatepass"))
-    if size > limits.size_bytes:
-        message = f"the file is too large: {size:,} bytes; {limits.size_bytes // 1024:,} KiB are allowed"
-        raise Refused(Problem("E107", Position(Source(name, ()), 1, 1), message, advice=limits.advice))
+    if size > limits.max_bytes:
+        message = f"the file is too large: {size:,} bytes; {limits.max_bytes // 1024:,} KiB are allowed"
+        raise YamlRejected(Problem("E107", Position(Source(name, ()), 1, 1), message, advice=limits.advice))
 
     text = _decode(raw, name) if isinstance(raw, bytes) else raw
     source = Source.of(name, text)
     if forbidden := _FORBIDDEN.search(text):
-        raise Refused(_explain_forbidden_character(source, text, forbidden.start()))
+        raise YamlRejected(_explain_forbidden_character(source, text, forbidden.start()))
     if "\t" in text:
         _refuse_indenting_tab(source, text)
         text = text.replace("\t", " ")
 
     if position := _find_event_overflow(source, text, limits):
-        raise Refused(_build_event_count_problem(position, limits))
+        raise YamlRejected(_build_event_count_problem(position, limits))
     if position := _find_excessive_nesting(source):
-        raise Refused(_build_depth_problem(position))
+        raise YamlRejected(_build_depth_problem(position))
     return source, text
 
 
@@ -160,32 +160,34 @@ def _refuse_indenting_tab(source: Source, text: str) -> None:
         return
     if match := _INDENTING_TAB.search(text):
         position = _locate_index(source, text, match.end() - 1)
-        raise Refused(Problem("E109", position, "a tab cannot be used here", "write spaces instead", wide=True))
+        raise YamlRejected(Problem("E109", position, "a tab cannot be used here", "write spaces instead", wide=True))
 
 
 def check_parser_events(
-    source: Source, events: Iterable[Event], problems: list[Problem], limits: TextLimits
-) -> Iterator[Event]:
-    """Pass on the parser's events, and raise Refused as soon as they exceed a limit.
+    source: Source, events: Iterable[ParserEvent], problems: list[Problem], limits: TextLimits
+) -> Iterator[ParserEvent]:
+    """Pass on the parser's events, and raise YamlRejected as soon as they exceed a limit.
 
     Anchors, aliases, tags and merge keys are added to `problems`. Reading continues, because they are never expanded.
     """
     depth = 0
     documents = 0
     for count, event in enumerate(events):
-        if count > limits.events:
-            raise Refused(_build_event_count_problem(event.spot, limits))
+        if count > limits.max_events:
+            raise YamlRejected(_build_event_count_problem(event.position, limits))
         if event.kind == "directive":
             message = "a directive ('%') is not used here"
-            raise Refused(Problem("E101", Position(source, 1, 1), message, "delete the line that begins with '%'"))
+            raise YamlRejected(Problem("E101", Position(source, 1, 1), message, "delete the line that begins with '%'"))
         if event.kind == "document":
             documents += 1
             if documents > 1:
-                raise Refused(Problem("E111", event.spot, "a second document begins here", "one file is one scenario"))
+                raise YamlRejected(
+                    Problem("E111", event.position, "a second document begins here", "one file is one scenario")
+                )
         elif event.kind in {"list", "map"}:
             depth += 1
             if depth > MAX_NESTING_DEPTH:
-                raise Refused(_build_depth_problem(event.spot))
+                raise YamlRejected(_build_depth_problem(event.position))
         elif event.kind == "end":
             depth -= 1
         if problem := _check_unsupported_feature(event):
@@ -205,7 +207,9 @@ def _decode(raw: bytes, name: str) -> str:
     """Decode as UTF-8, or as the byte order mark says."""
     mark, encoding = detect_encoding(raw)
     if encoding == "UTF-32":
-        raise Refused(Problem("E108", Position(Source(name, ()), 1, 1), "the file is written in UTF-32", _SAVE_AS_UTF8))
+        raise YamlRejected(
+            Problem("E108", Position(Source(name, ()), 1, 1), "the file is written in UTF-32", _SAVE_AS_UTF8)
+        )
     body = raw[len(mark) :]
     try:
         return body.decode(encoding)
@@ -215,7 +219,7 @@ def _decode(raw: bytes, name: str) -> str:
         position = _locate_index(source, valid_prefix, len(valid_prefix))
         encoding_name = encoding[:6].rstrip("-")  # without the byte order
         message = f"byte 0x{body[error.start]:02X} is not {encoding_name} text"
-        raise Refused(Problem("E108", position, message, _SAVE_AS_UTF8)) from None
+        raise YamlRejected(Problem("E108", position, message, _SAVE_AS_UTF8)) from None
 
 
 def _explain_forbidden_character(source: Source, text: str, index: int) -> Problem:
@@ -241,9 +245,9 @@ def _find_event_overflow(source: Source, text: str, limits: TextLimits) -> Posit
     A bracket makes two events, a comma or a colon at least one, and a colon with its key and value two. Punctuation
     in prose is counted too, but no file of this size has enough of it to matter.
     """
-    if len(source.lines) > limits.events:
-        return Position(source, limits.events + 1, 1)
-    if 2 * len(text) <= limits.events:
+    if len(source.lines) > limits.max_events:
+        return Position(source, limits.max_events + 1, 1)
+    if 2 * len(text) <= limits.max_events:
         return None
 
     events_by_punctuation = 0
@@ -251,7 +255,7 @@ def _find_event_overflow(source: Source, text: str, limits: TextLimits) -> Posit
     for match in _STRUCTURE.finditer(text):
         events_by_punctuation += 2 if match[0] in "[{" else 1
         events_by_pairs += 2 if match[0] == ": " else 0
-        if events_by_punctuation > limits.events or events_by_pairs > limits.events:
+        if events_by_punctuation > limits.max_events or events_by_pairs > limits.max_events:
             return _locate_index(source, text, match.start())
     return None
 
@@ -274,12 +278,12 @@ def _build_depth_problem(position: Position) -> Problem:
 
 
 def _build_event_count_problem(position: Position, limits: TextLimits) -> Problem:
-    return Problem("E107", position, f"the file has more than {limits.events:,} parts", advice=limits.advice)
+    return Problem("E107", position, f"the file has more than {limits.max_events:,} parts", advice=limits.advice)
 
 
-def _check_unsupported_feature(event: Event) -> Problem | None:
+def _check_unsupported_feature(event: ParserEvent) -> Problem | None:
     """Return the problem if the event has an alias, an anchor, a tag or a merge key."""
-    position = event.spot
+    position = event.position
     if event.kind == "alias":
         message = f"'*{event.anchor}' refers to an anchor; anchors are not used here"
         return Problem("E105", position, message, "write the value itself", wide=True)

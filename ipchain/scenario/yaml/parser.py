@@ -15,10 +15,10 @@ from msgspec import Struct
 
 from ipchain.problems import Position, Source
 
-Kind = Literal["document", "directive", "scalar", "alias", "list", "map", "end"]
+ParserEventKind = Literal["document", "directive", "scalar", "alias", "list", "map", "end"]
 
 # Both libraries use these class names.
-_KINDS: Final[Mapping[str, Kind]] = {
+_KINDS: Final[Mapping[str, ParserEventKind]] = {
     "DocumentStartEvent": "document",
     "ScalarEvent": "scalar",
     "AliasEvent": "alias",
@@ -31,11 +31,11 @@ _KINDS: Final[Mapping[str, Kind]] = {
 _READ_DIFFERENTLY: Final = re.compile(r"[\s\[{,]:\S|[\[{,]\s*\?|^[ -]*[?|>]", re.MULTILINE)
 
 
-class Event(Struct, frozen=True):
+class ParserEvent(Struct, frozen=True):
     """One event of either parser. `quoted` is also True for block text."""
 
-    kind: Kind
-    spot: Position
+    kind: ParserEventKind
+    position: Position
     text: str
     quoted: bool
     anchor: str | None
@@ -47,7 +47,7 @@ class NeedsFullParser(Exception):
 
 
 @dataclass
-class NotYaml(Exception):
+class YamlSyntaxError(Exception):
     """A syntax error as the parser describes it. A mark is (line, column), counted from 0, or None if not given."""
 
     context: str = ""
@@ -56,7 +56,7 @@ class NotYaml(Exception):
     problem_mark: tuple[int, int] | None = None
 
 
-def parse_with_libyaml(source: Source, text: str) -> Iterator[Event]:
+def parse_with_libyaml(source: Source, text: str) -> Iterator[ParserEvent]:
     """Yield the events from libyaml. Raise NeedsFullParser if the text must be parsed again with ruamel.yaml."""
     if not yaml.__with_libyaml__ or _READ_DIFFERENTLY.search(text):
         raise NeedsFullParser
@@ -71,8 +71,8 @@ def parse_with_libyaml(source: Source, text: str) -> Iterator[Event]:
         raise NeedsFullParser from error
 
 
-def parse_with_ruamel(source: Source, text: str) -> Iterator[Event]:
-    """Yield the events from ruamel.yaml. Raise NotYaml for a syntax error."""
+def parse_with_ruamel(source: Source, text: str) -> Iterator[ParserEvent]:
+    """Yield the events from ruamel.yaml. Raise YamlSyntaxError for a syntax error."""
     from ruamel.yaml.error import MarkedYAMLError, YAMLError  # noqa: PLC0415
     from ruamel.yaml.main import YAML  # noqa: PLC0415
 
@@ -80,14 +80,14 @@ def parse_with_ruamel(source: Source, text: str) -> Iterator[Event]:
         yield from _convert_events(source, YAML(typ="safe", pure=True).parse(text))
     except MarkedYAMLError as error:
         marks = [mark and (mark.line, mark.column) for mark in (error.context_mark, error.problem_mark)]
-        raise NotYaml(error.context or "", error.problem or "", *marks) from error
+        raise YamlSyntaxError(error.context or "", error.problem or "", *marks) from error
     except (YAMLError, ValueError, OverflowError, AssertionError) as error:
         # There is no position for an escape beyond the last character of Unicode.
-        raise NotYaml from error
+        raise YamlSyntaxError from error
 
 
-def _convert_events(source: Source, events: Iterable[Any]) -> Iterator[Event]:
-    """Convert the events of either library to `Event`, and skip those that `_KINDS` does not list."""
+def _convert_events(source: Source, events: Iterable[Any]) -> Iterator[ParserEvent]:
+    """Convert the events of either library to `ParserEvent`, and skip those that `_KINDS` does not list."""
     for event in events:
         kind = _KINDS.get(type(event).__name__)
         if kind is None:
@@ -103,4 +103,4 @@ def _convert_events(source: Source, events: Iterable[Any]) -> Iterator[Event]:
             # A quoted value over several lines is marked to the end of its first line.
             length = len(source.lines[start.line]) - start.column
         spot = Position(source, start.line + 1, start.column + 1, max(1, length))
-        yield Event(kind, spot, text, bool(style), getattr(event, "anchor", None), getattr(event, "tag", None))
+        yield ParserEvent(kind, spot, text, bool(style), getattr(event, "anchor", None), getattr(event, "tag", None))

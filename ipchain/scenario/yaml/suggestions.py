@@ -53,8 +53,8 @@ def suggest_spelling(error: InvalidValue, spelling: str, parse: Parser) -> Inval
     """Add an equivalent spelling to the error. If that spelling is invalid too, pass on its suggestion instead."""
     result = parse(spelling)
     if isinstance(result, InvalidValue):
-        return replace(error, note=result.note, advice=result.advice, meant=result.meant)
-    return replace(error, note=f"write '{spelling}'", meant=spelling)
+        return replace(error, note=result.note, advice=result.advice, correction=result.correction)
+    return replace(error, note=f"write '{spelling}'", correction=spelling)
 
 
 def join_quantities(quantities: Sequence[Quantity]) -> str:
@@ -77,7 +77,7 @@ def explain_number_format(text: str, parse: Parser, code: str) -> InvalidValue |
     if with_digits != text:
         error = InvalidValue(code, f"'{truncate(text)}' is not written in digits and units")
         error = suggest_spelling(error, with_digits, parse)
-        return error if error.meant else None
+        return error if error.correction else None
 
     without_separators = re.sub(r"(?<=[A-Za-z])(?:,? and |, ?|\. |\.$)", " ", text).strip()
     with_decimal_point = re.sub(r"(?<=\d),(?=\d)", ".", without_separators)
@@ -88,15 +88,15 @@ def explain_number_format(text: str, parse: Parser, code: str) -> InvalidValue |
     error = InvalidValue(code, f"'{truncate(text)}' has punctuation that is not used here")
     may_mark_thousands = re.search(r"(?<!\d)[1-9]\d{0,2},\d{3}(?!\d)", without_separators)
     if may_mark_thousands:
-        as_thousands = suggest_spelling(error, without_separators.replace(",", ""), parse).meant
-        as_decimals = suggest_spelling(error, with_decimal_point, parse).meant
+        as_thousands = suggest_spelling(error, without_separators.replace(",", ""), parse).correction
+        as_decimals = suggest_spelling(error, with_decimal_point, parse).correction
         note = "write the number without a comma"
         if as_thousands and as_decimals:
             note = f"write '{as_thousands}' or '{as_decimals}'"
         return InvalidValue(code, f"'{truncate(text)}': does the comma mark thousands or decimals?", note)
 
     error = suggest_spelling(error, with_decimal_point, parse)
-    return error if error.meant else None
+    return error if error.correction else None
 
 
 def explain_share_without_unit(digits: str) -> InvalidValue:
@@ -109,7 +109,7 @@ def explain_share_without_unit(digits: str) -> InvalidValue:
     percentage = number * 100 if number <= 1 else number
     note = f"write '{percentage.normalize():f} %' or a fraction such as '2/3'"
     if number == 0:
-        return InvalidValue("E303", message, note, meant="0 %")
+        return InvalidValue("E303", message, note, correction="0 %")
     if number <= 1:
         return InvalidValue("E303", message, note, (f"If you mean {digits} per cent, write '{digits} %'.",))
     return InvalidValue("E303", message, note)
@@ -129,7 +129,7 @@ def explain_clock_time(text: str) -> InvalidValue | None:
     minutes_first = _format_with_units(numbers, ("min", "s"))
     message = f"'{stripped}' has no unit"
     if len(numbers) == 3 or hours_first == minutes_first:
-        return InvalidValue("E303", message, f"write '{hours_first}'", meant=hours_first)
+        return InvalidValue("E303", message, f"write '{hours_first}'", correction=hours_first)
     advice = f"If you mean hours and minutes, write '{hours_first}'."
     return InvalidValue("E303", message, f"write '{minutes_first}'", (advice,))
 
@@ -173,7 +173,7 @@ def explain_unknown_unit(
             return InvalidValue("E305", f"'{truncate(written_unit)}' is not a unit here", f"known units: {usual_units}")
 
     error = suggest_spelling(error, join_quantities(corrected_quantities), parse)
-    return error if is_certain else replace(error, meant="")
+    return error if is_certain else replace(error, correction="")
 
 
 def _is_m_ambiguous(quantities: Sequence[Quantity]) -> bool:

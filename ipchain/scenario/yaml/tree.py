@@ -22,14 +22,20 @@ from ipchain.scenario.yaml.guard import (
     LARGE_SCENARIO_LIMITS,
     SCENARIO_LIMITS,
     TYPOGRAPHIC_CHARACTERS,
-    Refused,
     TextLimits,
+    YamlRejected,
     check_parser_events,
     decode_and_check_text,
     describe_typographic_character,
     find_typographic_character,
 )
-from ipchain.scenario.yaml.parser import Event, NeedsFullParser, NotYaml, parse_with_libyaml, parse_with_ruamel
+from ipchain.scenario.yaml.parser import (
+    NeedsFullParser,
+    ParserEvent,
+    YamlSyntaxError,
+    parse_with_libyaml,
+    parse_with_ruamel,
+)
 from ipchain.structs import replaceable
 
 # (part of the parser's message, our message, suggestion)
@@ -66,7 +72,7 @@ _LONE_WORD: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*)\s*$")
 _KEY_WITHOUT_SPACE: Final = re.compile(r"^\s*(?:- +)?([A-Za-z_][\w-]*):(?=[^\s:/])")
 
 
-def explain_syntax_error(error: NotYaml, source: Source) -> Problem:
+def explain_syntax_error(error: YamlSyntaxError, source: Source) -> Problem:
     """Turn a parser error into the problem E101, or into E110 if a typographic character caused it."""
     parser_message = f"{error.context} {error.problem}"
     if error.context_mark is not None and parser_message.startswith(_REPORTED_AT_OPENING):
@@ -121,7 +127,9 @@ def _check_typography(source: Source, line: int) -> Problem | None:
             character = without_comment[column]
             message = f"{describe_typographic_character(character)} stands where YAML expects a plain character"
             position = Position(source, index + 1, column + 1)
-            return Problem("E110", position, message, f"write {TYPOGRAPHIC_CHARACTERS[character].instead}", wide=True)
+            return Problem(
+                "E110", position, message, f"write {TYPOGRAPHIC_CHARACTERS[character].replacement}", wide=True
+            )
     return None
 
 
@@ -215,10 +223,10 @@ class MapNode(Struct, frozen=True):
 
     def get(self, key: str) -> "Node | None":
         """Return the value of a key, or None if the key is absent."""
-        entry = self.entry(key)
+        entry = self.get_entry(key)
         return entry.value if entry else None
 
-    def entry(self, key: str) -> Entry | None:
+    def get_entry(self, key: str) -> Entry | None:
         """Return the entry with this key, or None if the key is absent."""
         for entry in self.entries:
             if entry.key.text == key:
@@ -268,9 +276,9 @@ def parse_tree(
             problems.clear()
             events = check_parser_events(source, parse_with_ruamel(source, text), problems, limits)
             tree = _TreeBuilder(source, events, problems).build()
-    except Refused as refusal:
+    except YamlRejected as refusal:
         problems.append(refusal.problem)
-    except NotYaml as error:
+    except YamlSyntaxError as error:
         problems.append(explain_syntax_error(error, source))
     return tree, in_order(problems)
 
@@ -281,7 +289,7 @@ _parse_cached: Final = lru_cache(maxsize=PARSE_CACHE_SIZE)(parse_tree)
 class _TreeBuilder:
     """Builds nodes from the parser's events. The guard limits the nesting depth, and so the recursion."""
 
-    def __init__(self, source: Source, events: Iterator[Event], problems: list[Problem]) -> None:
+    def __init__(self, source: Source, events: Iterator[ParserEvent], problems: list[Problem]) -> None:
         self._source = source
         self._events = events
         self._problems = problems
@@ -295,23 +303,23 @@ class _TreeBuilder:
             self._problems.append(Problem("E101", Position(self._source, 1, 1), "the file is empty"))
         return tree
 
-    def _build_node(self, event: Event) -> Node:
+    def _build_node(self, event: ParserEvent) -> Node:
         if event.kind == "list":
             return self._build_list(event)
         if event.kind == "map":
             return self._build_map(event)
         # An alias has been reported, and counts as an empty value.
-        return ScalarNode(event.spot, self._join_surrogates(event.text, event.spot), event.quoted)
+        return ScalarNode(event.position, self._join_surrogates(event.text, event.position), event.quoted)
 
-    def _build_list(self, start: Event) -> ListNode:
+    def _build_list(self, start: ParserEvent) -> ListNode:
         items = []
         for event in self._events:
             if event.kind == "end":
                 break
             items.append(self._build_node(event))
-        return ListNode(start.spot, tuple(items))
+        return ListNode(start.position, tuple(items))
 
-    def _build_map(self, start: Event) -> MapNode:
+    def _build_map(self, start: ParserEvent) -> MapNode:
         entries: dict[str, Entry] = {}
         for event in self._events:
             if event.kind == "end":
@@ -332,7 +340,7 @@ class _TreeBuilder:
                 self._problems.append(_explain_duplicate_key(key, earlier_entry.key))
             else:
                 entries[key.text] = Entry(key, value)
-        return MapNode(start.spot, tuple(entries.values()))
+        return MapNode(start.position, tuple(entries.values()))
 
     def _join_surrogates(self, text: str, position: Position) -> str:
         try:

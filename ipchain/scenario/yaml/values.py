@@ -133,7 +133,7 @@ def parse_rate(text: str) -> Fraction | InvalidValue:
     if match is None or len(match[1]) > _MAX_DIGITS:
         with_slash = re.sub(r" (?:per|an?|every|each) ", " / ", text)
         if with_slash != text:
-            return replace(error, meant=suggest_spelling(error, with_slash, parse_rate).meant)
+            return replace(error, correction=suggest_spelling(error, with_slash, parse_rate).correction)
         return explain_number_format(text, parse_rate, "E311") or error
 
     number, written_unit = match.groups()
@@ -214,9 +214,9 @@ def _parse_data_amount(text: str, units: Mapping[str, int], code: str, noun: str
     if unit not in units:
         error = InvalidValue(code, f"'{truncate(unit)}' is not a unit here", f"known units: {', '.join(units)}")
         readings = [suggest_spelling(error, spelling, parse) for spelling in list_data_spellings(number, unit, units)]
-        if len(readings) == 2 and all(reading.meant for reading in readings):
+        if len(readings) == 2 and all(reading.correction for reading in readings):
             message = f"'{truncate(text)}': bits or bytes?"
-            return InvalidValue(code, message, f"write '{readings[0].meant}' or '{readings[1].meant}'")
+            return InvalidValue(code, message, f"write '{readings[0].correction}' or '{readings[1].correction}'")
         return readings[0] if len(readings) == 1 else error
 
     amount = Fraction(number) * units[unit]
@@ -235,20 +235,20 @@ def parse_bool(text: str) -> bool | InvalidValue:
     error = InvalidValue("E307", f"'{truncate(text)}' is neither yes nor no", "write 'yes' or 'no'")
     word = text.strip().lower()
     if word in {"yes", "y", "true", "on"}:
-        return replace(error, meant="yes")
+        return replace(error, correction="yes")
     if word in {"no", "n", "false", "off"}:
-        return replace(error, meant="no")
+        return replace(error, correction="no")
     return error
 
 
-def parse_whole_number(text: str) -> int | InvalidValue:
+def parse_non_negative_integer(text: str) -> int | InvalidValue:
     """Parse a non-negative integer, written without separators or leading zeros."""
     digits = text.strip()
     if not re.fullmatch(r"\d+", digits, re.ASCII):
         in_thousands = re.fullmatch(r"[1-9]\d{0,2}([ ,_'])\d{3}(?:\1\d{3}){0,4}", digits, re.ASCII)
         without_separators = digits.replace(in_thousands[1], "") if in_thousands else ""
         message = f"'{truncate(text)}' is not a whole number"
-        return InvalidValue("E301", message, "write digits only, such as 42", meant=without_separators)
+        return InvalidValue("E301", message, "write digits only, such as 42", correction=without_separators)
     if len(digits) > _MAX_DIGITS:
         return InvalidValue("E302", f"'{truncate(text)}' is too large", f"write at most {_MAX_DIGITS} digits")
     if len(digits) > 1 and digits.startswith("0"):
@@ -281,7 +281,7 @@ def parse_date(text: str) -> date | InvalidValue:
     if len(dates) == 2:
         return explain_ambiguous_date("E304", f"'{truncate(text)}' can be two dates", dates)
     note = "write year-month-day, such as 2026-01-31"
-    return InvalidValue("E304", f"'{truncate(text)}' is not a date", note, meant=str(dates[0]) if dates else "")
+    return InvalidValue("E304", f"'{truncate(text)}' is not a date", note, correction=str(dates[0]) if dates else "")
 
 
 def parse_date_or_term(text: str) -> date | Term | InvalidValue:
@@ -292,7 +292,7 @@ def parse_date_or_term(text: str) -> date | Term | InvalidValue:
 
     has_preposition = bare_text != text.strip()
     if has_preposition and not isinstance(result, InvalidValue):
-        return InvalidValue("E305", f"'{truncate(text)}' is not a term", f"write '{bare_text}'", meant=bare_text)
+        return InvalidValue("E305", f"'{truncate(text)}' is not a term", f"write '{bare_text}'", correction=bare_text)
     return result
 
 
@@ -334,7 +334,9 @@ def check_typography(text: str) -> InvalidValue | None:
         return None
     character = text[index]
     message = f"{describe_typographic_character(character)} stands in '{truncate(text)}'"
-    return InvalidValue("E110", message, f"write {TYPOGRAPHIC_CHARACTERS[character].instead}", start=index, length=1)
+    return InvalidValue(
+        "E110", message, f"write {TYPOGRAPHIC_CHARACTERS[character].replacement}", start=index, length=1
+    )
 
 
 def _split_quantities(text: str) -> list[Quantity] | None:

@@ -17,11 +17,11 @@ _SAFE_WITHOUT_QUOTES: Final = re.compile(r"[A-Za-z0-9](?:[\w .()/%+-]*[\w.()/%+-
 
 @replaceable
 class YamlLine(Struct, frozen=True):
-    """One line of YAML. Its comment is `remark`, or the origin of its value, which is looked up by the key's `path`."""
+    """One line of YAML. Without a `comment` it shows its value's origin, which is looked up by the key's `path`."""
 
     text: str
     path: str = ""
-    remark: str = ""
+    comment: str = ""
 
 
 def quote_if_needed(text: str, *, in_flow: bool = False) -> str:
@@ -85,9 +85,9 @@ def format_entry_lines(texts: Mapping[str, str], line: int, **remarks: str) -> I
         remark = remarks.get(key, "")
         if key == "id":
             origin = f"line {line}" if line else ""
-            yield YamlLine(f"  - id: {text}", remark=": ".join(filter(None, (origin, remark))))
+            yield YamlLine(f"  - id: {text}", comment=": ".join(filter(None, (origin, remark))))
         else:
-            yield YamlLine(f"    {key}: {text}", remark=remark)
+            yield YamlLine(f"    {key}: {text}", comment=remark)
 
 
 def format_degrees(microdegrees: int) -> str:

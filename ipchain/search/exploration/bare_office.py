@@ -38,7 +38,7 @@ from ipchain.search.exploration.state_digest import START_US, compute_state_dige
 from ipchain.trace import CopyConfirmed, Event, LeaderChosen, VoteCast
 
 
-class LowestDraw(RandomStream):
+class ZeroRandomStream(RandomStream):
     """A random stream that always draws the lowest number, because the search chooses which timer fires first."""
 
     def __init__(self) -> None:
@@ -50,48 +50,48 @@ class LowestDraw(RandomStream):
 
 
 @dataclass(slots=True)
-class Decisions:
-    """The office's ledger. `made` holds the decided batches with their proofs. It survives crashes."""
+class DecisionLog:
+    """The office's ledger: the decided batches with their proofs. It survives crashes."""
 
-    made: list[tuple[Batch, Proof | None]] = field(default_factory=list)
+    decisions: list[tuple[Batch, Proof | None]] = field(default_factory=list)
 
     @property
     def height(self) -> Height:
         """The number of decisions."""
-        return len(self.made)
+        return len(self.decisions)
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
         """Return the decision at this height, which must be from 1 to `self.height`."""
-        return self.made[height - 1]
+        return self.decisions[height - 1]
 
 
 @dataclass(frozen=True, slots=True)
 class ExploredConsortium:
-    """What all offices of one exploration have in common. `seat_in` builds an office's consensus core."""
+    """What all offices of one exploration have in common. `make_core` builds an office's consensus core."""
 
     offices: tuple[OfficeId, ...]
-    seat_in: Callable[[CoreContext], Core]
+    make_core: Callable[[CoreContext], Core]
     signatures: IdealSignatures
 
 
-class BareOffice:
-    """One office. `said` holds the messages that the last input caused, with their receivers, and `seen` its events."""
+class ConsensusOnlyOffice:
+    """One office. `outbox` holds the messages that the last input caused, with receivers, and `events` its events."""
 
     def __init__(self, consortium: ExploredConsortium, me: OfficeId) -> None:
         self._consortium = consortium
         self._me = me
         self.now: Micros = START_US
-        self.ledger = Decisions()
+        self.ledger = DecisionLog()
         self.records: list[Record] = []
         self.votes: dict[tuple[str, int, int], str] = {}
         """Every vote it ever cast. A ghost variable: the core cannot read it."""
-        self.led: set[int] = set()
+        self.led_rounds: set[int] = set()
         """Every round it ever led; also a ghost variable."""
-        self.owed: list[Height] = []
+        self.min_read_heights: list[Height] = []
         """For each read, the longest ledger anywhere when it began; also a ghost variable."""
         self.timers: dict[str, Micros] = {}
-        self.said: list[tuple[OfficeId, Message]] = []
-        self.seen: list[Event] = []
+        self.outbox: list[tuple[OfficeId, Message]] = []
+        self.events: list[Event] = []
         self._core: Core | None = None
         self._mempool = Mempool(me, consortium.signatures)
         self._submitted_entries: list[SignedTransaction] = []
@@ -101,11 +101,19 @@ class BareOffice:
         """False between a crash and the next start."""
         return self._core is not None
 
-    def digest(self) -> bytes:
+    def compute_digest(self) -> bytes:
         """Compute a digest that is equal for offices with the same future behaviour and the same ghost variables."""
         timers = [(name, due - self.now) for name, due in sorted(self.timers.items())]
         # These are immutable and hold no time, so the digest need not traverse them.
-        history = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led), self.owed))
+        history = encode(
+            (
+                self.ledger.decisions,
+                self.records,
+                sorted(self.votes.items()),
+                sorted(self.led_rounds),
+                self.min_read_heights,
+            )
+        )
         return compute_state_digest(self.now, self._core, self._mempool, timers, history, len(self._submitted_entries))
 
     # ---- inputs ----------------------------------------------------------------------------------
@@ -113,8 +121,8 @@ class BareOffice:
     def start(self) -> None:
         """Start from the disk. Clients submit their entries again."""
         self._mempool = Mempool(self._me, self._consortium.signatures)
-        for batch, _ in self.ledger.made:
-            self._mempool.settle(batch)
+        for batch, _ in self.ledger.decisions:
+            self._mempool.remove_committed(batch)
         for entry in self._submitted_entries:
             self._mempool.admit(self.now, entry)
         members = Membership(tuple(Member(office) for office in self._consortium.offices))
@@ -123,12 +131,12 @@ class BareOffice:
             roster=Roster(members),
             pending=self._mempool,
             history=self.ledger,
-            signer=self._consortium.signatures.signer(self._me),
+            signer=self._consortium.signatures.create_signer(self._me),
             verifier=self._consortium.signatures,
-            dice=LowestDraw(),
+            dice=ZeroRandomStream(),
             recovered=tuple(self.records),
         )
-        self._core = self._consortium.seat_in(context)
+        self._core = self._consortium.make_core(context)
         self._apply_effects(self._core.start(self.now))
 
     def crash(self) -> None:
@@ -136,18 +144,18 @@ class BareOffice:
         self._core = None
         self.timers.clear()
 
-    def file(self, entry: SignedTransaction) -> None:
+    def submit(self, entry: SignedTransaction) -> None:
         """Add an entry to the mempool."""
         self._submitted_entries.append(entry)
         if self._core is not None:
             self._mempool.admit(self.now, entry)
             self._apply_effects(self._core.request(self.now))
 
-    def read(self, final_height: Height) -> None:
+    def begin_read(self, final_height: Height) -> None:
         """Begin a linearizable read while `final_height` blocks are final at some office."""
         assert self._core is not None
-        self.owed.append(final_height)
-        self._apply_effects(cast("Confirms", self._core).confirm(self.now, str(len(self.owed) - 1)))
+        self.min_read_heights.append(final_height)
+        self._apply_effects(cast("Confirms", self._core).confirm(self.now, str(len(self.min_read_heights) - 1)))
 
     def receive(self, sender: OfficeId, message: Message) -> None:
         """Deliver a message; an office that is down drops it."""
@@ -171,12 +179,14 @@ class BareOffice:
                     self.records.append(record)
                 case Commit(height, batch, proof):
                     invariant(height == self.ledger.height + 1, "exploration.in-order", height=height)
-                    self.ledger.made.append((batch, proof))
-                    self._mempool.settle(batch)
+                    self.ledger.decisions.append((batch, proof))
+                    self._mempool.remove_committed(batch)
                 case Send(receiver, message):
-                    self.said.append((receiver, message))
+                    self.outbox.append((receiver, message))
                 case Broadcast(message):
-                    self.said += [(receiver, message) for receiver in self._consortium.offices if receiver != self._me]
+                    self.outbox += [
+                        (receiver, message) for receiver in self._consortium.offices if receiver != self._me
+                    ]
                 case SetTimer(timer, after_us):
                     self.timers[timer] = self.now + after_us
                 case CancelTimer(timer):
@@ -185,13 +195,13 @@ class BareOffice:
                     self._observe(event)
 
     def _observe(self, event: Event) -> None:
-        self.seen.append(event)
+        self.events.append(event)
         if type(event) is VoteCast:
             ballot = (event.phase, event.round, event.sequence)
             first_choice = self.votes.setdefault(ballot, event.choice)
             invariant(first_choice == event.choice, "votes-once", question=ballot, said=first_choice, now=event.choice)
         elif type(event) is LeaderChosen:
-            self.led.add(event.round)
+            self.led_rounds.add(event.round)
         elif type(event) is CopyConfirmed:
-            final_height = self.owed[int(event.reference)]
+            final_height = self.min_read_heights[int(event.reference)]
             invariant(event.height >= final_height, "old-answer", answered_from=event.height, final_before=final_height)

@@ -16,15 +16,15 @@ from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
 from ipchain.names import OfficeId
 from ipchain.plugins.plugin import Plugin
 from ipchain.search.exploration.bare_office import ExploredConsortium
-from ipchain.search.exploration.global_state import Allowed, NextSteps
+from ipchain.search.exploration.global_state import ExplorationLimits, NextStateRelation
 from ipchain.search.exploration.search import (
     Progress,
-    Search,
     SearchResult,
+    StateSpaceSearch,
     check_ledgers_agree,
     check_one_leader_per_round,
 )
-from ipchain.search.exploration.transitions import Transitions
+from ipchain.search.exploration.transitions import TransitionCache
 
 MAX_EXPLORED_OFFICES: Final = 7
 
@@ -41,8 +41,8 @@ class Exploration:
     model: str
     """The name of the model, or the reference to a plugin."""
     offices: tuple[OfficeId, ...]
-    next_steps: NextSteps
-    search: Search
+    next_steps: NextStateRelation
+    search: StateSpaceSearch
 
     def run(
         self, surprises: int, worlds: int, watch: Callable[[Progress], bool] = lambda _progress: True
@@ -57,7 +57,7 @@ class Exploration:
 
 
 def build_exploration(
-    model: str, offices: int | None = None, allowed: Allowed | None = None, plugin: Plugin | None = None
+    model: str, offices: int | None = None, allowed: ExplorationLimits | None = None, plugin: Plugin | None = None
 ) -> Exploration:
     """Set up the offices AA, AB, ... under a model or its `plugin`. The default is the model's minimum, or at least 3.
 
@@ -85,13 +85,13 @@ def build_exploration(
     settings = description.settings(block_interval_us=0) if family in MODELS else description.settings()
     consortium = ExploredConsortium(codes, core_factory(settings, plugin), signatures)
 
-    limits = allowed or Allowed()
+    limits = allowed or ExplorationLimits()
     entries = tuple(_build_entry(codes[0], number, signatures) for number in range(1, limits.entries + 1))
-    next_steps = NextSteps(Transitions(consortium, entries), office_count, limits)
+    next_steps = NextStateRelation(TransitionCache(consortium, entries), office_count, limits)
     rules = SAFETY_RULES if family in _ONE_LEADER_AT_A_TIME else (check_ledgers_agree,)
-    return Exploration(model, codes, next_steps, Search(next_steps, rules))
+    return Exploration(model, codes, next_steps, StateSpaceSearch(next_steps, rules))
 
 
 def _build_entry(office: OfficeId, number: int, signatures: IdealSignatures) -> SignedTransaction:
     content = Transaction(office, number, 1, f"entry-{number}", "note", b"")
-    return sign(content, signatures.signer(office))
+    return sign(content, signatures.create_signer(office))

@@ -11,21 +11,24 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from ipchain.search.exploration.transitions import CRASH, FILE, READ, START, TIMEOUT, Transition, Transitions
+from ipchain.search.exploration.transitions import CRASH, FILE, READ, START, TIMEOUT, Transition, TransitionCache
 
 LOST: Final = -1000
 """A message is lost."""
 
 SPLIT: Final = -2000
-"""A partition begins, and messages across it wait. `Step.letter` has a bit for each office on one side."""
+"""A partition begins, and messages across it wait. The step's `message_id` has a bit for each office on one side."""
 
 HEALED: Final = -2001
 """The partition heals."""
 
 
 @dataclass(frozen=True, slots=True)
-class Allowed:
-    """The limits of one story. `splits` counts partitions, and `rings` timeouts: heartbeats would never end."""
+class ExplorationLimits:
+    """The limits of one explored execution. Saved stories contain these field names.
+
+    `splits` counts partitions, and `rings` counts timeouts, which need a limit because heartbeats would never end.
+    """
 
     crashes: int = 1
     losses: int = 1
@@ -36,59 +39,60 @@ class Allowed:
 
 
 class GlobalState(NamedTuple):
-    """`messages` are the messages in flight, oldest first. `split` has a bit per office on one side of a partition.
+    """The state of all offices and of the network, and the remaining allowances.
 
-    `filed` counts the submissions of an entry to an office. The other fields are the remaining allowances.
+    `messages` are the messages in flight, oldest first. `partition_mask` has a bit per office on one side of a
+    partition. `submission_count` counts the submissions of an entry to an office.
     """
 
     office_states: tuple[int, ...]
     messages: tuple[int, ...]
-    split: int
-    filed: int
-    crashes: int
-    losses: int
-    splits: int
-    rings: int
-    reads: int
+    partition_mask: int
+    submission_count: int
+    crashes_left: int
+    losses_left: int
+    partitions_left: int
+    timeouts_left: int
+    reads_left: int
 
 
-class Step(NamedTuple):
+class ExplorationStep(NamedTuple):
     """One input at one office, or a network event (office -1, except for a lost message).
 
-    `given` is an input code of `transitions`, or one of the network events above. `letter` is the number of the
-    message that is delivered or lost, or -1.
+    `input_code` is an input code of `transitions`, or one of the network events above. `message_id` is the number of
+    the message that is delivered or lost, or -1. For `SPLIT` it is the partition's bit mask instead.
     """
 
     office: int
-    given: int
-    letter: int = -1
+    input_code: int
+    message_id: int = -1
 
 
-class NextSteps:
+class NextStateRelation:
     """The next-state relation of one consortium."""
 
-    def __init__(self, transitions: Transitions, offices: int, allowed: Allowed) -> None:
+    def __init__(self, transitions: TransitionCache, offices: int, allowed: ExplorationLimits) -> None:
         self.transitions = transitions
         self._office_count = offices
         self._max_submissions = allowed.entries * offices
-        self._first = GlobalState(
-            office_states=tuple(transitions.initial_state(office) for office in range(offices)),
+        self._initial_state = GlobalState(
+            office_states=tuple(transitions.intern_initial_state(office) for office in range(offices)),
             messages=(),
-            split=0,
-            filed=0,
-            crashes=allowed.crashes,
-            losses=allowed.losses,
-            splits=allowed.splits,
-            rings=allowed.rings,
-            reads=allowed.reads,
+            partition_mask=0,
+            submission_count=0,
+            crashes_left=allowed.crashes,
+            losses_left=allowed.losses,
+            partitions_left=allowed.splits,
+            timeouts_left=allowed.rings,
+            reads_left=allowed.reads,
         )
 
     @property
-    def first(self) -> GlobalState:
+    def initial_state(self) -> GlobalState:
         """The initial state: all offices are down."""
-        return self._first
+        return self._initial_state
 
-    def find_default_step(self, state: GlobalState) -> Step | None:
+    def find_default_step(self, state: GlobalState) -> ExplorationStep | None:
         """Return the default step, or None in a final state."""
         for message_id in state.messages:
             if self._is_deliverable(state, message_id):
@@ -97,8 +101,8 @@ class NextSteps:
         office_states = [self.transitions.office_states[number] for number in state.office_states]
         for office, office_state in enumerate(office_states):
             if not office_state.is_up:
-                return Step(office, START)
-        if state.filed < self._max_submissions:
+                return ExplorationStep(office, START)
+        if state.submission_count < self._max_submissions:
             return self._build_submission(state)
 
         timers = [
@@ -106,48 +110,48 @@ class NextSteps:
             for office, office_state in enumerate(office_states)
             if office_state.timer_in_us is not None
         ]
-        if state.split and self._first.reads:
+        if state.partition_mask and self._initial_state.reads_left:
             timers = self._choose_timer_of_larger_side(state, timers)
-        if timers and state.rings:
+        if timers and state.timeouts_left:
             _, office = min(timers)
-            return Step(office, TIMEOUT)
-        return Step(-1, HEALED) if state.split else None
+            return ExplorationStep(office, TIMEOUT)
+        return ExplorationStep(-1, HEALED) if state.partition_mask else None
 
-    def possible(self, state: GlobalState) -> Iterator[Step]:
-        """Yield all possible steps, the default one included."""
+    def iter_enabled_steps(self, state: GlobalState) -> Iterator[ExplorationStep]:
+        """Yield all enabled steps, the default one included."""
         for message_id in state.messages:
             if self._is_deliverable(state, message_id):
                 yield self._build_delivery(message_id)
-                if state.losses:
-                    yield Step(self.transitions.messages[message_id].receiver, LOST, message_id)
-        if state.filed < self._max_submissions:
+                if state.losses_left:
+                    yield ExplorationStep(self.transitions.messages[message_id].receiver, LOST, message_id)
+        if state.submission_count < self._max_submissions:
             yield self._build_submission(state)
 
         for office, number in enumerate(state.office_states):
             office_state = self.transitions.office_states[number]
             if not office_state.is_up:
-                yield Step(office, START)
+                yield ExplorationStep(office, START)
                 continue
-            if state.rings and office_state.timer_in_us is not None:
-                yield Step(office, TIMEOUT)
-            if state.crashes:
-                yield Step(office, CRASH)
-            if state.reads:
-                yield Step(office, READ - self._find_max_height(state))
+            if state.timeouts_left and office_state.timer_in_us is not None:
+                yield ExplorationStep(office, TIMEOUT)
+            if state.crashes_left:
+                yield ExplorationStep(office, CRASH)
+            if state.reads_left:
+                yield ExplorationStep(office, READ - self._find_max_height(state))
 
-        if state.split:
-            yield Step(-1, HEALED)
-        elif state.splits:
+        if state.partition_mask:
+            yield ExplorationStep(-1, HEALED)
+        elif state.partitions_left:
             for group in range(1, 1 << (self._office_count - 1)):
-                yield Step(-1, SPLIT, group)
+                yield ExplorationStep(-1, SPLIT, group)
 
-    def after(self, state: GlobalState, step: Step) -> tuple[GlobalState, Transition | None]:
+    def apply_step(self, state: GlobalState, step: ExplorationStep) -> tuple[GlobalState, Transition | None]:
         """Return the next state, and the transition of the office that took the step (None for a network event)."""
         office, input_code, message_id = step
         if input_code == SPLIT:  # it carries the bits of one side in place of a message
-            return state._replace(split=message_id, splits=state.splits - 1), None
+            return state._replace(partition_mask=message_id, partitions_left=state.partitions_left - 1), None
         if input_code == HEALED:
-            return state._replace(split=0), None
+            return state._replace(partition_mask=0), None
 
         office_states, messages, split, filed, crashes, losses, splits, rings, reads = state
         if message_id >= 0:
@@ -155,7 +159,7 @@ class NextSteps:
         if input_code == LOST:
             return GlobalState(office_states, messages, split, filed, crashes, losses - 1, splits, rings, reads), None
 
-        transition = self.transitions.transition(office_states[office], input_code)
+        transition = self.transitions.get_transition(office_states[office], input_code)
         if transition.office_state != office_states[office]:
             office_states = (*office_states[:office], transition.office_state, *office_states[office + 1 :])
         if transition.messages:
@@ -176,25 +180,25 @@ class NextSteps:
 
         With reads, this lets the larger side replace a leader that does not notice.
         """
-        larger_side = 2 * state.split.bit_count() > self._office_count
-        candidates = [timer for timer in timers if bool(state.split >> timer[1] & 1) == larger_side]
-        return [candidates[state.rings % len(candidates)]] if candidates else timers
+        larger_side = 2 * state.partition_mask.bit_count() > self._office_count
+        candidates = [timer for timer in timers if bool(state.partition_mask >> timer[1] & 1) == larger_side]
+        return [candidates[state.timeouts_left % len(candidates)]] if candidates else timers
 
     def _find_max_height(self, state: GlobalState) -> int:
         return max(len(self.transitions.office_states[number].ledger) for number in state.office_states)
 
     def _is_deliverable(self, state: GlobalState, message_id: int) -> bool:
-        if not state.split:
+        if not state.partition_mask:
             return True
         message = self.transitions.messages[message_id]
-        sender_side = state.split >> message.sender & 1
-        receiver_side = state.split >> message.receiver & 1
+        sender_side = state.partition_mask >> message.sender & 1
+        receiver_side = state.partition_mask >> message.receiver & 1
         return sender_side == receiver_side
 
-    def _build_delivery(self, message_id: int) -> Step:
-        return Step(self.transitions.messages[message_id].receiver, message_id, message_id)
+    def _build_delivery(self, message_id: int) -> ExplorationStep:
+        return ExplorationStep(self.transitions.messages[message_id].receiver, message_id, message_id)
 
-    def _build_submission(self, state: GlobalState) -> Step:
+    def _build_submission(self, state: GlobalState) -> ExplorationStep:
         """Build the next submission. Every entry reaches one office after the other."""
-        entry, office = divmod(state.filed, self._office_count)
-        return Step(office, FILE - entry)
+        entry, office = divmod(state.submission_count, self._office_count)
+        return ExplorationStep(office, FILE - entry)

@@ -31,7 +31,7 @@ START_US: Final[Micros] = 10**15
 LONG_AGO_US: Final[Micros] = 600 * SECOND
 """All times older than this count as equal: no timer of any protocol is as long."""
 
-PartLister = Callable[[Any], tuple[Any, ...]]
+ChildLister = Callable[[Any], tuple[Any, ...]]
 """Lists the parts of an object in a fixed order."""
 
 _SCALAR_TYPES: Final = frozenset((str, bytes, bool, float, type(None)))
@@ -78,16 +78,16 @@ def compute_state_digest(now: Micros, *parts: Any) -> bytes:
     return blake2b(encode(tokens), digest_size=16).digest()
 
 
-_PART_LISTERS: Final[dict[type, PartLister | None]] = {}
+_PART_LISTERS: Final[dict[type, ChildLister | None]] = {}
 """A cache by type; None for types that the encoder handles itself."""
 
 
-def _cache_lister(kind: type) -> PartLister | None:
+def _cache_lister(kind: type) -> ChildLister | None:
     _PART_LISTERS[kind] = lister = _choose_lister(kind)
     return lister
 
 
-def _choose_lister(kind: type) -> PartLister | None:
+def _choose_lister(kind: type) -> ChildLister | None:
     if issubclass(kind, Struct):
         return None
     if issubclass(kind, _IGNORED_TYPES):
@@ -112,7 +112,7 @@ def _list_no_parts(_value: Any) -> tuple[Any, ...]:
     return ()
 
 
-def _build_attribute_lister(kind: type) -> PartLister:
+def _build_attribute_lister(kind: type) -> ChildLister:
     """Build a function that lists the attributes of an instance, with None for a slot that was never set."""
     slots = [name for base in kind.__mro__ for name in getattr(base, "__slots__", ())]
     names = tuple(sorted(name for name in slots if not name.startswith("__")))

@@ -15,8 +15,8 @@ from ipchain.encoding import encode
 from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Plugin
 from ipchain.search.exploration.explore import Exploration, build_exploration
-from ipchain.search.exploration.global_state import LOST, SPLIT, Allowed, Step
-from ipchain.search.exploration.search import NoLongerApplies
+from ipchain.search.exploration.global_state import LOST, SPLIT, ExplorationLimits, ExplorationStep
+from ipchain.search.exploration.search import StepNotEnabled
 from ipchain.search.exploration.transitions import MessageInFlight
 from ipchain.text_files import decode_text
 
@@ -35,7 +35,7 @@ class SavedStory(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     model: str
     offices: int
-    allowed: Allowed
+    allowed: ExplorationLimits
     breaks: str
     steps: tuple[SavedStep, ...]
 
@@ -44,7 +44,9 @@ ARRIVES: Final = 0
 """Saved in place of a message's number, which differs from search to search."""
 
 
-def save_story(path: Path, explored: Exploration, allowed: Allowed, breaks: str, story: tuple[Step, ...]) -> None:
+def save_story(
+    path: Path, explored: Exploration, allowed: ExplorationLimits, breaks: str, story: tuple[ExplorationStep, ...]
+) -> None:
     """Write a story that was found in this exploration."""
     steps = tuple(_to_saved_step(explored, step) for step in story)
     saved = SavedStory(explored.model, len(explored.offices), allowed, breaks, steps)
@@ -53,10 +55,10 @@ def save_story(path: Path, explored: Exploration, allowed: Allowed, breaks: str,
 
 def replay_story(
     path: Path, plugin_of: Callable[[str], Plugin | None] = lambda _model: None
-) -> tuple[Exploration, tuple[Step, ...], str]:
+) -> tuple[Exploration, tuple[ExplorationStep, ...], str]:
     """Replay a saved story, and return it with its violation, which is empty if there is none.
 
-    Raises UsageError for a file that is not a saved story, and NoLongerApplies if a step is no longer possible.
+    Raises UsageError for a file that is not a saved story, and StepNotEnabled if a step is no longer possible.
     """
     try:
         saved = msgspec.json.decode(decode_text(path.read_bytes()), type=SavedStory)
@@ -67,27 +69,29 @@ def replay_story(
         raise UsageError(f"{path} has no steps: a story in which nothing happens shows nothing")
 
     next_steps = explored.next_steps
-    state = next_steps.first
+    state = next_steps.initial_state
     story = []
     for index, saved_step in enumerate(saved.steps):
-        matches = (step for step in next_steps.possible(state) if _to_saved_step(explored, step) == saved_step)
+        matches = (
+            step for step in next_steps.iter_enabled_steps(state) if _to_saved_step(explored, step) == saved_step
+        )
         step = next(matches, None)
         if step is None:
-            raise NoLongerApplies(index)
+            raise StepNotEnabled(index)
         story.append(step)
-        state, transition = next_steps.after(state, step)
-        if transition is not None and transition.broken:
+        state, transition = next_steps.apply_step(state, step)
+        if transition is not None and transition.violation:
             break
     return explored, tuple(story), explored.search.replay(story)
 
 
-def _to_saved_step(explored: Exploration, step: Step) -> SavedStep:
-    if step.given == SPLIT:
-        return SavedStep(step.office, SPLIT, group=step.letter)
-    if step.letter < 0:
-        return SavedStep(step.office, step.given)
-    message_name = _identify_message(explored.next_steps.transitions.messages[step.letter])
-    return SavedStep(step.office, LOST if step.given == LOST else ARRIVES, message_name)
+def _to_saved_step(explored: Exploration, step: ExplorationStep) -> SavedStep:
+    if step.input_code == SPLIT:
+        return SavedStep(step.office, SPLIT, group=step.message_id)
+    if step.message_id < 0:
+        return SavedStep(step.office, step.input_code)
+    message_name = _identify_message(explored.next_steps.transitions.messages[step.message_id])
+    return SavedStep(step.office, LOST if step.input_code == LOST else ARRIVES, message_name)
 
 
 def _identify_message(in_flight: MessageInFlight) -> str:

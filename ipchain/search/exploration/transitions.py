@@ -15,7 +15,7 @@ from ipchain.errors import InvariantViolation
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.plugins.mistakes import PluginError
-from ipchain.search.exploration.bare_office import BareOffice, ExploredConsortium
+from ipchain.search.exploration.bare_office import ConsensusOnlyOffice, ExploredConsortium
 from ipchain.trace import Event
 
 START: Final = -1
@@ -39,35 +39,32 @@ class MessageInFlight:
 
 @dataclass(slots=True)
 class OfficeState:
-    """One state of an office. `came_from` and `by` are the state and the input that first led to it.
-
-    `led` holds the rounds that the office has led.
-    """
+    """One state of an office. `parent_state` and `parent_input` are the state and the input that first led to it."""
 
     office: int
-    came_from: int
-    by: int
+    parent_state: int
+    parent_input: int
     is_up: bool
     timer_in_us: Micros | None
     """None when no timer runs."""
     ledger: tuple[Digest, ...]
-    led: frozenset[int]
-    alive: BareOffice | None
+    led_rounds: frozenset[int]
+    cached_office: ConsensusOnlyOffice | None
     """The office object in this state, until it gets another input."""
 
 
 @dataclass(frozen=True, slots=True)
 class Transition:
-    """The result of one input. With `news` the safety rules must run. `broken` is a violation within the office."""
+    """The result of one input. `violation` is a violation within the office, or empty."""
 
     office_state: int
     messages: tuple[int, ...]
-    news: bool
-    broken: str = ""
+    needs_safety_check: bool
+    violation: str = ""
 
 
-class Transitions:
-    """The cache. States, messages and transitions are numbered in the order of discovery."""
+class TransitionCache:
+    """The cache of office states, messages and transitions. Each is numbered in the order of discovery."""
 
     def __init__(self, consortium: ExploredConsortium, entries: tuple[SignedTransaction, ...]) -> None:
         self._consortium = consortium
@@ -78,22 +75,24 @@ class Transitions:
         self._message_numbers: dict[Hashable, int] = {}
         self._cache: dict[tuple[int, int], Transition] = {}
 
-    def initial_state(self, office: int) -> int:
+    def intern_initial_state(self, office: int) -> int:
         """Return the number of the state of an office that has never started."""
-        return self._intern_state(office, BareOffice(self._consortium, self._consortium.offices[office]), -1, START)
+        return self._intern_state(
+            office, ConsensusOnlyOffice(self._consortium, self._consortium.offices[office]), -1, START
+        )
 
-    def transition(self, office_state: int, input_code: int) -> Transition:
+    def get_transition(self, office_state: int, input_code: int) -> Transition:
         """Return the transition for this input in this state."""
         transition = self._cache.get((office_state, input_code))
         if transition is None:
             transition = self._cache[office_state, input_code] = self._compute_transition(office_state, input_code)
         return transition
 
-    def replay(self, office_state: int, input_code: int) -> tuple[BareOffice, str]:
+    def replay(self, office_state: int, input_code: int) -> tuple[ConsensusOnlyOffice, str]:
         """Replay the office up to this state, apply the input, and return the office and its violation."""
         office = self._restore_office(office_state)
-        office.said.clear()
-        office.seen.clear()
+        office.outbox.clear()
+        office.events.clear()
         try:
             self._apply_input(office, input_code)
         except (InvariantViolation, PluginError) as violation:
@@ -104,17 +103,21 @@ class Transitions:
         old_state = self.office_states[office_state]
         office, violation = self.replay(office_state, input_code)
         if violation:
-            return Transition(office_state, (), news=True, broken=violation)
+            return Transition(office_state, (), needs_safety_check=True, violation=violation)
         new_number = self._intern_state(old_state.office, office, office_state, input_code)
         new_state = self.office_states[new_number]
-        messages = tuple(self._intern_message(old_state.office, receiver, message) for receiver, message in office.said)
+        messages = tuple(
+            self._intern_message(old_state.office, receiver, message) for receiver, message in office.outbox
+        )
         return Transition(
-            new_number, messages, news=new_state.ledger != old_state.ledger or new_state.led != old_state.led
+            new_number,
+            messages,
+            needs_safety_check=new_state.ledger != old_state.ledger or new_state.led_rounds != old_state.led_rounds,
         )
 
-    def _intern_state(self, office_index: int, office: BareOffice, came_from: int, input_code: int) -> int:
+    def _intern_state(self, office_index: int, office: ConsensusOnlyOffice, came_from: int, input_code: int) -> int:
         """Return the number of the office's current state, adding the state if it is new."""
-        key = (office_index, office.digest())
+        key = (office_index, office.compute_digest())
         known_number = self._state_numbers.get(key)
         if known_number is not None:
             return known_number
@@ -124,13 +127,13 @@ class Transitions:
         self.office_states.append(
             OfficeState(
                 office=office_index,
-                came_from=came_from,
-                by=input_code,
+                parent_state=came_from,
+                parent_input=input_code,
                 is_up=office.is_up,
                 timer_in_us=None if next_timeout is None else max(0, next_timeout - office.now),
-                ledger=tuple(batch.digest for batch, _ in office.ledger.made),
-                led=frozenset(office.led),
-                alive=office,
+                ledger=tuple(batch.digest for batch, _ in office.ledger.decisions),
+                led_rounds=frozenset(office.led_rounds),
+                cached_office=office,
             )
         )
         return number
@@ -145,24 +148,24 @@ class Transitions:
             self.messages.append(MessageInFlight(sender, receiver, message))
         return number
 
-    def _restore_office(self, number: int) -> BareOffice:
+    def _restore_office(self, number: int) -> ConsensusOnlyOffice:
         """Return an office in this state: the stored object if it is still there, or else a replay of its inputs."""
         office_state = self.office_states[number]
-        if office_state.alive is not None:
-            office = office_state.alive
-            office_state.alive = None
+        if office_state.cached_office is not None:
+            office = office_state.cached_office
+            office_state.cached_office = None
             return office
 
         inputs = []
-        while office_state.came_from >= 0:
-            inputs.append(office_state.by)
-            office_state = self.office_states[office_state.came_from]
-        office = BareOffice(self._consortium, self._consortium.offices[office_state.office])
+        while office_state.parent_state >= 0:
+            inputs.append(office_state.parent_input)
+            office_state = self.office_states[office_state.parent_state]
+        office = ConsensusOnlyOffice(self._consortium, self._consortium.offices[office_state.office])
         for input_code in reversed(inputs):
             self._apply_input(office, input_code)
         return office
 
-    def _apply_input(self, office: BareOffice, input_code: int) -> None:
+    def _apply_input(self, office: ConsensusOnlyOffice, input_code: int) -> None:
         if input_code >= 0:
             in_flight = self.messages[input_code]
             office.receive(self._consortium.offices[in_flight.sender], in_flight.message)
@@ -173,10 +176,10 @@ class Transitions:
         elif input_code == TIMEOUT:
             office.fire_timer()
         elif input_code <= READ:
-            office.read(READ - input_code)
+            office.begin_read(READ - input_code)
         else:
-            office.file(self._entries[FILE - input_code])
+            office.submit(self._entries[FILE - input_code])
 
-    def events(self, office_state: int, input_code: int) -> tuple[Event, ...]:
+    def replay_events(self, office_state: int, input_code: int) -> tuple[Event, ...]:
         """Return the events that this input causes in this state."""
-        return tuple(self.replay(office_state, input_code)[0].seen)
+        return tuple(self.replay(office_state, input_code)[0].events)

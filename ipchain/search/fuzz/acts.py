@@ -53,7 +53,7 @@ _MAX_DAYS_IN_FILE: Final = 10_000
 
 def add_random_acts(scenario: Scenario, rng: RandomStream, home: OfficeId) -> Scenario:
     """Add a right at `home`, and about twenty acts on it."""
-    history = _History(scenario, rng, home)
+    history = _RightHistory(scenario, rng, home)
     start = history.today
     history.draw()
     parties = tuple(Party(party, party.capitalize(), home) for party in _PARTIES)
@@ -61,13 +61,13 @@ def add_random_acts(scenario: Scenario, rng: RandomStream, home: OfficeId) -> Sc
     return replace(scenario, calendar=start, parties=(*scenario.parties, *parties), steps=steps)
 
 
-class _History:
+class _RightHistory:
     """The steps so far, and the periods that are still running if every lawful act was accepted."""
 
     def __init__(self, scenario: Scenario, rng: RandomStream, home: OfficeId) -> None:
         self._rng = rng
         self._home = home
-        self._abroad = rng.choose([office.code for office in scenario.offices if office.code != home])
+        self._foreign_office = rng.choose([office.code for office in scenario.offices if office.code != home])
         self._office_law = build_office_law(next(office.legal for office in scenario.offices if office.code == home))
         kinds = self._office_law.kinds
         self._law = kinds[rng.choose([Kind.TRADE_MARK, *(kind for kind in Kind if kind in kinds)])]
@@ -77,7 +77,7 @@ class _History:
         self._entry_count = 0
         # The numbered draws have these acts under 2026-12, and keep their schedules.
         self._max_days = LONGEST_TERM.days if scenario.law == EDITION_2026 else _MAX_DAYS_IN_FILE
-        self.today = self._expires = rng.choose(_START_DATES)
+        self.today = self._expires_on = rng.choose(_START_DATES)
         self.steps: list[Step] = []
 
     def draw(self) -> None:
@@ -85,23 +85,23 @@ class _History:
         rng = self._rng
         law = self._law
         self._add_step("register", Register(RIGHT, law.kind, self._home, _OWNER, nice_classes=self._goods))
-        if law.cycle.opened.value == "examination" and rng.happens(3, 4):
+        if law.life_cycle.initial_state.value == "examination" and rng.happens(3, 4):
             self._add_step("decide", Decide(RIGHT, self._home, upheld=False))
 
         priority_period = find_priority_period(law.kind, self.today, law.kind, self._office_law)
         if priority_period and priority_period.last_day:
             self._period_ends.append((priority_period.last_day + _DAY, "priority"))
-        if law.window is not None:
-            opposition_end = add_term(self.today, law.window)
+        if law.opposition_period is not None:
+            opposition_end = add_term(self.today, law.opposition_period)
             self._period_ends.append((opposition_end, "opposition"))
-            if law.term_from is TermStart.REGISTRATION and law.cycle.opened.value == "published":
-                self._expires = opposition_end
+            if law.term_from is TermStart.REGISTRATION and law.life_cycle.initial_state.value == "published":
+                self._expires_on = opposition_end
         self._add_term()
 
         if rng.happens(1, 2):
-            self._add_step("extend", Extend(RIGHT, self._home, (self._abroad,)))
+            self._add_step("extend", Extend(RIGHT, self._home, (self._foreign_office,)))
         else:
-            self._abroad = self._home
+            self._foreign_office = self._home
 
         while self._period_ends and self._entry_count < _MAX_ENTRIES:
             for _ in range(rng.below(3)):
@@ -121,11 +121,11 @@ class _History:
             self.today += days * _DAY
 
     def _add_term(self) -> None:
-        self._expires = add_term(self._expires, self._law.term)
+        self._expires_on = add_term(self._expires_on, self._law.term)
         self._period_ends = [end for end in self._period_ends if end[1] != "grace"]
-        self._period_ends.append((self._expires, "term"))
+        self._period_ends.append((self._expires_on, "term"))
         if self._law.grace is not None:
-            self._period_ends.append((add_term(self._expires, self._law.grace), "grace"))
+            self._period_ends.append((add_term(self._expires_on, self._law.grace), "grace"))
 
     def _add_act_for_period(self, period: str) -> None:
         """Add an act whose outcome depends on this period."""
@@ -143,7 +143,7 @@ class _History:
             self._add_step("license", License(RIGHT, home, licensor, _RIVAL, (home,), rng.happens(1, 2), term))
         elif rng.happens(2, 3):
             self._add_step("renew", Simple(RIGHT, home))
-            if self._law.renewable and add_term(self.today, self._law.term) >= self._expires:
+            if self._law.renewable and add_term(self.today, self._law.term) >= self._expires_on:
                 self._add_term()
         else:
             self._add_step("correct", Simple(RIGHT, home, "a remark"))
@@ -151,7 +151,7 @@ class _History:
     def _add_random_act(self) -> None:
         rng = self._rng
         roll = rng.below(21)
-        office = self._abroad if rng.happens(1, 8) else self._home
+        office = self._foreign_office if rng.happens(1, 8) else self._home
         signed = rng.choose((None, None, None, self.today, self.today + _DAY))
         goods = tuple(sorted(rng.sample(self._goods, 2))) if self._goods and rng.happens(1, 4) else ()
 
@@ -164,7 +164,7 @@ class _History:
             self._add_step("license", licence)
         elif roll < 8:
             # As long as the paid term, or a day longer.
-            days = max(1, (self._expires - self.today).days + rng.below(2))
+            days = max(1, (self._expires_on - self.today).days + rng.below(2))
             term = Term(days=min(days, self._max_days))
             self._add_step("license", License(RIGHT, office, _OWNER, _BUYER, (office,), term=term, signed=signed))
         elif roll < 13:
@@ -173,11 +173,11 @@ class _History:
             self._add_step("assign", Assign(RIGHT, office, seller, buyer, share, goods, signed=signed))
         elif roll < 14:
             self._add_step("certify", Certify(RIGHT, self._home))
-            self._add_step("verify", Verify(self.steps[-1].id, self._abroad))
+            self._add_step("verify", Verify(self.steps[-1].id, self._foreign_office))
         elif roll < 15:
             self._add_step("rotate-key", RotateKey(self._home))
         elif roll < 16:
-            self._add_step("record", Simple(RIGHT, self._abroad))
+            self._add_step("record", Simple(RIGHT, self._foreign_office))
         else:
             verbs: tuple[Verb, ...] = ("renew", "renew", "correct", "correct", "freeze", "surrender")
             self._add_step(rng.choose(verbs), Simple(RIGHT, office))

@@ -27,28 +27,28 @@ class StandaloneRegisters:
         self.laws = build_office_laws(profiles)
         self.registers = Registers(profiles, {}, self.laws, scenario.courts)
         self.today = scenario.calendar
-        self.executed: list[tuple[SignedTransaction, Receipt]] = []
-        self._answering = answering
+        self.executed_entries: list[tuple[SignedTransaction, Receipt]] = []
+        self._answering_offices = answering
 
-    def take(self, step: Step) -> None:
+    def execute_step(self, step: Step) -> None:
         """Move the calendar, or execute the entry of a step and the answers that it calls for."""
         act = step.act
         if isinstance(act, Jump):
             self.today = act.to or add_term(self.today, act.by)
-        elif STEP_VERBS[step.verb].action is not None or (isinstance(act, Certify) and act.goods):
+        elif STEP_VERBS[step.verb].build_action is not None or (isinstance(act, Certify) and act.goods):
             request = build_step_request(step, act)
             if isinstance(request, DepositRequest):
-                request = seal_confidential_request(request, step.id, IdealCiphers(0, ()).cipher(step.office))
+                request = seal_confidential_request(request, step.id, IdealCiphers(0, ()).create_cipher(step.office))
             self._execute(step.office, step.id, request)
 
         if step.verb not in {"extend", "assign", "decide"}:
             return
-        for office in self._answering:
-            for right in self.registers.awaiting(office):
+        for office in self._answering_offices:
+            for right in self.registers.list_unanswered_designations(office):
                 self._execute(office, "", self.registers.build_required_answer(office, right))
 
     def _execute(self, office: OfficeId, reference: str, request: Request | ConfidentialRequest) -> None:
-        number = len(self.executed) + 1
+        number = len(self.executed_entries) + 1
         body = encode(Transaction(office, number, self.today.toordinal(), reference, *encode_request(request)))
         entry = SignedTransaction(body, bytes(64))
-        self.executed.append((entry, self.registers.execute(Height(number), 0, entry)))
+        self.executed_entries.append((entry, self.registers.execute(Height(number), 0, entry)))

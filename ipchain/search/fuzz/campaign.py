@@ -13,7 +13,7 @@ from typing import Final, cast, get_args
 from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import Signatures, run_through
+from ipchain.experiment.runner import Signatures, run_without_metrics
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.completing.guarantees import are_links_within_fault_bound, has_refounding, is_within_fault_bound
 from ipchain.scenario.loader import load, load_cell, to_scenario_text
@@ -22,7 +22,7 @@ from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.plugins.reference import load_protocol_scenario, names_plugin
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.expectations import decides_verdict
-from ipchain.scenario_driver.gc_pause import gc_afterwards
+from ipchain.scenario_driver.gc_pause import gc_deferred
 from ipchain.search.fuzz.coverage import (
     PROBES,
     SINCE_DRAW_4,
@@ -167,10 +167,10 @@ def variant_of(
     return schedule
 
 
-@gc_afterwards()
+@gc_deferred()
 def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
     """Run one schedule, and collect its verdicts and coverage."""
-    result = run_through(scenario, signatures=signatures)
+    result = run_without_metrics(scenario, signatures=signatures)
 
     failed = [verdict for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
     counted = [verdict for verdict in failed if decides_verdict(verdict.severity)]
@@ -211,7 +211,7 @@ def _explain_uncounted(scenario: Scenario, verdict: Verdict) -> str:
     return "the scenario says that it should hold, not that it must"
 
 
-@gc_afterwards()
+@gc_deferred()
 def play_alone(scenario: Scenario) -> Played:
     """Execute the legal steps without consensus, and check them by the second reading. The digest is the state root."""
     checkers = build_law_checkers(scenario)
@@ -226,17 +226,24 @@ def play_alone(scenario: Scenario) -> Played:
     entries = [event for _, event in records if isinstance(event, EntryExecuted)]
     counts = (
         ("entries", len(entries)),
-        ("entries_judged", sum(checker.judged for checker in checkers if isinstance(checker, RegisterRules))),
+        (
+            "entries_judged",
+            sum(checker.judged_entry_count for checker in checkers if isinstance(checker, RegisterRules)),
+        ),
         ("rights", len({entry.right for entry in entries if entry.kind})),
-        ("rights_not_tested", len({right for checker in checkers for right in checker.left})),
+        ("rights_not_tested", len({right for checker in checkers for right in checker.untested_rights})),
     )
-    violations = ((checker.name, checker.tally.breach.observed) for checker in checkers if checker.tally.breach)
+    violations = (
+        (checker.name, checker.tally.first_violation.observed) for checker in checkers if checker.tally.first_violation
+    )
     return Played(
         seed=scenario.seed,
         digest=next(event.state_root for _, event in records if isinstance(event, LedgerShown)),
         messages=0,
         lasted_us=0,
-        tested=tuple(checker.name for checker in checkers if checker.tally.checks and not checker.tally.missed),
+        tested=tuple(
+            checker.name for checker in checkers if checker.tally.evaluation_count and not checker.tally.coverage_gap
+        ),
         reached=list_situations_reached(LAW_TARGET, records),
         breaches=tuple(Breach(name, str(observed), classify_failure(observed)) for name, observed in violations),
         pairs=collect_state_event_pairs(records),
@@ -295,7 +302,7 @@ class Campaign:
         self.counts: Counter[str] = Counter()
         self.last_new = 0
         """The number of schedules after which no new pair came."""
-        self._sent: set[str] = set()
+        self._sent_kinds: set[str] = set()
         self.messages = 0
         self._simulated_us: Micros = 0
 
@@ -314,7 +321,7 @@ class Campaign:
             self.last_new = len(self.seeds)
         self.pairs.update(played.pairs)
         self.counts.update(dict(played.counts))
-        self._sent |= played.sent
+        self._sent_kinds |= played.sent
         self.messages += played.messages
         self._simulated_us += played.lasted_us
 
@@ -327,7 +334,7 @@ class Campaign:
     def never_sent(self) -> tuple[str, ...]:
         """The kinds of message in this model's table that no office sent; none for a scenario."""
         kinds = MODELS[self.target].message_table.kinds if self.target in MODELS else ()
-        return tuple(sorted({kind.__name__ for kind in kinds} - self._sent))
+        return tuple(sorted({kind.__name__ for kind in kinds} - self._sent_kinds))
 
     @property
     def never_refused(self) -> tuple[str, ...]:

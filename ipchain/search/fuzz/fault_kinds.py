@@ -28,7 +28,7 @@ from ipchain.scenario.sections.faults import (
     Partition,
     Pause,
     RelayFault,
-    RelayTrouble,
+    RelayFaultMode,
     Skew,
     Slow,
     Target,
@@ -36,7 +36,7 @@ from ipchain.scenario.sections.faults import (
 )
 from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
-from ipchain.search.fuzz.tuning import Pace
+from ipchain.search.fuzz.tuning import ConsortiumTiming
 
 _MAX_FAULTS: Final = 30
 _MAX_SILENCES: Final = 40
@@ -48,8 +48,8 @@ class FaultTargets(Struct, frozen=True):
     """The offices that faults can hit, how many may be down at once, and the consortium's timing."""
 
     offices: tuple[OfficeId, ...]
-    tolerated: int
-    pace: Pace
+    max_down_count: int
+    timing: ConsortiumTiming
 
 
 def draw_storm(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> tuple[Fault, ...]:
@@ -60,7 +60,7 @@ def draw_storm(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros)
         kind = rng.choose(kinds)
         start_us = rng.below(until_us - _MIN_DURATION_US)
         max_duration_us = rng.choose(
-            (fault_targets.pace.timeout_us, 4 * fault_targets.pace.timeout_us, _MAX_DURATION_US)
+            (fault_targets.timing.timeout_us, 4 * fault_targets.timing.timeout_us, _MAX_DURATION_US)
         )
         duration_us = rng.between(_MIN_DURATION_US, max(_MIN_DURATION_US, max_duration_us))
         details = _draw_details(kind, rng, fault_targets)
@@ -71,7 +71,7 @@ def draw_storm(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros)
     return tuple(faults)
 
 
-def draw_silences(rng: RandomStream, pace: Pace, until_us: Micros) -> tuple[Fault, ...]:
+def draw_total_outages(rng: RandomStream, pace: ConsortiumTiming, until_us: Micros) -> tuple[Fault, ...]:
     """Draw repeated total outages of about one message delay.
 
     They drop all copies of a message that is sent only once.
@@ -89,7 +89,7 @@ def draw_silences(rng: RandomStream, pace: Pace, until_us: Micros) -> tuple[Faul
 
 def draw_relay_fault(rng: RandomStream, link: LedgerLink) -> RelayFault:
     """Draw a misbehaviour of some or all relayers of a link. None of these needs an office's key."""
-    misbehaviour: RelayTrouble = rng.choose(("silent", "slow", "slow", "repeating", "forging"))
+    misbehaviour: RelayFaultMode = rng.choose(("silent", "slow", "slow", "repeating", "forging"))
     relayer_count = rng.choose((None, rng.between(1, link.relayers)))  # None means all
     details = RelayFault(link.id, misbehaviour, relayer_count)
     if misbehaviour == "slow":
@@ -112,7 +112,7 @@ _LEADER_FAULTS: Final[tuple[tuple[FaultKind, FaultDetails], ...]] = (
 def _draw_leader_failures(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros) -> list[Fault]:
     """Draw short failures of one leader after another, which force elections in quick succession."""
     faults: list[Fault] = []
-    timeout_us = fault_targets.pace.timeout_us
+    timeout_us = fault_targets.timing.timeout_us
     start_us = rng.below(until_us // 2)
     for number in range(rng.between(3, 8)):
         start_us += rng.between(timeout_us // 2, 4 * timeout_us)
@@ -130,7 +130,7 @@ def _draw_target(rng: RandomStream, fault_targets: FaultTargets) -> Target:
     if roll < 4:
         return TargetRole("leader")
     if roll < 8:
-        return tuple(sorted(rng.sample(fault_targets.offices, rng.between(1, max(1, fault_targets.tolerated)))))
+        return tuple(sorted(rng.sample(fault_targets.offices, rng.between(1, max(1, fault_targets.max_down_count)))))
     if roll == 8:
         return tuple(sorted(rng.sample(fault_targets.offices, rng.between(1, len(fault_targets.offices)))))
     return fault_targets.offices
@@ -154,9 +154,9 @@ def _draw_skew(rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
     if roll == 0:
         return Skew(target, is_frozen=True)
     if roll == 1:
-        return Skew(target, coarse_us=fault_targets.pace.timeout_us)
+        return Skew(target, coarse_us=fault_targets.timing.timeout_us)
 
-    max_offset_ms = fault_targets.pace.timeout_us // (2 * MILLISECOND)
+    max_offset_ms = fault_targets.timing.timeout_us // (2 * MILLISECOND)
     offset_us = rng.between(1, max_offset_ms) * MILLISECOND * rng.choose((-1, 1))
     drift_ppm = rng.choose((0, 50_000, -50_000))
     return Skew(target, offset_us, drift_ppm)
@@ -164,7 +164,7 @@ def _draw_skew(rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
 
 def _draw_busy(rng: RandomStream, fault_targets: FaultTargets) -> Busy:
     """Make one office slow enough to build a backlog, but one that clears soon after the storm."""
-    return Busy((rng.choose(fault_targets.offices),), rng.between(1, max(1, fault_targets.pace.delay_us // 10)))
+    return Busy((rng.choose(fault_targets.offices),), rng.between(1, max(1, fault_targets.timing.delay_us // 10)))
 
 
 _FUZZER_GENERATORS: Final[Mapping[FaultKind, Callable[[RandomStream, FaultTargets], FaultDetails]]] = {
@@ -185,11 +185,11 @@ def _draw_details(kind: FaultKind, rng: RandomStream, fault_targets: FaultTarget
     if kind in _FUZZER_GENERATORS:
         return _FUZZER_GENERATORS[kind](rng, fault_targets)
     return _scale_to_pace(
-        kind, FAULT_DRAWERS[kind](rng, fault_targets.offices, fault_targets.tolerated), fault_targets.pace
+        kind, FAULT_DRAWERS[kind](rng, fault_targets.offices, fault_targets.max_down_count), fault_targets.timing
     )
 
 
-def _scale_to_pace(kind: FaultKind, details: FaultDetails, pace: Pace) -> FaultDetails:
+def _scale_to_pace(kind: FaultKind, details: FaultDetails, pace: ConsortiumTiming) -> FaultDetails:
     """Scale the times of a fault from a leader timeout of one second to the timeout of `pace`."""
 
     def scale(length_us: Micros) -> Micros:

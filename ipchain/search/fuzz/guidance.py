@@ -21,7 +21,7 @@ from ipchain.search.fuzz.fault_kinds import FaultTargets, draw_storm
 from ipchain.search.fuzz.histories import LOST_DISK
 from ipchain.search.fuzz.schedule import OUTSIDE_CORE_PREFIX, STEADY_LEADER
 from ipchain.search.fuzz.settings import NEW_LEDGER_WORKS
-from ipchain.search.fuzz.tuning import Pace
+from ipchain.search.fuzz.tuning import ConsortiumTiming
 
 Lineage = tuple[int, ...]
 """The seed of a schedule, then the seed of each variation of it."""
@@ -46,7 +46,7 @@ class Corpus:
         for pair in pairs:
             self._first_lineage.setdefault(pair, lineage)
 
-    def planned(self, seeds: Collection[int]) -> list[Lineage]:
+    def plan_schedules(self, seeds: Collection[int]) -> list[Lineage]:
         """Plan one schedule per seed: the seed's own or, half of the time, a variant of one that hit a rare pair."""
         rarest_first = sorted(
             (self._hit_counts[pair], lineage)
@@ -129,6 +129,8 @@ def _shift_fault(fault: Fault, rng: RandomStream, until_us: Micros) -> Fault:
 def _build_fault_targets(schedule: Scenario) -> FaultTargets:
     model = MODELS[schedule.consensus.model]
     timeout_us = max(100 * MILLISECOND, model.message_table.leader_timeout_us(schedule.consensus.settings))
-    pace = Pace(delay_us=timeout_us // 15, timeout_us=timeout_us, block_interval_us=0, block_size=1, tiny=False)
+    pace = ConsortiumTiming(
+        delay_us=timeout_us // 15, timeout_us=timeout_us, block_interval_us=0, block_size=1, has_minimal_limits=False
+    )
     offices = tuple(office.code for office in schedule.offices)
     return FaultTargets(offices, model.tolerated(len(schedule.consensus.members)), pace)

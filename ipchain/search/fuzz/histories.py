@@ -27,7 +27,7 @@ from ipchain.scenario.sections.faults import (
     Clog,
     Crash,
     DiskFault,
-    DiskTrouble,
+    DiskFaultMode,
     Fault,
     FaultDetails,
     FaultKind,
@@ -75,11 +75,11 @@ def with_failing_rounds(scenario: Scenario, rng: RandomStream, targets: FaultTar
     """Give every office a filing, and make round after round fail at that height. Do so twice."""
     faults: list[Fault] = []
     steps: list[Step] = []
-    at_us = 2 * targets.pace.timeout_us
+    at_us = 2 * targets.timing.timeout_us
     quorum = MODELS[scenario.consensus.model].quorum(len(targets.offices))
     for _ in range(2):
         steps += build_filings(scenario, targets.offices, at_us + 1, len(steps))
-        at_us = _add_failing_rounds(faults, rng, targets, quorum, at_us) + _MAX_BACKOFF * targets.pace.timeout_us
+        at_us = _add_failing_rounds(faults, rng, targets, quorum, at_us) + _MAX_BACKOFF * targets.timing.timeout_us
     return replace(scenario, faults=tuple(faults), steps=tuple(steps), duration_us=at_us)
 
 
@@ -93,8 +93,8 @@ def _add_failing_rounds(
     gets one step further, among a bare quorum, and its receiver may decide. The others then go on without it.
     """
     offices = targets.offices
-    timeout_us = targets.pace.timeout_us
-    delay_us = targets.pace.delay_us
+    timeout_us = targets.timing.timeout_us
+    delay_us = targets.timing.delay_us
     shuffled_offices = rng.sample(offices, len(offices))
     step_count = rng.choose((2, 3, 3, 3, 4))
     round_count = rng.choose((2, 3, 3, 3, 4, 5))
@@ -134,7 +134,7 @@ def with_late_rounds(scenario: Scenario, rng: RandomStream, targets: FaultTarget
     That one is heard by few offices or none. The roles change after about a round.
     """
     offices = targets.offices
-    timeout_us = targets.pace.timeout_us
+    timeout_us = targets.timing.timeout_us
     faults: list[Fault] = []
     at_us = 0
     for _ in range(_LATE_PERIODS):
@@ -159,8 +159,8 @@ def with_rival_locks(scenario: Scenario, rng: RandomStream, targets: FaultTarget
     older than its lock.
     """
     offices = targets.offices
-    timeout_us = targets.pace.timeout_us
-    delay_us = targets.pace.delay_us
+    timeout_us = targets.timing.timeout_us
+    delay_us = targets.timing.delay_us
     settings = cast("TendermintSettings", scenario.consensus.settings)
     settings = replace(settings, propose_timeout_us=timeout_us, vote_timeout_us=timeout_us // 2)
     rivals = offices[2:4] if rng.happens(3, 4) else rng.sample(offices, 2)
@@ -220,8 +220,8 @@ def with_interrupted_changes(scenario: Scenario, rng: RandomStream, targets: Fau
     The next leader then replaces a membership change that is not final, or an office finds one on its disk.
     """
     offices = targets.offices
-    timeout_us = targets.pace.timeout_us
-    delay_us = targets.pace.delay_us
+    timeout_us = targets.timing.timeout_us
+    delay_us = targets.timing.delay_us
     faults: list[Fault] = []
     steps: list[Step] = []
     at_us = 4 * timeout_us
@@ -252,7 +252,7 @@ def with_interrupted_changes(scenario: Scenario, rng: RandomStream, targets: Fau
 LOST_DISK: Final = "lost-disk"
 """The id of the fault."""
 
-_LOSSES: Final[tuple[DiskTrouble, ...]] = ("rolled-back", "rolled-back", "lose-last-writes", "lying", "lost")
+_LOSSES: Final[tuple[DiskFaultMode, ...]] = ("rolled-back", "rolled-back", "lose-last-writes", "lying", "lost")
 
 
 def with_lost_disk(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
@@ -261,7 +261,7 @@ def with_lost_disk(scenario: Scenario, rng: RandomStream, targets: FaultTargets)
     It must catch up: without a vote, or with a new store if its own is gone or the others need its vote.
     """
     offices = targets.offices
-    timeout_us = targets.pace.timeout_us
+    timeout_us = targets.timing.timeout_us
     consensus = scenario.consensus
     victim = rng.choose(offices[1:])
     loss = rng.choose(_LOSSES)

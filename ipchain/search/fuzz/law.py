@@ -11,8 +11,8 @@ from typing import Final
 
 from msgspec import structs
 
-from ipchain.checkers.second_reading.due_dates import DueDates
-from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
+from ipchain.checkers.second_reading.due_dates import DueDatesGuarantee
+from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.checkers.second_reading.tracker import share_tracker
@@ -31,14 +31,16 @@ LAW_TARGET: Final = "law"
 """The target of `ipchain fuzz` that makes this search."""
 
 
-def build_law_checkers(scenario: Scenario) -> tuple[OneOwner | LifeCycleRespected | DueDates | RegisterRules, ...]:
+def build_law_checkers(
+    scenario: Scenario,
+) -> tuple[OneOwner | LifeCycleGuarantee | DueDatesGuarantee | RegisterRules, ...]:
     """Build the checkers that judge a story.
 
     Show each event to every checker that watches its type, then `close` them and read their `tally`.
     """
     profiles = {office.code: office.legal for office in scenario.offices}
-    due_dates = DueDates(profiles, find_latest_start_date(scenario), courts=scenario.courts)
-    checkers = (OneOwner(), LifeCycleRespected(profiles), due_dates, RegisterRules(scenario))
+    due_dates = DueDatesGuarantee(profiles, find_latest_start_date(scenario), courts=scenario.courts)
+    checkers = (OneOwner(), LifeCycleGuarantee(profiles), due_dates, RegisterRules(scenario))
     share_tracker(checkers)
     return checkers
 
@@ -48,12 +50,12 @@ def execute_story(scenario: Scenario) -> Iterator[Event]:
     offices = [office.code for office in scenario.offices]
     executor = StandaloneRegisters(scenario, offices)
     for step in scenario.steps:
-        executor.take(step)
+        executor.execute_step(step)
 
     registers = executor.registers
     first_office = offices[0]
-    last_height = Height(len(executor.executed))
-    for height, (entry, receipt) in enumerate(executor.executed, 1):
+    last_height = Height(len(executor.executed_entries))
+    for height, (entry, receipt) in enumerate(executor.executed_entries, 1):
         yield build_entry_event(receipt.signer, Height(height), 0, entry, receipt)
         yield BlockCommitted(first_office, Height(height), entry.name, "", "", "", first_office, (entry.name,), 0, ())
 
@@ -61,7 +63,7 @@ def execute_story(scenario: Scenario) -> Iterator[Event]:
     yield from (LedgerShown(office, True, last_height, "", registers.root.hex()) for office in offices)
     rights = sorted(step.act.right for step in scenario.steps if isinstance(step.act, Register))
     for right in rights:
-        if view := registers.view(right, executor.today):
+        if view := registers.build_view(right, executor.today):
             yield from build_right_events(first_office, view)
     for office in offices:
         yield from build_own_register_events(office, registers, rights, executor.today)

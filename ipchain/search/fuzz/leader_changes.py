@@ -75,10 +75,10 @@ class _LeaderChanges:
         self._scenario = scenario
         self._rng = rng
         self._offices = targets.offices
-        self._timeout_us = targets.pace.timeout_us
-        self._delay_us = targets.pace.delay_us
+        self._timeout_us = targets.timing.timeout_us
+        self._delay_us = targets.timing.delay_us
         self._victims = targets.offices
-        self._tolerated = targets.tolerated
+        self._max_down_count = targets.max_down_count
         self._has_reads = MODELS[scenario.consensus.model].confirms and rng.happens(1, 2)
         self._has_duplicates = rng.happens(3 if self._has_reads else 1, 4)
         self._faults: list[Fault] = []
@@ -113,7 +113,7 @@ class _LeaderChanges:
     def _add_last_change(self) -> None:
         """Hit the first offices, which may have to go on alone afterwards. The others may be down already."""
         rng = self._rng
-        victim_count = len(self._offices) - self._tolerated
+        victim_count = len(self._offices) - self._max_down_count
         self._victims = self._offices[:victim_count]
         other_offices = self._offices[victim_count:]
         self._now_us += self._draw_timeouts_us(3, 5)

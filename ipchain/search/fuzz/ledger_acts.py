@@ -9,9 +9,9 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.sections.steps import Reaches
+from ipchain.scenario.sections.steps import StepStage
 
-CROSSING_STAGES: Final[tuple[Reaches, ...]] = ("submitted", "sent", "taken", "final")
+CROSSING_STAGES: Final[tuple[StepStage, ...]] = ("submitted", "sent", "taken", "final")
 """The stages of a crossing at which a step or fault can begin."""
 _DUE_MS: Final = (5_000, 25_000)
 """The earliest and latest time of a step that waits for no crossing."""
@@ -118,20 +118,20 @@ class CrossLedgerStory:
         self._offices = offices
         self._neighbours = neighbours
         self._shares_records = shares_records
-        self._restores = restores
+        self._has_restoration = restores
         self._draw_keys_by_verb = dict(_KEYS_IN_ANY_EDITION)
         if shares_records:
             self._draw_keys_by_verb.update(_KEYS_WITH_SHARED_RECORDS)
         if restores:
             self._draw_keys_by_verb.update(_KEYS_WITH_RESTORATION)
-        self._ledger_of = {office: ledger for ledger, members in offices.items() for office in members}
+        self._ledger_by_office = {office: ledger for ledger, members in offices.items() for office in members}
         self.steps: list[str] = []
-        self.crossings: list[str] = []
+        self.crossing_step_ids: list[str] = []
         """The ids of the steps that cross a link."""
         self.has_holdings = False
         """Whether a step needs the mark that `HOLDINGS` imports."""
 
-    def draw(self, home: str, when: str, abroad: str, *, must_move: bool = False) -> None:
+    def draw_right(self, home: str, when: str, abroad: str, *, must_move: bool = False) -> None:
         """File a right at `home`, extend or move it to `abroad`, and add random acts on it.
 
         `when` gives the time of the filing, as YAML. The first right of a story crosses in the step named `out`.
@@ -169,21 +169,21 @@ class CrossLedgerStory:
         verbs = ("assign", "license", "move", "extend", *sampled_verbs, "assign", "move")
 
         for due_ms in sorted(rng.between(*_DUE_MS) for _ in range(rng.between(3, 10))):
-            when = self.moment() if rng.happens(1, 2) else f"at: {due_ms} ms"
+            when = self.draw_trigger() if rng.happens(1, 2) else f"at: {due_ms} ms"
             verb = rng.choose(verbs)
             is_at_holder = verb in {"assign", "move"} and rng.happens(2, 3)
             office = holder if is_at_holder else rng.choose(offices)
 
             if verb == "move":
-                destination = self._draw_destination(office, self._neighbours[self._ledger_of[office]])
+                destination = self._draw_destination(office, self._neighbours[self._ledger_by_office[office]])
                 self._add_crossing(when, right, office, destination, is_move=True)
                 offices.append(destination)
-                if self._ledger_of[office] == self._ledger_of[holder]:
+                if self._ledger_by_office[office] == self._ledger_by_office[holder]:
                     holder = destination
             elif verb == "extend":
                 if rng.happens(1, 2):
                     office = home
-                ledger = self._ledger_of[office]
+                ledger = self._ledger_by_office[office]
                 destination = self._draw_destination(office, (*self._neighbours[ledger], ledger))
                 self._add_crossing(when, right, office, destination, is_move=False)
                 offices.append(destination)
@@ -203,7 +203,9 @@ class CrossLedgerStory:
 
     def draw_value_chain(self, *, shares_deposits: bool) -> None:
         """Add a right of any kind with fees, a royalty and deposits, while the calendar jumps."""
-        self._ledger_of |= {office: ledger for ledger, members in VALUE_CHAIN_OFFICES.items() for office in members}
+        self._ledger_by_office |= {
+            office: ledger for ledger, members in VALUE_CHAIN_OFFICES.items() for office in members
+        }
         rng = self._rng
         right = f"right-{len(self.steps)}"
         home, abroad, kind, (typical_verb, typical_keys) = rng.choose(_VALUE_CHAINS)
@@ -211,7 +213,7 @@ class CrossLedgerStory:
         self._add_crossing(f"after: {filing_id}", right, home, abroad, is_move=False)
 
         for due_ms in sorted(rng.between(*_DUE_MS) for _ in range(rng.between(3, 7))):
-            when = self.moment() if rng.happens(1, 4) else f"at: {due_ms} ms"
+            when = self.draw_trigger() if rng.happens(1, 4) else f"at: {due_ms} ms"
             office = rng.choose((home, abroad))
             verb = rng.choose(("typical", "license", "deposit", "assign"))
             if verb == "typical":
@@ -223,8 +225,8 @@ class CrossLedgerStory:
             elif verb == "deposit":
                 readers = [
                     reader
-                    for reader, ledger in self._ledger_of.items()
-                    if shares_deposits or ledger == self._ledger_of[office]
+                    for reader, ledger in self._ledger_by_office.items()
+                    if shares_deposits or ledger == self._ledger_by_office[office]
                 ]
                 self._add_deposit(when, right, office, readers)
             else:
@@ -232,7 +234,7 @@ class CrossLedgerStory:
 
             if rng.happens(1, 3):
                 self.steps.append(f"at: {due_ms} ms, jump: {rng.choose(('4 months', '13 months', '25 months'))}")
-            if self._restores and rng.happens(1, 4):
+            if self._has_restoration and rng.happens(1, 4):
                 self._add_restoration(due_ms, right, office, "16 months")
 
     def _add_restoration(self, due_ms: int, right: str, office: str, lapses_in: str) -> None:
@@ -265,9 +267,9 @@ class CrossLedgerStory:
             after_key = f"after: {deposit_id}, " if rng.happens(1, 3) else ""
             self.steps.append(f"{after_key}{verb}: {{contents_of: {deposit_id}, at_office: {office_and_keys}}}")
 
-    def moment(self) -> str:
+    def draw_trigger(self) -> str:
         """Draw a stage of one of the last two crossings, as the YAML keys that make a step or fault begin then."""
-        return f"after: {self._rng.choose(self.crossings[-2:])}, reaches: {self._rng.choose(CROSSING_STAGES)}"
+        return f"after: {self._rng.choose(self.crossing_step_ids[-2:])}, reaches: {self._rng.choose(CROSSING_STAGES)}"
 
     def _add_crossing(
         self, when: str, right: str, source: str, destination: str, *, is_move: bool, step_id: str = ""
@@ -277,8 +279,8 @@ class CrossLedgerStory:
             step_id = self._add_step(when, "move", right, source, f"to_office: {destination}", step_id)
         else:
             step_id = self._add_step(when, "extend", right, source, f"to: [{destination}]", step_id)
-        if self._ledger_of[source] != self._ledger_of[destination]:
-            self.crossings.append(step_id)
+        if self._ledger_by_office[source] != self._ledger_by_office[destination]:
+            self.crossing_step_ids.append(step_id)
 
     def _add_act(self, when: str, verb: str, right: str, office: str, territory: str) -> None:
         """Add an act, and perhaps its recognition or recordal in `territory`, or an act that ends it."""
@@ -288,8 +290,8 @@ class CrossLedgerStory:
             keys += f", territory: [{territory}]"
         step_id = self._add_step(when, verb, right, office, keys)
 
-        if verb == "license" and self._ledger_of[territory] in self._neighbours[self._ledger_of[office]]:
-            self.crossings.append(f"show-{step_id}")
+        if verb == "license" and self._ledger_by_office[territory] in self._neighbours[self._ledger_by_office[office]]:
+            self.crossing_step_ids.append(f"show-{step_id}")
             self.steps.append(f"id: show-{step_id}, recognise: {{entry_of: {step_id}, at_office: {territory}}}")
         if verb == "assign" and rng.happens(1, 3):
             stage_key = ", reaches: known" if self._shares_records else ""

@@ -70,20 +70,21 @@ def draw_multi_ledger_schedule(seed: int, law: str = EDITION_2027) -> Scenario:
 
     overtaking_rng = RandomStream(seed, "fuzz:ledgers:overtaking")
     if overtaking_rng.happens(1, 3):
-        is_circle = len(schedule.pairs) == len(_PAIRS)
+        is_circle = len(schedule.linked_pairs) == len(_PAIRS)
         add_overtaking = _add_stale_updates if is_circle else _add_early_return
         add_overtaking(schedule, overtaking_rng)
 
     reform_rng = RandomStream(seed, "fuzz:ledgers:reform")
     if not schedule.shares_records and reform_rng.happens(3, 4):
-        for ledger in schedule.seats:
+        for ledger in schedule.offices_by_ledger:
             if reform_rng.happens(5, 6):
                 schedule.add_motion(ledger, reform_rng.between(2, 12), f"upgrade, version: law {law}")
 
     name = f"{_NAME_PREFIX}{seed}"
     scenario = load_text(ScenarioText(name, name, schedule.build_text(seed).encode(), ((HOLDINGS_FILE, HOLDINGS),)))
     relay_faults = [
-        _draw_timed_relay_fault(rng, scenario, schedule.story.crossings, number) for number in range(rng.below(4))
+        _draw_timed_relay_fault(rng, scenario, schedule.story.crossing_step_ids, number)
+        for number in range(rng.below(4))
     ]
     return replace(scenario, faults=(*scenario.faults, *relay_faults), budget=Budget())
 
@@ -118,40 +119,40 @@ def _draw_timed_relay_fault(rng: RandomStream, scenario: Scenario, crossings: li
 class _ScheduleBuilder:
     """Collects the parts of a scenario file as pieces of YAML.
 
-    `seats` are the offices of each ledger, `first` says when the first right is filed, and `more` holds further
-    top-level lines. An occasion concerns the `bridge`, the link between `west` and `east`, and what `west` sends on it.
+    `first_filing_trigger` says when the first right is filed, and `extra_lines` are further top-level lines. An
+    occasion concerns the `bridge`, the link between `west` and `east`, and what `west` sends on it.
     """
 
     def __init__(self, rng: RandomStream, law: str) -> None:
         self.rng = rng
         self.shares_records = rng.happens(7, 8)
         self.law = law if self.shares_records else EDITION_2026
-        self.pairs = _PAIRS[: rng.choose((1, 1, 1, 2, 3))]
-        self.models = {name: rng.choose(tuple(MODELS)) for pair in self.pairs for name in pair}
-        self.seats = {name: self._list_members(name) for name in self.models}
-        self.links = [self._draw_link() for _ in self.pairs]
+        self.linked_pairs = _PAIRS[: rng.choose((1, 1, 1, 2, 3))]
+        self.models = {name: rng.choose(tuple(MODELS)) for pair in self.linked_pairs for name in pair}
+        self.offices_by_ledger = {name: self._list_members(name) for name in self.models}
+        self.links = [self._draw_link() for _ in self.linked_pairs]
         self.bridge = self.links[0]
         self.steps: list[str] = []
         self.faults: list[str] = []
-        self.more: list[str] = []
+        self.extra_lines: list[str] = []
         self.notaries: dict[str, list[str]] = {}
-        self.reviews: dict[str, int] = {}
-        self.first = "at: 2 s"
+        self.review_times_s: dict[str, int] = {}
+        self.first_filing_trigger = "at: 2 s"
         self.must_move = False
         self.has_value_chain = False
 
         neighbours: dict[str, list[str]] = {name: [] for name in self.models}
-        for ledger, neighbour in self.pairs:
+        for ledger, neighbour in self.linked_pairs:
             neighbours[ledger].append(neighbour)
             neighbours[neighbour].append(ledger)
         acting_offices = {name: _ACTING_OFFICES[name] for name in self.models}
-        restores = RESTORATION.is_in(self.law)
+        restores = RESTORATION.is_in_version(self.law)
         self.story = CrossLedgerStory(
             rng, acting_offices, neighbours, shares_records=self.shares_records, restores=restores
         )
-        self.homes = dict.fromkeys(PARTIES, "EM")
-        if ENTITLEMENT.is_in(law) and rng.happens(1, 4):
-            self.homes["ben"] = "AR"  # outside the Madrid and Hague systems
+        self.party_homes = dict.fromkeys(PARTIES, "EM")
+        if ENTITLEMENT.is_in_version(law) and rng.happens(1, 4):
+            self.party_homes["ben"] = "AR"  # outside the Madrid and Hague systems
 
     def _list_members(self, ledger: str) -> list[str]:
         invented_count = 2 if MODELS[self.models[ledger]].trust == "may lie" else 1
@@ -173,14 +174,14 @@ class _ScheduleBuilder:
         """Enable the value chain, and add the offices that it needs."""
         self.has_value_chain = True
         for name, offices in VALUE_CHAIN_OFFICES.items():
-            self.seats[name] += offices
+            self.offices_by_ledger[name] += offices
 
     def add_spare_member(self) -> str:
         """Add and return a member and notary of `west` that may be Byzantine or leave without harming the link."""
         if self.models["west"] == "hub":  # a hub's ledger trusts a single signer
             self.models["west"] = "raft"
         office = _INVENTED_OFFICES["west"][-1]
-        self.seats["west"].append(office)
+        self.offices_by_ledger["west"].append(office)
         self.notaries["west"] = [*_ACTING_OFFICES["west"], office]
         return office
 
@@ -193,7 +194,7 @@ class _ScheduleBuilder:
         """Add a motion for which all members of the ledger vote."""
         name = f"motion-{len(self.steps)}"
         proposer = _ACTING_OFFICES[ledger][0]
-        ballots = ", ".join(f"{office}: yes" for office in self.seats[ledger])
+        ballots = ", ".join(f"{office}: yes" for office in self.offices_by_ledger[ledger])
         self.steps.append(f"id: {name}, at: {at_s} s, propose: {{at_office: {proposer}, decision: {decision}}}")
         self.steps.append(f"vote: {{proposal: {name}, ballots: {{{ballots}}}}}")
 
@@ -201,23 +202,25 @@ class _ScheduleBuilder:
         """Draw the legal acts and the halts, and return the text of the scenario file."""
         rng = self.rng
         story = self.story
-        story.draw("EM", self.first, rng.choose(_ACTING_OFFICES["east"]), must_move=self.must_move)
+        story.draw_right("EM", self.first_filing_trigger, rng.choose(_ACTING_OFFICES["east"]), must_move=self.must_move)
         if rng.happens(1, 4):
-            story.draw("KR", "at: 3 s", "GB")
+            story.draw_right("KR", "at: 3 s", "GB")
         if self.has_value_chain:
             story.draw_value_chain(shares_deposits=not any("shares" in link for link in self.links))
         self.faults += (self._draw_halt(number) for number in range(rng.below(3)))
         if story.has_holdings:
-            self.more.append(f"holdings: {{EM: {HOLDINGS_FILE}}}")
+            self.extra_lines.append(f"holdings: {{EM: {HOLDINGS_FILE}}}")
 
-        offices = ", ".join(map(self._format_office, dict.fromkeys(chain.from_iterable(self.seats.values()))))
-        ledgers = (
-            f"{name}: {{offices: {format_inline_list(self.seats[name])}, consensus: {self.models[name]}}}"
-            for name in self.seats
+        offices = ", ".join(
+            map(self._format_office, dict.fromkeys(chain.from_iterable(self.offices_by_ledger.values())))
         )
-        parties = (f"{party}: {{name: {party.capitalize()}, home: {home}}}" for party, home in self.homes.items())
+        ledgers = (
+            f"{name}: {{offices: {format_inline_list(self.offices_by_ledger[name])}, consensus: {self.models[name]}}}"
+            for name in self.offices_by_ledger
+        )
+        parties = (f"{party}: {{name: {party.capitalize()}, home: {home}}}" for party, home in self.party_homes.items())
         lists = {
-            "links": list(map(self._format_link, self.pairs, self.links)),
+            "links": list(map(self._format_link, self.linked_pairs, self.links)),
             "steps": self.steps + story.steps,
             "faults": self.faults,
         }
@@ -227,7 +230,7 @@ class _ScheduleBuilder:
                 f"law: {self.law}",
                 f"offices: {{{offices}}}\nnetwork: {{delay: 10 ms}}\nledgers: {{{', '.join(ledgers)}}}",
                 f"parties: {{{', '.join(parties)}}}",
-                *self.more,
+                *self.extra_lines,
                 *(f"{key}: {_format_entries(lines)}" for key, lines in lists.items()),
             )
         )
@@ -235,13 +238,15 @@ class _ScheduleBuilder:
     def _format_office(self, code: str) -> str:
         if code.startswith("Q"):
             return f"{code}: {{name: Place {code}, near: EM}}"
-        return f"{code}: {{review: {self.reviews.get(code, 0)} s}}"
+        return f"{code}: {{review: {self.review_times_s.get(code, 0)} s}}"
 
     def _format_link(self, pair: tuple[str, str], keys: dict[str, object]) -> str:
         link_id = "bridge" if pair == _PAIRS[0] else "-".join(pair)
         keys = {"id": link_id, "between": format_inline_list(pair), **keys}
         if keys["proof"] == "notaries":
-            notaries = [office for ledger in pair for office in self.notaries.get(ledger, self.seats[ledger][:3])]
+            notaries = [
+                office for ledger in pair for office in self.notaries.get(ledger, self.offices_by_ledger[ledger][:3])
+            ]
             keys["notaries"] = format_inline_list(notaries)
         return ", ".join(f"{key}: {value}" for key, value in keys.items())
 
@@ -251,13 +256,13 @@ class _ScheduleBuilder:
         The others begin at a fixed time, which also covers the time between stages.
         """
         rng = self.rng
-        ledger = rng.choose(tuple(self.seats))
-        when = self.story.moment() if rng.happens(1, 4) else f"after: out, reaches: {rng.choose(CROSSING_STAGES)}"
+        ledger = rng.choose(tuple(self.offices_by_ledger))
+        when = self.story.draw_trigger() if rng.happens(1, 4) else f"after: out, reaches: {rng.choose(CROSSING_STAGES)}"
         if not rng.happens(2, 3):
             when = f"at: {rng.between(2_000, 20_000)} ms"
 
-        single_crash = f"crash: {rng.choose(self.seats[ledger])}"
-        double_crash = f"crash: {format_inline_list(rng.sample(self.seats[ledger], 2))}"
+        single_crash = f"crash: {rng.choose(self.offices_by_ledger[ledger])}"
+        double_crash = f"crash: {format_inline_list(rng.sample(self.offices_by_ledger[ledger], 2))}"
         partitions = ("partition: {isolate: random 2}", "partition: {isolate: leader}")
         halt = rng.choose(
             ("crash: all", "crash: all", "pause: all", "crash: leader", single_crash, double_crash, *partitions)
@@ -325,10 +330,10 @@ def _add_replaced_key(schedule: _ScheduleBuilder) -> None:
     byzantine_office = schedule.add_spare_member()
     schedule.bridge |= {"proof": "notaries"}
     schedule.steps.append("id: new-key, at: 1 s, rotate-key: {at_office: GB}")
-    schedule.first = "after: new-key"
+    schedule.first_filing_trigger = "after: new-key"
     schedule.faults.append("at: 500 ms, for: 40 s, key: {office: GB, event: stolen}")
     schedule.add_relay_fault(f"lying, signers: [{byzantine_office}]", "after: out, reaches: taken, for: 12 s")
-    schedule.more.append("expect: [{id: members-vouch, always: members-vouch}]")
+    schedule.extra_lines.append("expect: [{id: members-vouch, always: members-vouch}]")
 
 
 def _add_long_silence(schedule: _ScheduleBuilder) -> None:
@@ -342,7 +347,7 @@ def _add_long_silence(schedule: _ScheduleBuilder) -> None:
 
 def _add_shared_office(schedule: _ScheduleBuilder) -> None:
     """Make one office a member of both ledgers of the bridge."""
-    schedule.seats["east"].append(_INVENTED_OFFICES["west"][0])
+    schedule.offices_by_ledger["east"].append(_INVENTED_OFFICES["west"][0])
 
 
 def _add_outside_signer(schedule: _ScheduleBuilder) -> None:
@@ -365,7 +370,7 @@ def _add_signer_change(schedule: _ScheduleBuilder) -> None:
     rng = schedule.rng
     byzantine_office = schedule.add_spare_member()
     schedule.bridge |= {"proof": "notaries"}
-    honest_offices = [office for office in schedule.seats["west"] if office != byzantine_office]
+    honest_offices = [office for office in schedule.offices_by_ledger["west"] if office != byzantine_office]
     notaries = format_inline_list(rng.sample(honest_offices, 3))
     schedule.add_motion("west", rng.between(2, 12), f"upgrade, link: bridge, notaries: {notaries}")
     schedule.add_motion("east", rng.between(2, 12), f"upgrade, link: bridge, signatures: {rng.between(2, 3)}")
@@ -378,12 +383,14 @@ def _add_load(schedule: _ScheduleBuilder) -> None:
     if schedule.bridge["proof"] != "hash-lock":
         mix += ", move: 1"
     offices = "at_offices: [GB, KR], to: [EM, JP]"
-    schedule.more.append(f"load: [{{register: {{kind: design}}, rate: 1/s, until: 12 s, mix: {{{mix}}}, {offices}}}]")
+    schedule.extra_lines.append(
+        f"load: [{{register: {{kind: design}}, rate: 1/s, until: 12 s, mix: {{{mix}}}, {offices}}}]"
+    )
 
 
 def _add_review_times(schedule: _ScheduleBuilder) -> None:
     """Give the offices a review time, which may be longer than a packet is valid."""
-    schedule.reviews = {
+    schedule.review_times_s = {
         office: schedule.rng.between(1, 12) for office in (*_ACTING_OFFICES["west"], *_ACTING_OFFICES["east"])
     }
 
@@ -399,7 +406,7 @@ def _add_followed_decisions(schedule: _ScheduleBuilder, rng: RandomStream) -> No
         schedule.add_motion("west", at_s, f"{decision}, office: {office}")
         schedule.steps += (f"at: {at_s + after_s} s, {recognition}" for after_s in (4, rng.between(5, 20)))
     schedule.add_relay_fault(f"slow, delay: {rng.between(2, 25)} s", "at: 5 s, for: 5 s")
-    schedule.more.append("expect: [{id: follows-by-its-test, always: follows-by-its-test}]")
+    schedule.extra_lines.append("expect: [{id: follows-by-its-test, always: follows-by-its-test}]")
 
 
 _OCCASIONS: Final[tuple[Callable[[_ScheduleBuilder], None], ...]] = (

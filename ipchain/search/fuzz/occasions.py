@@ -39,14 +39,14 @@ def build_deaf_partition(office: OfficeId, offices: tuple[OfficeId, ...]) -> Par
 def with_deaf_office(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
     """Let one office receive nothing for several timeouts, at most until the storm ends."""
     start_us = rng.below(scenario.duration_us // 2)
-    duration_us = min(targets.pace.timeout_us * rng.between(3, 20), scenario.duration_us - start_us)
+    duration_us = min(targets.timing.timeout_us * rng.between(3, 20), scenario.duration_us - start_us)
     partition = build_deaf_partition(rng.choose(targets.offices), targets.offices)
     return _with_faults(scenario, build_fault("deaf", "partition", partition, start_us, duration_us))
 
 
 def with_late_replies(scenario: Scenario, rng: RandomStream, targets: FaultTargets) -> Scenario:
     """Delay or duplicate messages by some timeouts, into a later election or view. Let clients resubmit requests."""
-    timeout_us = targets.pace.timeout_us
+    timeout_us = targets.timing.timeout_us
     storm_us = scenario.duration_us
     spread_us = timeout_us * rng.between(2, 4)
     kinds: tuple[FaultKind, ...] = ("reorder", "duplicate")
@@ -65,7 +65,7 @@ def with_deposed_leaders(scenario: Scenario, rng: RandomStream, targets: FaultTa
 
     Its messages are mostly held back, so the responses to its last heartbeats arrive after the read.
     """
-    timeout_us = targets.pace.timeout_us
+    timeout_us = targets.timing.timeout_us
     storm_us = scenario.duration_us
     faults: list[Fault] = []
     reads: list[Step] = []
@@ -105,7 +105,7 @@ def with_calm_network(scenario: Scenario, rng: RandomStream, targets: FaultTarge
     """
     settings = scenario.consensus.settings
     timeout_us = MODELS[scenario.consensus.model].message_table.leader_timeout_us(settings)
-    delay_us = min(targets.pace.delay_us, timeout_us // _DELAYS_IN_A_TIMEOUT)
+    delay_us = min(targets.timing.delay_us, timeout_us // _DELAYS_IN_A_TIMEOUT)
     jitter = Jitter(absolute_us=delay_us // 4)
     calm_scenario = replace(
         scenario, network=replace(scenario.network, delay_us=delay_us, jitter=jitter, shape="uniform")

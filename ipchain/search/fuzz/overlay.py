@@ -15,12 +15,12 @@ from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
 from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_relay_fault, draw_storm
-from ipchain.search.fuzz.tuning import Pace
+from ipchain.search.fuzz.tuning import ConsortiumTiming
 
 DRAWN_FAULT_PREFIX: Final = "drawn-"
 """Id prefix of the added faults."""
 
-_PACE: Final = Pace(50 * MILLISECOND, SECOND, SECOND, 500, tiny=False)
+_PACE: Final = ConsortiumTiming(50 * MILLISECOND, SECOND, SECOND, 500, has_minimal_limits=False)
 """The timing of a consortium with default settings."""
 
 _CALM_US: Final[Micros] = MINUTE + SECOND

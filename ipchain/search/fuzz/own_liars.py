@@ -71,7 +71,7 @@ def _draw_one_way_partitions(
     instead, and only a Byzantine office reaches both.
     """
     byzantine = find_byzantine_offices(scenario)
-    timeout_us = targets.pace.timeout_us
+    timeout_us = targets.timing.timeout_us
     honest = [office for office in targets.offices if office not in byzantine]
     spare_count = len(targets.offices) - MODELS[scenario.consensus.model].quorum(len(targets.offices))
     unheard_count = min(max(1, spare_count), len(honest))

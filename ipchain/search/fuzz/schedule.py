@@ -69,7 +69,7 @@ from ipchain.scenario.sections.steps import Assign, Extend, Query, Register, Ste
 from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
 from ipchain.search.fuzz import occasions
 from ipchain.search.fuzz.acts import add_random_acts
-from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_silences, draw_storm
+from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_storm, draw_total_outages
 from ipchain.search.fuzz.histories import History, list_histories, with_interrupted_changes, with_lost_disk
 from ipchain.search.fuzz.leader_changes import with_leader_changes
 from ipchain.search.fuzz.own_liars import with_behaviours, with_custom_protocol_attacks
@@ -81,12 +81,12 @@ from ipchain.search.fuzz.time_bounds import (
     compute_recovery_bound_us,
 )
 from ipchain.search.fuzz.tuning import (
+    ConsortiumTiming,
     ModelName,
-    Pace,
     count_tolerated_outages,
-    draw_pace,
     draw_protocol_settings,
-    fit_pace_to_model,
+    draw_timing,
+    fit_timing_to_model,
     with_random_raft_guards,
 )
 from ipchain.search.fuzz.votes import (
@@ -248,7 +248,7 @@ def _draw_byzantine_fault(rng: RandomStream, model: str, office: OfficeId, from_
     candidates = [
         name
         for name, behaviour in BYZANTINE_BEHAVIOURS.items()
-        if behaviour.fits(message_table) and name not in later_behaviours
+        if behaviour.is_applicable(message_table) and name not in later_behaviours
     ]
     behaviours = rng.sample(candidates, rng.between(1, MAX_BEHAVIOURS))
     return Fault(f"lies-{office}", "byzantine", Byzantine(office, behaviours), from_us, None, until_us - from_us, "", 0)
@@ -318,7 +318,7 @@ def draw_schedule(
     else:
         offices = INVENTED_CODES[:size]
 
-    timing = fit_pace_to_model(model, draw_pace(rng))
+    timing = fit_timing_to_model(model, draw_timing(rng))
     if is_custom_bft:
         timing = structs.replace(timing, block_size=FULL_BLOCK_SIZE)
     consensus_settings = draw_protocol_settings(model, timing, rng)
@@ -339,7 +339,7 @@ def draw_schedule(
         faults = (*faults, build_fault("weak-lines", "lose", MessageFault(loss), 0, storm_us))
     silence_rng = RandomStream(seed, f"fuzz:{model}:silences")
     if silence_rng.happens(1, 8):
-        faults = (*faults, *draw_silences(silence_rng, timing, storm_us))
+        faults = (*faults, *draw_total_outages(silence_rng, timing, storm_us))
 
     scenario = generate_scenario(
         consensus_settings,
@@ -374,7 +374,7 @@ def draw_schedule(
         scenario = add_random_acts(scenario, acts_rng, probe_office)
     scenario = _with_occasions(scenario, model, fault_targets, probe_office)
     if not any(fault.id.startswith(OUTSIDE_CORE_PREFIX) for fault in scenario.faults):
-        scenario = _with_whole_core(scenario, fault_targets.pace, RandomStream(seed, f"fuzz:{model}:whole"))
+        scenario = _with_whole_core(scenario, fault_targets.timing, RandomStream(seed, f"fuzz:{model}:whole"))
     if has_story:
         outside_core = {fault.id.removeprefix(OUTSIDE_CORE_PREFIX) for fault in scenario.faults}
         core = [office for office in offices if office not in outside_core]
@@ -417,7 +417,7 @@ def _draw_validator_count(rng: RandomStream, model: ModelName, *, is_custom_bft:
 
 
 def _draw_storm_length_and_load(
-    rng: RandomStream, model: ModelName, timing: Pace, draw: Draw, *, is_custom_bft: bool
+    rng: RandomStream, model: ModelName, timing: ConsortiumTiming, draw: Draw, *, is_custom_bft: bool
 ) -> tuple[Micros, Fraction]:
     """Draw how long the storm lasts, and how many filings per second are made during it."""
     storm_us = timing.timeout_us * rng.between(8, 16) if is_custom_bft else rng.between(1_000, 4_000) * MILLISECOND
@@ -544,7 +544,9 @@ def _build_history_schedule(
 ) -> Scenario:
     """Build a consortium of the smallest size plus `extra_offices`, apply the history, and heal it."""
     offices = INVENTED_CODES[: max(3, MODELS[model].smallest) + extra_offices]
-    timing = fit_pace_to_model(model, structs.replace(draw_pace(rng), block_interval_us=0, block_size=FULL_BLOCK_SIZE))
+    timing = fit_timing_to_model(
+        model, structs.replace(draw_timing(rng), block_interval_us=0, block_size=FULL_BLOCK_SIZE)
+    )
     scenario = generate_scenario(
         draw_protocol_settings(model, timing, rng),
         offices,
@@ -611,7 +613,7 @@ def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets,
     return replace(healed_scenario, faults=tuple(faults))
 
 
-def _with_whole_core(scenario: Scenario, timing: Pace, rng: RandomStream) -> Scenario:
+def _with_whole_core(scenario: Scenario, timing: ConsortiumTiming, rng: RandomStream) -> Scenario:
     """Extend a schedule in which every office recovers.
 
     A read must be answered too, and Raft's first leader may claim the leadership back.
@@ -649,7 +651,7 @@ def _with_steady_leader(
     has_storm = len(scenario.faults) > 1
     steady_leader = replace(_expect_always(STEADY_LEADER), after="core-goes-on" if has_storm else None)
     last_us = healed_scenario.steps[-1].at_us or 0
-    load = replace(scenario.load[0], id="calm", from_us=last_us, until_us=last_us + 10 * targets.pace.timeout_us)
+    load = replace(scenario.load[0], id="calm", from_us=last_us, until_us=last_us + 10 * targets.timing.timeout_us)
     return replace(
         healed_scenario,
         consensus=scenario.consensus,
@@ -680,7 +682,7 @@ def _with_healing(
     """
     rng = RandomStream(scenario.seed, f"fuzz:{model}:core")
     healed_us = scenario.duration_us
-    timing = fault_targets.pace
+    timing = fault_targets.timing
     consensus_settings = scenario.consensus.settings
     outages = _draw_outages(rng, scenario, model, fault_targets, probe_office, recover)
     core = tuple(office for office in fault_targets.offices if office not in outages)
@@ -744,10 +746,12 @@ def _draw_outages(
     if recover == "fewest":
         return {office: ("crash", Crash((office,))) for office in candidates[len(candidates) - max_faulty :]}
     faulty_offices = sorted(rng.sample(candidates, rng.between(0, min(max_faulty, len(candidates)))))
-    return {office: _draw_permanent_fault(rng, office, fault_targets.pace) for office in faulty_offices}
+    return {office: _draw_permanent_fault(rng, office, fault_targets.timing) for office in faulty_offices}
 
 
-def _draw_permanent_fault(rng: RandomStream, office: OfficeId, timing: Pace) -> tuple[FaultKind, FaultDetails]:
+def _draw_permanent_fault(
+    rng: RandomStream, office: OfficeId, timing: ConsortiumTiming
+) -> tuple[FaultKind, FaultDetails]:
     """Draw the fault that keeps an office outside the core."""
     candidates: tuple[tuple[FaultKind, FaultDetails], ...] = (
         ("crash", Crash((office,))),

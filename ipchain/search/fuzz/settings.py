@@ -33,7 +33,13 @@ from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
 from ipchain.scenario.sections.steps import Refound, Register, RotateKey, Step, StepAction, UpgradeOffice
 from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_storm
 from ipchain.search.fuzz.time_bounds import compute_agreement_bound_us
-from ipchain.search.fuzz.tuning import ModelName, Pace, draw_pace, draw_protocol_settings, fit_pace_to_model
+from ipchain.search.fuzz.tuning import (
+    ConsortiumTiming,
+    ModelName,
+    draw_protocol_settings,
+    draw_timing,
+    fit_timing_to_model,
+)
 from ipchain.search.fuzz.votes import build_proposal_step, build_vote_step
 
 NEW_LEDGER_WORKS: Final = "new-ledger-works"
@@ -172,9 +178,9 @@ def draw_emergency_schedule(model: ModelName, seed: int, law: str = EDITION_2027
     )
 
 
-def _draw_consortium(model: ModelName, seed: int, law: str, rng: RandomStream) -> tuple[Scenario, Pace]:
+def _draw_consortium(model: ModelName, seed: int, law: str, rng: RandomStream) -> tuple[Scenario, ConsortiumTiming]:
     offices = INVENTED_CODES[: max(MODELS[model].smallest, rng.choose((3, 4, 5, 5)))]
-    timing = structs.replace(fit_pace_to_model(model, draw_pace(rng)), block_size=500)
+    timing = structs.replace(fit_timing_to_model(model, draw_timing(rng)), block_size=500)
     network = build_uniform_network(
         timing.delay_us, jitter_us=timing.delay_us * rng.between(0, 60) // 100, disk_us=rng.choose((0, 0, 500))
     )
@@ -190,14 +196,14 @@ def _draw_consortium(model: ModelName, seed: int, law: str, rng: RandomStream) -
     return replace(scenario, law=law, offices=profiles, parties=(Party(_OWNER, "Ann", offices[0]),)), timing
 
 
-def _with_load(scenario: Scenario, timing: Pace, until_us: Micros) -> Scenario:
+def _with_load(scenario: Scenario, timing: ConsortiumTiming, until_us: Micros) -> Scenario:
     """Add a load of about one filing per two timeouts."""
     rate = Fraction(max(1, SECOND // (2 * timing.timeout_us)))
     return replace(scenario, load=(build_filing_load(rate, scenario.consensus.members, 0, until_us),))
 
 
 def _draw_faults(
-    model: ModelName, rng: RandomStream, offices: tuple[OfficeId, ...], timing: Pace, until_us: Micros
+    model: ModelName, rng: RandomStream, offices: tuple[OfficeId, ...], timing: ConsortiumTiming, until_us: Micros
 ) -> tuple[Fault, ...]:
     return draw_storm(rng, FaultTargets(offices, MODELS[model].tolerated(len(offices)), timing), until_us)
 
@@ -249,7 +255,7 @@ def _partition_off(group: tuple[OfficeId, ...], offices: tuple[OfficeId, ...]) -
 
 
 def _build_adopted_motion(
-    name: str, content: Content, voters: tuple[OfficeId, ...], at_us: Micros, timing: Pace
+    name: str, content: Content, voters: tuple[OfficeId, ...], at_us: Micros, timing: ConsortiumTiming
 ) -> list[Step]:
     """Build the steps of a motion for which every voter votes yes."""
     yes_votes: tuple[tuple[OfficeId, Choice], ...] = tuple((office, "yes") for office in voters)

@@ -22,7 +22,7 @@ from ipchain.identity.confidential import make_placeholder_text
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights import clauses, periods, restoration
-from ipchain.rights.accounts import Account
+from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.calendar import add_term
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION, DEPOSIT_KINDS, RENEWAL_FEE, ROYALTY
@@ -83,7 +83,7 @@ def with_story(
     start = rng.choose(_EDGE_CASE_STARTS) if rng.happens(1, 3) else date(2026, 1, 1) + rng.below(730) * _DAY
     profiles = load_profiles_under(law, (office.code for office in scenario.offices))
     dated_by = rng.choose(_DATED_BY)
-    if clauses.TRANSITIONAL_LAW.is_in(law) and rng.happens(1, 3):
+    if clauses.TRANSITIONAL_LAW.is_in_version(law) and rng.happens(1, 3):
         start = _draw_day_before_reform(profiles[home], start, rng)
 
     party_homes = dict.fromkeys(_PARTIES, home)
@@ -148,9 +148,9 @@ class _Story:
         self._edition = scenario.law
         non_member_homes = find_treaty_non_members(self._laws[home].profile)
         self._outsiders = {party.id: party.home for party in scenario.parties if party.home in non_member_homes}
-        self._has_stated_days = clauses.STATED_DAYS.is_in(self._edition) and rng.happens(1, 2)
+        self._has_stated_days = clauses.STATED_DAYS.is_in_version(self._edition) and rng.happens(1, 2)
         """Whether offices may publish and grant in steps of their own."""
-        self._has_restoration = clauses.RESTORATION.is_in(self._edition)
+        self._has_restoration = clauses.RESTORATION.is_in_version(self._edition)
 
         self._steps: list[Step] = []
         self._certificates: list[str] = []
@@ -331,7 +331,7 @@ class _Story:
 
         route = rng.choose(("", "direct"))
         self._add_step("extend", steps.Extend(self._right_id, offices[0], tuple(sorted(offices[1:])), route))
-        for part in self._right.live_parts(self._today):
+        for part in self._right.list_live_parts(self._today):
             if part.state is State.EXAMINATION and part.office in offices:
                 self._add_step("grant", steps.Examine(self._right_id, part.office))
         self._jump_to(self._today + rng.choose((10, 400) if has_fees else (10, 400, 2_500, 2_500)) * _DAY)
@@ -471,7 +471,7 @@ class _Story:
     @property
     def _part(self) -> RegisterPart | None:
         """The current right's part in the current office's register, if it has one."""
-        return self._right.part(self._office, self._today)
+        return self._right.find_part(self._office, self._today)
 
     @property
     def _is_live(self) -> bool:
@@ -496,7 +496,7 @@ class _Story:
         return [licence.licensee for licence in self._right.licences]
 
     def _list_live_core_offices(self, right: Right) -> list[OfficeId]:
-        return [part.office for part in right.live_parts(self._today) if part.office in self._core]
+        return [part.office for part in right.list_live_parts(self._today) if part.office in self._core]
 
     def _focus_on(self, right_id: RightId, office: OfficeId) -> None:
         self._right_id = right_id
@@ -507,7 +507,7 @@ class _Story:
     def _choose_right_and_office(self) -> None:
         """Choose where the next act happens: mostly on the same right, and at an office where it is live."""
         rng = self._rng
-        rights = filter(None, map(self._registers.right, self._registers.rights()))
+        rights = filter(None, map(self._registers.right, self._registers.list_right_ids()))
         nameable_rights = [right for right in rights if right.id.count("/") < 2]
         live_rights = [right for right in nameable_rights if self._list_live_core_offices(right)]
         if rng.happens(1, 8 if self._right in live_rights else 2):
@@ -536,7 +536,7 @@ class _Story:
 
     def _draw_goods(self) -> tuple[int, ...]:
         """Draw the Nice classes to which an act is limited. Empty means the whole right."""
-        if self._right.scope and self._rng.happens(1, 3):
+        if self._right.nice_classes and self._rng.happens(1, 3):
             return tuple(sorted(self._rng.sample(_GOODS, self._rng.between(1, 2))))
         return ()
 
@@ -547,7 +547,7 @@ class _Story:
         candidates += [office for act in acts if isinstance(act, steps.Extend) for office in act.to]
         candidates = candidates or self._offices
 
-        live_offices = [part.office for part in self._right.live_parts(self._today) if part.office in candidates]
+        live_offices = [part.office for part in self._right.list_live_parts(self._today) if part.office in candidates]
         count = self._rng.choose((1, 1, 2))
         return tuple(sorted({self._choose_mostly(live_offices, candidates) for _ in range(count)}))
 
@@ -598,7 +598,7 @@ class _Story:
         `nominal_day` is the last day before closing days move it.
         """
         rng = self._rng
-        last_day = self._laws[self._office].last_day(nominal_day, Term())
+        last_day = self._laws[self._office].compute_deadline(nominal_day, Term())
         days = rng.choose(
             (
                 (nominal_day,),
@@ -626,14 +626,14 @@ class _Story:
         part = self._part
         law = self._laws[self._office]
 
-        yield self._find_priority_period(self._office).unmoved or right.filed_on, self._claim_priority
+        yield self._find_priority_period(self._office).nominal_last_day or right.filed_on, self._claim_priority
         if right.kind is Kind.PATENT:
             priority_date = (right.basis and right.basis.ranks_from) or right.filed_on
             for months in (30, 31):
                 yield from [(add_term(priority_date, Term(months=months)), self._extend)] * 2
         yield from ((licence.until - _DAY, self._license) for licence in right.licences if licence.until)
         for tacit_part in right.tacit:
-            yield tacit_part.stays[0].since - _DAY, self._license
+            yield tacit_part.status_history[0].since - _DAY, self._license
 
         if international := right.international:
             yield from [(international.independent_from - _DAY, self._attack_basis)] * 2
@@ -641,7 +641,7 @@ class _Story:
             yield (international.grace_until or international.expires_on) - _DAY, self._renew
             challenges = right.items.challenges
             loss_days = [challenge.decided_on for challenge in challenges if challenge.lost and challenge.decided_on]
-            if fall := right.fall(self._today):
+            if fall := right.find_cessation(self._today):
                 loss_days.append(fall.since)
             for day in loss_days:
                 yield from [(add_term(day, Term(months=3)), self._transform)] * 3
@@ -727,7 +727,7 @@ class _Story:
 
     def _extend(self) -> None:
         right = self._right
-        covered_offices = {right.origin, *(part.office for part in right.live_parts(self._today))}
+        covered_offices = {right.origin, *(part.office for part in right.list_live_parts(self._today))}
         new_offices = [office for office in self._offices if office not in covered_offices]
         count = self._rng.between(1, 3)
         designated = tuple(sorted({self._choose_mostly(new_offices, self._offices) for _ in range(count)}))
@@ -895,7 +895,11 @@ class _Story:
     def _renew(self) -> None:
         """Renew the right at the current office, or at the one that keeps its international registration."""
         international = self._right.international
-        keeper = international.keeper if international and international.keeper in self._core else self._office
+        keeper = (
+            international.renewing_office
+            if international and international.renewing_office in self._core
+            else self._office
+        )
         self._add_step("renew", steps.Simple(self._right_id, self._rng.choose((keeper, self._office))))
 
     def _license_abroad_for_royalty(self) -> None:
@@ -931,8 +935,8 @@ class _Story:
         term = rng.choose((None, None, None, Term(years=4)))
         self._add_step("license", with_fields(licence, term=term, consent=self._draw_consent(), royalty=royalty))
 
-    def _list_accounts(self) -> list[Account]:
-        accounts = self._registers.accounts(self._right_id, self._office, self._today)
+    def _list_accounts(self) -> list[DutyAccount]:
+        accounts = self._registers.list_accounts(self._right_id, self._office, self._today)
         return [account for account in accounts if account.right == self._right_id]
 
     def _pay_when_due(self) -> None:
@@ -951,7 +955,7 @@ class _Story:
         self._jump_to(day + rng.choose((-1, 0, 0, 0, 1, 1)) * _DAY)
         self._pay(account)
 
-    def _pay(self, account: Account | None = None) -> None:
+    def _pay(self, account: DutyAccount | None = None) -> None:
         """Pay what is due, with or without the surcharge, or one unit less."""
         rng = self._rng
         accounts = self._list_accounts()
@@ -1003,8 +1007,8 @@ class _Story:
             first_end = min(filter(None, end_days), default=self._today)
             self._jump_to(first_end + self._rng.choose((-1, 0, 0, 1, 20)) * _DAY)
 
-        case = with_fields(self._registers.case(self._office, self._right.history[-1]), today=self._today)
-        window = restoration.restore(case, self._right, self._part).grounds if self._part else None
+        case = with_fields(self._registers.build_rule_context(self._office, self._right.history[-1]), today=self._today)
+        window = restoration.judge_restoration(case, self._right, self._part).grounds if self._part else None
         self._restore_within(window)
 
     def _claim_too_late(self) -> None:
@@ -1018,15 +1022,17 @@ class _Story:
         law = self._laws[office]
         filing_period = periods.find_priority_restoration_period(missed_period, "priority", law)
         request_period = periods.find_priority_restoration_period(missed_period, "priority_request", law)
-        last_days = [day for day in (missed_period.last_day, filing_period.unmoved, filing_period.last_day) if day]
+        last_days = [
+            day for day in (missed_period.last_day, filing_period.nominal_last_day, filing_period.last_day) if day
+        ]
         self._jump_to(rng.choose(last_days) + rng.choose((0, 1, 1, -20)) * _DAY)
         self._file_again(office, priority_of=self._right_id)
-        self._restore_within(request_period if request_period.stated else filing_period)
+        self._restore_within(request_period if request_period.stated_facts else filing_period)
 
     def _restore_within(self, window: Grounds | None) -> None:
         """Ask for restoration, mostly around the end of this window if it has one."""
-        if window and window.unmoved and self._rng.happens(2, 3):
-            self._act_around(window.unmoved, self._restore)
+        if window and window.nominal_last_day and self._rng.happens(2, 3):
+            self._act_around(window.nominal_last_day, self._restore)
         else:
             self._jump_to(self._today + self._rng.choose((0, 0, 0, 30, 400, 4_000)) * _DAY)
             self._restore()
@@ -1087,7 +1093,7 @@ class _Story:
         It waits for the step before it, but not for the response of an office that may stay down.
         """
         step_id = f"told-{len(self._steps)}-{verb}"
-        has_entry = STEP_VERBS[verb].action is not None
+        has_entry = STEP_VERBS[verb].build_action is not None
         if not self._steps:
             step = Step(step_id, verb, act, 0, None, "final", "", "", 0, text)
         else:
@@ -1107,7 +1113,7 @@ class _Story:
             known_steps = (*self._awaited_steps, *self._steps)
             steps_on_right = [known_step for known_step in known_steps if known_step.right == step.right]
             step = add_stated_facts(steps_on_right, self._edition, self._outsiders)[-1]
-        self._executor.take(step)
+        self._executor.execute_step(step)
 
     def _take_receipt_date(self) -> date | None:
         """Return the day on which the next request was received, or None for today. Reset that day to today.

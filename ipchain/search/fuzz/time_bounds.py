@@ -38,8 +38,8 @@ from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import FaultDetails, MessageFault
 from ipchain.scenario.sections.steps import Query, Vote
-from ipchain.search.fuzz.tuning import Pace
-from ipchain.simulation.recovery import is_needed
+from ipchain.search.fuzz.tuning import ConsortiumTiming
+from ipchain.simulation.recovery import needs_recovery
 
 RESTART_US: Final[Micros] = 2 * SECOND
 LEADER_CHANGE_TIMEOUTS: Final = 25
@@ -60,21 +60,21 @@ _ACCEPTED_RISK: Final = Fraction(1, 10_000)
 """The accepted probability that a lossy leader needs more retransmissions than the bound allows."""
 
 
-def compute_recovery_bound_us(scenario: Scenario, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
+def compute_recovery_bound_us(scenario: Scenario, pace: ConsortiumTiming, outages: Collection[FaultDetails]) -> Micros:
     """Compute the bound for a filing right after the healing. `outages` are the faults of offices outside the core."""
     settings = scenario.consensus.settings
     timeout_count = UNCAPPED_TIMEOUTS if isinstance(settings, TendermintSettings) else LEADER_CHANGE_TIMEOUTS
-    restart_us = RESTART_US if is_needed(scenario) else 0
+    restart_us = RESTART_US if needs_recovery(scenario) else 0
     leader_change_us = max(timeout_count, _count_resend_timeouts(settings, outages)) * pace.timeout_us
     return restart_us + leader_change_us + _compute_backlog_us(scenario, pace, len(outages))
 
 
-def compute_progress_bound_us(settings: Settings, pace: Pace, outages: Collection[FaultDetails]) -> Micros:
+def compute_progress_bound_us(settings: Settings, pace: ConsortiumTiming, outages: Collection[FaultDetails]) -> Micros:
     """Compute the bound for later filings, which meet no backlog."""
     return max(LATER_FILING_TIMEOUTS, _count_resend_timeouts(settings, outages)) * pace.timeout_us
 
 
-def compute_agreement_bound_us(scenario: Scenario, pace: Pace) -> Micros:
+def compute_agreement_bound_us(scenario: Scenario, pace: ConsortiumTiming) -> Micros:
     """Compute the bound for all offices to reach one ledger after all are healed, including catch-up."""
     return AGREEMENT_US + _compute_catch_up_us(scenario, pace)
 
@@ -95,7 +95,7 @@ def _count_resend_timeouts(settings: Settings, outages: Collection[FaultDetails]
     return 2 * attempts
 
 
-def _compute_backlog_us(scenario: Scenario, pace: Pace, faulty_count: int) -> Micros:
+def _compute_backlog_us(scenario: Scenario, pace: ConsortiumTiming, faulty_count: int) -> Micros:
     """Compute the time to decide all entries submitted before the healing, if all are still pending."""
     block_count = -(-_count_entries(scenario) // pace.block_size)
     delays_per_block = _DELAYS_PER_BLOCK.get(scenario.consensus.model, max(_DELAYS_PER_BLOCK.values()))
@@ -120,12 +120,12 @@ def _count_entries(scenario: Scenario) -> int:
     return load_entries + step_entries
 
 
-def _compute_max_delay_us(pace: Pace) -> Micros:
+def _compute_max_delay_us(pace: ConsortiumTiming) -> Micros:
     """Return the longest delay of a healthy link, including jitter."""
     return pace.delay_us * 8 // 5
 
 
-def _compute_catch_up_us(scenario: Scenario, pace: Pace) -> Micros:
+def _compute_catch_up_us(scenario: Scenario, pace: ConsortiumTiming) -> Micros:
     """Compute the time until every follower has all blocks from before the healing, each perhaps with one entry."""
     settings = scenario.consensus.settings
     if not isinstance(settings, RaftSettings) or settings.max_append_bytes > 1:

@@ -26,35 +26,35 @@ from ipchain.random_streams import RandomStream
 ModelName = Literal["raft", "pbft", "hotstuff", "tendermint", "authority", "hub"]
 
 
-class Pace(Struct, frozen=True):
+class ConsortiumTiming(Struct, frozen=True):
     """The timing of a consortium: message delay, initial leader timeout, block interval and block size.
 
-    With `tiny`, all other limits are minimal.
+    With `has_minimal_limits`, all other limits of the protocol are as low as possible.
     """
 
     delay_us: Micros
     timeout_us: Micros
     block_interval_us: Micros
     block_size: int
-    tiny: bool
+    has_minimal_limits: bool
 
 
-def draw_pace(rng: RandomStream) -> Pace:
+def draw_timing(rng: RandomStream) -> ConsortiumTiming:
     """Draw a delay of 2 to 30 ms, and a leader timeout of 6 to 15 delays but at least 100 ms."""
     delay_us = rng.between(2, 30) * MILLISECOND
     timeout_us = max(100 * MILLISECOND, delay_us * rng.between(6, 15))
     interval_us = rng.choose((0, 0, 10, timeout_us // 4000)) * MILLISECOND
-    return Pace(
+    return ConsortiumTiming(
         delay_us=delay_us,
         timeout_us=timeout_us,
         block_interval_us=interval_us,
         block_size=rng.choose((1, 3, 500)) if interval_us <= 10 * MILLISECOND else 500,
-        tiny=rng.happens(1, 3),
+        has_minimal_limits=rng.happens(1, 3),
     )
 
 
-def fit_pace_to_model(model: str, drawn_pace: Pace) -> Pace:
-    """Slow the pace down to the timeout of a protocol that is not built in, which may tick once per block interval."""
+def fit_timing_to_model(model: str, drawn_pace: ConsortiumTiming) -> ConsortiumTiming:
+    """Fit the timing to the timeout of a protocol that is not built in, which may tick once per block interval."""
     if model in _SETTINGS_GENERATORS:
         return drawn_pace
     timeout_us = max(drawn_pace.timeout_us, MODELS[model].message_table.leader_timeout_us(None))
@@ -63,8 +63,8 @@ def fit_pace_to_model(model: str, drawn_pace: Pace) -> Pace:
     )
 
 
-def draw_protocol_settings(model: ModelName, pace: Pace, rng: RandomStream) -> Settings:
-    """Draw the settings of this protocol at this pace. One that is not built in gets only block interval and size."""
+def draw_protocol_settings(model: ModelName, pace: ConsortiumTiming, rng: RandomStream) -> Settings:
+    """Draw this protocol's settings for this timing. One that is not built in gets only block interval and size."""
     if model not in _SETTINGS_GENERATORS:
         plugin_settings: Settings = MODELS[model].settings(
             block_interval_us=pace.block_interval_us, block_size=pace.block_size
@@ -92,45 +92,45 @@ def count_tolerated_outages(settings: Settings, model: ModelName, member_count: 
     return tolerated
 
 
-def _draw_raft_settings(pace: Pace, rng: RandomStream) -> RaftSettings:
+def _draw_raft_settings(pace: ConsortiumTiming, rng: RandomStream) -> RaftSettings:
     # With one entry per message, a new leader's own entry arrives after those of earlier terms.
     return RaftSettings(
         heartbeat_us=pace.timeout_us // 2,
         election_timeout_us=(pace.timeout_us, 2 * pace.timeout_us),
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
-        max_append_bytes=1 if pace.tiny else rng.choose((2_000, 196_608)),
-        max_in_flight_entries=rng.choose((1, 4, 256)) if pace.tiny else 256,
-        kept_entries=rng.choose((0, 1, 5)) if pace.tiny else 1_000,
+        max_append_bytes=1 if pace.has_minimal_limits else rng.choose((2_000, 196_608)),
+        max_in_flight_entries=rng.choose((1, 4, 256)) if pace.has_minimal_limits else 256,
+        kept_entries=rng.choose((0, 1, 5)) if pace.has_minimal_limits else 1_000,
     )
 
 
-def _draw_pbft_settings(pace: Pace, rng: RandomStream) -> PbftSettings:
+def _draw_pbft_settings(pace: ConsortiumTiming, rng: RandomStream) -> PbftSettings:
     return PbftSettings(
         view_change_timeout_us=pace.timeout_us,
         view_change_timeout_cap_us=8 * pace.timeout_us,
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
         # Membership changes take effect at a checkpoint, so checkpoints must be frequent.
-        checkpoint_interval=rng.choose((1, 2, 4)) if pace.tiny else 8,
+        checkpoint_interval=rng.choose((1, 2, 4)) if pace.has_minimal_limits else 8,
         status_interval_us=4 * pace.timeout_us,
         rotate_after=rng.choose((None, None, 1, 5)),
     )
 
 
-def _draw_hotstuff_settings(pace: Pace, rng: RandomStream) -> HotStuffSettings:
+def _draw_hotstuff_settings(pace: ConsortiumTiming, rng: RandomStream) -> HotStuffSettings:
     return HotStuffSettings(
         variant=rng.choose(("three-chain", "two-chain")),
         pacemaker_timeout_us=pace.timeout_us,
         pacemaker_timeout_cap_us=8 * pace.timeout_us,
-        leader_window=4 if pace.tiny else rng.choose((5, 12, 60)),
+        leader_window=4 if pace.has_minimal_limits else rng.choose((5, 12, 60)),
         block_interval_us=pace.block_interval_us,
         block_size=pace.block_size,
         status_interval_us=4 * pace.timeout_us,
     )
 
 
-def _draw_tendermint_settings(pace: Pace, rng: RandomStream) -> TendermintSettings:
+def _draw_tendermint_settings(pace: ConsortiumTiming, rng: RandomStream) -> TendermintSettings:
     # Short timeouts fail rounds that were merely slow. Long ones let a lost vote stall a height for longer.
     return TendermintSettings(
         propose_timeout_us=pace.timeout_us // rng.choose((1, 1, 4)),
@@ -142,7 +142,7 @@ def _draw_tendermint_settings(pace: Pace, rng: RandomStream) -> TendermintSettin
     )
 
 
-def _draw_authority_settings(pace: Pace, rng: RandomStream) -> AuthoritySettings:
+def _draw_authority_settings(pace: ConsortiumTiming, rng: RandomStream) -> AuthoritySettings:
     return AuthoritySettings(
         spacing=rng.choose((Fraction(0), Fraction(3, 10), Fraction(1, 2), Fraction(1))),
         turn_timeout_us=pace.timeout_us,
@@ -153,13 +153,13 @@ def _draw_authority_settings(pace: Pace, rng: RandomStream) -> AuthoritySettings
     )
 
 
-def _build_hub_settings(pace: Pace, _rng: RandomStream) -> HubSettings:
+def _build_hub_settings(pace: ConsortiumTiming, _rng: RandomStream) -> HubSettings:
     return HubSettings(
         block_interval_us=pace.block_interval_us, block_size=pace.block_size, reminder_us=pace.timeout_us
     )
 
 
-_SETTINGS_GENERATORS: Final[Mapping[ModelName, Callable[[Pace, RandomStream], Settings]]] = {
+_SETTINGS_GENERATORS: Final[Mapping[ModelName, Callable[[ConsortiumTiming, RandomStream], Settings]]] = {
     "raft": _draw_raft_settings,
     "pbft": _draw_pbft_settings,
     "hotstuff": _draw_hotstuff_settings,

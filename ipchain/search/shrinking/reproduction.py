@@ -15,7 +15,7 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.explanation import CONSENSUS_GUARANTEES
-from ipchain.experiment.runner import Signatures, run_through
+from ipchain.experiment.runner import Signatures, run_without_metrics
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import PluginError
 from ipchain.problems import ScenarioError
@@ -39,19 +39,18 @@ PLUGIN_CRASH: Final = "fault-in-plugin"
 
 
 class ShrinkGoal(Struct, frozen=True):
-    """The failure to reproduce: its `check`, and the `kind` of its message.
+    """The failure to reproduce: its `check`, and the `failure_kind` of its message.
 
-    `text` supplies the name and neighbouring files of the original. `is_fair`: the original is within the fault bound,
-    so candidates must be too. `is_timed`: the check has a deadline, so candidates may not get less time or slower
-    links.
+    `original_text` supplies the name and neighbouring files of the original. If the original `is_within_fault_bound`,
+    candidates must be too. If the check `has_deadline`, candidates may not get less time or slower links.
     """
 
     check: str
-    kind: tuple[str, ...]
-    text: ScenarioText
+    failure_kind: tuple[str, ...]
+    original_text: ScenarioText
     signatures: Signatures
-    is_fair: bool
-    is_timed: bool
+    is_within_fault_bound: bool
+    has_deadline: bool
 
 
 class CheckFailure(Struct, frozen=True):
@@ -71,14 +70,14 @@ def classify_failure(observed: object) -> tuple[str, ...]:
     """
     if not isinstance(observed, Sentence):
         return ()
-    rule = [str(observed.facts["rule"])] if observed.key == "audit.broken" else []
-    return (observed.key, *rule, *(key for fact in observed.facts.values() for key in classify_failure(fact)))
+    rule = [str(observed.arguments["rule"])] if observed.key == "audit.broken" else []
+    return (observed.key, *rule, *(key for fact in observed.arguments.values() for key in classify_failure(fact)))
 
 
 def load_candidate(goal: ShrinkGoal, text: str) -> Scenario | None:
     """Load a candidate scenario. Return None if it is invalid."""
     try:
-        return load_text(replace(goal.text, source=text.encode()))
+        return load_text(replace(goal.original_text, source=text.encode()))
     except ScenarioError:
         return None
 
@@ -86,10 +85,10 @@ def load_candidate(goal: ShrinkGoal, text: str) -> Scenario | None:
 def reproduce_failure(goal: ShrinkGoal, text: str, wall_time_us: Micros | None = None) -> CheckFailure | None:
     """Run a candidate and return its failure, or None if it is invalid, unfair, or does not fail in the same way."""
     scenario = load_candidate(goal, text)
-    if scenario is None or (goal.is_fair and not is_fair(scenario, goal.check)):
+    if scenario is None or (goal.is_within_fault_bound and not is_fair(scenario, goal.check)):
         return None
     new_failure = run_for_failure(scenario, goal.check, goal.signatures, wall_time_us)
-    if new_failure is None or (new_failure.check, new_failure.kind) != (goal.check, goal.kind):
+    if new_failure is None or (new_failure.check, new_failure.kind) != (goal.check, goal.failure_kind):
         return None
     return new_failure
 
@@ -103,7 +102,7 @@ def run_for_failure(
     `CRASH`; its kind is its type and the lines that raised it.
     """
     try:
-        result = run_through(scenario, signatures=signatures, wall_time_us=wall_time_us)
+        result = run_without_metrics(scenario, signatures=signatures, wall_time_us=wall_time_us)
     except PluginError as error:
         return CheckFailure(PLUGIN_CRASH, str(error), (error.place,), None, "")
     except (MemoryError, ComputerError, UsageError, ScenarioError):
@@ -155,7 +154,7 @@ def find_expectation(scenario: Scenario, check: str) -> Expectation | None:
     return next((expected for expected in scenario.expect if expected.id == check), None)
 
 
-def is_timed(scenario: Scenario, check: str) -> bool:
+def has_deadline(scenario: Scenario, check: str) -> bool:
     """Return True for a liveness check or a limit, and False for a safety check."""
     expected = find_expectation(scenario, check)
     if expected is None:

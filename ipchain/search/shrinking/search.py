@@ -16,7 +16,7 @@ from itertools import islice
 from typing import Final, TypeVar
 
 from ipchain.experiment.comparisons.workers import WorkerPool
-from ipchain.experiment.processes import Processes
+from ipchain.experiment.processes import ProcessPool
 from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -74,14 +74,14 @@ def no_time_limit() -> None:
     """Return None: the `TimeLeft` of a search without a time limit."""
 
 
-class TimeIsOver(Exception):
+class TimeBudgetExhausted(Exception):
     """The time budget is spent."""
 
 
-class Search:
+class ShrinkSearch:
     """A search for ever smaller scenario files that fail in the same way.
 
-    `file` is the smallest so far, `broken` its failure, and `played` the number of candidates run. Search inside
+    `file` is the smallest so far, `failure` how it fails, and `run_count` the number of candidates run. Search inside
     `with search.workers`.
     """
 
@@ -89,12 +89,12 @@ class Search:
         self, goal: ShrinkGoal, file: ScenarioData, first_failure: CheckFailure, time_left: TimeLeft, pool: WorkerPool
     ) -> None:
         self.file = file
-        self.broken = first_failure
-        self.played = 0
+        self.failure = first_failure
+        self.run_count = 0
         self._file_with_load: ScenarioData | None = None
         self._goal = goal
         self._time_left = time_left
-        self.workers = Processes(partial(_run_candidate, goal), pool.processes)
+        self.workers = ProcessPool(partial(_run_candidate, goal), pool.process_count)
         self._rejected_texts: set[str] = set()
 
     def shrink(self) -> bool:
@@ -104,19 +104,19 @@ class Search:
             previous_text = ""
             while format_scenario_data(self.file) != previous_text:
                 previous_text = format_scenario_data(self.file)
-                self._story()
+                self._remove_events_and_participants()
                 self._reset_settings()
             while self._retry_under_other_seeds():
-                self._story()
+                self._remove_events_and_participants()
             self._reset_settings()
             self._try_candidates({**self.file, "seed": str(seed)} for seed in OTHER_SEEDS if seed < self._seed)
-        except TimeIsOver:
+        except TimeBudgetExhausted:
             return False
         finally:
             self._time_left = no_time_limit
         return True
 
-    def results(self) -> Iterator[ScenarioData]:
+    def iter_results(self) -> Iterator[ScenarioData]:
         """Yield the smallest file, tidied, and then the smallest that still had its load, which may be shorter.
 
         If the load became too many steps, yield only the file with the load.
@@ -139,11 +139,11 @@ class Search:
 
         A Byzantine office's choices depend on all that came before, so most such files fail only under another seed.
         """
-        if self._goal.is_timed or self.broken.at_us is None or len(list_behaviours(self.file)) < 2:
+        if self._goal.has_deadline or self.failure.at_us is None or len(list_behaviours(self.file)) < 2:
             return
         self._minimise(partial(list_entry_names, section="expect"), partial(_remove_entries, "expect"))
 
-        failure_us = self.broken.at_us or 0
+        failure_us = self.failure.at_us or 0
         fault_starts_us = sorted(
             {parse_duration_us(fault.get("at", "")) for fault in list_entries(self.file, "faults")}
         )
@@ -161,20 +161,20 @@ class Search:
             candidate = without_behaviours(self.file, [behaviour])
             self._try_candidates({**candidate, "seed": str(seed)} for seed in (self._seed, *OTHER_SEEDS))
 
-    def _story(self) -> None:
+    def _remove_events_and_participants(self) -> None:
         """Remove events and participants. Shorten the run first, which speeds up all later attempts."""
         self._end_early()
         for section in ("expect", "faults", "load", "steps", "ledgers", "links", "holdings"):
             self._minimise(partial(list_entry_names, section=section), partial(_remove_entries, section))
         self._minimise(list_behaviours, without_behaviours)
         self._end_early()
-        self._load_as_steps()
+        self._try_load_as_steps()
         for section in ("steps", "offices", "faults", "parties"):
             self._minimise(partial(list_entry_names, section=section), partial(_remove_entries, section))
 
     def _reset_settings(self) -> None:
         """Reset settings to their defaults, except those that a deadline depends on."""
-        if self._goal.is_timed:
+        if self._goal.has_deadline:
             self._minimise(list_timing_neutral_paths, _without_paths)
             return
         self._minimise(list_optional_paths, _without_paths)
@@ -187,7 +187,7 @@ class Search:
         """Tidy the file, and let it pass once the bug is fixed: give it enough time and name the check."""
         self._try_candidates([{key: value for key, value in self.file.items() if value not in ([], {})}])
         self._try_candidates([shorten_ids(self.file)])
-        if not self._goal.is_timed:
+        if not self._goal.has_deadline:
             duration_us = parse_duration_us(self.file["duration"])
             self._try_candidates(
                 {**self.file, "duration": f"{end_s} s"} for end_s in (30, 10, 5, 2) if end_s * SECOND > duration_us
@@ -218,14 +218,14 @@ class Search:
             while half_s := parse_duration_us(self.file["duration"]) // SECOND // 2:
                 if not self._try_candidates([end_run_at(self.file, half_s * SECOND)]):
                     break
-        if self._goal.is_timed or self.broken.at_us is None:
+        if self._goal.has_deadline or self.failure.at_us is None:
             return
-        ends_us = [self.broken.at_us // unit * unit + unit for unit in (100 * MILLISECOND, SECOND)]
+        ends_us = [self.failure.at_us // unit * unit + unit for unit in (100 * MILLISECOND, SECOND)]
         self._try_candidates(
             end_run_at(self.file, end_us) for end_us in ends_us if end_us < parse_duration_us(self.file["duration"])
         )
 
-    def _load_as_steps(self) -> None:
+    def _try_load_as_steps(self) -> None:
         """Try to replace the load by a step for each of its filings."""
         scenario = load_candidate(self._goal, format_scenario_data(self.file))
         if scenario is None or not scenario.load or self._goal.check in {CRASH, PLUGIN_CRASH}:
@@ -274,14 +274,14 @@ class Search:
     def _adopt_first_failing(self, candidates: Iterable[ScenarioData]) -> int | None:
         """Adopt the first candidate that still fails, and return its index. Return None if none fails."""
         pending = enumerate(candidates)
-        while batch := list(islice(self._skip_known(pending), self.workers.most)):
+        while batch := list(islice(self._skip_known(pending), self.workers.max_workers)):
             left_us = self._check_time_left()
-            self.played += len(batch)
+            self.run_count += len(batch)
             failures = list(self.workers.map([(text, left_us) for _, _, text in batch]))
             for (index, file, text), failure in zip(batch, failures, strict=True):
                 if failure is not None:
                     self.file = file
-                    self.broken = failure
+                    self.failure = failure
                     return index
                 self._rejected_texts.add(text)
         return None
@@ -295,10 +295,10 @@ class Search:
                 yield index, file, text
 
     def _check_time_left(self) -> Micros | None:
-        """Return the remaining wall-clock time, or None without a limit. Raise TimeIsOver if none remains."""
+        """Return the remaining wall-clock time, or None without a limit. Raise TimeBudgetExhausted at zero."""
         left_us = self._time_left()
         if left_us == 0:
-            raise TimeIsOver
+            raise TimeBudgetExhausted
         return left_us
 
 

@@ -1,8 +1,6 @@
 """Shrink a failing scenario to a small scenario file.
 
-    small = shrink(load("found/drawn-pbft-7.ipchain.yaml"))
-    small.text(small.name)
-
+Call `small = shrink(load("found/drawn-pbft-7.ipchain.yaml"))`, then `small.format_file(small.name)`.
 The file is named after its outline: participants, steps and faults, without times and seed. The same failure therefore
 always gets the same name.
 """
@@ -42,13 +40,13 @@ from ipchain.search.shrinking.reproduction import (
     PLUGIN_CRASH,
     CheckFailure,
     ShrinkGoal,
+    has_deadline,
     is_fair,
-    is_timed,
     load_candidate,
     reproduce_failure,
     run_for_failure,
 )
-from ipchain.search.shrinking.search import Search, TimeLeft, no_time_limit
+from ipchain.search.shrinking.search import ShrinkSearch, TimeLeft, no_time_limit
 from ipchain.version import VERSION
 
 DEFAULT_POOL: Final = WorkerPool()
@@ -73,55 +71,57 @@ class ScenarioSize:
 class ShrunkScenario:
     """The smallest scenario found that breaks `check`, with the message `observed`.
 
-    `body` is the file without its header, and `outline` its digest without times and seed. `played` counts the
-    candidates that were run. `is_whole` is False when the time budget ended the search. `most_bytes` is the limit on
-    the file's size.
+    `body` is the file without its header, and `outline_digest` its digest without times and seed. `run_count` counts
+    the candidates that were run. `is_complete` is False when the time budget ended the search. `max_bytes` is the limit
+    on the file's size.
     """
 
     check: str
     observed: str
     body: str
-    outline: str
-    before: ScenarioSize
-    after: ScenarioSize
+    outline_digest: str
+    original_size: ScenarioSize
+    shrunk_size: ScenarioSize
     origin: str
-    played: int
-    is_whole: bool
-    most_bytes: int
-    inputs: tuple[tuple[str, bytes], ...]
+    run_count: int
+    is_complete: bool
+    max_bytes: int
+    companion_files: tuple[tuple[str, bytes], ...]
     """The files that the scenario names, which belong beside it."""
 
     @property
     def name(self) -> str:
         """The name of its file, which is the same for the same failure."""
-        return f"{self.check}-{self.outline[:8]}{SUFFIX}"
+        return f"{self.check}-{self.outline_digest[:8]}{SUFFIX}"
 
     @property
-    def longer_name(self) -> str:
+    def unique_name(self) -> str:
         """The name with a further digest of the whole body, including times and seed."""
-        return f"{self.check}-{self.outline[:8]}-{hashlib.sha256(self.body.encode()).hexdigest()[:8]}{SUFFIX}"
+        return f"{self.check}-{self.outline_digest[:8]}-{hashlib.sha256(self.body.encode()).hexdigest()[:8]}{SUFFIX}"
 
     @property
-    def changes(self) -> str:
+    def reduction_summary(self) -> str:
         """How much smaller it is: `Offices 5 -> 4, steps 8 -> 1, ...`."""
         fields = ("offices", "steps", "faults", "filings")
-        pairs = (f"{field} {getattr(self.before, field)} -> {getattr(self.after, field)}" for field in fields)
+        pairs = (
+            f"{field} {getattr(self.original_size, field)} -> {getattr(self.shrunk_size, field)}" for field in fields
+        )
         return ", ".join(pairs).capitalize()
 
-    def text(self, path: str) -> str:
-        """Format the whole file, to be written at `path`. Shorten or drop the header to stay within `most_bytes`."""
-        timeout_note = "" if self.is_whole else " The time ran out."
-        has_code = any(name.endswith(".py") for name, _ in self.inputs)
+    def format_file(self, path: str) -> str:
+        """Format the whole file, to be written at `path`. Shorten or drop the header to stay within `max_bytes`."""
+        timeout_note = "" if self.is_complete else " The time ran out."
+        has_code = any(name.endswith(".py") for name, _ in self.companion_files)
         flag = " --allow-code" if has_code else ""
         full_header = (
             f"# Written by ipchain shrink. Smallest known scenario that breaks '{self.check}'.{timeout_note}\n"
-            f"# From {self.origin}, ipchain {VERSION}. {self.changes}.\n"
+            f"# From {self.origin}, ipchain {VERSION}. {self.reduction_summary}.\n"
             f"# Reproduce: ipchain run {shlex.quote(path)}{flag}\n"
         )
         short_header = f"# Written by ipchain shrink.\n# From {self.origin}.\n"
 
         for header in (full_header, short_header):
-            if len((header + self.body).encode()) <= self.most_bytes:
+            if len((header + self.body).encode()) <= self.max_bytes:
                 return header + self.body
         return self.body
 
@@ -147,7 +147,9 @@ def shrink(
     may_choose_check = not check
     check = first_failure.check
     text = replace(source_of(scenario, allow_large=True), overrides=())
-    goal = ShrinkGoal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
+    goal = ShrinkGoal(
+        check, first_failure.kind, text, signatures, is_fair(scenario, check), has_deadline(scenario, check)
+    )
     file = parse_scenario_data(dump_resolved_yaml(_without_generated_captions(scenario)))
     for key in ("ask", "answers"):  # they belong to the title
         file.pop(key, None)
@@ -157,16 +159,16 @@ def shrink(
         if earlier_failure is not None:
             file, first_failure = earlier_failure
             check = first_failure.check
-            goal = ShrinkGoal(check, first_failure.kind, text, signatures, is_fair(scenario, check), is_timed=False)
+            goal = ShrinkGoal(check, first_failure.kind, text, signatures, is_fair(scenario, check), has_deadline=False)
             original = replace(original, source=b"")  # the original file would end with the exception
     file["title"] = json.dumps(f"Breaks {check}")
 
-    search = Search(goal, file, first_failure, left, where)
+    search = ShrinkSearch(goal, file, first_failure, left, where)
     source = _get_self_contained_source(original, goal)
     max_bytes = len(source.encode()) or sys.maxsize
     with search.workers:
         is_complete = search.shrink()
-        bodies = map(format_scenario_data, search.results())
+        bodies = map(format_scenario_data, search.iter_results())
         body = next((candidate for candidate in bodies if len(candidate.encode()) <= max_bytes), source)
 
     # The result must fail twice, with the same trace.
@@ -179,14 +181,14 @@ def shrink(
         check=check,
         observed=first_run.observed,
         body=body,
-        outline=hash_outline(check, parse_scenario_data(body)),
-        before=measure_scenario(scenario),
-        after=measure_scenario(expand_random_faults(small_scenario)),
+        outline_digest=hash_outline(check, parse_scenario_data(body)),
+        original_size=measure_scenario(scenario),
+        shrunk_size=measure_scenario(expand_random_faults(small_scenario)),
         origin=f"{scenario.name}{SUFFIX}, seed {scenario.seed}",
-        played=search.played,
-        is_whole=is_complete,
-        most_bytes=max_bytes,
-        inputs=list_companion_files(small_scenario) if small_scenario.plugins else small_scenario.beside,
+        run_count=search.run_count,
+        is_complete=is_complete,
+        max_bytes=max_bytes,
+        companion_files=list_companion_files(small_scenario) if small_scenario.plugins else small_scenario.beside,
     )
 
 
@@ -218,7 +220,7 @@ def _find_failure_before_crash(
             passes_us = end_us
         elif new_failure.check == goal.check:
             crashes_us = end_us
-        elif (new_failure.at_us or end_us) < end_us and not is_timed(scenario, new_failure.check):
+        elif (new_failure.at_us or end_us) < end_us and not has_deadline(scenario, new_failure.check):
             return truncated, new_failure
         else:
             passes_us = end_us

@@ -403,7 +403,7 @@ def test_members_who_were_decided_sit_from_the_next_height_on():
     everyone = made.roster.at(0)
     made.file()
     made.deliver(lambda _s, _r, _m: made.heights() != [1] * 4 or bool(made.in_flight))
-    made.roster.change(max(made.heights()), everyone.seating(("AA", "AB", "AC")))
+    made.roster.change_membership(max(made.heights()), everyone.with_members(("AA", "AB", "AC")))
     height = made.places["AA"].ledger.height
     for _ in range(3):
         made.file()
@@ -437,7 +437,7 @@ def test_an_office_that_returns_right_after_the_members_changed_sits_among_the_n
     made.file()
     made.deliver()
     made.crash("AB")
-    made.roster.change(1, made.roster.at(0).seating(("AA", "AB")))
+    made.roster.change_membership(1, made.roster.at(0).with_members(("AA", "AB")))
     made.start("AB")
     made.places["AA"].core.request(made.now)
     made.file()
@@ -508,7 +508,7 @@ def header(made, height, turn, signer, batch, *, parent, epoch=0, away=()):
     root = made.places["AA"].core._replica.chain.root
     about = (epoch, height, turn, parent.name if parent else root, batch.digest, away)
     statement = sign_statement(committee_name(made.roster.at(0)), *about)
-    return Header(*about, signer, made.notary.signer(signer).sign(PURPOSE, statement))
+    return Header(*about, signer, made.notary.create_signer(signer).sign(PURPOSE, statement))
 
 
 def bad_blocks(made):
@@ -621,7 +621,7 @@ def test_a_proof_proves_its_own_decision_and_nothing_else():
     assert built_holds(proof, 1, batch.digest, members, made.notary)
     assert not built_holds(proof, 2, batch.digest, members, made.notary)
     assert not built_holds(proof, 1, bytes(32), members, made.notary)
-    assert not built_holds(proof, 1, batch.digest, members.seating(("AA", "AB", "AC")), made.notary)
+    assert not built_holds(proof, 1, batch.digest, members.with_members(("AA", "AB", "AC")), made.notary)
     for headers in ((), (first, second), (first, third), (first, second, second)):
         assert not built_holds(Built(headers), 1, batch.digest, members, made.notary)
 

@@ -37,7 +37,7 @@ def cluster(size=4, settings=AT_ONCE, seats=None):
 def decision(made, height, entry=None, *, hub="AA"):
     """What the hub would say at this height."""
     batch = Batch("AA", height, (entry or made.entry(),))
-    return ordered(height, batch, made.notary.signer(hub))
+    return ordered(height, batch, made.notary.create_signer(hub))
 
 
 # ---- ordering -----------------------------------------------------------------------------------
@@ -370,7 +370,7 @@ def test_a_lone_office_that_forgot_has_no_office_to_ask():
 
 def test_a_seal_counts_for_nothing_else():
     made = cluster()
-    hand = made.notary.signer("AA")
+    hand = made.notary.create_signer("AA")
     batch = Batch("AA", 1, (made.entry(),))
     for_another_purpose = Seal(1, batch.digest, "AA", hand.sign("transaction", statement(1, batch.digest)))
 
@@ -382,7 +382,7 @@ def test_members_are_those_of_the_height_at_hand():
     made = cluster()
     made.file()
     made.deliver()
-    made.roster.change(1, type(made.roster.at(0))((Member("AA"), Member("AB"))))
+    made.roster.change_membership(1, type(made.roster.at(0))((Member("AA"), Member("AB"))))
     made.give("AA", "AC", Held(1))
 
     assert made.reasons() == [refusals.STRANGER]

@@ -15,13 +15,13 @@ from ipchain.experiment.generated_scenarios import (
     generate_office_codes,
     generate_scenario,
 )
-from ipchain.identity.key_changes import RotateKey, SignedChange, sign_key_change
+from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.key_history import apply_key_change, build_initial_key_history
 from ipchain.identity.office_signer import OfficeSigner, PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.roster import Member, Membership
 from ipchain.identity.secret import Secret
-from ipchain.interop.certificate import ISSUER_NOT_SIGNED, PURPOSE, check_certificate, vouch
+from ipchain.interop.certificate import ISSUER_NOT_SIGNED, PURPOSE, check_certificate, sign_voucher
 from ipchain.ledger.block import Batch
 from ipchain.ledger.chain import Chain
 from ipchain.ledger.transaction import Transaction, sign
@@ -47,7 +47,7 @@ def signers(offices, number=0):
 
 
 def public_key(office, role, number=0):
-    return OfficeSigner(office, NETWORK, secret(office, role, number), Secret(b"x" * 32)).public_key(CONSENSUS)
+    return OfficeSigner(office, NETWORK, secret(office, role, number), Secret(b"x" * 32)).get_public_key(CONSENSUS)
 
 
 def beginning(offices):
@@ -63,7 +63,7 @@ def all_renewed(offices, after):
         for role in (CONSENSUS, EVENT):
             change = RotateKey(office, role, public_key(office, role), public_key(office, role, 1))
             by_old, by_new = (sign_key_change(change, NETWORK, office, secret(office, role, one)) for one in (0, 1))
-            history, reason = apply_key_change(history, SignedChange(change, by_old, by_new), after, after + 1)
+            history, reason = apply_key_change(history, SignedKeyChange(change, by_old, by_new), after, after + 1)
             assert reason == ""
     return history
 
@@ -175,8 +175,8 @@ def test_an_old_entry_is_certified_under_the_new_keys(model, monkeypatch):
     renewed = signers(offices, 1)
     new = replace(old, signature=renewed["X01"].sign(PURPOSE, old.header.digest))
     for one in ("X01", "X02"):
-        new = new.with_voucher(one, vouch(old.header.digest, old.index, renewed[one]))
-    old = old.with_voucher("X02", vouch(old.header.digest, old.index, signers(offices, 0)["X02"]))
+        new = new.with_voucher(one, sign_voucher(old.header.digest, old.index, renewed[one]))
+    old = old.with_voucher("X02", sign_voucher(old.header.digest, old.index, signers(offices, 0)["X02"]))
     members = Membership(tuple(Member(one) for one in offices))
     needs_quorum = model == "pbft"
 

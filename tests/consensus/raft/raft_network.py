@@ -71,7 +71,7 @@ class FakePending:
     def acceptable(self, batch: Batch, height: int) -> bool:
         return True
 
-    def settle(self, batch: Batch) -> None:
+    def remove_committed(self, batch: Batch) -> None:
         for item in batch.entries:
             self.waiting.pop(item.body, None)
             self.handed.discard(item.body)
@@ -92,7 +92,7 @@ def seat(
         roster=Roster(Membership(tuple(Member(one) for one in members))),
         pending=pending or FakePending(office),
         history=history or Ledger(),
-        signer=notary.signer(office),
+        signer=notary.create_signer(office),
         verifier=notary,
         dice=RandomStream(0, f"election:{me}"),
         recovered=tuple(recovered),

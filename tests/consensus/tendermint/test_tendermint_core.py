@@ -582,7 +582,7 @@ def test_a_ledger_that_a_quorum_contradicts_halts_its_office(round_):
 def test_new_members_sit_two_blocks_after_their_decision_and_expelled_ones_count_no_more():
     """AE is admitted and AA expelled in block 2."""
     net = Net((1,) * 5, checks=False)
-    net.membership = net.membership.seating(net.offices[:4])
+    net.membership = net.membership.with_members(net.offices[:4])
     net.joins = lambda height, _batch: net.offices[1:] if height == 2 else None
     net.start()
     entries = [net.file() for _ in range(8)]
@@ -619,7 +619,7 @@ def test_a_decision_proves_itself_to_an_office_that_knows_the_members_and_nothin
     assert not holds(proof, height=2)
     assert not holds(proof, digest=bytes(32))
     prevotes = tuple(
-        net.notary.signer(office).sign(PURPOSE, vote_statement("prevote", 1, proof.round, batch.digest))
+        net.notary.create_signer(office).sign(PURPOSE, vote_statement("prevote", 1, proof.round, batch.digest))
         for office in proof.signers
     )
     for made in (

@@ -83,7 +83,7 @@ def test_a_newcomer_waits_and_leaving_and_coming_back_gains_no_turn():
 def test_after_a_change_of_members_all_agree_on_the_turns_and_no_turn_has_two_proposers(ahead, change):
     """Whether they followed height by height or come back from a crash."""
     roster = Roster(members(3, 2, 2, 1))
-    roster.change(change, roster.at(0).seating(("AB", "AC", "AD")))
+    roster.change_membership(change, roster.at(0).with_members(("AB", "AC", "AD")))
     followed, numbers = ProposerRotation(roster), {}
     for height, round_ in enumerate(ahead, 1):
         followed.go_to(height)

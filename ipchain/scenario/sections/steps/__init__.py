@@ -1,7 +1,7 @@
 """The entries under `steps` and `load` in a scenario file.
 
-Each verb, such as `register` or `assign`, is declared by one `word.StepWord` in the module for its subject, so read
-`word` first. Times and names are checked in `ipchain.scenario.checking`, and requests are submitted by
+Each verb, such as `register` or `assign`, is declared by one `word.VerbDeclaration` in the module for its subject, so
+read `word` first. Times and names are checked in `ipchain.scenario.checking`, and requests are submitted by
 `ipchain.scenario_driver`.
 """
 
@@ -12,7 +12,7 @@ from ipchain.scenario.sections.steps.deposits import Confidential, Death, Deposi
 from ipchain.scenario.sections.steps.duties import Pay
 from ipchain.scenario.sections.steps.ids import assign_ids, generate_id
 from ipchain.scenario.sections.steps.interests import Insolvency, OfHolder, Pledge
-from ipchain.scenario.sections.steps.loads import LOAD, LOAD_WORDS, Load, parse_load, write_load_lines
+from ipchain.scenario.sections.steps.loads import LOAD, LOAD_KEYWORDS, Load, parse_load, write_load_lines
 from ipchain.scenario.sections.steps.members import (
     KEY_ROLE,
     VOTE_RESULTS,
@@ -26,34 +26,34 @@ from ipchain.scenario.sections.steps.members import (
 from ipchain.scenario.sections.steps.queries import Certify, Disclose, Query, Verify
 from ipchain.scenario.sections.steps.rights import Assign, Extend, License, Register, Simple
 from ipchain.scenario.sections.steps.step import (
-    OUTCOME_WORDS,
+    OUTCOME_KEYWORDS,
     OUTCOMES_BY_VERB,
     REACHES,
     STEP,
     STEP_VERBS,
     VERBS_WITHOUT_ENTRY,
     Jump,
-    Reaches,
     RightAct,
     Step,
     StepAction,
+    StepStage,
     Verb,
     build_step_request,
     group_steps_by_deal,
     parse_steps,
     write_step_lines,
 )
-from ipchain.scenario.sections.steps.word import ON_LEDGER, RIGHT_KIND_WORDS
+from ipchain.scenario.sections.steps.word import ON_LEDGER, RIGHT_KIND_KEYWORDS
 
 __all__ = [
     "KEY_ROLE",
     "LOAD",
-    "LOAD_WORDS",
+    "LOAD_KEYWORDS",
     "ON_LEDGER",
     "OUTCOMES_BY_VERB",
-    "OUTCOME_WORDS",
+    "OUTCOME_KEYWORDS",
     "REACHES",
-    "RIGHT_KIND_WORDS",
+    "RIGHT_KIND_KEYWORDS",
     "STEP",
     "STEP_VERBS",
     "VERBS_WITHOUT_ENTRY",
@@ -81,7 +81,6 @@ __all__ = [
     "Propose",
     "Prove",
     "Query",
-    "Reaches",
     "Recognise",
     "Refound",
     "Register",
@@ -90,6 +89,7 @@ __all__ = [
     "Simple",
     "Step",
     "StepAction",
+    "StepStage",
     "UpgradeOffice",
     "Use",
     "Verb",

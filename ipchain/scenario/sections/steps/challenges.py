@@ -13,7 +13,7 @@ from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import has_errors
 from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
-from ipchain.scenario.reading.binding import Context, Fields, Key, OneOf, Scalar, make_dataclass_key
+from ipchain.scenario.reading.binding import Fields, Key, OneOf, ReadContext, Scalar, make_dataclass_key
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.word import (
     AT_OFFICE,
@@ -21,7 +21,7 @@ from ipchain.scenario.sections.steps.word import (
     PART_OF,
     PART_OF_SINCE_2027,
     RIGHT,
-    StepWord,
+    VerbDeclaration,
     encode_day,
 )
 from ipchain.structs import replaceable
@@ -82,31 +82,31 @@ class Use(Struct, frozen=True):
 ChallengeAct = Challenge | Decide | Examine | Use
 
 
-def _check_challenge(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_challenge(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     if fields.get("absolute") and fields.get("ground", "invalidity") != "invalidity":
         message = f"'absolute' is for invalidity, and the ground is {fields['ground']}"
         context.report.add("E209", details.key_positions["absolute"], message, "take it away")
 
 
-def _check_decide(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_decide(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     """Check that a decision names a right or an earlier challenge, and that they agree. Fill in the right."""
     report = context.report
-    reference = details.leaf("challenge")
+    reference = details.get_scalar("challenge")
     challenge_step = context.steps.get(reference.text) if reference else None
 
     if challenge_step is not None:
         right = fields.setdefault("right", challenge_step.right)
         if challenge_step.right and right != challenge_step.right:
             message = f"'{fields['challenge']}' is about the right '{challenge_step.right}'"
-            report.add("E209", details.fields["right"].spot, message, "take 'right' away")
+            report.add("E209", details.fields["right"].position, message, "take 'right' away")
         return
 
     if "right" not in details.key_positions and not has_errors(report.problems):
         note = "write 'challenge: ...' with the id of an earlier step, or 'right: ...'"
         if reference:
-            report.add("E404", reference.spot, f"no earlier step of this ledger is called '{reference.text}'", note)
+            report.add("E404", reference.position, f"no earlier step of this ledger is called '{reference.text}'", note)
         else:
-            report.add("E203", details.spot, "it does not say what is decided", note)
+            report.add("E203", details.position, "it does not say what is decided", note)
     fields.setdefault("right", "")
 
 
@@ -122,46 +122,48 @@ _GROUND: Final = OneOf(
 )
 
 CHALLENGE_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "decide",
             Decide,
             "an office or its court decides a challenge, or an application",
             Key("right", Scalar("right"), "the right this is about", default="that of the challenge"),
             AT_OFFICE,
-            Key("upheld", Scalar("yes-no"), "yes is against the right, no lets it go on", required=True),
+            Key("upheld", Scalar("yes-no"), "yes is against the right, no lets it go on", is_required=True),
             GROUNDS,
             Key(
                 "challenge",
                 Scalar("step"),
                 "the step with challenge or oppose",
                 default="what is pending",
-                since=EDITION_2027,
+                since_edition=EDITION_2027,
             ),
             PART_OF_SINCE_2027,
             check=_check_decide,
         ),
-        action=lambda act: actions.Decide(act.right, act.upheld, act.grounds, act.challenge, act.part_of),
+        build_action=lambda act: actions.Decide(act.right, act.upheld, act.grounds, act.challenge, act.part_of),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "challenge",
             Challenge,
             "a party attacks a right: opposition, revocation, invalidity or a claim to the title",
             RIGHT,
             AT_OFFICE,
-            Key("by", Scalar("party"), "who attacks it", required=True),
-            Key("ground", _GROUND, "why", required=True),
+            Key("by", Scalar("party"), "who attacks it", is_required=True),
+            Key("ground", _GROUND, "why", is_required=True),
             PART_OF,
             GROUNDS,
             Key("absolute", Scalar("yes-no"), "the invalidity rests on no earlier right", default="no"),
             check=_check_challenge,
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Challenge(act.right, act.by, act.ground, act.part_of, act.grounds, act.absolute),
+        build_action=lambda act: actions.Challenge(
+            act.right, act.by, act.ground, act.part_of, act.grounds, act.absolute
+        ),
         outcomes=("pending", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "advertise",
             Examine,
@@ -170,14 +172,14 @@ CHALLENGE_VERBS: Final = (
             AT_OFFICE,
             since=EDITION_2027_02,
         ),
-        action=lambda act: actions.Advertise(act.right),
+        build_action=lambda act: actions.Advertise(act.right),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key("grant", Examine, "an office grants an application", RIGHT, AT_OFFICE, since=EDITION_2027),
-        action=lambda act: actions.Grant(act.right),
+        build_action=lambda act: actions.Grant(act.right),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "refuse",
             Examine,
@@ -188,9 +190,9 @@ CHALLENGE_VERBS: Final = (
             GROUNDS,
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Refuse(act.right, act.part_of, act.grounds),
+        build_action=lambda act: actions.Refuse(act.right, act.part_of, act.grounds),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "use",
             Use,
@@ -202,6 +204,6 @@ CHALLENGE_VERBS: Final = (
             Key("day", Scalar("date"), "when it was used", default="the day of submission"),
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Use(act.right, PartyId(act.by or ""), act.part_of, encode_day(act.day)),
+        build_action=lambda act: actions.Use(act.right, PartyId(act.by or ""), act.part_of, encode_day(act.day)),
     ),
 )

@@ -85,7 +85,7 @@ def add_tracked_duties(steps: Sequence[Step], *, is_older_law: bool = False) -> 
 def _find_motion_for_duties(steps: Sequence[Step]) -> int:
     """Return the index of the first motion for a law that has duties, or the number of steps if there is none."""
     for index, step in enumerate(steps):
-        if clauses.DUTIES.is_in(parse_law_version(step.proposed_version)):
+        if clauses.DUTIES.is_in_version(parse_law_version(step.proposed_version)):
             return index
     return len(steps)
 
@@ -102,7 +102,7 @@ def add_stated_facts(steps: Sequence[Step], law: str, outsiders: Mapping[PartyId
     completed_steps = []
     newest_law = law
     for step in steps:
-        if clauses.STATED_DAYS.is_in(newest_law):
+        if clauses.STATED_DAYS.is_in_version(newest_law):
             right = _get_base_right(step)
             awaits = tuple(dict.fromkeys(awaited_acts.get(right, ())))
             homes = tuple(holder_homes.get(right, {}).items())

@@ -6,14 +6,14 @@ from msgspec import Struct
 
 from ipchain.names import OfficeId, RightId
 from ipchain.scenario.reading.binding import (
-    Context,
     Fields,
     Key,
+    ReadContext,
     Scalar,
     make_dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
-from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord
+from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, VerbDeclaration
 from ipchain.structs import replaceable
 
 
@@ -43,14 +43,14 @@ class Move(Struct, frozen=True):
     to_office: OfficeId
 
 
-def _check_recognise(_fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_recognise(_fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     if not {"entry_of", "decision_of"} & set(details.key_positions):
         note = "write 'entry_of: ...' for a licence, or 'decision_of: ...' for a proposal"
-        context.report.add("E203", details.spot, "it does not say what is shown", note)
+        context.report.add("E203", details.position, "it does not say what is shown", note)
 
 
 CROSS_LEDGER_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "recognise",
             Recognise,
@@ -63,14 +63,14 @@ CROSS_LEDGER_VERBS: Final = (
         ),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "move",
             Move,
             "the record of title goes to an office of another ledger",
             RIGHT,
-            Key("at_office", Scalar("office"), "the office that gives it up", required=True),
-            Key("to_office", Scalar("office"), "the office that is to keep it", required=True),
+            Key("at_office", Scalar("office"), "the office that gives it up", is_required=True),
+            Key("to_office", Scalar("office"), "the office that is to keep it", is_required=True),
         ),
         outcomes=("final", "refused"),
     ),

@@ -20,18 +20,18 @@ from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading.binding import (
-    Context,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     OneOf,
+    ReadContext,
     Scalar,
     make_dataclass_key,
     write_fields,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
-from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord, encode_day
+from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, VerbDeclaration, encode_day
 from ipchain.scenario.yaml.writing import format_inline_list
 from ipchain.structs import replaceable
 
@@ -96,33 +96,42 @@ class Death(Struct, frozen=True):
 DepositAct = Deposit | OnDeposit | Death
 
 _MAX_BUCKETS: Final = count_buckets("x" * MAX_TEXT_BYTES)
-_READERS: Final = Key("to", ListOf(Scalar("office")), "the offices that may read it, and no others", required=True)
+_READERS: Final = Key("to", ListOf(Scalar("office")), "the offices that may read it, and no others", is_required=True)
 _TEXT_KEYS: Final = (
     Key("text", Scalar("text"), "the text, of at most 2,000 bytes; no file of a run shows it"),
     Key("withheld", Scalar("whole"), "in place of the text in a run's own files: its length, 1 to 8"),
 )
 _DEPOSIT_TERMS: Final = (
-    Key("code", Scalar("text"), "an access code, without which no other office gets it", since=EDITION_2027),
-    Key("release", Scalar("legal-term"), "it is published after this time; a design is deferred", since=EDITION_2027),
-    Key("erase_after", Scalar("legal-term"), "it is erased after this time", since=EDITION_2027),
+    Key("code", Scalar("text"), "an access code, without which no other office gets it", since_edition=EDITION_2027),
+    Key(
+        "release",
+        Scalar("legal-term"),
+        "it is published after this time; a design is deferred",
+        since_edition=EDITION_2027,
+    ),
+    Key("erase_after", Scalar("legal-term"), "it is erased after this time", since_edition=EDITION_2027),
 )
 
-_ERASABLE: Final = Key("erasable", Scalar("yes-no"), "it is a deposit, and stays off the ledger", since=EDITION_2027)
+_ERASABLE: Final = Key(
+    "erasable", Scalar("yes-no"), "it is a deposit, and stays off the ledger", since_edition=EDITION_2027
+)
 
 CONFIDENTIAL: Final = Key(
     "confidential",
-    Group("confidential", (_READERS, *_TEXT_KEYS, _ERASABLE, *_DEPOSIT_TERMS), exclusive=(("text", "withheld"),)),
+    KeyGroup(
+        "confidential", (_READERS, *_TEXT_KEYS, _ERASABLE, *_DEPOSIT_TERMS), mutually_exclusive=(("text", "withheld"),)
+    ),
     "a text entered with it that only some offices may read",
     default="none",
     attribute=(),
 )
-ALTERED: Final = Key("altered", Scalar("yes-no"), "the text was replaced after its deposit", since=EDITION_2027)
-CONTENTS_OF: Final = Key("contents_of", Scalar("step"), "the step with the confidential text", required=True)
+ALTERED: Final = Key("altered", Scalar("yes-no"), "the text was replaced after its deposit", since_edition=EDITION_2027)
+CONTENTS_OF: Final = Key("contents_of", Scalar("step"), "the step with the confidential text", is_required=True)
 
 
 def read_confidential_block(block: ParsedMapping, report: ProblemReport, *, is_deposit: bool) -> Confidential | None:
     """Read a confidential text with its readers and terms. Return None if it is missing or invalid."""
-    readers = tuple(OfficeId(code) for code in dict.fromkeys(block.values("to", str)))
+    readers = tuple(OfficeId(code) for code in dict.fromkeys(block.get_values("to", str)))
     text = _read_text(block, report)
     if text is None or not (readers or is_deposit):
         return None
@@ -137,14 +146,14 @@ def read_confidential_block(block: ParsedMapping, report: ProblemReport, *, is_d
 def _read_text(block: ParsedMapping, report: ProblemReport) -> str | None:
     """Read `text`, or make a placeholder of the length that `withheld` gives. Return None after an error."""
     if not {"text", "withheld"} & set(block.key_positions):
-        report.add("E203", block.spot, "it has no text", "write 'text: ...'")
+        report.add("E203", block.position, "it has no text", "write 'text: ...'")
         return None
 
     text = block.get("text", str)
     size_bytes = 0 if text is None else len(text.encode())
     if size_bytes > MAX_TEXT_BYTES:
         message = f"this text has {size_bytes:,} bytes; {MAX_TEXT_BYTES:,} are allowed"
-        report.add("E302", block.fields["text"].spot, message, "name a longer document by its digest")
+        report.add("E302", block.fields["text"].position, message, "name a longer document by its digest")
         return None
 
     buckets = block.get("withheld", int)
@@ -152,7 +161,7 @@ def _read_text(block: ParsedMapping, report: ProblemReport) -> str | None:
         return text
     if not 1 <= buckets <= _MAX_BUCKETS:
         message = f"no text has the length {buckets}"
-        report.add("E302", block.fields["withheld"].spot, message, f"write a number from 1 to {_MAX_BUCKETS}")
+        report.add("E302", block.fields["withheld"].position, message, f"write a number from 1 to {_MAX_BUCKETS}")
         return None
     return make_placeholder_text(buckets)
 
@@ -178,10 +187,10 @@ def find_unfiled_rights(top: ParsedMapping) -> set[str]:
     filed_rights = set()
     deposited_rights = set()
     for step in top.blocks("steps"):
-        if filing := step.block("register"):
+        if filing := step.get_mapping("register"):
             filed_rights.add(filing.get("right", str))
 
-        deposit = step.block("deposit")
+        deposit = step.get_mapping("deposit")
         if deposit is None or "kind" not in deposit.key_positions:
             continue
         # An invalid kind reads as None. It has its own error, and may have meant a work or a secret.
@@ -192,10 +201,10 @@ def find_unfiled_rights(top: ParsedMapping) -> set[str]:
     return deposited_rights - filed_rights
 
 
-def _check_deposit(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_deposit(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     if fields.get("kind") in {"priority-document", "proof-of-use"} and "right" not in details.key_positions:
         message = f"a {fields['kind']} belongs to a right"
-        context.report.add("E203", details.fields["kind"].spot, message, "write 'right: ...'")
+        context.report.add("E203", details.fields["kind"].position, message, "write 'right: ...'")
 
 
 _DEPOSIT_KINDS: Final = OneOf(
@@ -210,25 +219,25 @@ _DEPOSIT_KINDS: Final = OneOf(
 )
 
 DEPOSIT_STEP_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "deposit",
             Deposit,
             "an office dates a text; only its fingerprint goes on the ledger",
             AT_OFFICE,
-            Key("by", Scalar("party"), "who deposits it", required=True),
+            Key("by", Scalar("party"), "who deposits it", is_required=True),
             Key("kind", _DEPOSIT_KINDS, "what it is"),
-            replace(RIGHT, meaning="its right; a new name for a work or secret", required=False, default="none"),
-            replace(_READERS, required=False, default="the depositing office; with a code, any", attribute=()),
-            *(replace(key, attribute=(), since="") for key in (*_TEXT_KEYS, *_DEPOSIT_TERMS)),
+            replace(RIGHT, meaning="its right; a new name for a work or secret", is_required=False, default="none"),
+            replace(_READERS, is_required=False, default="the depositing office; with a code, any", attribute=()),
+            *(replace(key, attribute=(), since_edition="") for key in (*_TEXT_KEYS, *_DEPOSIT_TERMS)),
             exclusive=(("text", "withheld"),),
             check=_check_deposit,
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Deposit(act.right, act.by, act.kind),
+        build_action=lambda act: actions.Deposit(act.right, act.by, act.kind),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "publish",
             OnDeposit,
@@ -238,10 +247,10 @@ DEPOSIT_STEP_VERBS: Final = (
             Key("by", Scalar("party"), "the depositor or owner who asks for it before its day", default="nobody"),
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Publish(act.right, act.entered_by, act.contents_of, PartyId(act.by or "")),
+        build_action=lambda act: actions.Publish(act.right, act.entered_by, act.contents_of, PartyId(act.by or "")),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "erase",
             OnDeposit,
@@ -250,23 +259,23 @@ DEPOSIT_STEP_VERBS: Final = (
             AT_OFFICE,
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Erase(act.right, act.entered_by, act.contents_of),
+        build_action=lambda act: actions.Erase(act.right, act.entered_by, act.contents_of),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "prove",
             Prove,
             "the depositor shows its own copy of a text; an office checks it against the fingerprint",
             CONTENTS_OF,
             AT_OFFICE,
-            replace(ALTERED, since=""),
+            replace(ALTERED, since_edition=""),
             since=EDITION_2027,
         ),
         outcomes=("valid", "invalid", "refused"),
-        enters_nothing=True,
+        is_off_ledger=True,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "death",
             Death,
@@ -276,7 +285,7 @@ DEPOSIT_STEP_VERBS: Final = (
             Key("day", Scalar("date"), "the day of the death", default="the day of submission"),
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Death(act.right, encode_day(act.day)),
+        build_action=lambda act: actions.Death(act.right, encode_day(act.day)),
         outcomes=("final", "refused"),
     ),
 )

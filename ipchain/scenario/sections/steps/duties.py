@@ -9,17 +9,17 @@ from ipchain.rights import actions, items
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading.binding import (
-    Context,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     OneOf,
+    ReadContext,
     Scalar,
     document_defaults,
     make_dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
-from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord
+from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, VerbDeclaration
 from ipchain.scenario.yaml.money import Money
 from ipchain.structs import replaceable
 
@@ -61,9 +61,9 @@ class Pay(Struct, frozen=True):
     to: PartyId | None = None
 
 
-def _check_payment(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_payment(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     if "amount" in fields and not fields["amount"].amount:
-        context.report.add("E302", details.fields["amount"].spot, "this amount is nothing", "write 1 or more")
+        context.report.add("E302", details.fields["amount"].position, "this amount is nothing", "write 1 or more")
     if "to" in fields and fields.get("duty", items.ROYALTY) != items.ROYALTY:
         context.report.add("E209", details.key_positions["to"], "a fee goes to the office", "take 'to' away")
 
@@ -73,7 +73,7 @@ def _build_pay_action(act: Pay) -> actions.Action:
     return actions.Pay(act.right, act.duty, PartyId(act.by or ""), amount, currency, PartyId(act.to or ""))
 
 
-DUTY_WORDS: Final = OneOf(
+DUTY_KEYWORDS: Final = OneOf(
     "duty",
     {
         items.ANNUAL_FEE: "an annual or maintenance fee of a patent or utility model",
@@ -92,17 +92,17 @@ FEES: Final = Key(
         {"paid": "they count as paid, except those that a step pays", "played": "only a step 'pay' pays them"},
     ),
     "the fees and declarations that keep the right alive",
-    since=EDITION_2027,
+    since_edition=EDITION_2027,
 )
 
 ROYALTY: Final = Key(
     "royalty",
-    Group(
+    KeyGroup(
         "royalty",
         document_defaults(
             Royalty,
-            Key("amount", Scalar("money"), "what falls due at the end of each period", required=True),
-            Key("every", Scalar("legal-term"), "the period", required=True),
+            Key("amount", Scalar("money"), "what falls due at the end of each period", is_required=True),
+            Key("every", Scalar("legal-term"), "the period", is_required=True),
             Key("shared", Scalar("yes-no"), "co-owners have agreed to share it, or not to", default="as the law says"),
             Key("after_end", Scalar("legal-term"), "how long it goes on after the right, where the law allows that"),
         ),
@@ -111,23 +111,23 @@ ROYALTY: Final = Key(
     ),
     "what the licensee pays",
     default="none",
-    since=EDITION_2027,
+    since_edition=EDITION_2027,
 )
 
-PAY: Final = StepWord(
+PAY: Final = VerbDeclaration(
     make_dataclass_key(
         "pay",
         Pay,
         "a fee or a royalty is paid",
         RIGHT,
         AT_OFFICE,
-        Key("for", DUTY_WORDS, "the duty", required=True, attribute="duty"),
+        Key("for", DUTY_KEYWORDS, "the duty", is_required=True, attribute="duty"),
         Key("by", Scalar("party"), "who pays", default="who owes it"),
         Key("amount", Scalar("money"), "how much, with any surcharge", default="what is due"),
         Key("to", Scalar("party"), "the licensor, if the payer has several", default="the first with arrears"),
         check=_check_payment,
         since=EDITION_2027,
     ),
-    action=_build_pay_action,
+    build_action=_build_pay_action,
     outcomes=("final", "refused"),
 )

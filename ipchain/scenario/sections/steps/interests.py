@@ -21,7 +21,7 @@ from ipchain.scenario.sections.steps.word import (
     PART_OF,
     RIGHT,
     SIGNED,
-    StepWord,
+    VerbDeclaration,
     encode_day,
 )
 from ipchain.structs import replaceable
@@ -72,20 +72,20 @@ def _build_pledge_action(act: Pledge) -> actions.Action:
 
 def _declare_holder_verb(verb: str, meaning: str, holder_key: str, holder_meaning: str) -> Key:
     """Declare a verb that is parsed into `OfHolder`. The scenario names the holder under `holder_key`."""
-    holder = Key(holder_key, Scalar("party"), holder_meaning, required=True, attribute="holder")
+    holder = Key(holder_key, Scalar("party"), holder_meaning, is_required=True, attribute="holder")
     return make_dataclass_key(verb, OfHolder, meaning, RIGHT, AT_OFFICE, holder, since=EDITION_2027)
 
 
 INTEREST_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "pledge",
             Pledge,
             "an owner gives a right as security",
             RIGHT,
             AT_OFFICE,
-            Key("from", Scalar("party"), "the owner", required=True, attribute="owner"),
-            Key("to", Scalar("party"), "the creditor", required=True, attribute="creditor"),
+            Key("from", Scalar("party"), "the owner", is_required=True, attribute="owner"),
+            Key("to", Scalar("party"), "the creditor", is_required=True, attribute="creditor"),
             PART_OF,
             SIGNED,
             CONSENT,
@@ -93,35 +93,35 @@ INTEREST_VERBS: Final = (
             ORDERED,
             since=EDITION_2027,
         ),
-        action=_build_pledge_action,
+        build_action=_build_pledge_action,
     ),
-    StepWord(
+    VerbDeclaration(
         _declare_holder_verb("seize", "a creditor seizes a right; dealings need its consent", "by", "the creditor"),
-        action=lambda act: actions.Seize(act.right, act.holder),
+        build_action=lambda act: actions.Seize(act.right, act.holder),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "insolvency",
             Insolvency,
             "an owner is insolvent; its dealings need the administrator's consent",
             RIGHT,
             AT_OFFICE,
-            Key("of", Scalar("party"), "the insolvent owner", required=True),
-            Key("administrator", Scalar("party"), "who administers its assets", required=True),
+            Key("of", Scalar("party"), "the insolvent owner", is_required=True),
+            Key("administrator", Scalar("party"), "who administers its assets", is_required=True),
             since=EDITION_2027,
         ),
-        action=lambda act: actions.Insolvency(act.right, act.of, act.administrator),
+        build_action=lambda act: actions.Insolvency(act.right, act.of, act.administrator),
     ),
-    StepWord(
+    VerbDeclaration(
         _declare_holder_verb(
             "discharge", "a pledge, a seizure or an insolvency ends", "by", "the creditor or administrator"
         ),
-        action=lambda act: actions.Discharge(act.right, act.holder),
+        build_action=lambda act: actions.Discharge(act.right, act.holder),
     ),
-    StepWord(
+    VerbDeclaration(
         _declare_holder_verb(
             "end-licence", "a party's licences end, and their sub-licences", "licensee", "whose licences"
         ),
-        action=lambda act: actions.EndLicence(act.right, act.holder),
+        build_action=lambda act: actions.EndLicence(act.right, act.holder),
     ),
 )

@@ -10,10 +10,10 @@ from ipchain.names import Micros, OfficeId
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import (
     OFFICES,
-    Context,
-    Group,
     Key,
+    KeyGroup,
     OneOf,
+    ReadContext,
     Scalar,
     build_group_value,
     read_offices,
@@ -92,26 +92,26 @@ class Load(Struct, frozen=True):
         yield start_us, self.until_us, rate, rate
 
 
-LOAD_WORDS: Final = OneOf(
+LOAD_KEYWORDS: Final = OneOf(
     "load model",
     {"poisson": "independent arrivals at the given rate", "evenly-spaced": "equal pauses at each office"},
     takes_plugins=True,
 )
 
-LOAD: Final = Group(
+LOAD: Final = KeyGroup(
     "load",
     (
         Key("id", Scalar("name"), "its name", default="its number"),
         Key(
             "register",
-            Group("register", (KIND,)),
+            KeyGroup("register", (KIND,)),
             "filings arrive",
-            required=True,
+            is_required=True,
             attribute="kind",
             read=lambda block, context: read_value(KIND, block, context),
             write=lambda kind: format_inline_mapping({"kind": kind.value}),
         ),
-        Key("rate", Scalar("rate"), "how often: per office, or over all with 'share: equal'", required=True),
+        Key("rate", Scalar("rate"), "how often: per office, or over all with 'share: equal'", is_required=True),
         Key("at_offices", OFFICES, "where", default="all", read=read_offices),
         Key(
             "share",
@@ -121,19 +121,19 @@ LOAD: Final = Group(
             read=lambda *_: True,
             write=lambda _: "equal",
         ),
-        Key("model", LOAD_WORDS, "when the requests arrive", default="poisson"),
+        Key("model", LOAD_KEYWORDS, "when the requests arrive", default="poisson"),
         Key("from", Scalar("duration"), "when it begins", default="0 s"),
         Key("until", Scalar("duration"), "when it ends", default="the end"),
         *SHAPE_KEYS,
         ON_LEDGER,
     ),
-    exclusive=SHAPE_EXCLUSIVE,
+    mutually_exclusive=SHAPE_EXCLUSIVE,
     check=check_load_shape,
     value=Load,
 )
 
 
-def parse_load(top: ParsedMapping, duration_us: Micros, context: Context) -> tuple[Load, ...]:
+def parse_load(top: ParsedMapping, duration_us: Micros, context: ReadContext) -> tuple[Load, ...]:
     """Parse the valid entries under `load`, in file order."""
     defaults = {"at_offices": context.offices, "shared": False, "from_us": 0, "until_us": duration_us}
     loads = (

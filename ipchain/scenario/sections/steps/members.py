@@ -24,13 +24,13 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
-    Context,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     ListOf,
     MappingOf,
     OneOf,
+    ReadContext,
     Scalar,
     make_dataclass_key,
     read_fields,
@@ -40,7 +40,7 @@ from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.governance import ALL_DECISIONS, OPEN_FOR, PROPOSE, read_voting_rule
 from ipchain.scenario.sections.link_motions import LINK_DRAFT_KEYS, draft_link_motion
 from ipchain.scenario.sections.settings import read_proposed_settings, read_schema
-from ipchain.scenario.sections.steps.word import AT_OFFICE, StepWord
+from ipchain.scenario.sections.steps.word import AT_OFFICE, VerbDeclaration
 from ipchain.structs import replaceable
 
 
@@ -119,7 +119,7 @@ _LINK_SETTING_KEYS: Final = ("notaries", "signatures")
 _COMMON_KEYS: Final = ("at_office", "decision", "open_for")
 
 
-def _read_propose(details: ParsedMapping, context: Context) -> Propose | None:
+def _read_propose(details: ParsedMapping, context: ReadContext) -> Propose | None:
     """Read the motion under `propose`. Return None if it is invalid."""
     office = details.get("at_office", str)
     kind = details.get("decision", str)
@@ -152,7 +152,7 @@ def _read_link_draft(details: ParsedMapping, key: str, report: ProblemReport) ->
     return None if name is None else draft_link_motion(key, name)
 
 
-def _read_upgrade(details: ParsedMapping, context: Context) -> Upgrade | None:
+def _read_upgrade(details: ParsedMapping, context: ReadContext) -> Upgrade | None:
     """Read an upgrade, which changes a link, changes the ledger's settings, or names a version."""
     link_keys = _list_written_keys(details, _LINK_SETTING_KEYS)
     if link_keys or "link" in details.key_positions:
@@ -169,17 +169,17 @@ def _read_upgrade(details: ParsedMapping, context: Context) -> Upgrade | None:
     return None if version is None else Upgrade(version)
 
 
-def _read_link_change(details: ParsedMapping, changed_keys: Sequence[str], context: Context) -> Upgrade | None:
+def _read_link_change(details: ParsedMapping, changed_keys: Sequence[str], context: ReadContext) -> Upgrade | None:
     required_keys = ("link", *changed_keys)
     _check_motion_keys(details, "upgrade", required_keys, context.report)
-    fields = read_fields([key for key in PROPOSE.fields if key.key in required_keys], details, context)
+    fields = read_fields([key for key in PROPOSE.fields if key.name in required_keys], details, context)
     if "link" not in fields:
         return None
     return Upgrade(LinkChange(**fields).version)
 
 
-def _check_vote(fields: Fields, details: ParsedMapping, context: Context) -> None:
-    ballots = details.block("ballots")
+def _check_vote(fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
+    ballots = details.get_mapping("ballots")
     if ballots is not None and not ballots.key_positions:
         context.report.add(
             "E206", details.key_positions["ballots"], "'ballots' names nobody", "write 'ballots: {EM: yes, RU: no}'"
@@ -192,9 +192,9 @@ def _check_motion_keys(details: ParsedMapping, kind: str, required_keys: Sequenc
     """Report missing and irrelevant keys of a motion."""
     for key in required_keys:
         if key not in details.key_positions:
-            declaration = PROPOSE.field(key)
+            declaration = PROPOSE.find_key(key)
             meaning = declaration.meaning.removeprefix(f"for {kind}: ") if declaration else ""
-            report.add("E203", details.fields["decision"].spot, f"'{kind}' needs the key '{key}': {meaning}")
+            report.add("E203", details.fields["decision"].position, f"'{kind}' needs the key '{key}': {meaning}")
     for key, position in details.key_positions.items():
         if key not in (*_COMMON_KEYS, *required_keys, *_OPTIONAL_KEYS.get(kind, ())):
             report.add("E209", position, f"'{key}' says nothing about '{kind}'", "take it away")
@@ -230,11 +230,11 @@ def _read_motion_content(
 
 def _read_rule_change(details: ParsedMapping, constitution: Constitution, report: ProblemReport) -> ChangeRules | None:
     """Read a motion to change a voting rule. The keys that `becomes` omits keep their values from `constitution`."""
-    becomes = details.block("becomes")
+    becomes = details.get_mapping("becomes")
     if becomes is None:
         return None
     if not becomes.key_positions:
-        report.add("E203", becomes.spot, "it does not say what the rule becomes", "write 'becomes: {quota: 3/4}'")
+        report.add("E203", becomes.position, "it does not say what the rule becomes", "write 'becomes: {quota: 3/4}'")
 
     rule_name = details.get("rule", str) or ALL_DECISIONS
     kind = "" if rule_name == ALL_DECISIONS else rule_name
@@ -261,7 +261,7 @@ _ROTATED_ROLE: Final = Key(
     ),
     "which of its keys",
 )
-_MEMBER_KEYS: Final = (Key("office", Scalar("office"), "the office this is about", required=True),)
+_MEMBER_KEYS: Final = (Key("office", Scalar("office"), "the office this is about", is_required=True),)
 
 VOTE_RESULTS: Final = OneOf(
     "result of a vote",
@@ -270,86 +270,86 @@ VOTE_RESULTS: Final = OneOf(
 
 
 CONSORTIUM_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         Key("propose", PROPOSE, "an office proposes a decision of the consortium", read=_read_propose),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "vote",
             Vote,
             "the offices vote on a proposal",
-            Key("proposal", Scalar("step"), "the step that proposed it", required=True),
+            Key("proposal", Scalar("step"), "the step that proposed it", is_required=True),
             Key(
                 "ballots",
                 MappingOf(
                     Scalar("office"), OneOf("ballot", {"yes": "in favour", "no": "against", "abstain": "neither"})
                 ),
                 "who votes how",
-                required=True,
+                is_required=True,
             ),
             check=_check_vote,
         ),
-        outcomes=(*VOTE_RESULTS.words, "refused"),
+        outcomes=(*VOTE_RESULTS.keywords, "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         Key(
             "join",
-            Group("join", _MEMBER_KEYS),
+            KeyGroup("join", _MEMBER_KEYS),
             "an office becomes a member; by a vote: 'propose' with 'admit-office'",
-            unavailable=True,
+            is_unavailable=True,
         )
     ),
-    StepWord(
+    VerbDeclaration(
         Key(
             "leave",
-            Group("leave", _MEMBER_KEYS),
+            KeyGroup("leave", _MEMBER_KEYS),
             "an office leaves the consortium; by a vote: 'propose' with 'expel-office'",
-            unavailable=True,
+            is_unavailable=True,
         )
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "rotate-key", RotateKey, "an office gets a new key; the old one agrees", AT_OFFICE, _ROTATED_ROLE
         ),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "new-store",
             NewStore,
             "an office restarts with a new consensus key and an empty store (simulation only)",
-            Key("at_office", Scalar("office"), "the office that lost its store or its votes", required=True),
+            Key("at_office", Scalar("office"), "the office that lost its store or its votes", is_required=True),
         ),
         outcomes=("restarted",),
-        enters_nothing=True,
+        is_off_ledger=True,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "upgrade",
             UpgradeOffice,
             "an office learns a schema; without such a step it is never late",
-            Key("office", Scalar("office"), "the office that upgrades", required=True, attribute="at_office"),
+            Key("office", Scalar("office"), "the office that upgrades", is_required=True, attribute="at_office"),
             Key(
                 "version",
                 Scalar("text"),
                 "the schema, such as 'schema 2'",
-                required=True,
+                is_required=True,
                 read=read_schema,
                 write="schema {}".format,
             ),
             since=EDITION_2027,
         ),
         outcomes=("upgraded",),
-        enters_nothing=True,
+        is_off_ledger=True,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "refound",
             Refound,
             "offices without a quorum go on under the emergency clause (simulation only)",
-            Key("at_office", Scalar("office"), "the new member that enters it, and leads first", required=True),
-            Key("members", ListOf(Scalar("office"), unique=True), "the new members", required=True),
+            Key("at_office", Scalar("office"), "the new member that enters it, and leads first", is_required=True),
+            Key("members", ListOf(Scalar("office"), drops_duplicates=True), "the new members", is_required=True),
             since=EDITION_2027,
         ),
         outcomes=("final", "refused"),

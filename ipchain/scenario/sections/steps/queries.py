@@ -10,16 +10,16 @@ from msgspec import Struct
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
-    Context,
     Fields,
     Key,
     ListOf,
+    ReadContext,
     Scalar,
     make_dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.deposits import ALTERED, CONTENTS_OF
-from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord
+from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, VerbDeclaration
 from ipchain.structs import replaceable
 
 
@@ -65,7 +65,7 @@ class Query(Struct, frozen=True):
     latest: bool = False
 
 
-def _check_goods(_fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_goods(_fields: Fields, details: ParsedMapping, context: ReadContext) -> None:
     """Check that `goods` comes with a recipient, and that `to` and `from` come with `goods`."""
     positions = details.key_positions
     if "goods" in positions:
@@ -84,17 +84,17 @@ _LATEST: Final = Key(
     Scalar("yes-no"),
     "the office makes sure first that its copy has everything final; cut off, it waits",
 )
-_FORMAT: Final = Key("format", Scalar("text"), "the format of the certificate", unavailable=True)
+_FORMAT: Final = Key("format", Scalar("text"), "the format of the certificate", is_unavailable=True)
 
 QUERY_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "certify",
             Certify,
             "an office issues a certificate of the entry",
             RIGHT,
             AT_OFFICE,
-            Key("goods", Scalar("name"), "a batch of goods, which the certificate is for", since=EDITION_2027),
+            Key("goods", Scalar("name"), "a batch of goods, which the certificate is for", since_edition=EDITION_2027),
             Key("to", Scalar("party"), "who gets the goods"),
             Key(
                 "from",
@@ -107,50 +107,50 @@ QUERY_VERBS: Final = (
             check=_check_goods,
         ),
         outcomes=("issued", "refused"),
-        enters_nothing=True,
+        is_off_ledger=True,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "verify",
             Verify,
             "an office checks a certificate by itself",
-            Key("certificate_of", Scalar("step"), "the step that issued the certificate", required=True),
+            Key("certificate_of", Scalar("step"), "the step that issued the certificate", is_required=True),
             AT_OFFICE,
             _FORMAT,
         ),
         outcomes=("valid", "outdated", "invalid", "refused"),
-        enters_nothing=True,
+        is_off_ledger=True,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "disclose",
             Disclose,
             "an office shows a confidential text to others, who check that it is the right one",
             CONTENTS_OF,
-            Key("at_office", Scalar("office"), "the office that shows it", required=True),
+            Key("at_office", Scalar("office"), "the office that shows it", is_required=True),
             Key(
                 "to",
-                ListOf(Scalar("office"), unique=True),
+                ListOf(Scalar("office"), drops_duplicates=True),
                 "the offices that are shown it, and check it",
-                required=True,
+                is_required=True,
             ),
             Key(
                 "code",
                 Scalar("text"),
                 "the access code that they give for a deposit",
                 default="none",
-                since=EDITION_2027,
+                since_edition=EDITION_2027,
             ),
             ALTERED,
         ),
         outcomes=("valid", "invalid", "refused"),
-        enters_nothing=True,
+        is_off_ledger=True,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "query", Query, "an office is asked what its copy of the ledger says", RIGHT, AT_OFFICE, _LATEST
         ),
         outcomes=("answered", "refused"),
-        enters_nothing=True,
+        is_off_ledger=True,
     ),
 )

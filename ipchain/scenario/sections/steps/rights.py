@@ -34,7 +34,7 @@ from ipchain.scenario.sections.steps.word import (
     PART_OF_SINCE_2027,
     RIGHT,
     SIGNED,
-    StepWord,
+    VerbDeclaration,
     encode_day,
 )
 from ipchain.structs import replaceable
@@ -230,15 +230,15 @@ _BY: Final = Key("by", Scalar("party"), "the party that asks for it", default="t
 _SIMPLE_KEYS: Final = (RIGHT, AT_OFFICE, GROUNDS, _BY)
 
 FILING_AND_DEALING_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "register",
             Register,
             "a right is filed at an office",
-            Key("right", Scalar("new-right"), "a new name for the right", required=True),
+            Key("right", Scalar("new-right"), "a new name for the right", is_required=True),
             KIND,
             AT_OFFICE,
-            Key("owner", Scalar("party"), "the first owner", required=True),
+            Key("owner", Scalar("party"), "the first owner", is_required=True),
             Key("words", Scalar("text"), "the words of a mark, or a title", default="none"),
             Key("nice_classes", ListOf(Scalar("nice-class")), "classes of goods, 1 to 45", default="none"),
             Key("ipc", ListOf(Scalar("text")), "symbols of the patent classification", default="none"),
@@ -249,44 +249,52 @@ FILING_AND_DEALING_VERBS: Final = (
                 "transforms",
                 Scalar("right"),
                 "the mark whose designation here fell with its basic mark",
-                since=EDITION_2027,
+                since_edition=EDITION_2027,
             ),
             FEES,
             CONFIDENTIAL,
             exclusive=(("priority_of", "transforms"),),
         ),
-        action=_build_register_action,
+        build_action=_build_register_action,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "extend",
             Extend,
             "a right is extended to further offices",
             RIGHT,
             AT_OFFICE,
-            Key("to", ListOf(Scalar("office")), "the further offices, each of which answers", required=True),
-            Key("route", _ROUTES, "by which treaty", default="the usual one of the kind of right", since=EDITION_2027),
+            Key("to", ListOf(Scalar("office")), "the further offices, each of which answers", is_required=True),
+            Key(
+                "route",
+                _ROUTES,
+                "by which treaty",
+                default="the usual one of the kind of right",
+                since_edition=EDITION_2027,
+            ),
             Key(
                 "claims_priority",
                 Scalar("yes-no"),
                 "a Madrid or Hague designation claims the priority of the first filing",
                 default="no",
-                since=EDITION_2027,
+                since_edition=EDITION_2027,
             ),
         ),
-        action=lambda act: actions.Extend(act.right, act.to, act.route, act.claims_priority, act.awaits, act.homes),
+        build_action=lambda act: actions.Extend(
+            act.right, act.to, act.route, act.claims_priority, act.awaits, act.homes
+        ),
         outcomes=("accepted", "refused", "partly", "pending"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "assign",
             Assign,
             "a right, or a part of it, gets a new owner",
             RIGHT,
             AT_OFFICE,
-            Key("from", Scalar("party"), "who gives the right away", required=True, attribute="assignor"),
-            Key("to", Scalar("party"), "the new owner", required=True, attribute="assignee"),
-            Key("share", Scalar("share"), "the part that changes hands", always=True),
+            Key("from", Scalar("party"), "who gives the right away", is_required=True, attribute="assignor"),
+            Key("to", Scalar("party"), "the new owner", is_required=True, attribute="assignee"),
+            Key("share", Scalar("share"), "the part that changes hands", is_always_written=True),
             PART_OF,
             _DOCUMENTS,
             SIGNED,
@@ -295,25 +303,34 @@ FILING_AND_DEALING_VERBS: Final = (
             KNEW_OF,
             ORDERED,
             Key(
-                "territory", ListOf(Scalar("office")), "only at these offices", default="everywhere", since=EDITION_2027
+                "territory",
+                ListOf(Scalar("office")),
+                "only at these offices",
+                default="everywhere",
+                since_edition=EDITION_2027,
             ),
-            Key("inherited", Scalar("yes-no"), "it passes on death, even if it cannot be sold", since=EDITION_2027),
+            Key(
+                "inherited",
+                Scalar("yes-no"),
+                "it passes on death, even if it cannot be sold",
+                since_edition=EDITION_2027,
+            ),
         ),
-        action=_build_assign_action,
+        build_action=_build_assign_action,
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "license",
             License,
             "the owner allows a party to use the right",
             RIGHT,
             AT_OFFICE,
-            Key("from", Scalar("party"), "who allows the use", required=True, attribute="licensor"),
-            Key("to", Scalar("party"), "who may use it", required=True, attribute="licensee"),
-            Key("territory", ListOf(Scalar("office")), "where, as office codes", required=True),
-            Key("exclusive", Scalar("yes-no"), "excludes other licences there", always=True),
+            Key("from", Scalar("party"), "who allows the use", is_required=True, attribute="licensor"),
+            Key("to", Scalar("party"), "who may use it", is_required=True, attribute="licensee"),
+            Key("territory", ListOf(Scalar("office")), "where, as office codes", is_required=True),
+            Key("exclusive", Scalar("yes-no"), "excludes other licences there", is_always_written=True),
             Key("term", Scalar("legal-term"), "how long", default="as long as the right"),
-            Key("sublicence", Scalar("yes-no"), "the licensee may license further", always=True),
+            Key("sublicence", Scalar("yes-no"), "the licensee may license further", is_always_written=True),
             PART_OF,
             SIGNED,
             _DEAL,
@@ -322,12 +339,12 @@ FILING_AND_DEALING_VERBS: Final = (
             ORDERED,
             ROYALTY,
         ),
-        action=_build_license_action,
+        build_action=_build_license_action,
     ),
 )
 
 MAINTENANCE_VERBS: Final = (
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "record",
             Simple,
@@ -335,13 +352,13 @@ MAINTENANCE_VERBS: Final = (
             RIGHT,
             AT_OFFICE,
         ),
-        action=lambda act: actions.Record(act.right),
+        build_action=lambda act: actions.Record(act.right),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key("renew", Simple, "a right is kept up for a further term", *_SIMPLE_KEYS),
-        action=lambda act: actions.Renew(act.right),
+        build_action=lambda act: actions.Renew(act.right),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "restore",
             Simple,
@@ -349,29 +366,31 @@ MAINTENANCE_VERBS: Final = (
             *_SIMPLE_KEYS,
             since=EDITION_2027_02,
         ),
-        action=lambda act: actions.Restore(act.right),
+        build_action=lambda act: actions.Restore(act.right),
         outcomes=("final", "refused"),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key(
             "surrender", Simple, "a right is given up", *_SIMPLE_KEYS, PART_OF_SINCE_2027, CONSENT, ORDERED
         ),
-        action=lambda act: actions.Surrender(act.right, PartyId(act.by or ""), act.part_of, act.consent, act.ordered),
+        build_action=lambda act: actions.Surrender(
+            act.right, PartyId(act.by or ""), act.part_of, act.consent, act.ordered
+        ),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key("correct", Simple, "an entry is corrected", *_SIMPLE_KEYS),
-        action=lambda act: actions.Correct(act.right, "", "", "", act.grounds),
+        build_action=lambda act: actions.Correct(act.right, "", "", "", act.grounds),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key("oppose", Simple, "a party opposes a right", *_SIMPLE_KEYS, PART_OF_SINCE_2027),
-        action=lambda act: actions.Oppose(act.right, PartyId(act.by or ""), act.grounds, act.part_of),
+        build_action=lambda act: actions.Oppose(act.right, PartyId(act.by or ""), act.grounds, act.part_of),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key("freeze", Simple, "dealings with a right are stopped, such as by a court", *_SIMPLE_KEYS),
-        action=lambda act: actions.Freeze(act.right, PartyId(act.by or ""), act.grounds),
+        build_action=lambda act: actions.Freeze(act.right, PartyId(act.by or ""), act.grounds),
     ),
-    StepWord(
+    VerbDeclaration(
         make_dataclass_key("unfreeze", Simple, "dealings with a right are free again", *_SIMPLE_KEYS),
-        action=lambda act: actions.Unfreeze(act.right, PartyId(act.by or ""), act.grounds),
+        build_action=lambda act: actions.Unfreeze(act.right, PartyId(act.by or ""), act.grounds),
     ),
 )

@@ -22,20 +22,20 @@ from ipchain.rights.actions import DEPOSIT_VERBS, HandOver, Received, encode_act
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.reading.binding import (
-    Choice,
-    Context,
     Fields,
-    Group,
     Key,
+    KeyGroup,
     OneOf,
+    ReadContext,
     Scalar,
+    TaggedGroup,
     read_chosen_key,
     read_fields,
     write_fields,
     write_value,
 )
 from ipchain.scenario.reading.figures import format_legal_term
-from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.governance import OPEN_FOR, format_motion_keys
 from ipchain.scenario.sections.identities import ENROL, MERGE, SPLIT, Correction, Enrol, build_holder_request
 from ipchain.scenario.sections.steps.challenges import CHALLENGE_VERBS, ChallengeAct
@@ -74,7 +74,7 @@ from ipchain.scenario.sections.steps.rights import (
     Register,
     TitleAct,
 )
-from ipchain.scenario.sections.steps.word import ON_LEDGER, StepWord
+from ipchain.scenario.sections.steps.word import ON_LEDGER, VerbDeclaration
 from ipchain.scenario.yaml.writing import YamlLine, format_entry_lines, format_inline_mapping
 from ipchain.structs import replaceable
 
@@ -115,7 +115,7 @@ StepAction = (
 )
 Verb = str
 """A key of `STEP_VERBS`."""
-Reaches = Literal["submitted", "accepted", "final", "sent", "taken", "known"]
+StepStage = Literal["submitted", "accepted", "final", "sent", "taken", "known"]
 """The stages of a step that a later step can wait for. `REACHES` explains each."""
 
 CROSS_LEDGER_STAGES: Final = ("sent", "taken", "known")
@@ -136,7 +136,7 @@ class Step(Struct, frozen=True):
     act: StepAction
     at_us: Micros | None
     after: str | None
-    reaches: Reaches
+    reaches: StepStage
     say: str
     why: str
     line: int
@@ -182,12 +182,12 @@ def parse_confidential_text(step: ParsedMapping, report: ProblemReport) -> Confi
 
     The key `confidential` can be beside the verb or nested under it. A deposit has its text directly under the verb.
     """
-    details = step.block(step.word)
-    is_deposit = step.word == "deposit"
+    details = step.get_mapping(step.type_key)
+    is_deposit = step.type_key == "deposit"
     nested_parent = details if details is not None and "confidential" in details.key_positions else None
     parent = nested_parent or step
 
-    block = parent.block("confidential")
+    block = parent.get_mapping("confidential")
     if block is None:
         if is_deposit and details:
             return read_confidential_block(details, report, is_deposit=True)
@@ -197,8 +197,8 @@ def parse_confidential_text(step: ParsedMapping, report: ProblemReport) -> Confi
     if is_deposit or (nested_parent and "confidential" in step.key_positions):
         report.add("E209", position, "this step has a text already", "take 'confidential' away here")
         return None
-    if STEP_VERBS[step.word].action is None or step.word in DEPOSIT_VERBS:
-        message = f"a step with '{step.word}' enters nothing that could be confidential"
+    if STEP_VERBS[step.type_key].build_action is None or step.type_key in DEPOSIT_VERBS:
+        message = f"a step with '{step.type_key}' enters nothing that could be confidential"
         report.add("E209", position, message, "put it beside register, assign or license")
         return None
     if step.get("signed_by", str) == "thief":
@@ -248,7 +248,7 @@ def group_steps_by_deal(steps: Iterable[Step]) -> Mapping[str, tuple[str, ...]]:
     return {deal: tuple(ids) for deal, ids in ids_by_deal.items()}
 
 
-def _read_jump(leaf: Leaf, _context: Context) -> Jump:
+def _read_jump(leaf: ParsedScalar, _context: ReadContext) -> Jump:
     if isinstance(leaf.value, date):
         return Jump(Term(), to=leaf.value)
     return Jump(cast("Term", leaf.value))
@@ -263,7 +263,7 @@ _VERBS: Final = (
     *INTEREST_VERBS,
     *DEPOSIT_STEP_VERBS,
     *QUERY_VERBS,
-    StepWord(
+    VerbDeclaration(
         Key(
             "jump",
             Scalar("day-or-term"),
@@ -274,18 +274,18 @@ _VERBS: Final = (
         outcomes=("jumped", "refused"),
     ),
     *CONSORTIUM_VERBS,
-    StepWord(ENROL, outcomes=("final", "refused")),
-    StepWord(MERGE),
-    StepWord(SPLIT),
+    VerbDeclaration(ENROL, outcomes=("final", "refused")),
+    VerbDeclaration(MERGE),
+    VerbDeclaration(SPLIT),
 )
-STEP_VERBS: Final = {verb.word.key: verb for verb in _VERBS}
+STEP_VERBS: Final = {verb.key.name: verb for verb in _VERBS}
 """The declaration of every verb, by name."""
 
-VERBS_WITHOUT_ENTRY: Final = frozenset(name for name, verb in STEP_VERBS.items() if verb.enters_nothing)
+VERBS_WITHOUT_ENTRY: Final = frozenset(name for name, verb in STEP_VERBS.items() if verb.is_off_ledger)
 """The verbs whose requests leave no entry on the ledger."""
 
 OUTCOMES_BY_VERB: Final[Mapping[str, tuple[str, ...]]] = {
-    name: verb.outcomes for name, verb in STEP_VERBS.items() if not verb.word.unavailable
+    name: verb.outcomes for name, verb in STEP_VERBS.items() if not verb.key.is_unavailable
 }
 """The possible outcomes of a step, by verb."""
 
@@ -306,11 +306,11 @@ REACHES: Final = Key(
     default="final",
 )
 
-STEP: Final = Choice(
+STEP: Final = TaggedGroup(
     "step",
     "action",
     "A step has exactly one action, for example register, assign, license, verify.",
-    common=(
+    common_keys=(
         Key("id", Scalar("name"), "the name other places use for this step", default="its number"),
         Key("at", Scalar("duration"), "when it is due, counted from the start"),
         Key("after", Scalar("step"), "the step it waits for", default="the step before"),
@@ -334,17 +334,17 @@ STEP: Final = Choice(
             Scalar("date"),
             "the earlier day of receipt that the office signs",
             default="the day of the step",
-            since=EDITION_2027,
+            since_edition=EDITION_2027,
         ),
         Key("why", Scalar("text"), "the legal basis", default="none"),
         CONFIDENTIAL,
     ),
-    words=tuple(verb.word for verb in _VERBS),
-    exclusive=(("at", "after"), ("confidential", "received_on")),
+    keywords=tuple(verb.key for verb in _VERBS),
+    mutually_exclusive=(("at", "after"), ("confidential", "received_on")),
 )
 
 
-OUTCOME_WORDS: Final = OneOf(
+OUTCOME_KEYWORDS: Final = OneOf(
     "way for a step to end",
     {
         "final": "the entry stands on the ledger",
@@ -360,12 +360,12 @@ OUTCOME_WORDS: Final = OneOf(
         "restarted": "the office has its new store",
         "upgraded": "the office reads the new schema",
         "jumped": "the legal calendar moved",
-        **VOTE_RESULTS.words,
+        **VOTE_RESULTS.keywords,
     },
 )
 
 
-def parse_steps(top: ParsedMapping, context: Context) -> tuple[Step, ...]:
+def parse_steps(top: ParsedMapping, context: ReadContext) -> tuple[Step, ...]:
     """Parse the valid steps in file order. A step without `at` and `after` waits for the one before it."""
     steps: list[Step] = []
     earlier_steps: dict[str, Step] = {}
@@ -379,19 +379,19 @@ def parse_steps(top: ParsedMapping, context: Context) -> tuple[Step, ...]:
 
         previous_id = steps[-1].id if steps and "at" not in block.fields else None
         fields: Fields = {"id": step_id, "at_us": None, "after": previous_id, "reaches": "final", "say": "", "why": ""}
-        fields |= read_fields(STEP.common, block, context)
+        fields |= read_fields(STEP.common_keys, block, context)
         confidential = parse_confidential_text(block, context.report)
         if "received_on" in fields:
             _check_day_of_receipt(block, confidential, context.report)
 
-        verb = block.word
+        verb = block.type_key
         if isinstance(act, Deposit) and act.right in unfiled_rights and act.kind in {"work", "secret"}:
             # A work or a trade secret arises without a filing, so its first deposit notes it in the register.
             unfiled_rights.remove(act.right)
             verb = "register"
             act = Register(act.right, Kind(act.kind), act.at_office, act.by)
 
-        step = Step(verb=verb, act=act, line=block.spot.line, confidential=confidential, **fields)
+        step = Step(verb=verb, act=act, line=block.position.line, confidential=confidential, **fields)
         steps.append(step)
         earlier_steps[step_id] = step
     return resolve_deposits(steps)
@@ -401,8 +401,8 @@ def _check_day_of_receipt(step: ParsedMapping, confidential: Confidential | None
     """Report `received_on` in a step that has a confidential text, or that enters no action on a right."""
     if confidential is not None:
         obstacle = "a confidential text"
-    elif STEP_VERBS[step.word].action is None:
-        obstacle = f"'{step.word}'"
+    elif STEP_VERBS[step.type_key].build_action is None:
+        obstacle = f"'{step.type_key}'"
     else:
         return
     message = f"a step with {obstacle} enters no act that has a day of receipt"
@@ -418,7 +418,7 @@ def build_step_request(step: Step, act: StepAction) -> "Request | ConfidentialRe
     if isinstance(act, Certify):
         return HandOver(act.right, act.goods, PartyId(act.to or ""), PartyId(act.by or ""))
 
-    build_action = STEP_VERBS[step.verb].action
+    build_action = STEP_VERBS[step.verb].build_action
     assert build_action is not None, step.verb
     action = build_action(act)
     if step.received_on is not None:
@@ -441,7 +441,7 @@ def build_step_request(step: Step, act: StepAction) -> "Request | ConfidentialRe
 
 def write_step_lines(step: Step, previous: Step | None) -> Iterator[YamlLine]:
     """Write one step as lines of a scenario file. A confidential text is replaced by its padded length."""
-    common_texts = write_fields(STEP.common, step)
+    common_texts = write_fields(STEP.common_keys, step)
     if step.after is None:
         del common_texts["reaches"]
     withheld_texts = format_withheld_text(step.confidential) if step.confidential else {}
@@ -461,7 +461,7 @@ def _write_action_lines(step: Step, withheld_texts: Mapping[str, str]) -> Iterat
     """Write the step's verb and the keys under it. Those of a deposit include `withheld_texts`."""
     verb_key = STEP.word(step.verb)
     act = step.act
-    if not isinstance(verb_key.shape, Group):
+    if not isinstance(verb_key.shape, KeyGroup):
         yield YamlLine(f"    {step.verb}: {write_value(verb_key, act)}")
         return
 

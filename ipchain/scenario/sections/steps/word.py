@@ -1,4 +1,4 @@
-"""`StepWord`, which declares one verb of `steps`, and the keys that several verbs share."""
+"""`VerbDeclaration`, which declares one verb of `steps`, and the keys that several verbs share."""
 
 from collections.abc import Callable
 from datetime import date
@@ -17,21 +17,21 @@ from ipchain.scenario.reading.binding import (
 )
 
 
-class StepWord(NamedTuple):
+class VerbDeclaration(NamedTuple):
     """The declaration of a verb, such as `register` or `vote`.
 
-    `word` has the verb's name and its keys. `action` converts the parsed value to the action that is entered on a
-    right, and is None if the verb enters no such action. `outcomes` are the ways in which such a step can end.
+    `key` has the verb's name and its subkeys. `build_action` converts the parsed value to the action that is entered on
+    a right, and is None if the verb enters no such action. `outcomes` are the ways in which such a step can end.
     """
 
-    word: Key
-    action: Callable[[Any], actions.Action] | None = None
+    key: Key
+    build_action: Callable[[Any], actions.Action] | None = None
     outcomes: tuple[str, ...] = ("final", "refused", "pending")
-    enters_nothing: bool = False
+    is_off_ledger: bool = False
     """Whether an office answers the step without an entry on the ledger."""
 
 
-RIGHT_KIND_WORDS: Final = OneOf(
+RIGHT_KIND_KEYWORDS: Final = OneOf(
     "kind of right",
     {
         Kind.TRADE_MARK.value: "a sign for goods and services",
@@ -44,29 +44,29 @@ RIGHT_KIND_WORDS: Final = OneOf(
         Kind.SECRET.value: "a trade secret; it arises without an entry, and excludes nobody who finds it too",
     },
     value=Kind,
-    since=dict.fromkeys((Kind.WORK.value, Kind.SECRET.value), EDITION_2027),
+    edition_by_keyword=dict.fromkeys((Kind.WORK.value, Kind.SECRET.value), EDITION_2027),
 )
-KIND: Final = Key("kind", RIGHT_KIND_WORDS, "the kind of right", required=True)
+KIND: Final = Key("kind", RIGHT_KIND_KEYWORDS, "the kind of right", is_required=True)
 ON_LEDGER: Final = Key(
     "ledger", Scalar("ledger"), "which of several ledgers is meant", default="that of the offices it names"
 )
-RIGHT: Final = Key("right", Scalar("right"), "the right this is about", required=True)
-AT_OFFICE: Final = Key("at_office", Scalar("office"), "the office that is asked", required=True)
+RIGHT: Final = Key("right", Scalar("right"), "the right this is about", is_required=True)
+AT_OFFICE: Final = Key("at_office", Scalar("office"), "the office that is asked", is_required=True)
 GROUNDS: Final = Key("grounds", Scalar("text"), "the reasons given", default="none")
 PART_OF: Final = Key("part_of", ListOf(Scalar("nice-class")), "only these Nice classes", default="all goods")
-PART_OF_SINCE_2027: Final = replace(PART_OF, since=EDITION_2027)
+PART_OF_SINCE_2027: Final = replace(PART_OF, since_edition=EDITION_2027)
 SIGNED: Final = Key("signed", Scalar("date"), "the day of the contract", default="the day of submission")
 CONSENT: Final = Key(
     "consent",
     ListOf(Scalar("party")),
     "co-owners and holders of interests who agree",
     default="none",
-    since=EDITION_2027,
+    since_edition=EDITION_2027,
 )
 KNEW_OF: Final = Key(
-    "knew_of", Scalar("step"), "an earlier deal that the acquirer knew of", default="none", since=EDITION_2027
+    "knew_of", Scalar("step"), "an earlier deal that the acquirer knew of", default="none", since_edition=EDITION_2027
 )
-ORDERED: Final = Key("ordered", Scalar("yes-no"), "the court under 'at_office' orders it", since=EDITION_2027)
+ORDERED: Final = Key("ordered", Scalar("yes-no"), "the court under 'at_office' orders it", since_edition=EDITION_2027)
 
 
 def encode_day(day: date | None) -> int:
