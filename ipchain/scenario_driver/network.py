@@ -6,6 +6,7 @@ table look-up per receiver. The world delivers the message.
 """
 
 from array import array
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
@@ -15,6 +16,7 @@ from numbers import Integral
 from typing import Final, NamedTuple
 
 from ipchain.names import Micros, OfficeId
+from ipchain.office.send_queue import SMALL_MESSAGE_BYTES, TARGET_DELAY_US
 from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
@@ -38,12 +40,40 @@ _TABLES: Final = {
 }
 
 
+class Backlog:
+    """The transmissions that a link or an uplink has accepted. `free_at` is when the last one ends.
+
+    It transmits one message at a time. Offices split large messages into pieces (`flow_control`), so a small message
+    waits for them no longer than `TARGET_DELAY_US`. The time that it takes is charged to the large messages after it.
+    """
+
+    __slots__ = ("_small_free_at", "free_at")
+
+    def __init__(self) -> None:
+        self.free_at: Micros = 0
+        self._small_free_at: Micros = 0
+
+    def transmit(self, now: Micros, size_bytes: int, bandwidth_bps: int) -> Micros:
+        """Add a message, and return when its transmission ends."""
+        duration_us = _compute_duration_us(size_bytes, bandwidth_bps)
+        begins_at = max(now, self.free_at)
+        self.free_at = begins_at + duration_us
+        if size_bytes > SMALL_MESSAGE_BYTES:
+            return self.free_at
+        self._small_free_at = max(self._small_free_at, min(begins_at, now + TARGET_DELAY_US)) + duration_us
+        return self._small_free_at
+
+
+def _compute_duration_us(size_bytes: int, bandwidth_bps: int) -> Micros:
+    return -(-size_bytes * 8_000_000 // bandwidth_bps)
+
+
 @dataclass(slots=True)
 class DirectedLink:
     """The current properties of the link from one office to another. Probabilities are out of 2**32.
 
     - Faults multiply the delay by `delay_factor`, add `extra_delay_us`, and add a heavy-tailed delay with mean
-    `tail_delay_us`.
+      `tail_delay_us`.
     - With `burst_us`, losses come in bursts of that length.
     - No message arrives before `held_until`; `held_back_count` counts the messages held back.
     - `garble` is the probability of corruption; `garbled_count` counts the corrupted messages.
@@ -70,7 +100,6 @@ class DirectedLink:
     garble: int = 0
     garbled_count: int = 0
     is_open: bool = True
-    free_at: Micros = 0
     burst_ends_at: Micros = 0
     is_in_burst: bool = False
     mean_delay_us: Micros = 0
@@ -157,6 +186,7 @@ class Network:
     """The links between the offices, and the random stream for their delays and losses."""
 
     __slots__ = (
+        "_backlogs",
         "_delay_model",
         "_delay_shape",
         "_delay_tables",
@@ -169,8 +199,8 @@ class Network:
         "_offices",
         "_random_numbers",
         "_stream",
+        "_uplink_backlogs",
         "_uplink_bps",
-        "_uplink_free_at",
         "change_count",
         "is_steady",
     )  # fmt: skip
@@ -190,8 +220,8 @@ class Network:
         self._stream = stream
         self._random_numbers = stream.numbers()
         self._uplink_bps = uplink_bps
-        self._uplink_free_at: dict[OfficeId, Micros] = dict.fromkeys(self._offices, 0)
-        """When each office's uplink becomes free."""
+        self._uplink_backlogs: defaultdict[OfficeId, Backlog] = defaultdict(Backlog)
+        self._backlogs: defaultdict[tuple[OfficeId, OfficeId], Backlog] = defaultdict(Backlog)
         self._delay_shape = shape
         self._jitter_table: array[int] = _TABLES["uniform" if delay_model else shape]()
         self._has_fast_path: dict[OfficeId, bool] = {}
@@ -212,8 +242,30 @@ class Network:
     @property
     def is_size_sensitive(self) -> bool:
         """Whether the size of a message affects its arrival."""
-        has_bandwidth_limit = any(link.bandwidth_bps is not None for link in self._links.values())
-        return has_bandwidth_limit or self._uplink_bps is not None or self._delay_model is not None
+        return self.has_bandwidth_limit or self._delay_model is not None
+
+    @property
+    def has_bandwidth_limit(self) -> bool:
+        """Whether any link or uplink can be congested."""
+        return self.has_uplinks or any(link.bandwidth_bps is not None for link in self._links.values())
+
+    @property
+    def has_uplinks(self) -> bool:
+        """Whether all messages of an office share one limited uplink."""
+        return self._uplink_bps is not None
+
+    def find_free_time(self, sender: OfficeId, receiver: OfficeId) -> Micros:
+        """Return when the sender's uplink and its link to the receiver have transmitted all that they were given."""
+        return max(self._uplink_backlogs[sender].free_at, self._backlogs[sender, receiver].free_at)
+
+    def compute_transmission_us(
+        self, sender: OfficeId, receiver: OfficeId, size_bytes: int, copy_count: int = 1
+    ) -> Micros:
+        """Compute how long a message takes on an idle link, if the uplink carries this many copies of it."""
+        bandwidth_bps = self._links[sender, receiver].bandwidth_bps
+        link_us = 0 if bandwidth_bps is None else _compute_duration_us(size_bytes, bandwidth_bps)
+        uplink_us = 0 if self._uplink_bps is None else _compute_duration_us(size_bytes, self._uplink_bps)
+        return link_us + copy_count * uplink_us
 
     def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the link from one office to another."""
@@ -223,12 +275,9 @@ class Network:
         """Replace these links. A link with limited bandwidth keeps its backlog."""
         is_direct = self._uplink_bps is None and self._delay_model is None
         for link in links:
-            pair = (link.sender, link.receiver)
-            if pair in self._links:
-                link.free_at = self._links[pair].free_at
             link.mean_delay_us = link.delay_us
             link.is_simple = is_direct and not (link.loss and link.burst_us) and not link.has_complex_behaviour
-            self._links[pair] = link
+            self._links[link.sender, link.receiver] = link
         self.change_count += 1
         self.is_steady = self._delay_model is None and all(link.is_steady for link in self._links.values())
         self._update_fast_path(is_direct=is_direct)
@@ -330,17 +379,15 @@ class Network:
     def _draw_general_arrival(self, now: Micros, link: DirectedLink, size_bytes: int) -> Micros:
         """Draw the arrival of the first copy on a link with any properties, or return NEVER."""
         if self._uplink_bps is not None:
-            # The uplink sends one message at a time, including those that are lost later.
-            now = max(now, self._uplink_free_at[link.sender]) + -(-size_bytes * 8_000_000 // self._uplink_bps)
-            self._uplink_free_at[link.sender] = now
+            # The uplink also carries the messages that are lost later.
+            now = self._uplink_backlogs[link.sender].transmit(now, size_bytes, self._uplink_bps)
         stream = self._stream
         if not link.is_open or (link.loss and self._is_lost(now, link)):
             return NEVER
 
         start = now
         if link.bandwidth_bps is not None:
-            # The link transmits one message at a time.
-            link.free_at = start = max(now, link.free_at) + -(-size_bytes * 8_000_000 // link.bandwidth_bps)
+            start = self._backlogs[link.sender, link.receiver].transmit(now, size_bytes, link.bandwidth_bps)
 
         mean = link.mean_delay_us
         if self._delay_model is not None:

@@ -25,6 +25,7 @@ from ipchain.consensus.core import (
 from ipchain.diagram.recording import MessageRecording
 from ipchain.encoding import size_bytes
 from ipchain.errors import invariant
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.equivocation_detector import EquivocationDetector
@@ -33,9 +34,11 @@ from ipchain.office.footprint import RecordSizeCache, StoreGrowthTracker
 from ipchain.office.history import list_block_records
 from ipchain.office.messages import Relay
 from ipchain.office.office import Office
+from ipchain.office.timer_holding import MAX_HOLD_US, RECHECK_US
 from ipchain.recovery.replayed_events import replay_block_events
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import CrashBoundary
+from ipchain.scenario_driver.flow_control import FlowControl, PacedSender
 from ipchain.scenario_driver.network import Network
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.scenario_driver.office_setup import (
@@ -85,6 +88,7 @@ class OfficeHost:
 
     __slots__ = (
         "_behaviours",
+        "_flow_control",
         "_garbles",
         "_network",
         "_on_crash_point",
@@ -93,6 +97,8 @@ class OfficeHost:
         "_record_sizes",
         "_scenario",
         "_scheduler",
+        "_send_to_all",
+        "_send_to_one",
         "_short_trace",
         "_suspended_effects",
         "_trace",
@@ -132,6 +138,7 @@ class OfficeHost:
         garbles: GarbleCheck | None = None,
         short: ShortTrace | None = None,
         sizes: RecordSizeCache | None = None,
+        flow_control: FlowControl | None = None,
     ) -> None:
         self.office_id: Final = config.me
         self.config = config
@@ -173,6 +180,15 @@ class OfficeHost:
         self._receivers: Mapping[OfficeId, Receiver] = {}
         self._peers: tuple[Receiver, ...] = ()
         self.timers = Timers(self, scheduler)
+        self._flow_control = flow_control
+        """None if no link has a bandwidth limit."""
+        self._send_to_one: Callable[[Micros, OfficeId, Message], object] = self._send
+        self._send_to_all: Callable[[Micros, Message], None] = self._broadcast
+        if flow_control is not None:
+            paced_sender = flow_control.add_sender(config.me, self._send, self._is_committed)
+            self.timers = _HeldTimers(self, scheduler, paced_sender)
+            self._send_to_one = partial(self._send_paced, paced_sender)
+            self._send_to_all = partial(self._broadcast_paced, paced_sender)
         self._wait_receiver = _WaitReceiver(self._continue_effects)
         self._behaviours: tuple[str, ...] = ()
         self._suspended_effects: PendingEffects | None = None
@@ -180,6 +196,7 @@ class OfficeHost:
 
     def connect(self, receivers: Mapping[OfficeId, Receiver]) -> None:
         """Set where the messages to each office are delivered."""
+        self._drop_queued_messages()
         self._receivers = receivers
         self.peer_ids = tuple(office for office in receivers if office != self.office_id)
         self._peers = tuple(receivers[peer] for peer in self.peer_ids)
@@ -225,7 +242,8 @@ class OfficeHost:
         self.update_receiver()
 
     def cancel_pending(self) -> None:
-        """Cancel timers, waiting inputs and a running sync."""
+        """Cancel timers, waiting inputs, queued messages and a running sync."""
+        self._drop_queued_messages()
         self.start_number += 1
         self.timers.running.clear()
         self.inbox.clear()
@@ -260,6 +278,7 @@ class OfficeHost:
             return
         self.office = self.input_handler = None
         self.inbox.clear()
+        self._drop_queued_messages()
         self.update_receiver()
         if self.processor is not None:
             self.processor.stop(now)
@@ -326,7 +345,7 @@ class OfficeHost:
                 for event in self._short_trace.iter_entry_events(effect.event):
                     self._trace.record(now, event)
             elif type(effect) is Send:
-                self._send(now, effect.to, effect.message)
+                self._send_to_one(now, effect.to, effect.message)
             elif type(effect) is Persist:
                 disk = self.disk
                 if self.recording is not None:
@@ -346,9 +365,9 @@ class OfficeHost:
                     self._wait(now + disk.sync_us, effects, effect_index)
                     return
             elif type(effect) is Broadcast:
-                self._broadcast(now, effect.message)
+                self._send_to_all(now, effect.message)
             elif type(effect) is SetTimer:
-                self.timers.set(effect.timer, now + effect.after_us)
+                self.timers.set(effect.timer, now, effect.after_us)
             elif type(effect) is CancelTimer:
                 self.timers.running.pop(effect.timer, None)
             elif type(effect) is CrashNow:
@@ -395,7 +414,31 @@ class OfficeHost:
             if effects:
                 self.carry_out(now, effects)
 
-    def _send(self, now: Micros, to: OfficeId, message: Message) -> None:
+    # ---- outgoing messages -----------------------------------------------------------------------
+
+    def _send_paced(self, paced_sender: PacedSender, now: Micros, to: OfficeId, message: Message) -> None:
+        if not paced_sender.try_queue(now, (to,), message):
+            self._send(now, to, message)
+
+    def _broadcast_paced(self, paced_sender: PacedSender, now: Micros, message: Message) -> None:
+        receivers = self._list_relay_receivers() if type(message) is Relay else self.peer_ids
+        if not paced_sender.try_queue(now, receivers, message):
+            self._broadcast(now, message)
+
+    def _drop_queued_messages(self) -> None:
+        if self._flow_control is not None:
+            self._flow_control.disconnect(self.office_id)
+
+    def _is_committed(self, entry: SignedTransaction) -> bool:
+        return self.office is not None and self.office.is_committed(entry)
+
+    def _list_relay_receivers(self) -> tuple[OfficeId, ...]:
+        if self._scenario.consensus.relay_to == "members" and self.office is not None:
+            return self.office.roster.newest.peers_of(self.office_id)
+        return self.peer_ids
+
+    def _send(self, now: Micros, to: OfficeId, message: Message) -> bool:
+        """Put a message on the network, and return whether it will arrive."""
         sender = self.office_id
         size = size_bytes(message)
         network = self._network
@@ -409,15 +452,14 @@ class OfficeHost:
         for arrival in arrivals:
             if arrival != NEVER and (self._garbles is None or not self._garbles(arrival, sender, to, message)):
                 self._scheduler.put(arrival, self._receivers[to], sender, message)
+        return arrivals[0] != NEVER
 
     def _broadcast(self, now: Micros, message: Message) -> None:
         sender = self.office_id
         size = size_bytes(message)
         garbles = self._garbles
-        if type(message) is Relay and self._scenario.consensus.relay_to == "members" and self.office is not None:
-            receivers, arrivals = self.office.roster.newest.peers_of(sender), None
-        else:
-            receivers, arrivals = self.peer_ids, self._network.broadcast(now, sender, size)
+        receivers = self._list_relay_receivers() if type(message) is Relay else self.peer_ids
+        arrivals = self._network.broadcast(now, sender, size) if receivers is self.peer_ids else None
         if arrivals is None:
             receivers, arrivals = self._network.draw_deliveries(now, sender, receivers, size)
         self._trace.record_message(now, Sent(sender, type(message).__name__, size, receivers, arrivals))
@@ -485,10 +527,10 @@ class Timers:
         self.running: dict[str, int] = {}
         """The serial number of each timer's latest setting. An expiry with another number is ignored."""
 
-    def set(self, timer: str, expiry: Micros) -> None:
+    def set(self, timer: str, now: Micros, after_us: Micros) -> None:
         """Set a timer, or set it again."""
         serial = self.running[timer] = self._scheduler.serial
-        self._scheduler.put(expiry, self, timer, serial)
+        self._scheduler.put(now + after_us, self, timer, serial)
 
     def receive(self, now: Micros, timer: str, serial: int) -> None:
         """A timer expires."""
@@ -509,3 +551,33 @@ class Timers:
         if host.recording is not None:
             host.recording.record_input(now, host.office_id)
         return host.input_handler.timeout(now if host.clock is None else host.clock.read(now), timer)
+
+
+class _HeldTimers(Timers):
+    """The timers of a host on limited links. They may wait for a large message (`office.timer_holding`)."""
+
+    __slots__ = ("_held_since", "_lengths_us", "_paced_sender")
+
+    def __init__(self, host: OfficeHost, scheduler: Scheduler, paced_sender: PacedSender) -> None:
+        super().__init__(host, scheduler)
+        self._paced_sender = paced_sender
+        self._lengths_us: dict[str, Micros] = {}
+        self._held_since: dict[str, Micros] = {}
+
+    def set(self, timer: str, now: Micros, after_us: Micros) -> None:
+        """Set a timer, or set it again."""
+        self._lengths_us[timer] = after_us
+        self._held_since.pop(timer, None)
+        super().set(timer, now, after_us)
+
+    def receive(self, now: Micros, timer: str, serial: int) -> None:
+        """Let a timer expire, or check it again later."""
+        if self.running.get(timer) == serial and self._should_wait(now, timer):
+            self._scheduler.put(now + RECHECK_US, self, timer, serial)
+        else:
+            super().receive(now, timer, serial)
+
+    def _should_wait(self, now: Micros, timer: str) -> bool:
+        if not self._paced_sender.holds_timer(now, timer, self._lengths_us[timer]):
+            return False
+        return now - self._held_since.setdefault(timer, now) < MAX_HOLD_US

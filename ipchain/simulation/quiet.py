@@ -247,7 +247,7 @@ class QuietSkipper:
     def _repeats(self, entry: Entry) -> bool:
         """Return True for the recurring timers, messages and actions of quiet time."""
         _, host, subject, message = entry
-        if type(host) is Timers:
+        if isinstance(host, Timers):
             is_set = host.running.get(subject) == message
             return is_set and any(subject in pace.timers.get(host, ()) for pace in self._steady_states)
         if host is self._scheduler:
@@ -257,7 +257,7 @@ class QuietSkipper:
     def _ends_skip(self, entry: Entry) -> bool:
         """False for what is postponed, and for what has no effect and so may come while time is skipped."""
         _, host, subject, message = entry
-        if type(host) is Timers:
+        if isinstance(host, Timers):
             office = host.host.office
             if (
                 office is None

@@ -35,6 +35,7 @@ from ipchain.scenario.completing.guarantees import has_refounding, has_short_tra
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
+from ipchain.scenario_driver.flow_control import FlowControl
 from ipchain.scenario_driver.gc_pause import gc_disabled
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer, RecurringAction
 from ipchain.scenario_driver.network import DirectedLink
@@ -122,6 +123,9 @@ class SimulatedWorld:
         short = ShortTrace(scenario, self.trace) if has_short_trace(scenario) else None
         garbles = None if noise is None else partial(self._garbles, noise)
         sizes = RecordSizeCache()
+        self._flow_control: FlowControl | None = None
+        if self.network.has_bandwidth_limit:
+            self._flow_control = FlowControl(scenario, self.network, self.scheduler.at)
         self.hosts = {
             office: OfficeHost(
                 scenario,
@@ -133,6 +137,7 @@ class SimulatedWorld:
                 garbles=garbles,
                 short=short,
                 sizes=sizes,
+                flow_control=self._flow_control,
             )
             for office in topology.offices
         }
@@ -444,6 +449,8 @@ class SimulatedWorld:
         for _time, host, sender, message in self.scheduler.remove(cut_off):
             trace.record_message(now, Lost(sender, host.office_id, type(message).__name__, "partition"))
             self._note_loss(sender, host.office_id, message)
+        if self._flow_control is not None:
+            self._flow_control.drop_on_closed_links()
         if self.recovery is not None:
             self.recovery.drop_on_closed_links(now)
 

@@ -81,7 +81,7 @@ REPORTED_2 = tuple(_reported(number, *row) for number, row in enumerate((
             "        if since <= self.context.history.height:\n"
             "            self.voters = self._voters_since(since, change)")),
     ("raft", "vesoft-inc/nebula/pull/2483", "at a conflict a follower cuts its log back to its commit index",
-     _before(following.on_append_entries, "        index, term = rules.refusal_hint(",
+     _before(following.on_append_entries, "        _refuse(r, effects, sender, message)",
              "        if message.previous_index <= r.log.last:\n"
              "            r.persist_entries(effects, r.commit, ())")),
     ("raft", "adjoint-io/raft/pull/130", "an acknowledgement sets the match index to the next index less one",

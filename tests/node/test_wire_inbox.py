@@ -7,8 +7,8 @@ from wire_harness import LIAR, OFFICES, PEER, THIRD
 from wire_samples import SAMPLES
 
 from ipchain.node.wire.inbox import Envelope, Inbox
-from ipchain.node.wire.kinds import Traffic
 from ipchain.node.wire.limits import MAX_FRAME_BYTES, MAX_QUEUED, MAX_QUEUED_BYTES
+from ipchain.office.send_queue import Traffic
 
 CONSENSUS, SYNC, CLIENT = Traffic
 

@@ -11,11 +11,12 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.node.wire.checks import SignatureFailures
 from ipchain.node.wire.frame import MAX_PAYLOAD_BYTES
 from ipchain.node.wire.inbox import Envelope
-from ipchain.node.wire.kinds import KINDS, Traffic
+from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.limits import BAD_SIGNATURES, KIB, MAX_FRAME_BYTES, MAX_ITEMS, MIB, MUTE_US
 from ipchain.node.wire.rate_limit import DEFAULT_BUDGETS, Budgets, PeerBuckets, Rate, TokenBucket, estimate_checking_us
 from ipchain.node.wire.reasons import Reason
 from ipchain.office.messages import Relay
+from ipchain.office.send_queue import Traffic
 
 GENEROUS = Rate(10**9, 10**9)
 

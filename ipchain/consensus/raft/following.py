@@ -1,8 +1,11 @@
 """The follower: handles the leader's entries and heartbeats (Raft paper, 5.3, figure 2).
 
-Links may reorder messages. The follower buffers an append that arrives early, and handles it when the gap closes;
-heartbeats reveal a lost one. Until its log has matched the leader's once, it refuses a mismatch immediately, so that
-the leader can probe.
+Links may reorder messages. The follower buffers an append that arrives early, and handles it when the gap closes. It
+also reports the gap with a refusal, so that the leader repeats a lost append after one round trip, as in etcd. If the
+append then arrives twice, it was only late, and the follower waits for twice as many early ones before the next report
+(TCP's duplicate-acknowledgement threshold, RFC 3708). Heartbeats reveal the remaining losses.
+
+Until its log has matched the leader's once, the follower refuses every mismatch, so that the leader can probe.
 """
 
 from collections.abc import Sequence
@@ -37,19 +40,18 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
     effects: list[Effect] = []
     _follow_leader(r, now, effects, sender, message.term)
     if r.log.holds(message.previous_index, message.previous_term):
+        if message.entries and 0 < r.reported_gap == message.previous_index < r.leader_match_index:
+            r.reported_gap = 0
+            r.gap_threshold = min(2 * r.gap_threshold, r.settings.max_early_appends)
         _accept(r, effects, sender, message)
         if r.out_of_order_appends:
             _accept_early(r, effects, sender)
     elif (
         0 < r.leader_match_index < message.previous_index and len(r.out_of_order_appends) < r.settings.max_early_appends
     ):
-        buffered = r.out_of_order_appends.get(message.previous_index)
-        # A late commit notice must not replace a newer message with the same previous index.
-        if buffered is None or message.entries or message.commit > buffered.commit:
-            r.out_of_order_appends[message.previous_index] = message
+        _buffer_early(r, effects, sender, message)
     else:
-        index, term = rules.refusal_hint(r.log, message.previous_index, message.previous_term)
-        effects.append(Send(sender, AppendRefused(r.term, message.previous_index, index, term)))
+        _refuse(r, effects, sender, message)
         effects.append(r.rejected(sender, message, reasons.LOG_MISMATCH))
     return effects
 
@@ -102,6 +104,24 @@ def _accept(r: Replica, effects: list[Effect], leader: OfficeId, message: Append
     r.commit_up_to(effects, rules.follower_commit(r.commit, message.commit, verified_index))
     if r.reads_awaiting_commit:
         read_index.complete_reads(r, effects)
+
+
+def _refuse(r: Replica, effects: list[Effect], leader: OfficeId, message: AppendEntries) -> None:
+    """Refuse an append, with a hint at where the logs may match."""
+    index, term = rules.refusal_hint(r.log, message.previous_index, message.previous_term)
+    effects.append(Send(leader, AppendRefused(r.term, message.previous_index, index, term)))
+
+
+def _buffer_early(r: Replica, effects: list[Effect], leader: OfficeId, message: AppendEntries) -> None:
+    """Keep an append until the gap before it closes. Report each gap once."""
+    buffered = r.out_of_order_appends.get(message.previous_index)
+    # A late commit notice must not replace a newer message with the same previous index.
+    if buffered is None or message.entries or message.commit > buffered.commit:
+        r.out_of_order_appends[message.previous_index] = message
+
+    if r.reported_gap != r.leader_match_index and len(r.out_of_order_appends) >= r.gap_threshold:
+        r.reported_gap = r.leader_match_index
+        _refuse(r, effects, leader, message)
 
 
 def _accept_early(r: Replica, effects: list[Effect], leader: OfficeId) -> None:

@@ -46,6 +46,8 @@ class Replica:
     - `votes_granted`: one bit per office that supports the current campaign.
     - `leader_match_index`: the index up to which the log is known to match the leader's in this term.
     - `out_of_order_appends`: appends that arrived out of order, by their previous index.
+    - `reported_gap`: the index after which the follower last reported missing entries; 0 if it has not.
+    - `gap_threshold`: how many buffered appends it takes to report a gap (`following`).
     - `pending_reads`: references of open reads, by number. `reads_awaiting_commit`: those with a read index.
     """
 
@@ -54,6 +56,7 @@ class Replica:
         "commit",
         "context",
         "election_timer",
+        "gap_threshold",
         "heard_at",
         "index_of",
         "last_read_number",
@@ -68,6 +71,7 @@ class Replica:
         "peers",
         "pending_reads",
         "reads_awaiting_commit",
+        "reported_gap",
         "role",
         "settings",
         "term",
@@ -97,6 +101,8 @@ class Replica:
         self.votes_granted: int = 0
         self.leader_match_index: int = 0
         self.out_of_order_appends: dict[int, AppendEntries] = {}
+        self.reported_gap = 0
+        self.gap_threshold = 1
         self.pending_reads: dict[int, str] = {}
         self.last_read_number: int = -1
         self.reads_awaiting_commit: list[tuple[Height, int]] = []
@@ -145,6 +151,8 @@ class Replica:
         if is_new_term:
             self.leader_match_index = 0
             self.out_of_order_appends.clear()
+            self.reported_gap = 0
+            self.gap_threshold = 1
             effects.append(Observe(RoundEntered(self.me, term, leader, why)))
 
     def persist_entries(self, effects: list[Effect], previous_index: int, entries: tuple[LogEntry, ...]) -> None:

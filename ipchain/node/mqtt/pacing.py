@@ -21,8 +21,8 @@ from struct import Struct
 from typing import Final
 
 from ipchain.names import OfficeId
-from ipchain.node.wire.kinds import Traffic
 from ipchain.node.wire.limits import KIB, MAX_FRAME_BYTES, MIB
+from ipchain.office.send_queue import Traffic
 
 MAGIC: Final = b"ipcp"
 SLOW, AGREED, PIECE, ACK = range(4)

@@ -42,7 +42,7 @@ from ipchain.node.mqtt.echo import EchoMonitor, PortOwner
 from ipchain.node.task_group import run_until_one_ends
 from ipchain.node.wire.frame import Header, split_frames, unpack
 from ipchain.node.wire.inbox import Envelope, Inbox
-from ipchain.node.wire.kinds import Kind, Traffic, map_newest_kinds
+from ipchain.node.wire.kinds import Kind, map_newest_kinds
 from ipchain.node.wire.last_heard import Recall, Recalled
 from ipchain.node.wire.limits import MAX_ENTRIES
 from ipchain.node.wire.members import Consortium
@@ -51,6 +51,7 @@ from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.node.wire.sealing import FrameSealer, Unsendable
 from ipchain.office.messages import Relay
+from ipchain.office.send_queue import Traffic
 
 OVERLOAD_STEP_US: Final[Micros] = 2 * SECOND
 """How long the inbox may stay over half full before the next step of load shedding."""

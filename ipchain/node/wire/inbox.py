@@ -10,8 +10,8 @@ from dataclasses import dataclass
 
 from ipchain.consensus.core import Message
 from ipchain.names import OfficeId
-from ipchain.node.wire.kinds import Traffic
 from ipchain.node.wire.limits import MAX_QUEUED, MAX_QUEUED_BYTES
+from ipchain.office.send_queue import Traffic
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,6 @@ Not here: the ranges of fields (`fields`).
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from enum import Enum
 from operator import attrgetter
 from typing import Any, Final, cast
 
@@ -35,15 +34,8 @@ from ipchain.node.wire.node_messages import (
     StartHints,
 )
 from ipchain.office.messages import Relay
+from ipchain.office.send_queue import Traffic
 from ipchain.plugins.plugin import Plugin, build_catalogue
-
-
-class Traffic(Enum):
-    """The priority class of a message; the first is served first."""
-
-    CONSENSUS = "consensus"
-    SYNC = "sync"
-    CLIENT = "client"
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,8 +11,8 @@ from typing import Final
 
 from ipchain.errors import invariant
 from ipchain.names import SECOND, Micros
-from ipchain.node.wire.kinds import Traffic
 from ipchain.node.wire.limits import MAX_FRAME_BYTES, MIB
+from ipchain.office.send_queue import Traffic
 
 SIGNATURE_CHECK_US: Final[Micros] = 120
 BYTES_DIGESTED_PER_US: Final = 256
