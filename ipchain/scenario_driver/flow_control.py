@@ -21,7 +21,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.office.mempool import BATCH_BYTES
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import TARGET_DELAY_US, Outgoing, SendQueue, Traffic, may_overtake, prepare_outgoing
-from ipchain.office.timer_holding import HOLD_AFTER_TRANSFER_US, should_hold
+from ipchain.office.timer_holding import HOLD_AFTER_TRANSFER_US, TimerHolder
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.network import Network
 
@@ -104,6 +104,9 @@ class PacedSender:
         self._peers: dict[OfficeId, _SlowPeer] = {}
         self._turn_count = 0
         self._wakes_at: Micros | None = None
+        self._latest_transfer: Outgoing | None = None
+        self.transfer_count = 0
+        self.timer_holder: Final = TimerHolder(self, has_heartbeats=flow_control.has_heartbeats)
 
     def try_queue(self, now: Micros, receivers: Sequence[OfficeId], message: Message) -> bool:
         """Take over a message that needs pacing. Return False if the caller should send it at once."""
@@ -126,10 +129,6 @@ class PacedSender:
     def drop_queue(self, receiver: OfficeId) -> None:
         """Drop the queued messages for a peer, and forget what it has acknowledged."""
         self._peers.pop(receiver, None)
-
-    def holds_timer(self, now: Micros, timer: str, length_us: Micros) -> bool:
-        """Return whether a timer of this office that is due should wait."""
-        return should_hold(timer, length_us, now, self, has_heartbeats=self._flow_control.has_heartbeats)
 
     def has_backlog(self, now: Micros) -> bool:
         """Return whether consensus messages wait in the queues for most peers."""
@@ -206,6 +205,11 @@ class PacedSender:
             self._record_transfer(peer, outgoing, ends_at)
 
     def _record_transfer(self, peer: _SlowPeer, outgoing: Outgoing, ends_at: Micros) -> None:
+        self._flow_control.senders[peer.office].transfer_count += 1
+        if outgoing is not self._latest_transfer:
+            self._latest_transfer = outgoing
+            self.transfer_count += 1
+
         peer.transfer = outgoing
         peer.transfer_ends_at = ends_at
         if not self._network.has_uplinks:

@@ -34,7 +34,7 @@ from ipchain.office.footprint import RecordSizeCache, StoreGrowthTracker
 from ipchain.office.history import list_block_records
 from ipchain.office.messages import Relay
 from ipchain.office.office import Office
-from ipchain.office.timer_holding import MAX_HOLD_US, RECHECK_US
+from ipchain.office.timer_holding import RECHECK_US, TimerHolder
 from ipchain.recovery.replayed_events import replay_block_events
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import CrashBoundary
@@ -186,7 +186,7 @@ class OfficeHost:
         self._send_to_all: Callable[[Micros, Message], None] = self._broadcast
         if flow_control is not None:
             paced_sender = flow_control.add_sender(config.me, self._send, self._is_committed)
-            self.timers = _HeldTimers(self, scheduler, paced_sender)
+            self.timers = _HeldTimers(self, scheduler, paced_sender.timer_holder)
             self._send_to_one = partial(self._send_paced, paced_sender)
             self._send_to_all = partial(self._broadcast_paced, paced_sender)
         self._wait_receiver = _WaitReceiver(self._continue_effects)
@@ -556,28 +556,25 @@ class Timers:
 class _HeldTimers(Timers):
     """The timers of a host on limited links. They may wait for a large message (`office.timer_holding`)."""
 
-    __slots__ = ("_held_since", "_lengths_us", "_paced_sender")
+    __slots__ = ("_holder", "_lengths_us")
 
-    def __init__(self, host: OfficeHost, scheduler: Scheduler, paced_sender: PacedSender) -> None:
+    def __init__(self, host: OfficeHost, scheduler: Scheduler, holder: TimerHolder) -> None:
         super().__init__(host, scheduler)
-        self._paced_sender = paced_sender
+        self._holder = holder
         self._lengths_us: dict[str, Micros] = {}
-        self._held_since: dict[str, Micros] = {}
 
     def set(self, timer: str, now: Micros, after_us: Micros) -> None:
         """Set a timer, or set it again."""
         self._lengths_us[timer] = after_us
-        self._held_since.pop(timer, None)
+        self._holder.reset(timer)
         super().set(timer, now, after_us)
 
     def receive(self, now: Micros, timer: str, serial: int) -> None:
         """Let a timer expire, or check it again later."""
-        if self.running.get(timer) == serial and self._should_wait(now, timer):
+        office = self.host.office
+        if office is None or self.running.get(timer) != serial:
+            return
+        if self._holder.should_hold(now, timer, self._lengths_us[timer], office.height):
             self._scheduler.put(now + RECHECK_US, self, timer, serial)
         else:
             super().receive(now, timer, serial)
-
-    def _should_wait(self, now: Micros, timer: str) -> bool:
-        if not self._paced_sender.holds_timer(now, timer, self._lengths_us[timer]):
-            return False
-        return now - self._held_since.setdefault(timer, now) < MAX_HOLD_US

@@ -71,11 +71,11 @@ def run_scenario(text):
 
 def list_commit_times(result):
     """When each filing had been committed by every office, in order."""
-    times_by_entry = defaultdict(list)
+    times_by_entry = defaultdict(dict)
     for now, event in result.trace:
         if type(event) is EntryExecuted and event.verb == "register":
-            times_by_entry[event.entry].append(now)
-    return sorted(max(times) for times in times_by_entry.values() if len(times) == len(OFFICES))
+            times_by_entry[event.entry].setdefault(event.office, now)
+    return sorted(max(times.values()) for times in times_by_entry.values() if len(times) == len(OFFICES))
 
 
 def count_busiest_bits(result, limit):
