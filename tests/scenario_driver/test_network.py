@@ -128,6 +128,16 @@ def test_a_narrow_line_is_busy_until_the_message_before_has_left_it():
     assert net.draw_arrivals(2_000_000, link, 500) == (2_600_000,)
 
 
+def test_a_small_message_overtakes_a_large_one_and_delays_the_next_large_one():
+    net = network(spread_us=0, bandwidth_bps=8_000)
+    link = net.get_link(EM, RU)
+
+    assert net.draw_arrivals(0, link, 5_000) == (5_100_000,)
+    assert net.draw_arrivals(0, link, 100) == (450_000,)
+    assert net.draw_arrivals(0, link, 100) == (550_000,)
+    assert net.draw_arrivals(0, link, 5_000) == (10_300_000,)
+
+
 def test_a_narrow_uplink_sends_to_one_after_the_other():
     links = [DirectedLink(a, b, 100_000, 0) for a in OFFICES for b in OFFICES if a != b]
     net = Network(OFFICES, links, "normal", RandomStream(1, "network"), uplink_bps=8_000)

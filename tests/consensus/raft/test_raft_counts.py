@@ -70,7 +70,7 @@ def test_a_pipeline_of_decisions_takes_the_same_messages_each(n: int, notice, pe
 
 
 @pytest.mark.parametrize("notice", [False, True])
-def test_overtaking_messages_cost_no_further_messages(notice):
+def test_a_follower_soon_stops_taking_reordering_for_loss(notice):
     """Delays of 10 to 90 ms, a decision every 5 ms: nearly every message overtakes another."""
     network = settled(7, notice=notice)
     dice = RandomStream(1, "delays")
@@ -81,6 +81,8 @@ def test_overtaking_messages_cost_no_further_messages(notice):
     network.run(6 * SECOND)
     assert all(place.ledger.height == 201 for place in network.places.values())
     commits = len({network.committed_at[AA, height] for height in range(2, 202)})
-    assert network.counts["AppendAccepted"] == 200 * 6
-    assert network.counts["AppendEntries"] == (200 + (commits if notice else 0)) * 6
+    # Up to 16 appends overtake one, so five doublings of a follower's threshold end its reports.
+    assert 0 < network.counts["AppendRefused"] <= 2 * 5 * 6
+    assert network.counts["AppendAccepted"] <= 200 * 6
+    assert network.counts["AppendEntries"] <= (200 + (commits if notice else 0)) * 6
     assert network.reasons().count("log-mismatch") == 0

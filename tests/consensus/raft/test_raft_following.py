@@ -143,13 +143,24 @@ class TestOvertaking:
         core = follower(1)
         first = core.receive(0, AB, self.message(1, 1))
         assert sends(first) == [(AB, AppendAccepted(5, 2))]
-        assert sends(core.receive(0, AB, self.message(4))) == []
-        assert sends(core.receive(0, AB, self.message(3))) == []
+        assert sends(core.receive(0, AB, self.message(4))) == [(AB, AppendRefused(5, 4, 2, 5))]
+        assert sends(core.receive(0, AB, self.message(3))) == [], "a gap is reported once"
         effects = core.receive(0, AB, self.message(2))
         assert sends(effects) == [(AB, AppendAccepted(5, match)) for match in (3, 4, 5)]
         assert core._replica.out_of_order_appends == {}
         order = [type(effect) for effect in effects]
         assert order == [Persist, Send, Persist, Send, Persist, Send]
+
+    @pytest.mark.parametrize(("copy_count", "refused_index"), [(1, 5), (2, 6)], ids=["lost", "late"])
+    def test_a_gap_is_reported_later_after_an_append_turned_out_to_be_only_late(self, copy_count, refused_index):
+        core = follower(1)
+        core.receive(0, AB, self.message(1, 1))
+        core.receive(0, AB, self.message(3))
+        for _ in range(copy_count):
+            core.receive(0, AB, self.message(2))
+
+        replies = [reply for previous in (5, 6, 7) for reply in sends(core.receive(0, AB, self.message(previous)))]
+        assert replies == [(AB, AppendRefused(5, refused_index, 4, 5))]
 
     def test_before_the_leaders_log_is_known_to_fit_it_is_refused_at_once(self):
         assert reasons_of(follower(1).receive(0, AB, self.message(2))) == [reasons.LOG_MISMATCH]
@@ -157,8 +168,8 @@ class TestOvertaking:
     def test_only_so_many_are_set_aside(self):
         core = follower(1, settings=replace(AT_ONCE, max_early_appends=2))
         core.receive(0, AB, self.message(1, 1))
-        for previous in (5, 6):
-            assert sends(core.receive(0, AB, self.message(previous))) == []
+        core.receive(0, AB, self.message(5))
+        assert sends(core.receive(0, AB, self.message(6))) == []
         assert sends(core.receive(0, AB, self.message(7))) == [(AB, AppendRefused(5, 7, 2, 5))]
         assert len(core._replica.out_of_order_appends) == 2
 
@@ -173,14 +184,14 @@ class TestOvertaking:
         core = follower(1)
         core.receive(0, AB, self.message(1, 1))
         for early in (self.message(3, 4), self.message(4)):
-            assert sends(core.receive(0, AB, early)) == []
+            core.receive(0, AB, early)
         assert sends(core.receive(0, AB, self.message(2))) == [(AB, AppendAccepted(5, 3))]
         assert core._replica.log.last == 3
 
     def test_a_tail_of_a_dead_leader_does_not_hide_that_a_message_came_early(self):
         core = follower(1, 2, 2, 2)
         core.receive(0, AB, AppendEntries(5, 0, 0, (entry(1, "1"),), 0))
-        assert sends(core.receive(0, AB, self.message(2))) == []
+        assert sends(core.receive(0, AB, self.message(2))) == [(AB, AppendRefused(5, 2, 2, 2))]
         effects = core.receive(0, AB, self.message(1, 1))
         assert sends(effects) == [(AB, AppendAccepted(5, 2)), (AB, AppendAccepted(5, 3))]
         assert core._replica.log.last == 3

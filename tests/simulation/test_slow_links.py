@@ -1,0 +1,89 @@
+"""Offices on slow links keep working: whole runs with flow control."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+
+from ipchain.names import SECOND
+from ipchain.scenario_driver.flow_control import PacedSender
+from ipchain.trace import LeaderChosen
+
+INPUTS = Path(__file__).with_name("inputs")
+BENCH = runpy.run_path(str(Path(__file__).parents[1] / "bench" / "bench_slow_links.py"))
+MODELS = BENCH["MODELS"]
+Setup = BENCH["Setup"]
+run_scenario = BENCH["run_scenario"]
+
+
+def run_input(name):
+    return run_scenario((INPUTS / f"{name}.ipchain.yaml").read_text("utf-8"))
+
+
+def run_burst(setup, count, *, faults=""):
+    load = f"rate: {count} / s, at_offices: [US], until: 6 s"
+    return run_scenario(BENCH["write_scenario"](setup, load, 180, is_limited=True) + f"faults: [{faults}]")
+
+
+def count_commits(result):
+    return len(BENCH["list_commit_times"](result))
+
+
+@pytest.mark.sampled(3)
+@pytest.mark.parametrize("name", ["one-lost-append", "three-filings-block-election", "burst-on-thin-lines"])
+def test_a_reported_scenario_holds(name):
+    assert run_input(name).ok
+
+
+@pytest.mark.slow
+def test_without_flow_control_three_filings_prevent_an_election(monkeypatch):
+    monkeypatch.setattr(PacedSender, "try_queue", lambda *_: False)
+    monkeypatch.setattr("ipchain.scenario_driver.network.SMALL_MESSAGE_BYTES", 0)
+    assert not run_input("three-filings-block-election").ok
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("limit", ["bandwidth", "uplink"])
+@pytest.mark.parametrize("model", MODELS)
+def test_a_burst_takes_at_most_twice_as_long_as_the_busiest_link_needs(model, limit):
+    burst_s, least_s = BENCH["measure_burst"](Setup(model, 1000, limit))
+    assert burst_s <= 2 * least_s
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["raft", "pbft"])
+def test_blocks_that_take_longer_than_the_timeout_replace_no_leader(model):
+    result = run_burst(Setup(model, 250, has_defaults=True), 40)
+    assert count_commits(result) == 40
+    assert {event.office for _, event in result.trace if type(event) is LeaderChosen} == {"EM"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "fault",
+    [
+        "{at: 10 s, for: 10 s, crash: EM}",
+        "{at: 10 s, for: 5 s, partition: [[US], [EM, JP, KR]]}",
+        "{at: 5 s, for: 60 s, lose: {share: 5 %}}",
+    ],
+    ids=["crash", "partition", "loss"],
+)
+@pytest.mark.parametrize("model", MODELS)
+def test_a_fault_during_a_burst_loses_no_filing(model, fault):
+    result = run_burst(Setup(model, 500, has_defaults=True), 50, faults=fault)
+    assert result.ok
+    assert count_commits(result) == 50
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["raft", "pbft", "hub"])
+def test_one_office_on_a_slow_link_does_not_slow_the_others(model):
+    text = BENCH["write_scenario"](
+        Setup(model, 10_000), "rate: 50 / s, at_offices: [US], until: 6 s", 90, is_limited=True
+    )
+    slow_links = ", ".join(f"{{between: [KR, {office}], bandwidth: 250 kbit/s}}" for office in ("EM", "JP", "US"))
+    result = run_scenario(text.replace("network: {", f"network: {{links: [{slow_links}], "))
+
+    last_commits = {event.office: now for now, event in result.trace if type(event).__name__ == "EntryExecuted"}
+    assert count_commits(result) == 50
+    assert last_commits["US"] < 10 * SECOND < 30 * SECOND < last_commits["KR"]
