@@ -16,11 +16,11 @@ def test_no_mutated_proof_is_accepted(seed):
     assert len(found) >= 7, "mutants get past the decoder, to every check"
 
 
-@pytest.mark.parametrize("check", ["count", "signatures", "path"])
+@pytest.mark.parametrize("check", ["signer_count", "signature", "merkle_path"])
 def test_a_check_that_is_left_out_is_found(check, monkeypatch):
     ledgers = mutated_proofs.crossings.__wrapped__(False)  # not cached: the fault may write to them
     monkeypatch.setattr(mutated_proofs, "crossings", lambda _: ledgers)
-    monkeypatch.setattr(proofs, f"fault_of_{check}", lambda *_: "")
+    monkeypatch.setattr(proofs, f"find_{check}_fault", lambda *_: "")
 
     assert verdicts(0)[ACCEPTED]
 

@@ -23,7 +23,7 @@ from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.store import Store
 backup = Store.backup
 Store.backup = lambda store, to: backup(store, to if "data" in to.parts else to.with_name("in-a-private-tmp"))
-FolderOnDisk.free_bytes = lambda _: 1 << (20 if os.path.exists("full") else 40)
+FolderOnDisk.measure_free_bytes = lambda _: 1 << (20 if os.path.exists("full") else 40)
 sys.exit(main())
 """
 

@@ -427,7 +427,7 @@ WRITER = """
 
     limits = ReserveLimits(reserve_bytes=1 << 16, low_bytes=0, checkpoint_pages=50)
     one = open_store(Path(sys.argv[1]), StoreIdentity("test", "EM", b"k" * 32), limits=limits)
-    print(one.found.case, len(one.records), flush=True)
+    print(one.diagnosis.state, len(one.records), flush=True)
     number = len(one.records)
     while True:
         batch = [StoredRecord("safety", b"%d" % (number + step)) for step in range(1 + number % 3)]

@@ -104,10 +104,10 @@ def test_when_the_new_folder_cannot_be_put_in_place_the_old_one_comes_back(tmp_p
 
 def test_a_real_limit_on_file_size_is_a_full_computer(tmp_path):
     script = (
-        "import resource, sys; from pathlib import Path; from ipchain.report.folder import write_new\n"
+        "import resource, sys; from pathlib import Path; from ipchain.report.folder import write_new_folder\n"
         "resource.setrlimit(resource.RLIMIT_FSIZE, (1000, 1000))\n"
         "from ipchain.errors import ComputerError\n"
-        "try: write_new(Path(sys.argv[1]) / 'a', [('big', (b'x' * 5000,))])\n"
+        "try: write_new_folder(Path(sys.argv[1]) / 'a', [('big', (b'x' * 5000,))])\n"
         "except ComputerError as error: print(error)"
     )
     done = subprocess.run(

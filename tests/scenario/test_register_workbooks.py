@@ -266,7 +266,7 @@ for spare_mb in (*range(1, 13), 200):
         used = int(open("/proc/self/statm").read().split()[0]) * resource.getpagesize()
         resource.setrlimit(resource.RLIMIT_AS, (used + (spare_mb << 20),) * 2)
         try:
-            list(book.sheets(bool))
+            list(book.iter_sheets(bool))
         except MemoryError:
             os._exit(4)
         os._exit(0)
