@@ -40,7 +40,7 @@ def on_append_entries(r: Replica, now: Micros, sender: OfficeId, message: Append
     effects: list[Effect] = []
     _follow_leader(r, now, effects, sender, message.term)
     if r.log.holds(message.previous_index, message.previous_term):
-        if message.entries and 0 < r.reported_gap == message.previous_index < r.leader_match_index:
+        if r.reported_gap and message.entries and message.previous_index < r.leader_match_index:
             r.reported_gap = 0
             r.gap_threshold = min(2 * r.gap_threshold, r.settings.max_early_appends)
         _accept(r, effects, sender, message)
