@@ -64,7 +64,7 @@ MUTANTS = (
     _slip("W08", "the five years of dependency look at the end of proceedings", DATES,
           right.Right._find_end_with_basic_mark, "self._find_start_of_cause(basic_part, on) < ", "end.since < "),
     _slip("W09", "the national phase counts from the filing, not from its priority", DATES,
-          routes.find_entry_period, "priority_date(right)", "right.filed_on"),
+          routes.find_entry_period, "get_priority_date(right)", "right.filed_on"),
     _slip("W10", "a certificate stays true after a sale", RULES,
           certificates.find_outdated_reason, "retitled > position", "False", "hub"),
     _slip("W11", "use in any register saves a mark", RULES,
