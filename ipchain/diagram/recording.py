@@ -4,7 +4,7 @@ Only a run that is repeated for its diagram has a recording. For a long run it k
 each of the given `moments`, the times of the violations.
 """
 
-from collections import deque
+from collections import OrderedDict, deque
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Final
@@ -106,6 +106,8 @@ class MessageRecording:
         self._latest: deque[SentMessage | DiagramEvent] = deque()
         self._size = self._position = 0
         self._steps: dict[OfficeId, HandledInput] = {}
+        self._origins: OrderedDict[tuple[OfficeId, int], tuple[HandledInput, Message]] = OrderedDict()
+        """The step that produced each recent message. The message is kept, so that its `id` stays unique."""
         self._in_flight: dict[tuple[OfficeId, OfficeId, int], list[MessageDelivery]] = {}
 
     @property
@@ -139,6 +141,14 @@ class MessageRecording:
         if step := self._steps.get(office):
             step.has_changed = True
 
+    def record_origin(self, sender: OfficeId, message: Message) -> None:
+        """Record that the current step produced a message, which flow control may send only after other steps."""
+        key = (sender, id(message))
+        self._origins[key] = (self._steps.get(sender, _NO_STEP), message)
+        self._origins.move_to_end(key)
+        if len(self._origins) > MAX_RECORDED:
+            self._origins.popitem(last=False)
+
     def record_send(
         self, now: Micros, sender: OfficeId, message: Message, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]
     ) -> None:
@@ -147,6 +157,8 @@ class MessageRecording:
         if not receivers:
             return
         send = self._send(now, sender, message, self._pending_lies.pop((sender, receivers[0], id(message)), None))
+        if origin := self._origins.get((sender, id(message))):
+            send.step = origin[0]
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             send.deliveries.append(MessageDelivery(send, receiver, arrival, is_lost=arrival == NEVER))
             if arrival != NEVER:

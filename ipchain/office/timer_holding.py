@@ -13,6 +13,7 @@ from typing import Final, NamedTuple, Protocol
 from ipchain.consensus.block_timing import BATCH
 from ipchain.consensus.tendermint.timeouts import BLOCK
 from ipchain.names import MILLISECOND, SECOND, Height, Micros
+from ipchain.office.equivocation_detector import COMPARE_TIMER
 
 RECHECK_US: Final[Micros] = 200 * MILLISECOND
 """How often a held timer is checked again. Shorter timers drive a protocol rather than detect failures."""
@@ -26,7 +27,7 @@ MAX_TRANSFERS_WITHOUT_COMMIT: Final = 5
 HOLD_AFTER_TRANSFER_US: Final[Micros] = 2 * SECOND
 """Time for the votes on a large block to arrive."""
 
-_OFFICE_TIMER_PREFIX: Final = "office:"
+_OFFICE_TIMER_PREFIXES: Final = ("office:", COMPARE_TIMER)
 
 
 class Transfers(Protocol):
@@ -88,6 +89,6 @@ class TimerHolder:
 
     def _is_delayed(self, now: Micros, timer: str, length_us: Micros) -> bool:
         """Return whether this is a timeout of the protocol, and what it waits for may be in transit."""
-        if self._has_heartbeats or length_us < RECHECK_US or timer.startswith(_OFFICE_TIMER_PREFIX):
+        if self._has_heartbeats or length_us < RECHECK_US or timer.startswith(_OFFICE_TIMER_PREFIXES):
             return False
         return self._transfers.is_transferring(now)

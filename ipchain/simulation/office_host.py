@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Final, Protocol
 
-from ipchain.adversary.byzantine_office import ByzantineOffice
+from ipchain.adversary.byzantine_office import DELAYED_SEND_PREFIX, TICK, ByzantineOffice
 from ipchain.consensus.core import (
     NOTHING,
     Broadcast,
@@ -417,10 +417,14 @@ class OfficeHost:
     # ---- outgoing messages -----------------------------------------------------------------------
 
     def _send_paced(self, paced_sender: PacedSender, now: Micros, to: OfficeId, message: Message) -> None:
+        if self.recording is not None:
+            self.recording.record_origin(self.office_id, message)
         if not paced_sender.try_queue(now, (to,), message):
             self._send(now, to, message)
 
     def _broadcast_paced(self, paced_sender: PacedSender, now: Micros, message: Message) -> None:
+        if self.recording is not None:
+            self.recording.record_origin(self.office_id, message)
         receivers = self._list_relay_receivers() if type(message) is Relay else self.peer_ids
         if not paced_sender.try_queue(now, receivers, message):
             self._broadcast(now, message)
@@ -438,7 +442,7 @@ class OfficeHost:
         return self.peer_ids
 
     def _send(self, now: Micros, to: OfficeId, message: Message) -> bool:
-        """Put a message on the network, and return whether it will arrive."""
+        """Put a message on the network, and return whether it will arrive intact."""
         sender = self.office_id
         size = size_bytes(message)
         network = self._network
@@ -449,10 +453,12 @@ class OfficeHost:
             self.on_sent(now, self, receivers, arrivals)
         if self.recording is not None:
             self.recording.record_send(now, sender, message, receivers, arrivals)
+        is_delivered = False
         for arrival in arrivals:
             if arrival != NEVER and (self._garbles is None or not self._garbles(arrival, sender, to, message)):
                 self._scheduler.put(arrival, self._receivers[to], sender, message)
-        return arrivals[0] != NEVER
+                is_delivered = True
+        return is_delivered
 
     def _broadcast(self, now: Micros, message: Message) -> None:
         sender = self.office_id
@@ -574,7 +580,9 @@ class _HeldTimers(Timers):
         office = self.host.office
         if office is None or self.running.get(timer) != serial:
             return
-        if self._holder.should_hold(now, timer, self._lengths_us[timer], office.height):
+        # A Byzantine office keeps to the timing that the scenario gives it.
+        is_adversarial = timer.startswith((TICK, DELAYED_SEND_PREFIX))
+        if not is_adversarial and self._holder.should_hold(now, timer, self._lengths_us[timer], office.height):
             self._scheduler.put(now + RECHECK_US, self, timer, serial)
         else:
             super().receive(now, timer, serial)

@@ -124,6 +124,7 @@ def busy_link(*, has_backlog=False):
         ("election", SECOND, True, False),
         ("go-on", 0, False, False),
         ("office:relay", SECOND, False, False),
+        ("vigilance:compare", SECOND, False, False),
         ("batch", SECOND, False, False),
     ],
 )

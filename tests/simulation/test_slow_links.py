@@ -2,11 +2,17 @@
 
 import runpy
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from ipchain.adversary.byzantine_office import DELAYED_SEND_PREFIX
+from ipchain.consensus.raft.messages import AppendEntries
+from ipchain.diagram.recording import MessageRecording, SentMessage
 from ipchain.names import SECOND
+from ipchain.scenario.loader import parse
 from ipchain.scenario_driver.flow_control import PacedSender
+from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import LeaderChosen
 
 INPUTS = Path(__file__).with_name("inputs")
@@ -25,6 +31,12 @@ def run_burst(setup, count, *, faults=""):
     return run_scenario(BENCH["write_scenario"](setup, load, 180, is_limited=True) + f"faults: [{faults}]")
 
 
+def build_world(setup):
+    text = BENCH["write_scenario"](setup, "rate: 8 / s, at_offices: [US], until: 6 s", 20, is_limited=True)
+    scenario, _ = parse(text, "slow-links.ipchain.yaml")
+    return SimulatedWorld(scenario)
+
+
 def count_commits(result):
     return len(BENCH["list_commit_times"](result))
 
@@ -33,6 +45,39 @@ def count_commits(result):
 @pytest.mark.parametrize("name", ["one-lost-append", "three-filings-block-election", "burst-on-thin-lines"])
 def test_a_reported_scenario_holds(name):
     assert run_input(name).ok
+
+
+def test_a_garbled_message_is_repeated_as_soon_as_a_lost_one():
+    result = run_burst(Setup("hub", 500, has_defaults=True), 8, faults="{at: 5 s, for: 3 s, garble: {share: 100 %}}")
+    commit_times = BENCH["list_commit_times"](result)
+    assert len(commit_times) == 8
+    assert commit_times[-1] < 25 * SECOND
+
+
+def test_a_diagram_attributes_a_queued_message_to_the_step_that_produced_it():
+    world = build_world(Setup("raft", 500, "uplink", has_defaults=True))
+    recording = MessageRecording()
+    world.record_messages(recording)
+    world.run()
+
+    sends = [entry for entry in recording.entries if isinstance(entry, SentMessage) and entry.at_us > 5 * SECOND]
+    block = next(send.message for send in sends if type(send.message) is AppendEntries)
+    first, *_, last = (send for send in sends if send.message is block)
+    assert first.at_us < last.at_us
+    assert first.step is last.step
+
+
+@pytest.mark.parametrize(("timer", "is_held"), [("view-change", True), (f"{DELAYED_SEND_PREFIX}1", False)])
+def test_a_transfer_does_not_lengthen_the_delay_of_a_byzantine_office(monkeypatch, timer, is_held):
+    monkeypatch.setattr(PacedSender, "is_transferring", lambda *_: True)
+    world = build_world(Setup("pbft", 500))
+    world.begin()
+    host = world.hosts["EM"]
+    host.input_handler = Mock(**{"timeout.return_value": ()})
+
+    host.timers.set(timer, 0, SECOND)
+    host.timers.receive(SECOND, timer, host.timers.running[timer])
+    assert (timer in host.timers.running) is is_held
 
 
 @pytest.mark.slow
