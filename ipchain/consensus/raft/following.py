@@ -3,7 +3,7 @@
 Links may reorder messages. The follower buffers an append that arrives early, and handles it when the gap closes. It
 also reports the gap with a refusal, so that the leader repeats a lost append after one round trip, as in etcd. If the
 append then arrives twice, it was only late, and the follower waits for twice as many early ones before the next report
-(TCP's duplicate-acknowledgement threshold, RFC 3708). Heartbeats reveal the remaining losses.
+(TCP's duplicate-acknowledgement threshold, RFC 3708). Heartbeats reveal the remaining losses, and reset that threshold.
 
 Until its log has matched the leader's once, the follower refuses every mismatch, so that the leader can probe.
 """
@@ -67,6 +67,8 @@ def on_heartbeat(r: Replica, now: Micros, sender: OfficeId, message: Heartbeat) 
         return (r.rejected(sender, message, reasons.COMMIT_BEYOND_LOG),)
     effects: list[Effect] = []
     _follow_leader(r, now, effects, sender, message.term)
+    if r.leader_match_index < message.expected:
+        r.gap_threshold = 1  # a gap has outlasted a heartbeat interval, so it was a loss
     effects.append(Send(sender, HeartbeatReply(r.term, message.beat, message.expected, r.leader_match_index)))
     r.commit_up_to(effects, message.commit)
     if r.reads_awaiting_commit:

@@ -162,6 +162,13 @@ class TestOvertaking:
         replies = [reply for previous in (5, 6, 7) for reply in sends(core.receive(0, AB, self.message(previous)))]
         assert replies == [(AB, AppendRefused(5, refused_index, 4, 5))]
 
+    def test_a_loss_that_only_a_heartbeat_reveals_makes_it_report_gaps_at_once_again(self):
+        core = follower(1)
+        for previous in (1, 3, 2, 2):
+            core.receive(0, AB, self.message(previous, 1 if previous == 1 else 5))
+        core.receive(0, AB, Heartbeat(5, 1, 0, 5))
+        assert sends(core.receive(0, AB, self.message(5))) == [(AB, AppendRefused(5, 5, 4, 5))]
+
     def test_before_the_leaders_log_is_known_to_fit_it_is_refused_at_once(self):
         assert reasons_of(follower(1).receive(0, AB, self.message(2))) == [reasons.LOG_MISMATCH]
 
