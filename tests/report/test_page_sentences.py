@@ -166,14 +166,14 @@ def literals(node):
 
 
 def keys_spelt_in(source, section):
-    """Whole keys anywhere, and the keys of `section` in calls of `say` and as the columns of `say.table`."""
+    """Whole keys anywhere, and the keys of `section` in calls of `say` and as the columns of `say.build_table`."""
     for node in ast.walk(ast.parse(source)):
         match node:
             case ast.Constant(str(text)) if KEY.fullmatch(text):
                 yield text
             case ast.Call(ast.Name("say" | "advice_sentence") | ast.Attribute(_, "_say"), [key, *_]) if section:
                 yield from (f"{section}.{name}" for name in literals(key) if "." not in name)
-            case ast.Call(ast.Attribute(ast.Name("say"), "table"), _, columns):
+            case ast.Call(ast.Attribute(ast.Name("say"), "build_table"), _, columns):
                 yield from (f"{section}.{one.arg.replace('_', '-')}" for one in columns if one.arg != "attributes")
 
 
