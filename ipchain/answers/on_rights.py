@@ -565,9 +565,7 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
         if isinstance(later_step.act, Recognise) and later_step.act.entry_of == step.id
     ]
     related_steps = (step, *recognitions)
-    effect_by_office = {
-        effect.office: effect for related in related_steps for effect in run.legal_effects.get(related.id, ())
-    }
+    effect_by_office = {effect.office: effect for effect in run.legal_effects.get(step.id, ())}
     office_effects = _filter_effects(effect_by_office.values(), at_office)
 
     refusals = [clause for related in related_steps for clause in _explain_refusal(run, related)]

@@ -15,6 +15,8 @@ from functools import cached_property
 from operator import itemgetter
 from typing import Any, Final, TypeVar
 
+from msgspec import structs
+
 from ipchain.checkers.consensus.lost_votes import LostVote, find_lost_votes
 from ipchain.checkers.governance.each_ledger import select_ledger_events
 from ipchain.checkers.governance.held_blocks import BlockTree
@@ -632,7 +634,7 @@ class RunFacts:
         """The legal effect of each step under the law of each office, in the order of the scenario's offices.
 
         With several ledgers, each office's effect comes from its own ledger. An entry that arrived from another ledger
-        is listed under the step that sent it.
+        is listed under the step that sent it. A licence has the effect of its recognition at the recognising office.
         """
         ledgers = self.ledgers or {"": self}
         effects: dict[str, dict[OfficeId, EffectShown]] = defaultdict(dict)
@@ -640,12 +642,35 @@ class RunFacts:
             for effect in facts.ledger_legal_state.iter_effects():
                 step = self.sending_steps.get((ledger, effect.act), effect.act)
                 effects[step][effect.office] = effect
+        self._apply_recognitions(effects)
 
         ordered_effects = {}
         for step in self.steps:
             if step in effects:
                 ordered_effects[step] = [effects[step][office] for office in self.profiles if office in effects[step]]
         return ordered_effects
+
+    def _apply_recognitions(self, effects: dict[str, dict[OfficeId, EffectShown]]) -> None:
+        """Give each licence the effect of its recognition, which the receiving ledger records as a separate entry.
+
+        A recognition that was entered takes precedence over one that was refused, for example as a repetition.
+        """
+        recognitions = [step for step in self.steps.values() if isinstance(step.act, Recognise) and step.id in effects]
+        recognitions.sort(key=lambda step: self.get_step_or_entry_outcome(step.id) == "final")
+
+        for recognition in recognitions:
+            assert isinstance(recognition.act, Recognise), recognition
+            licence = self.steps[recognition.act.entry_of]
+            licence_effects = effects.setdefault(licence.id, {})
+            for office, effect in effects[recognition.id].items():
+                original = licence_effects.get(office, effect)
+                licence_effects[office] = structs.replace(
+                    effect,
+                    act=licence.id,
+                    recorded_at=original.recorded_at,
+                    entered_on=original.entered_on,
+                    conflicts=original.conflicts or effect.conflicts,
+                )
 
     @cached_property
     def propagation_window(self) -> PropagationEffects:

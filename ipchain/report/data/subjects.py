@@ -15,7 +15,6 @@ from msgspec.structs import replace
 from ipchain.answers.effects import classify_effect
 from ipchain.answers.replies import reply_to
 from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
-from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.split import LedgerFork
 from ipchain.names import OfficeId
 from ipchain.report.data.story import map_steps_to_rights
@@ -27,7 +26,7 @@ from ipchain.scenario.sections.steps import Recognise, Step, Vote
 from ipchain.sentences import clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
-from ipchain.trace import EffectShown, KeyChanged
+from ipchain.trace import KeyChanged
 
 Style = Literal["on", "past", "wait", "doubt", "off", "stop"]
 _StripChange = tuple[DatedTime, Style, LocalizedText]
@@ -150,7 +149,7 @@ class SubjectChooser:
                 subject, asking = self._describe_motion(source)
                 return subject, replace(self._answer_outcome(), strips=asking.strips)
         if step is not None and self._question.kind == "legal_effect":
-            effects = _list_effects(self._run, step)
+            effects = self._run.legal_effects.get(step.id)
             if effects:
                 return self._tracks.trace_effect(step.id, effects), self._answer_legal_effect(step)
 
@@ -272,7 +271,7 @@ class SubjectChooser:
     def _answer_legal_effect(self, step: Step) -> QuestionOverlay:
         """Say whether the step has legal effect at each office: since when, or why not."""
         answers = {}
-        for effect in _list_effects(self._run_as_of, step):
+        for effect in self._run_as_of.legal_effects.get(step.id, ()):
             if classify_effect(effect) == "in-effect" and effect.since and self._tracks.is_calendar:
                 text = say("since", day=self._format_day(effect.since))
             elif classify_effect(effect) == "no-effect" and effect.reason in NO_EFFECT_SENTENCES:
@@ -356,17 +355,6 @@ class SubjectChooser:
             for office, (waited_us, is_undecided) in longest_waits.items()
         }
         return QuestionOverlay(column=say("longest-wait").localize() if texts else None, answers=_build_answers(texts))
-
-
-def _list_effects(run: RunFacts, step: Step) -> list[EffectShown]:
-    """List the effect of a step at each office, including that of the steps that recognise it on another ledger."""
-    recognitions = [
-        later_step for later_step in run.list_steps_referring_to(step.id) if isinstance(later_step.act, Recognise)
-    ]
-    effects = {
-        effect.office: effect for source in (step, *recognitions) for effect in run.legal_effects.get(source.id, ())
-    }
-    return list(effects.values())
 
 
 def _build_answers(texts: Mapping[OfficeId, Sentence]) -> dict[str, OfficeAnswer]:
