@@ -4,7 +4,7 @@ Latency counts from when a request was due, so a stalled office cannot hide its 
 and load count alike. Certify, verify and query enter nothing and do not count.
 
 A request that is open at the end counts with its waiting time as a lower bound, if that is 10 s or more. Otherwise it
-is left out.
+is left out. A step that is refused without an entry, such as a forgery under a revoked key, is decided at its refusal.
 """
 
 from bisect import bisect_left, bisect_right
@@ -27,7 +27,7 @@ from ipchain.metrics.metric import (
 )
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
-from ipchain.trace import EntryExecuted, Event, OfficeStarted, Replied, Requested, RunStarted
+from ipchain.trace import EntryExecuted, Event, OfficeStarted, Replied, Requested, RunStarted, StepDecided
 from ipchain.trace.copies import Copies
 
 AVAILABILITY_LIMIT_US: Final = 10 * SECOND
@@ -66,11 +66,14 @@ class RequestTracker(BulkFold):
         "_by_reference",
         "_executed",
         "_heights",
+        "_step_requests",
         "has_replies",
         "offices",
         "sample_cache",
     )
-    watches: Final[tuple[type[Event], ...]] = (Copies, EntryExecuted, OfficeStarted, Replied, Requested, RunStarted)
+    watches: Final[tuple[type[Event], ...]] = (
+        Copies, EntryExecuted, OfficeStarted, Replied, Requested, RunStarted, StepDecided,
+    )  # fmt: skip
 
     def __init__(self) -> None:
         self.offices: tuple[OfficeId, ...] = ()
@@ -78,6 +81,8 @@ class RequestTracker(BulkFold):
         self._all_offices_mask = 0
         self.has_replies = False
         self._by_reference: dict[tuple[OfficeId, str], RequestTimeline] = {}
+        self._step_requests: dict[str, list[RequestTimeline]] = {}
+        """The requests of each undecided step. A step of ballots has several."""
         self._blocks: dict[int, list[RequestTimeline | None]] = {}
         """By height, the request of each entry that was reported first."""
         self._executed: list[RequestTimeline] = []
@@ -108,9 +113,12 @@ class RequestTracker(BulkFold):
             elif type(event) is Copies:
                 self._mark_copies(now, event)
             elif type(event) is Requested and event.verb not in VERBS_WITHOUT_ENTRY:
-                self._by_reference[event.office, event.request] = RequestTimeline(
-                    event.office, event.verb, event.due, is_step=event.step
-                )
+                request = RequestTimeline(event.office, event.verb, event.due, is_step=event.step)
+                self._by_reference[event.office, event.request] = request
+                if event.step:
+                    self._step_requests.setdefault(event.request, []).append(request)
+            elif type(event) is StepDecided:
+                self._close_step(now, event)
             elif type(event) is Replied:
                 self._by_reference[event.office, event.request].replied_at = now
                 self.has_replies = True
@@ -122,6 +130,13 @@ class RequestTracker(BulkFold):
 
     def __iter__(self) -> Iterator[RequestTimeline]:
         return iter(self._by_reference.values())
+
+    def _close_step(self, now: Micros, event: StepDecided) -> None:
+        """If the step was refused, decide those of its requests that no office has executed."""
+        for request in self._step_requests.pop(event.step, ()):
+            if event.outcome == "refused" and not request.outcome:
+                request.outcome = event.outcome
+                request.decided_at = now
 
     def _mark_copies(self, now: Micros, event: Copies) -> None:
         """Mark a batch of entries as executed at one more office. None of the requests is that office's own."""

@@ -57,6 +57,8 @@ def build_series_table(run: RunFacts) -> Table:
             submission_times.setdefault(request.office, []).append(now)
             if (request.office, request.request) in run.executions_at_signer:
                 insort(decision_times[request.office], run.executions_at_signer[request.office, request.request][0])
+            elif request.step and run.get_step_outcome(request.request) == "refused":
+                insort(decision_times[request.office], run.step_results[request.request].decided_us or now)
     message_counts = Counter[tuple[OfficeId, int]]()
     for now, event in run.trace:
         if type(event) is Sent:

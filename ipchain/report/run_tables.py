@@ -251,6 +251,8 @@ def build_requests_table(run: RunFacts) -> Table:
         if (timing := timings.get(key)) is not None:
             _, entry = run.executions_at_signer.get(key, (None, None))
             outcome_and_reason = (entry.outcome, entry.reason) if entry else ("", "")
+            if entry is None and timing.decided_at is not None and event.request in run.step_results:
+                outcome_and_reason = (timing.outcome, run.step_results[event.request].reason)
             result = (timing.decided_at, timing.last_executed_at, *outcome_and_reason)
         elif (step := run.step_results.get(event.request)) is not None:
             result = (step.decided_us, None, step.outcome, step.reason)

@@ -1,5 +1,7 @@
 """The shipped scenario about a stolen key holds under every model, and its page says what happened."""
 
+from fractions import Fraction
+
 import pytest
 from wording import wording
 
@@ -7,7 +9,10 @@ from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.names import SECOND
 from ipchain.report.data.story import gather_story
+from ipchain.report.office_tables import build_series_table
+from ipchain.report.run_tables import build_requests_table
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import load
 
@@ -29,3 +34,21 @@ def test_the_page_says_until_which_block_the_stolen_key_counts_and_what_can_be_c
     assert stolen.say.en == wording("caption.key-ended", which="event", office="Meridia", height=stolen.height)
     assert stolen.contested == ("forged-sale",)
     assert (planned.office, planned.contested) == ("QN", ())
+
+
+def list_rows(table):
+    return [dict(zip((column.name for column in table.columns), row, strict=True)) for row in table.rows]
+
+
+@pytest.mark.slow
+def test_a_forgery_that_every_office_refuses_does_not_count_as_waiting():
+    result = run(load("stolen-key"))
+    metrics = {measurement.name: measurement for measurement in result.measurements}
+    assert (metrics["availability"].value, metrics["refused_share"].value) == (1, Fraction(1, 8))
+    assert metrics["time_to_final"].value < 2 * SECOND
+    assert metrics["time_to_final"].samples == metrics["time_to_everywhere"].samples == 7
+
+    facts = RunFacts(result)
+    (forgery,) = (row for row in list_rows(build_requests_table(facts)) if row["request"] == "late-forgery")
+    assert (forgery["outcome"], forgery["reason"]) == ("refused", "key-revoked")
+    assert [row["backlog"] for row in list_rows(build_series_table(facts)) if row["second"] == 299] == [0, 0, 0, 0]

@@ -494,6 +494,8 @@ def test_a_refounding_outside_the_clause_is_refused_with_its_reason(fault, membe
 
     assert (facts.step_results["refound"].reason, facts.refounding_history.refoundings) == (reason, {})
     assert "refound-refused" in keys(next(list_setting_statements(facts)).main_clause)
+    (request,) = (request for request in facts.request_timings if request.verb == "refound")
+    assert (request.outcome, request.decided_at) == ("refused", facts.step_results["refound"].decided_us)
 
 
 def test_offices_that_reach_each_other_and_decide_nothing_have_no_quorum():
