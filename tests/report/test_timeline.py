@@ -236,3 +236,23 @@ def test_a_pipe_is_wrapped_only_if_the_user_states_a_width(monkeypatch, columns,
     monkeypatch.setenv("COLUMNS", columns)
     monkeypatch.setenv("LINES", lines)
     assert find_terminal_width(io.StringIO()) == width
+
+
+@pytest.mark.parametrize(
+    ("members", "decision", "ballot", "is_changed"),
+    [
+        ("[EM, GB, JP]", "admit-office", "yes", True),
+        ("[EM, GB, JP]", "admit-office", "no", False),
+        ("[EM, GB, JP, US]", "expel-office", "yes", True),
+        ("[EM, GB, JP, US]", "suspend-office", "yes", False),
+    ],
+)
+def test_the_quorum_is_marked_as_initial_if_the_members_change(members, decision, ballot, is_changed):
+    text = (
+        f"ipchain: 1\ntitle: Members\noffices: [EM, GB, JP, US]\nconsensus: {{model: raft, members: {members}}}\n"
+        "duration: 8 s\nsteps:\n"
+        f"  - {{id: motion, at: 3 s, propose: {{at_office: EM, decision: {decision}, office: US, open_for: 3 s}}}}\n"
+        f"  - vote: {{proposal: motion, ballots: {{EM: {ballot}, GB: {ballot}, JP: {ballot}}}}}\n"
+    )
+    (introduction,) = timeline_of(result_of(text)).introduction
+    assert (say("at-start", rule="").text("en").strip() in introduction.en) == is_changed

@@ -9,7 +9,16 @@ from ipchain.report.timeline.conditions import OfficeConditions
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.model import Scenario
-from ipchain.trace import BlockCommitted, Event, FaultEnded, LedgerShown, OfficeResumed, OfficeStarted, Refounded
+from ipchain.trace import (
+    BlockCommitted,
+    DecisionEnacted,
+    Event,
+    FaultEnded,
+    LedgerShown,
+    OfficeResumed,
+    OfficeStarted,
+    Refounded,
+)
 
 _STATE_OF_CONDITION: Final = {
     "stopped": "down",
@@ -23,6 +32,7 @@ _STATE_OF_CONDITION: Final = {
 """An office under any other fault, such as a slow link, still leads or follows."""
 
 _TAKING_PART: Final = ("leads", "follows")
+_MEMBER_CHANGES: Final = ("admit-office", "expel-office")
 
 
 class ChainHead(NamedTuple):
@@ -45,6 +55,8 @@ class LedgerState:
         self.heads = dict.fromkeys(self.offices, ChainHead(0, ""))
         self.has_rotated = False
         """True once the lead has passed on because a turn was over."""
+        self.has_changed_members = False
+        """True once an office was admitted or expelled, or the ledger was refounded."""
         self._byzantine = find_byzantine_offices(scenario)
         self._conditions = OfficeConditions(scenario)
         self._leaderships = {"": Leadership()}
@@ -80,7 +92,10 @@ class LedgerState:
         is_restart = isinstance(event, OfficeStarted) and event.again
         if is_restart or isinstance(event, FaultEnded | OfficeResumed | Refounded):
             self._has_recovered = True
+        if isinstance(event, DecisionEnacted) and event.kind in _MEMBER_CHANGES and not event.obstacle:
+            self.has_changed_members = True
         if isinstance(event, Refounded):
+            self.has_changed_members = True
             self._branches[event.office] = event.step
             self._leaderships.setdefault(event.step, Leadership())
         return self._observe_leadership(now, event)

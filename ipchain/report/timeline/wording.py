@@ -56,6 +56,8 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
         rule = say(key, protocol=get_protocol_name(scenario), quorum=needed.quorum_size, members=needed.member_count)
         if needed.member_count < count:
             rule = say("of-validators", rule=rule)
+        if ledger.has_changed_members:
+            rule = say("at-start", rule=rule)
     rotation = say("rotation") if ledger.has_rotated else None
     return join_clauses((say("copies", offices=keepers, count=count), rule, rotation))
 
