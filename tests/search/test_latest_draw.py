@@ -41,7 +41,11 @@ def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypa
     assert find.read_text().startswith(f"# Written by ipchain fuzz hub --draw {draw}, seed 1.")
 
 
-@pytest.mark.parametrize(("model", "seed"), [("authority", 1), ("hub", 37)], ids=["stated homes", "a term of decades"])
+@pytest.mark.parametrize(
+    ("model", "seed"),
+    [("authority", 1), ("hub", 37), ("hub", 44)],
+    ids=["stated homes", "a term of decades", "a fee at two offices"],
+)
 def test_a_schedule_has_the_same_steps_as_its_file(model, seed):
     schedule = schedule_of(model, seed)
     written, problems = parse(dump_resolved_yaml(schedule), schedule.name)

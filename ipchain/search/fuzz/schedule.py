@@ -379,7 +379,13 @@ def draw_schedule(
         outside_core = {fault.id.removeprefix(OUTSIDE_CORE_PREFIX) for fault in scenario.faults}
         core = [office for office in offices if office not in outside_core]
         scenario = with_story(
-            scenario, story_rng, probe_office, core, get_law_of_draw(draw), misplaces=is_at_least(draw, 6)
+            scenario,
+            story_rng,
+            probe_office,
+            core,
+            get_law_of_draw(draw),
+            misplaces=is_at_least(draw, 6),
+            repeats_amounts=draw == 6,
         )
     if draw == "latest":
         # The loader does the same, and a failing schedule must leave the same trace when it is read from its file.
@@ -471,7 +477,13 @@ def draw_story_schedule(seed: int, draw: Draw = LATEST_DRAW) -> Scenario:
     consensus = replace(scenario.consensus, relay_window_us=0)
     scenario = replace(_with_offices(scenario, offices, draw), consensus=consensus)
     return with_story(
-        scenario, rng, rng.choose(offices), offices, get_law_of_draw(draw), misplaces=is_at_least(draw, 6)
+        scenario,
+        rng,
+        rng.choose(offices),
+        offices,
+        get_law_of_draw(draw),
+        misplaces=is_at_least(draw, 6),
+        repeats_amounts=draw == 6,
     )
 
 

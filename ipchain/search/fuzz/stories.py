@@ -75,10 +75,12 @@ def with_story(
     law: str = clauses.EDITION_2027,
     *,
     misplaces: bool = False,
+    repeats_amounts: bool = False,
 ) -> Scenario:
     """Put the schedule under this law, and add a story that begins at `home`.
 
-    Only the offices of the `core`, which recover from the random faults, act in it.
+    Only the offices of the `core`, which recover from the random faults, act in it. With `repeats_amounts`, a fee
+    that is paid at a second office keeps its currency, as in draw 6; the file of such a schedule may not load.
     """
     start = rng.choose(_EDGE_CASE_STARTS) if rng.happens(1, 3) else date(2026, 1, 1) + rng.below(730) * _DAY
     profiles = load_profiles_under(law, (office.code for office in scenario.offices))
@@ -111,7 +113,7 @@ def with_story(
     story.add_duties(RandomStream(scenario.seed, "fuzz:duties"), abroad=has_royalty_abroad)
     story.add_deposits(RandomStream(scenario.seed, "fuzz:deposits"))
     if misplaces:
-        story.add_misplaced_acts(RandomStream(scenario.seed, "fuzz:misplaced"))
+        story.add_misplaced_acts(RandomStream(scenario.seed, "fuzz:misplaced"), repeats_amounts=repeats_amounts)
     return replace(scenario, steps=(*scenario.steps, *story.finish()))
 
 
@@ -305,7 +307,7 @@ class _Story:
             else:
                 self._deposit()
 
-    def add_misplaced_acts(self, rng: RandomStream) -> None:
+    def add_misplaced_acts(self, rng: RandomStream, *, repeats_amounts: bool) -> None:
         """In half of the stories, add a right at several offices, and series of acts of which one is misplaced.
 
         A misplaced act comes at the wrong office, or from the wrong party.
@@ -339,7 +341,7 @@ class _Story:
         while len(self._steps) < max_steps:
             series = self._draw_series(is_mark=is_mark, has_fees=has_fees)
             office, other_office = rng.sample(offices, 2)
-            self._add_series_with_misplaced_act(series, office, other_office)
+            self._add_series_with_misplaced_act(series, office, other_office, repeats_amounts=repeats_amounts)
 
     def _draw_series(self, *, is_mark: bool, has_fees: bool) -> Sequence[AddAct]:
         """Draw a series of acts, each of which depends on those before it."""
@@ -362,7 +364,7 @@ class _Story:
         return rng.choose(candidates)
 
     def _add_series_with_misplaced_act(
-        self, series: Sequence[AddAct], office: OfficeId, other_office: OfficeId
+        self, series: Sequence[AddAct], office: OfficeId, other_office: OfficeId, *, repeats_amounts: bool
     ) -> None:
         """Add the acts at `office`. One comes at the other office instead, at both, or from a party without title."""
         misplaced_index = self._rng.below(len(series))
@@ -375,7 +377,11 @@ class _Story:
 
             step = self._steps[-1]
             if mistake == "both" and isinstance(step.act, steps.RightAct):
-                self._add_step(step.verb, with_fields(step.act, at_office=other_office))
+                repeated_act = with_fields(step.act, at_office=other_office)
+                if isinstance(repeated_act, steps.Pay) and repeated_act.duty != ROYALTY and not repeats_amounts:
+                    # The other office may use another currency, and a scenario file cannot state a wrong one.
+                    repeated_act = with_fields(repeated_act, amount=None)
+                self._add_step(step.verb, repeated_act)
             if index == 0:
                 self._jump_to(self._today + _DAY)
 
