@@ -31,6 +31,7 @@ from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES, GUARANTEE_DESCRIPTIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
+from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.visible_text import escape_controls
 
 ListName = Literal[
@@ -39,9 +40,6 @@ ListName = Literal[
 ]  # fmt: skip
 Row = tuple[str, str]
 """A word and its meaning."""
-
-_AVAILABLE_LANGUAGES: Final = ("en",)
-"""Languages in which messages and reports exist today."""
 
 _UNAVAILABLE_NOTE: Final = "not available yet"
 
@@ -158,7 +156,7 @@ def _list_languages() -> Iterable[Row]:
     language = TOP_LEVEL_KEYS.find_key("language")
     assert language is not None and isinstance(language.shape, OneOf), language  # noqa: PT018 - one statement
     for code, name in language.shape.keywords.items():
-        yield code, _mark_if_unavailable(name, unavailable=code not in _AVAILABLE_LANGUAGES)
+        yield code, _mark_if_unavailable(name, unavailable=code not in LANGUAGES)
 
 
 def _mark_if_unavailable(text: str, *, unavailable: bool) -> str:

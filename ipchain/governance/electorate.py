@@ -20,6 +20,7 @@ from ipchain.governance.errors import (
     NoPositiveWeight,
     NotMembers,
     PeriodTooShort,
+    QuorumOutOfRange,
     QuotaOutOfRange,
     QuotaUnreachable,
     UnknownKeyword,
@@ -58,7 +59,7 @@ class Rule(Struct, frozen=True):
         if self.quota <= 0:
             raise QuotaOutOfRange(self.quota)
         if not 0 <= self.present <= 1:
-            raise QuotaOutOfRange(self.present)
+            raise QuorumOutOfRange(self.present)
         if self.quota_of not in QUOTA_BASES:
             raise UnknownKeyword("quota base", self.quota_of, QUOTA_BASES)
         _check_unique("the veto", self.veto)

@@ -15,11 +15,19 @@ class GovernanceError(IpchainError):
 
 
 class QuotaOutOfRange(GovernanceError):
-    """A quota of 0 or less, or a quorum outside the range from 0 to 1."""
+    """A quota of 0 or less."""
 
     def __init__(self, quota: Fraction) -> None:
         super().__init__(f"the quota is {quota}, and a quota is above 0")
         self.quota = quota
+
+
+class QuorumOutOfRange(QuotaOutOfRange):
+    """A quorum outside the range from 0 to 1."""
+
+    def __init__(self, quorum: Fraction) -> None:
+        GovernanceError.__init__(self, f"the quorum 'present' is {quorum}, and it lies from 0 to 1")
+        self.quota = quorum
 
 
 class QuotaUnreachable(GovernanceError):

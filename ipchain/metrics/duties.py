@@ -141,7 +141,10 @@ def _has_lapsed(registers: Registers, request: Requested, day: date) -> bool:
 
 
 def _was_in_time(registers: Registers, office: OfficeId, action: Action, day: date) -> bool:
-    """Return whether the register would have accepted the action on this day. This rewinds the right in `registers`."""
+    """Return whether the register would have accepted the action on this day.
+
+    The right stays rewound in `registers`. That is harmless: every reader advances its parts to the day it asks about.
+    """
     right = registers.right(action.right)
     assert right is not None, action
     registers.put_right(right.before(day))

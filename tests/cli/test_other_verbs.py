@@ -174,6 +174,7 @@ def test_list_says_what_is_not_available_yet(tmp_path):
 
     assert later("metrics") == {"evidence_time"}
     assert later("faults") == set()
+    assert later("languages") == {"fr", "es", "ru", "ar"}
     assert len(list_offices_with_file()) >= 18
 
 

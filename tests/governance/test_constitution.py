@@ -208,3 +208,8 @@ def test_the_refusals_carry_both_values():
 def test_equal_constitutions_are_equal_values():
     assert Constitution(THREE, OneOfficeOneVote()) == Constitution(THREE)
     assert len({Constitution(THREE), Constitution(THREE), Constitution(THREE, LeadOffice(A))}) == 2
+
+
+def test_a_quorum_above_the_whole_is_reported_as_a_quorum():
+    with pytest.raises(QuotaOutOfRange, match="the quorum 'present' is 3/2"):
+        Rule(present=F(3, 2))

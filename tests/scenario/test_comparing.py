@@ -8,11 +8,12 @@ import pytest
 from small_scenario import BASE, whole
 
 from ipchain.problems import ScenarioError
+from ipchain.report.comparison.wording import format_seed_list
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import examine, load, load_all_cells, load_cell, load_text, parse, to_scenario_text
-from ipchain.scenario.sections.comparison import Cell
+from ipchain.scenario.sections.comparison import Cell, write_comparison_lines
 from ipchain.scenario.sections.expectations import Runs
 
 VARIANTS = """\
@@ -285,3 +286,9 @@ def test_explaining_a_comparison_says_what_varies_and_tells_the_story_of_the_bas
 def test_a_scenario_that_compares_nothing_is_its_only_cell():
     scenario = load("healthy")
     assert load_all_cells(scenario) == (scenario,)
+
+
+def test_distant_seeds_are_written_as_a_list_without_counting_up_to_them():
+    plan = valid_scenario(f"{VARIANTS}{AXES}  seeds: [1, 999999999999]\n").compare
+    assert "  seeds: [1, 999999999999]" in [line.text for line in write_comparison_lines(plan)]
+    assert format_seed_list(plan.seeds) == "seeds 1, 999999999999"

@@ -387,3 +387,13 @@ def test_an_office_written_as_a_group_in_the_list_is_one_problem():
     )
     _, problems = parse(text, "x.yaml")
     assert [one.code for one in problems if one.severity == "error"] == ["E206"]
+
+
+def test_a_second_theft_is_reported_at_its_own_line_after_chaos():
+    text, line, column, _ = marked(
+        "faults:\n  - chaos: {count: 1, between: [1 s, 5 s]}\n"
+        "  - {id: first, at: 3 s, for: 6 s, key: {office: EM, event: stolen}}\n"
+        "  - {id: again, at: 4 s, for: 6 s, ⟦key⟧: {office: EM, event: stolen}}"
+    )
+    _, problems = parse(text, "x.yaml")
+    assert [(problem.line, problem.column) for problem in problems if problem.code == "W615"] == [(line, column)]

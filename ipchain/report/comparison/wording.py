@@ -149,7 +149,7 @@ def format_seed_list(seeds: Sequence[int]) -> str:
         return ""
     if len(seeds) == 1:
         return f"seed {seeds[0]}"
-    if list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
+    if list(seeds) == list(range(seeds[0], seeds[0] + len(seeds))):
         return f"seeds {seeds[0]} to {seeds[-1]}"
 
     listed_seeds = ", ".join(map(str, seeds[:_MAX_LISTED_SEEDS]))

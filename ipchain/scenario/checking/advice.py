@@ -56,8 +56,9 @@ def _warn_of_overlapping_thefts(top: ParsedMapping, scenario: Scenario, report: 
     if has_errors(report.problems):
         return
 
+    fault_blocks = [block for block in top.blocks("faults") if block.type_key != "chaos"]
     thefts = []
-    for fault, block in zip(scenario.faults, top.items("faults"), strict=False):
+    for fault, block in zip(scenario.faults, fault_blocks, strict=False):
         if isinstance(fault.what, KeyFault) and fault.what.event == "stolen" and fault.from_us is not None:
             thefts.append((fault.from_us, fault.what.office, fault, block))
     thefts.sort(key=lambda theft: theft[0])

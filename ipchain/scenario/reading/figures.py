@@ -84,20 +84,24 @@ def format_exact_size(size: Fraction) -> str:
 
 
 def format_decimal(value: Fraction) -> str:
-    """Format a number in decimal notation, truncated after 18 decimals, or after six if they never end."""
+    """Format a number in decimal notation, truncated after 18 decimals, or after six if they never end.
+
+    A number that six decimals would reduce to zero gets up to 18.
+    """
     if value < 0:
-        return f"-{format_decimal(-value)}"
+        magnitude = format_decimal(-value)
+        return magnitude if magnitude == "0" else f"-{magnitude}"
     if value.denominator == 1:
         return str(value.numerator)
 
-    max_decimals = 18 if _has_finite_decimals(value) else 6
+    max_decimals = 18 if _has_finite_decimals(value) or value * 10**6 < 1 else 6
     decimals = 0
     scaled = value
     while scaled.denominator != 1 and decimals < max_decimals:
         scaled *= 10
         decimals += 1
     digits = f"{int(scaled):0{decimals + 1}d}"
-    return f"{digits[:-decimals]}.{digits[-decimals:]}".rstrip("0")
+    return f"{digits[:-decimals]}.{digits[-decimals:]}".rstrip("0").removesuffix(".")
 
 
 def join_with_and(words: Sequence[str]) -> str:

@@ -690,4 +690,4 @@ def _format_seeds(seeds: Sequence[int]) -> str:
 
 
 def _are_consecutive(seeds: Sequence[int]) -> bool:
-    return list(seeds) == list(range(seeds[0], seeds[-1] + 1))
+    return all(seed == seeds[0] + index for index, seed in enumerate(seeds))
