@@ -1,8 +1,11 @@
 """Forges messages for a protocol of which only the types are known.
 
 `ipchain.adversary.message_parts` splits such a message into its *proofs* (lists and optional fields) and its *claim*
-(the rest). A false proof is useful only for a false claim, and a false claim does harm only if the attacker stands by
-it. So most forgeries also have another batch, and the forger remembers which batches it has made up.
+(the rest). A false proof is useful only for a false claim, so most forgeries also replace the message's batch of
+entries. The forger remembers the batches that it has made up, so that the attacker can go on supporting them.
+
+The forger does not know which bytes the protocol signs. It therefore signs with a placeholder, which becomes a valid
+signature of whatever it is first verified against (`ipchain.adversary.blank_signatures`).
 
 Not here: which message is forged, and who receives it (`ipchain.adversary.by_type`).
 """
@@ -44,9 +47,9 @@ _MAX_REMEMBERED_PROOFS: Final = 40
 class Forger:
     """Makes the forgeries of one Byzantine office. A method returns the message itself if it finds nothing to alter."""
 
-    def __init__(self, context: AttackContext, blanks: BlankSignatures, rng: RandomStream) -> None:
+    def __init__(self, context: AttackContext, signatures: BlankSignatures, rng: RandomStream) -> None:
         self._context = context
-        self._blanks = blanks
+        self._placeholder_signatures = signatures
         self._rng = rng
         self._me = context.me
         self._offices = (context.me, *context.other_offices)
@@ -59,7 +62,7 @@ class Forger:
 
     def _find_signer(self, value: object) -> OfficeId | None:
         """Find the office that made this signature. Return None if the value is no signature."""
-        return self._blanks.signer_by_signature.get(value) if type(value) is bytes else None
+        return self._placeholder_signatures.signer_by_signature.get(value) if type(value) is bytes else None
 
     def _is_signed_by_another(self, value: object) -> bool:
         if is_homogeneous_collection(value):
@@ -74,9 +77,9 @@ class Forger:
                 yield from self._walk_alterable(part, (*path, index))
 
     def sign(self, value: Any) -> Any:
-        """Renew this office's signatures in the value, except inside what another office has signed."""
+        """Replace this office's signatures with new placeholders, except inside what another office has signed."""
         if self._find_signer(value) == self._me:
-            return self._blanks.issue_blank(self._me)
+            return self._placeholder_signatures.issue_blank(self._me)
         if self._is_signed_by_another(value):
             return value
         return with_parts(value, [self.sign(part) for part in list_parts(value)])
@@ -85,7 +88,7 @@ class Forger:
         """Replace the sender's name and signature in the message's claim with this office's."""
         for path, value in tuple(find_claim_values(message)):
             if self._find_signer(value) == sender:
-                message = with_part(message, path, self._blanks.issue_blank(self._me))
+                message = with_part(message, path, self._placeholder_signatures.issue_blank(self._me))
             elif value == sender:
                 message = with_part(message, path, self._me)
         return message
@@ -135,7 +138,7 @@ class Forger:
         return self._swap_batch(message, batch, change(batch), self._rng.choose(scopes))
 
     def with_later_lock(self, message: Any) -> Any:
-        """Increase a number that stands beside a batch in the proofs, such as the round of a lock."""
+        """Increase an integer field next to a batch in the proofs, such as the round in which a batch was locked."""
         alterable = dict(self._walk_alterable(message))
         claim = dict(find_claim_values(message))
         lock_paths = {path[:-1] for path, part in alterable.items() if type(part) is Batch and path not in claim}
@@ -280,19 +283,19 @@ class Forger:
         return with_part(message, path, _change_lists(items, change))
 
     def _is_own(self, item: object) -> bool:
-        # Inside a pair, an item that is only a name or a signature is part of a claim too.
-        return any(self._me in (value, self._find_signer(value)) for _, value in find_claim_values((item, None)))
+        """Return whether this office's name or signature is in the claim of a list item."""
+        return any(self._me in (value, self._find_signer(value)) for _, value in find_claim_values(_wrap_item(item)))
 
     def _make_own_item(self, items: Any) -> Any:
-        """Take this office's item from a list, or adopt the first one, and set its optional fields to None."""
+        """Return this office's item of a list, or else the first one under its name, without optional fields."""
         item = next((candidate for candidate in items if self._is_own(candidate)), items[0])
-        wrapped_item = (item, None)  # as in `_is_own`
+        wrapped_item = _wrap_item(item)
         possible_authors = (self._find_signer(value) or value for _, value in find_claim_values(wrapped_item))
         author = next((name for name in possible_authors if name in self._offices), self._me)
         return clear_optional_fields(self.adopt_as_own(wrapped_item, author)[0])
 
     def remember_proofs(self, message: object) -> None:
-        """Keep the proofs of a message, to borrow them later."""
+        """Keep the proofs of a message, so that `with_borrowed_proof` can put them into a later one."""
         for path, proof in find_proofs(message):
             history = self._remembered_proofs.setdefault((type(message), path), [])
             if proof != () and proof not in history[-3:]:
@@ -371,6 +374,14 @@ def clear_optional_fields(value: Any) -> Any:
         )
 
     return rewrite_parts(value, clear_own_fields)
+
+
+def _wrap_item(item: object) -> tuple[object, None]:
+    """Wrap a list item so that `find_claim_values` also finds a bare name or signature.
+
+    That function looks only at the parts of a value. The None keeps the pair from being taken for a list of proofs.
+    """
+    return item, None
 
 
 def _change_lists(value: Any, change: Callable[[Any], Any]) -> Any:

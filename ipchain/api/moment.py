@@ -15,7 +15,7 @@ from markupsafe import Markup
 
 from ipchain.api.arguments import require_int, to_python_value
 from ipchain.api.errors import NoSuchName
-from ipchain.api.right import owners_told
+from ipchain.api.right import format_owners
 from ipchain.api.table import Table
 from ipchain.ecosystem.setup import build_genesis_state
 from ipchain.errors import UsageError, invariant
@@ -43,25 +43,25 @@ _REPLICA_EVENTS: Final = (BlockCommitted, OfficeStarted, OfficeStopped, OfficePa
 _RIGHT_COLUMNS: Final = (
     Column("right", "text", "name of the right"),
     Column("kind", "text", "patent, trade mark or design"),
-    Column("register", "text", "the office whose register it is"),
-    Column("status", "text", "its status in that register"),
+    Column("register", "text", "the office that keeps the register"),
+    Column("status", "text", "status of the right in that register"),
     Column("owners", "text", "owners of record, with their shares"),
-    Column("licensees", "text", "who has a licence in force"),
-    Column("height", "whole", "place of the newest entry about it"),
-    Column("classes", "text", "the classes that live in that register"),
+    Column("licensees", "text", "parties with a licence in force"),
+    Column("height", "whole", "height of the block with the latest entry on the right"),
+    Column("classes", "text", "Nice classes that are in force in that register"),
     Column("owners_in_law", "text", "owners under that register's law; empty if unknown"),
-    Column("interests", "text", "its pledges, seizures and insolvencies, in order of rank"),
-    Column("challenges", "text", "its challenges, each with its result"),
+    Column("interests", "text", "pledges, seizures and insolvencies in that register, in order of rank"),
+    Column("challenges", "text", "challenges in that register, each with its result"),
 )
 _MOTION_COLUMNS: Final = (
-    Column("motion", "text", "the id of the step that proposed it"),
-    Column("proposer", "text", "the office that proposed it"),
+    Column("motion", "text", "id of the step that proposed the motion"),
+    Column("proposer", "text", "the office that proposed the motion"),
     Column("status", "text", "open, adopted, rejected or lapsed"),
-    Column("yes", "text", "who voted for it"),
-    Column("no", "text", "who voted against it"),
-    Column("abstain", "text", "who abstained"),
-    Column("opened_us", "whole", "ledger time at which it was open"),
-    Column("closes_us", "whole", "ledger time from which ballots are late"),
+    Column("yes", "text", "offices that voted for the motion"),
+    Column("no", "text", "offices that voted against the motion"),
+    Column("abstain", "text", "offices that abstained"),
+    Column("opened_us", "whole", "ledger time at which the vote opened"),
+    Column("closes_us", "whole", "ledger time at which the vote closes"),
 )
 
 
@@ -114,7 +114,7 @@ class Registers:
 
     @property
     def suspended(self) -> tuple[str, ...]:
-        """The offices that may not write."""
+        """The offices that are suspended, and so may not submit entries."""
         return self._state.council.suspended_offices
 
     def right(self, name: str) -> RightView:
@@ -161,32 +161,40 @@ class OfficeThen:
         return f"OfficeThen({self.office} at {format_run_time(self.at_us)}: {self.running}{role}, height {self.height})"
 
 
-def seats_of(result: Result) -> dict[str, tuple[Result, OfficeId]]:
-    """Map each office to its ledger's result and its code. An office on several ledgers has names like `west/EM`."""
+def locate_offices(result: Result) -> dict[str, tuple[Result, OfficeId]]:
+    """Map the name of each office to the result of its ledger and to its code.
+
+    The name is the code, unless the office is on several ledgers: then it has one name for each, such as `west/EM`.
+    """
     ledgers = result.parts.values() or (result,)
-    seats = [(ledger, office.code) for ledger in ledgers for office in ledger.scenario.offices]
-    seat_counts = Counter(code for _, code in seats)
+    locations = [(ledger, office.code) for ledger in ledgers for office in ledger.scenario.offices]
+    ledger_counts = Counter(code for _, code in locations)
 
-    seats_by_name = {}
-    for ledger, code in seats:
-        name = code if seat_counts[code] == 1 else f"{ledger.scenario.ledger}/{code}"
-        seats_by_name[name] = (ledger, code)
-    return seats_by_name
+    locations_by_name = {}
+    for ledger, code in locations:
+        name = code if ledger_counts[code] == 1 else f"{ledger.scenario.ledger}/{code}"
+        locations_by_name[name] = (ledger, code)
+    return locations_by_name
 
 
-def seat_of(result: Result, name: str) -> tuple[Result, OfficeId]:
-    """Look up one name in `seats_of`. Raises NoSuchName."""
-    seats = seats_of(result)
-    if name not in seats:
-        qualified_names = [seat for seat in seats if seat.endswith(f"/{name}")]
-        raise NoSuchName("office in this run", name, qualified_names or seats)
-    return seats[name]
+def locate_office(result: Result, name: str) -> tuple[Result, OfficeId]:
+    """Return the result of the named office's ledger, and the office's code. Raises NoSuchName."""
+    locations = locate_offices(result)
+    if name not in locations:
+        qualified_names = [candidate for candidate in locations if candidate.endswith(f"/{name}")]
+        raise NoSuchName("office in this run", name, qualified_names or locations)
+    return locations[name]
+
+
+# The released names.
+seats_of = locate_offices
+seat_of = locate_office
 
 
 class Moment:
     """A snapshot of a run at one point in time."""
 
-    __slots__ = ("_memory", "_result", "at_us")
+    __slots__ = ("_execution_caches", "_result", "at_us")
 
     def __init__(self, result: Result, moment: str | int, memory: SharedExecutions) -> None:
         """Take `moment` as text with a unit, or as microseconds. Raises UsageError if it lies outside the run.
@@ -194,17 +202,17 @@ class Moment:
         `memory` caches block executions; all snapshots of a run with one ledger share it.
         """
         self._result = result
-        self._memory = {} if result.parts else {result.scenario.ledger: memory}
+        self._execution_caches = {} if result.parts else {result.scenario.ledger: memory}
         self.at_us: Final = _parse_time(moment, result.ended_at_us)
 
     @property
     def offices(self) -> Mapping[str, OfficeThen]:
         """Every office at this moment."""
-        return {name: self.office(name) for name in seats_of(self._result)}
+        return {name: self.office(name) for name in locate_offices(self._result)}
 
     def office(self, code: str) -> OfficeThen:
         """Reconstruct one office's state at this moment. Raises NoSuchName for an office that is not in the run."""
-        result, office = seat_of(self._result, code)
+        result, office = locate_office(self._result, code)
         records = [(now, event) for now, event in result.trace.compact if now <= self.at_us]
         running, height = _find_process_state(office, records)
         blocks = result.ledgers[office][:height]
@@ -221,7 +229,7 @@ class Moment:
 
     def _replay_blocks(self, result: Result, office: OfficeId, blocks: Sequence[BlockRecord]) -> ReplicatedState:
         ledger = result.scenario.ledger
-        execution_cache = self._memory.setdefault(ledger, SharedExecutions())
+        execution_cache = self._execution_caches.setdefault(ledger, SharedExecutions())
         state = build_genesis_state(result.scenario.whole, result.signatures, ledger, office, execution_cache)
         decisions = DecidedBlocks()
         for block in blocks:
@@ -291,8 +299,8 @@ def _is_leader(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> boo
             leadership.observe(now, event)
     if not leadership.tenures:
         return False
-    last_reign = leadership.tenures[-1]
-    return last_reign.until is None and last_reign.office == office
+    last_tenure = leadership.tenures[-1]
+    return last_tenure.until is None and last_tenure.office == office
 
 
 def _build_right_row(view: RightView, register: OfficeId, status: str) -> tuple[Value, ...]:
@@ -305,11 +313,11 @@ def _build_right_row(view: RightView, register: OfficeId, status: str) -> tuple[
         view.kind.value,
         register,
         status,
-        owners_told(view.owners),
+        format_owners(view.owners),
         ", ".join(view.licensees),
         view.newest_entry.height,
         ", ".join(map(str, classes)),
-        owners_told(owners_in_law),
+        format_owners(owners_in_law),
         ", ".join(f"{interest.sort} of {interest.holder}" for interest in interests),
         ", ".join(f"{challenge.ground} by {challenge.by}: {challenge.result}" for challenge in challenges),
     )

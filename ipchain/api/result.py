@@ -32,7 +32,7 @@ from ipchain.api.errors import DoesNotHold
 from ipchain.api.governance import Governance
 from ipchain.api.ledger import Ledger
 from ipchain.api.metrics import Metrics
-from ipchain.api.moment import Moment, seat_of, seats_of
+from ipchain.api.moment import Moment, locate_office, locate_offices
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.right import Right, right_of
 from ipchain.api.scenario import Scenario
@@ -402,7 +402,7 @@ class Result:
     @property
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Each office's replica of the ledger. An office on several ledgers has one of each, named like `west/EM`."""
-        return {OfficeId(name): part.ledgers[office] for name, (part, office) in seats_of(self._played).items()}
+        return {OfficeId(name): part.ledgers[office] for name, (part, office) in locate_offices(self._played).items()}
 
     @cached_property
     def parts(self) -> Mapping[str, "Result"]:
@@ -484,7 +484,7 @@ class Result:
 
     def ledger(self, office: str) -> Ledger:
         """Return one office's replica of the ledger at the end of the run. Raises NoSuchName."""
-        part, code = seat_of(self._played, office)
+        part, code = locate_office(self._played, office)
         return Ledger(code, part.ledgers[code], part.trace.compact)
 
     def at(self, moment: str | int) -> Moment:

@@ -59,7 +59,7 @@ class Right:
     @property
     def owners(self) -> str:
         """Owners of record at the end of the run, with their shares."""
-        return owners_told(self._life.owners)
+        return format_owners(self._life.owners)
 
     @property
     def licensees(self) -> tuple[str, ...]:
@@ -116,11 +116,15 @@ def right_of(result: Result, story: Story, name: str) -> Right:
     return Right(replace(histories[0], registers=tuple(registers.values()), entries=tuple(entries)))
 
 
-def owners_told(owners: Owners) -> str:
+def format_owners(owners: Owners) -> str:
     """Format a sole owner as `coast`, and co-owners with their shares as `coast 1/2, dune 1/2`."""
     if len(owners) == 1:
         return owners[0][0]
     return ", ".join(f"{party} {numerator}/{denominator}" for party, numerator, denominator in owners)
+
+
+owners_told = format_owners
+"""The released name of `format_owners`."""
 
 
 def _build_history_row(entry: Entered) -> tuple[Value, ...]:
@@ -134,7 +138,7 @@ def _build_history_row(entry: Entered) -> tuple[Value, ...]:
         entry.reason,
         entry.before,
         entry.after,
-        owners_told(entry.owners),
+        format_owners(entry.owners),
         entry.height,
         entry.index,
         entry.entry,

@@ -1,4 +1,14 @@
-"""Tracks each packet between ledgers and computes the metrics of their links, from the trace of the ecosystem."""
+"""Tracks each packet between ledgers and computes the metrics of their links, from the trace of all ledgers.
+
+A packet makes a round trip: a relayer carries it to the receiving ledger, which executes it, and carries the reply
+back, which *settles* it. `crossing_time` is the duration of that trip.
+
+Two metrics concern the delay with which a change to a shared right reaches the other ledgers (`metrics.crossed`):
+
+- `news_time` is that delay, until the last ledger has its copy. "News" is such a change on its way.
+- `crossed` counts the entries that were made during the delay, and that a single ledger would have judged differently.
+  The entry and the change cross like two letters in the post.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
@@ -44,7 +54,7 @@ class PacketJourney(Struct):
 
     The receiver executes the packet at `received_at`, and the sender its reply at `settled_at`. `relayed_at` and
     `reply_relayed_at` are when relayers submitted the proofs that were accepted. `reason` is why the receiver refused
-    it.
+    the packet, or empty. `signers` are the offices that signed the proof of the packet.
     """
 
     sender: str
@@ -112,7 +122,7 @@ class PacketJourneys:
         return iter(self.by_packet.values())
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Follow a packet one stage further."""
+        """Record the stage that a packet has reached, or the end of the run."""
         if type(event) is RunEnded:
             self.end = now
         elif type(event) is ProofCarried:
@@ -182,16 +192,18 @@ def compute_packet_metric(
     return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
 
-def _list_crossed_samples(window: PropagationEffects, _end: Micros) -> list[Sample]:
-    judged = [Sample(moment, moment, 0, office=office) for moment, office in window.compared_entries]
-    crossed = [Sample(entry.at, entry.at, 1, office=entry.office) for entry in window.crossed_entries]
-    return judged + crossed
+def _list_crossed_samples(effects: PropagationEffects, _end: Micros) -> list[Sample]:
+    """List a sample of 0 for each entry that was compared with a single ledger, and of 1 for each crossed entry."""
+    compared = [Sample(moment, moment, 0, office=office) for moment, office in effects.compared_entries]
+    crossed = [Sample(entry.at, entry.at, 1, office=entry.office) for entry in effects.crossed_entries]
+    return compared + crossed
 
 
-def _list_news_time_samples(window: PropagationEffects, end: Micros) -> list[Sample]:
+def _list_news_time_samples(effects: PropagationEffects, end: Micros) -> list[Sample]:
+    """List, for each change to a shared right, the time until the last ledger had its copy."""
     return [
         Sample(change.at, copied_at, copied_at - change.at)
-        for change, copied_at in window.propagation.iter_last_copies(end)
+        for change, copied_at in effects.propagation.iter_last_copies(end)
     ]
 
 
@@ -199,19 +211,19 @@ PROPAGATION_RULES: Final[Mapping[str, Callable[[PropagationEffects, Micros], lis
     "crossed": _list_crossed_samples,
     "news_time": _list_news_time_samples,
 }
-"""The samples of the metrics on the period in which a change has not yet reached the other ledgers."""
+"""For each metric on the propagation of changes between ledgers, the function that lists its samples."""
 
 
-def _compute_window_metric(
-    metric: str, window: PropagationEffects, stat: str, sample_filter: SampleFilter
+def _compute_propagation_metric(
+    metric: str, effects: PropagationEffects, stat: str, sample_filter: SampleFilter
 ) -> ValueAndCount:
     return compute_sample_statistic(
-        stat, select_sample_values(PROPAGATION_RULES[metric](window, sample_filter.end), sample_filter)
+        stat, select_sample_values(PROPAGATION_RULES[metric](effects, sample_filter.end), sample_filter)
     )
 
 
 class _EventCollector:
-    """The fold that keeps the events that `PropagationEffects` reads."""
+    """Collects the events that `PropagationEffects` needs."""
 
     watches: Final[tuple[type[Event], ...]] = PROPAGATION_EVENTS
 
@@ -229,7 +241,9 @@ def build_link_metric_fold(metric: str, scenario: Scenario) -> MetricFold:
         collector = _EventCollector()
 
         def rule(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-            return _compute_window_metric(metric, PropagationEffects(scenario, collector.records), stat, sample_filter)
+            return _compute_propagation_metric(
+                metric, PropagationEffects(scenario, collector.records), stat, sample_filter
+            )
 
         return MetricFold(rule, collector)
     journeys = PacketJourneys()
@@ -257,14 +271,14 @@ def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -
             )
         )
 
-    window = PropagationEffects(scenario, records)
-    window_measurements = (
+    effects = PropagationEffects(scenario, records)
+    propagation_measurements = (
         build_measurement(
-            LINK_METRICS[name], partial(_compute_window_metric, name, window, sample_filter=sample_filter), {}
+            LINK_METRICS[name], partial(_compute_propagation_metric, name, effects, sample_filter=sample_filter), {}
         )
         for name in PROPAGATION_RULES
     )
-    return (*packet_measurements, *measure_registry(scenario, records), *window_measurements)
+    return (*packet_measurements, *measure_registry(scenario, records), *propagation_measurements)
 
 
 class LinkDirection(Struct, frozen=True):
@@ -294,7 +308,7 @@ class LinkDirection(Struct, frozen=True):
 
     @property
     def min_offices_to_halt(self) -> int:
-        """The fewest offices of one ledger whose silence stops the link: it needs blocks and signatures of both."""
+        """The fewest offices of one ledger whose failure stops the link, which needs blocks and signatures of both."""
         counts = []
         for ledger in (self.sender, self.receiver):
             model = ledger.consensus.model
@@ -321,6 +335,7 @@ def list_directions(scenario: Scenario, journeys: Iterable[PacketJourney] = ()) 
 
 
 def _find_stopping_layer(journey: PacketJourney) -> Layer | None:
+    """Find the interoperability layer at which the packet failed; None if the receiver recorded it."""
     if journey.received_at is None:
         return Layer.TECHNICAL
     return get_layer(journey.reason, ReasonFamily.RIGHTS) if journey.reason else None

@@ -4,6 +4,9 @@ The main table is the one with the status and the dates. Tables with the same fi
 to it by number. A further row with the same number may add an owner, a class or a licence. If it differs in anything
 else, it is refused as a second right with a duplicate number, unless it is a later notice about the same right.
 
+A *notice* is one of several records that an office has published about one right over time, such as its application,
+its registration and its renewal. Each may repeat only part of the data.
+
 `reading` interprets the values afterwards.
 """
 
@@ -58,13 +61,14 @@ class JoinedRecord(Struct, gc=False):
     rows: list[RegisterRow]
     error: InvalidField | None = None
     notices: "tuple[JoinedRecord, ...]" = ()
-    """Further records about this right, if nothing shows which of them is the newest."""
+    """Further notices about this right. They are kept only if nothing shows which notice is the newest."""
 
 
 class SheetJoiner:
     """Joins the sheets of one register, at least one of which must have a column of numbers.
 
-    `stateless` lists the status words that say nothing about the state of a right.
+    `office` and `kind` apply to rows that state none. `stateless` lists the status words that say nothing about the
+    state of a right.
     """
 
     def __init__(
@@ -106,13 +110,14 @@ class SheetJoiner:
             self._join(sheet, by_key)
 
         nested_row_ids = {id(row) for sheet in self.main_sheets if not sheet.is_table for row in sheet.rows}
-        path_row_ids = nested_row_ids & {
+        # Only nested JSON and non-standard XML, whose records are found by a path, can hold several notices on a right.
+        possible_notice_ids = nested_row_ids & {
             id(row) for sheet in self.main_sheets if sheet.records_path for row in sheet.rows
         }
         groups = []  # the records that share a number, and whether they are notices about one right
         for group in by_key.values():
             if len(group) > 1:
-                are_notices = id(group[0].first_row) in path_row_ids and self._describe_same_right(group)
+                are_notices = id(group[0].first_row) in possible_notice_ids and self._describe_same_right(group)
                 groups.append((group, are_notices))
 
         if published and groups:
@@ -121,7 +126,8 @@ class SheetJoiner:
             table_groups = [group for group, _ in groups if id(group[0].first_row) not in nested_row_ids]
             _refuse_changed_owners(table_groups, records)
         for group, are_notices in groups:
-            self._merge(group, rows_add_up=id(group[0].first_row) not in nested_row_ids, are_notices=are_notices)
+            is_table = id(group[0].first_row) not in nested_row_ids
+            self._merge(group, allows_continuation_rows=is_table, are_notices=are_notices)
 
         self.duplicates.sort(key=lambda repeat: (repeat.file, repeat.row))
         return (record for record in records if record.rows)
@@ -148,12 +154,12 @@ class SheetJoiner:
 
                 text = _choose_number_text(row, multi_design_numbers)
                 try:
-                    is_name = (
-                        "is_name" in row.fields and len(text) <= _MAX_NAME_LENGTH and normalise_number_for_name(text)
-                    )
-                    number = text if is_name else parse_right_number(text, has_check_digits=self._has_check_digits)
-                except InvalidField as fault:
-                    records.append(JoinedRecord(row, "", [row], row.error or fault))
+                    if _has_name_for_number(row, text):
+                        number = text
+                    else:
+                        number = parse_right_number(text, has_check_digits=self._has_check_digits)
+                except InvalidField as error:
+                    records.append(JoinedRecord(row, "", [row], row.error or error))
                     if text:
                         record_above = None
                     continue
@@ -292,9 +298,8 @@ class SheetJoiner:
 
         # The main table's status and dates take precedence.
         overruled_fields = main_fields & {*_LIFECYCLE_FIELDS, "words", "office"}
-        blocks_by_key: dict[
-            RightKey, list[list[RegisterRow]]
-        ] = {}  # a block is a run of consecutive rows with one number
+        # A block is a run of consecutive rows with one number.
+        blocks_by_key: dict[RightKey, list[list[RegisterRow]]] = {}
         unmatched_rows: list[RegisterRow] = []
         previous_key = None
         for row in sheet.rows:
@@ -340,8 +345,12 @@ class SheetJoiner:
         register = self._identify_register(row) if by_kind else ""
         return register, number
 
-    def _merge(self, group: list[JoinedRecord], *, rows_add_up: bool, are_notices: bool) -> None:
-        """Keep the first record of a number, with what later rows add. Mark the others as repeated or refused."""
+    def _merge(self, group: list[JoinedRecord], *, allows_continuation_rows: bool, are_notices: bool) -> None:
+        """Merge the records that share a number into the first, and mark the others as duplicates or as refused.
+
+        With `allows_continuation_rows`, as in a flat table, a later row with the same status, dates and words adds its
+        owner, class or licence to the first. With `are_notices`, records that differ are kept as notices of the first.
+        """
         first = group[0]
         notices = []
         row_by_contents = {_freeze_contents(first): first.first_row.row}
@@ -355,7 +364,7 @@ class SheetJoiner:
                 )
                 later.rows = []
             elif later.error or (
-                rows_add_up and has_same_joined_rows and _is_continuation(first.first_row, later.first_row)
+                allows_continuation_rows and has_same_joined_rows and _is_continuation(first.first_row, later.first_row)
             ):
                 # A broken row may name a co-owner, so the right is not imported without it.
                 if later.error and not first.error:
@@ -382,6 +391,14 @@ def _choose_number_text(row: RegisterRow, multi_design_numbers: Collection[str])
     if not text.strip("0") or is_blank(text):  # a placeholder
         return read_registration_number(row.fields) or text
     return text
+
+
+def _has_name_for_number(row: RegisterRow, text: str) -> bool:
+    """Return whether the text is a right's name, which an ST.96 export writes where the right has no number.
+
+    The XML reader marks such a row with the field `is_name`.
+    """
+    return "is_name" in row.fields and len(text) <= _MAX_NAME_LENGTH and bool(normalise_number_for_name(text))
 
 
 def _find_co_owner_rows(sheet: RegisterSheet) -> set[int]:
@@ -479,7 +496,7 @@ _MAX_ORDINAL_LENGTH: Final = 4
 _WITH_DECIMALS: Final = re.compile(r"^(\d{1,8})[.,]0$")
 """A number to which a spreadsheet has added `.0`. In a longer number, the `0` can be a check digit."""
 _MAX_NAME_LENGTH: Final = 200
-"""In an ST.96 export, a right without a number has its name in that field."""
+"""The longest name that is accepted in place of a number."""
 _CHECK_DIGIT: Final = re.compile(r"[\d ]{5,}\.[1-9]")
 
 
@@ -528,6 +545,7 @@ def _attach_blocks(
 
 
 _MAX_PAIRS: Final = 10_000
+"""The most combinations of a record and a joined row for one number. Beyond it, the join counts as ambiguous."""
 
 
 def _is_continuation(first: RegisterRow, later: RegisterRow) -> bool:

@@ -8,7 +8,10 @@ A field that a later edition of the law added comes last, and is omitted from th
 entries keep their bytes. A default that has always been encoded is declared as a `default_factory`, which is never
 omitted.
 
-Throughout, `part_of` lists Nice classes, and a date is its proleptic Gregorian ordinal.
+Throughout, `part_of` lists Nice classes, and an empty one means all goods. A date is its proleptic Gregorian ordinal.
+A *reference* identifies an earlier entry, usually by the id of its step. The *signing office* submits the entry.
+
+The gateway shows the first sentence of each action's docstring to its users.
 """
 
 import re
@@ -26,16 +29,18 @@ _NO_RIGHT: Final = RightId("")
 _NOBODY: Final = PartyId("")
 
 Awaits = tuple[tuple[OfficeId, str], ...]
-"""Pairs of an office and a step, `advertise` or `grant`, which that office takes by a later entry and not at once."""
+"""Pairs of an office and a verb, `advertise` or `grant`: the office does this in a later entry, not automatically."""
 Homes = tuple[tuple[PartyId, str], ...]
 """Pairs of a party and the only state to which it is connected, for treaties that limit who may hold a right."""
 
 
 class Register(Struct, frozen=True, array_like=True, tag=70, omit_defaults=True):
-    """File a right at the signing office. `kind` is a value of `legal_profile.Kind`; `priority_of` may be empty.
+    """File a right at the signing office.
 
-    `transforms` names a right whose designation of this office fell with its basic mark.
-    `duties` are those that the registers of these offices follow; all others count as done.
+    `kind` is a value of `legal_profile.Kind`. `priority_of` names the earlier filing whose priority is claimed, if any.
+    `transforms` names an international registration whose designation of this office ended with its basic mark, and
+    which this filing replaces. `duties` are the pairs of an office and a fee or declaration that the registers track;
+    all others count as fulfilled.
     """
 
     right: RightId
@@ -53,7 +58,10 @@ class Register(Struct, frozen=True, array_like=True, tag=70, omit_defaults=True)
 
 
 class Extend(Struct, frozen=True, array_like=True, tag=71, omit_defaults=True):
-    """Designate further offices, asked for at the office of origin. An empty `route` is the usual one of the kind."""
+    """Request protection at further offices, through the office of origin.
+
+    An empty `route` means the usual treaty for the kind of right: Madrid, Hague or the PCT.
+    """
 
     right: RightId
     to: tuple[OfficeId, ...]
@@ -64,7 +72,7 @@ class Extend(Struct, frozen=True, array_like=True, tag=71, omit_defaults=True):
 
 
 class Answer(Struct, frozen=True, array_like=True, tag=72):
-    """A designated office takes the right into its own register, or refuses it with a reason code."""
+    """Accept a designation into the signing office's register, or refuse it with a reason code."""
 
     right: RightId
     accept: bool
@@ -72,13 +80,16 @@ class Answer(Struct, frozen=True, array_like=True, tag=72):
 
 
 class Assign(Struct, frozen=True, array_like=True, tag=73, omit_defaults=True):
-    """Hand over a share of the whole right, or some of its goods. `part_of` empty means all goods.
+    """Assign the right or a share of it, for all goods or some.
 
-    The share is `share_numerator/share_denominator` of the whole right, not of what the assignor holds.
-    `signed_on` is the day of the contract as proleptic ordinal, 0: the day on which it is submitted.
-    `consent` are the parties who agree, `knew_of` is the reference of an earlier deal that the assignee knew, and
-    `ordered` marks the order of a court. `together` are rights that are sold with it, each by an entry of its own.
-    `territory` empty means at all offices. `inherited`: the right passes on its owner's death.
+    - The share is `share_numerator/share_denominator` of the whole right, not of what the assignor holds.
+    - `signed_on` is the date of the contract; 0 means the day of submission.
+    - `consent` lists the parties who have consented.
+    - `knew_of` is the reference of an earlier deal of which the assignee had notice.
+    - `ordered` is true if a court has ordered the assignment.
+    - `together` lists the rights that are sold with this one, each by an entry of its own.
+    - `territory` lists the offices for which the right is assigned; empty means all.
+    - `inherited` is true if the right passes on its owner's death.
     """
 
     right: RightId
@@ -112,11 +123,11 @@ class RoyaltyTerms(Struct, frozen=True, array_like=True):
 
 
 class License(Struct, frozen=True, array_like=True, tag=74, omit_defaults=True):
-    """Allow use in a territory (offices) for a term; a term of 0, 0, 0 lasts as long as the right.
+    """Grant a licence for a territory and a term.
 
-    `part_of` empty means all goods; `signed_on` to `ordered` are as in `Assign`. `sublicence` says that
-    the licensee may grant sub-licences. A licence whose licensor is a licensee, not an owner, is itself a
-    sub-licence.
+    `territory` lists offices. If all three parts of the term are 0, the licence lasts as long as the right.
+    `sublicence` is true if the licensee may grant sub-licences; a licence whose licensor is a licensee is itself one.
+    `signed_on`, `consent`, `knew_of` and `ordered` are as in `Assign`.
     """
 
     right: RightId
@@ -137,13 +148,13 @@ class License(Struct, frozen=True, array_like=True, tag=74, omit_defaults=True):
 
 
 class Renew(Struct, frozen=True, array_like=True, tag=75):
-    """Keep the right in the signing office's register for a further term."""
+    """Renew the right in the signing office's register for a further term."""
 
     right: RightId
 
 
 class Surrender(Struct, frozen=True, array_like=True, tag=76, omit_defaults=True):
-    """Give the right up in the signing office's register. `by` empty: all owners of record together."""
+    """Surrender the right in the signing office's register. An empty `by` means all owners of record together."""
 
     right: RightId
     by: PartyId
@@ -153,7 +164,7 @@ class Surrender(Struct, frozen=True, array_like=True, tag=76, omit_defaults=True
 
 
 class Oppose(Struct, frozen=True, array_like=True, tag=77, omit_defaults=True):
-    """Object to the right in the signing office's register."""
+    """Oppose the right in the signing office's register."""
 
     right: RightId
     by: PartyId
@@ -162,9 +173,10 @@ class Oppose(Struct, frozen=True, array_like=True, tag=77, omit_defaults=True):
 
 
 class Decide(Struct, frozen=True, array_like=True, tag=78, omit_defaults=True):
-    """The office decides: `upheld` True is against the right, False lets it go on (or grants it).
+    """Decide an opposition, a challenge or an application.
 
-    `challenge` is the reference of the entry that is decided; empty: what is pending.
+    If `upheld` is true, the decision goes against the right. Otherwise the right is maintained, or granted.
+    `challenge` is the reference of the challenge to decide; empty means whatever is pending.
     """
 
     right: RightId
@@ -175,10 +187,10 @@ class Decide(Struct, frozen=True, array_like=True, tag=78, omit_defaults=True):
 
 
 class Correct(Struct, frozen=True, array_like=True, tag=79):
-    """Correct what an earlier entry said.
+    """Correct an earlier entry.
 
-    `entry` is its digest in hexadecimal, empty for the newest entry of the signing office; an empty `field` is a
-    remark.
+    `entry` is its digest in hexadecimal; empty means the signing office's latest entry. If `field` is empty, the
+    correction only adds a remark.
     """
 
     right: RightId
@@ -197,7 +209,7 @@ class Freeze(Struct, frozen=True, array_like=True, tag=80):
 
 
 class Unfreeze(Struct, frozen=True, array_like=True, tag=81):
-    """Allow dealings again."""
+    """Lift a freezing order, so that dealings with the right are allowed again."""
 
     right: RightId
     by: str
@@ -232,7 +244,7 @@ RECEIVED_PREFIX: Final = encode(Received("", b"", 0))[:4]
 
 
 class Challenge(Struct, frozen=True, array_like=True, tag=330):
-    """Attack the right in the signing office's register. `ground` is one of `items.GROUNDS`."""
+    """Challenge the right in the signing office's register. `ground` is one of `items.GROUNDS`."""
 
     right: RightId
     by: PartyId
@@ -240,17 +252,17 @@ class Challenge(Struct, frozen=True, array_like=True, tag=330):
     part_of: tuple[int, ...] = ()
     grounds: str = ""
     absolute: bool = False
-    """The invalidity rests on no earlier right."""
+    """True if invalidity is claimed on absolute grounds, and not because of an earlier right."""
 
 
 class Grant(Struct, frozen=True, array_like=True, tag=331):
-    """The office grants the application."""
+    """Grant the application."""
 
     right: RightId
 
 
 class Refuse(Struct, frozen=True, array_like=True, tag=332):
-    """The office refuses the application, or these classes of it."""
+    """Refuse the application, for all goods or some."""
 
     right: RightId
     part_of: tuple[int, ...] = ()
@@ -258,7 +270,7 @@ class Refuse(Struct, frozen=True, array_like=True, tag=332):
 
 
 class Use(Struct, frozen=True, array_like=True, tag=333):
-    """Record use of a mark. `by` empty: the owners. `day` is an ordinal, 0: the day of the entry."""
+    """Record the use of a mark. An empty `by` means the owners, and a `day` of 0 the day of the entry."""
 
     right: RightId
     by: PartyId
@@ -267,7 +279,7 @@ class Use(Struct, frozen=True, array_like=True, tag=333):
 
 
 class Pledge(Struct, frozen=True, array_like=True, tag=334):
-    """The owner `by` gives the right as security to the creditor `to`. The other fields are as in `Assign`."""
+    """Pledge the right as security. `by` is the owner and `to` the creditor; the other fields are as in `Assign`."""
 
     right: RightId
     by: PartyId
@@ -280,14 +292,14 @@ class Pledge(Struct, frozen=True, array_like=True, tag=334):
 
 
 class Seize(Struct, frozen=True, array_like=True, tag=335):
-    """The creditor `by` levies execution on the right."""
+    """Record a levy of execution on the right. `by` is the creditor."""
 
     right: RightId
     by: PartyId
 
 
 class Insolvency(Struct, frozen=True, array_like=True, tag=336):
-    """The owner `of` is insolvent."""
+    """Record the insolvency of an owner. `of` is that owner."""
 
     right: RightId
     of: PartyId
@@ -309,7 +321,7 @@ class EndLicence(Struct, frozen=True, array_like=True, tag=338):
 
 
 class Pay(Struct, frozen=True, array_like=True, tag=400):
-    """Pay a fee or a royalty. An `amount` of 0 is what is due. `by` and the licensor `to` may be empty."""
+    """Pay a fee or a royalty. An `amount` of 0 pays what is due. The payer `by` and licensor `to` may be empty."""
 
     right: RightId
     duty: str
@@ -320,7 +332,10 @@ class Pay(Struct, frozen=True, array_like=True, tag=400):
 
 
 class Deposit(Struct, frozen=True, array_like=True, tag=420):
-    """Date the contents that come with this entry. `right` may be empty; `kind` is one of `items.DEPOSIT_KINDS`."""
+    """Deposit the confidential contents of this entry, as evidence that they existed on this date.
+
+    `right` may be empty. `kind` is one of `items.DEPOSIT_KINDS`.
+    """
 
     right: RightId
     by: PartyId
@@ -337,7 +352,7 @@ class HandOut(Struct, frozen=True, array_like=True, tag=421):
 
 
 class Publish(Struct, frozen=True, array_like=True, tag=422):
-    """Open a deposit to everybody. `by` asks for it, and is empty on the day of release."""
+    """Publish the contents of a deposit. `by` is the requesting party; empty if the release date has come."""
 
     right: RightId
     office: OfficeId
@@ -354,20 +369,20 @@ class Erase(Struct, frozen=True, array_like=True, tag=423):
 
 
 class Death(Struct, frozen=True, array_like=True, tag=426):
-    """The author of a work, or the last of several, died on `day`: an ordinal, or 0 for the day of the entry."""
+    """Record the death of a work's author, or of its last surviving author. A `day` of 0 is the day of the entry."""
 
     right: RightId
     day: int = 0
 
 
 class Restore(Struct, frozen=True, array_like=True, tag=430):
-    """The office restores a right that has lapsed in its register, or else the priority that its filing missed."""
+    """Restore a right that has lapsed in the signing office's register, or else a priority claim that came late."""
 
     right: RightId
 
 
 class Advertise(Struct, frozen=True, array_like=True, tag=431):
-    """The office publishes the right for opposition."""
+    """Publish the right for opposition."""
 
     right: RightId
 
@@ -386,7 +401,7 @@ class Holding(Struct, frozen=True, array_like=True):
     """A right that existed before the ledger. Days are ordinals, 0 where unknown.
 
     `state` is a value of `lifecycle.State`. `owners` have equal shares. `territory` names the further offices at which
-    the right stands.
+    the right is protected.
     """
 
     right: RightId
@@ -405,7 +420,7 @@ class Holding(Struct, frozen=True, array_like=True):
 
 
 class HeldPledge(Struct, frozen=True, array_like=True):
-    """A pledge on an existing right. `entered_on` is an ordinal, 0 where unknown; empty `goods` are all."""
+    """A pledge on an existing right. `entered_on` is 0 where unknown, and empty `goods` mean all goods."""
 
     pledgee: PartyId
     entered_on: int
@@ -415,7 +430,7 @@ class HeldPledge(Struct, frozen=True, array_like=True):
 class Particulars(Struct, frozen=True, array_like=True):
     """The further details of an existing right, besides its `Holding`, that are kept since the edition 2027-01.
 
-    The right claims the priority of `priority_of`, and ranks from the ordinal `ranks_from`. It is a Madrid designation
+    The right claims the priority of `priority_of`, with the priority date `ranks_from`. It is a Madrid designation
     if `basic_mark` names a right of the office `basic_at`. Neither of those rights needs to be on the ledger.
     `licence_goods` has the classes of each of its licences, or is empty.
     """

@@ -1,4 +1,8 @@
-"""Starts simulated offices from disks that can fail, and drives `recovery.restart` for them.
+"""Starts simulated offices from disks that can fail, and runs the restart protocol (`recovery.restart`) for them.
+
+Before a restarted office votes, it asks its peers how many records it had when they last heard from it. If its disk has
+fewer, it may have forgotten votes, and is quarantined. A running office keeps polling its peers, which tells them its
+current record count.
 
 Not here: the disks (`faulty_disk`); the same for real processes (`ipchain.node.peer_recovery`).
 """
@@ -61,20 +65,20 @@ class Learner(Office):
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start to follow the others."""
-        return self._without_promises(super().start(now))
+        return self._drop_unsafe_effects(super().start(now))
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle an expired timer."""
-        return self._without_promises(super().timeout(now, timer))
+        return self._drop_unsafe_effects(super().timeout(now, timer))
 
     def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Ignore the request: a learner signs nothing."""
         return NOTHING
 
     def _receive_guarded(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-        return self._without_promises(self._receive_unguarded(now, sender, message))
+        return self._drop_unsafe_effects(self._receive_unguarded(now, sender, message))
 
-    def _without_promises(self, effects: Sequence[Effect]) -> Sequence[Effect]:
+    def _drop_unsafe_effects(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         return [
             effect
             for effect in effects
@@ -84,10 +88,10 @@ class Learner(Office):
 
 
 SET_BACK: Final = "set-back"
-"""The quarantine mark that comes from peers, not from the disk."""
+"""The reason for a quarantine if the disk looks intact, but peers know of records that it lacks."""
 
-_CUT_OFF_TICK_US: Final[Micros] = 5 * SECOND
-"""The tick of an office that has news only for peers that it cannot reach."""
+_CUT_OFF_POLL_INTERVAL_US: Final[Micros] = 5 * SECOND
+"""The polling interval of an office that cannot reach any of the peers that lack its current record count."""
 
 
 @dataclass(slots=True)
@@ -95,7 +99,8 @@ class _RecoveryInProgress:
     """The recovery of one start of an office.
 
     `acknowledged_counts` has the record count that each peer has acknowledged since its own start. A real node polls
-    for ever. Here the timer is suspended while a poll would bring no news, so idle time is free.
+    for ever. Here the timer is suspended while all peers know the current count, so that idle time costs no events.
+    `awaited` is what the last `PeersAwaited` event reported.
     """
 
     machine: restart.RestartProtocol
@@ -105,7 +110,7 @@ class _RecoveryInProgress:
 
 
 def needs_recovery(scenario: Scenario) -> bool:
-    """True if the scenario has a disk fault, a crash point or a new store. Otherwise plain disks suffice."""
+    """Return whether the scenario has a disk fault, a crash point or a new store. Otherwise plain disks suffice."""
     if any(isinstance(step.act, NewStore) for step in scenario.steps):
         return True
     faults = [fault.what for fault in scenario.faults]
@@ -156,14 +161,17 @@ class Recovery:
 
     def open_office(self, now: Micros, host: OfficeHost, config: OfficeConfig) -> Office | None:
         """Verify the disk and build the office from it; None if the disk is unusable."""
-        me, disk = host.office_id, self._disks[host.office_id]
+        me = host.office_id
+        disk = self._disks[me]
         diagnosis = self._diagnoses[me] = disk.open()
         host.on_sent = self._on_sent if diagnosis.may_vote else None  # messages from quarantine depend on no record
         is_file_lost = disk.has_lost_synced_records or diagnosis.state is StoreState.ABSENT or not disk.durable_records
         self._queries.last_heard.forget_on_restart(now, me, is_file_lost=is_file_lost)
         if diagnosis.state is not StoreState.NORMAL:
-            row = disk.quarantine_reasons[0] if diagnosis.state is StoreState.QUARANTINED else diagnosis.state.value
-            self._trace.record(now, StoreOpened(me, row, diagnosis.may_vote, len(disk.durable_records)))
+            store_condition = (
+                disk.quarantine_reasons[0] if diagnosis.state is StoreState.QUARANTINED else diagnosis.state.value
+            )
+            self._trace.record(now, StoreOpened(me, store_condition, diagnosis.may_vote, len(disk.durable_records)))
         if diagnosis.rule.action in {RecoveryAction.HALT, RecoveryAction.REFUSE}:
             return None
         config = replace(config, records=tuple(host.records))
@@ -177,18 +185,20 @@ class Recovery:
 
     def begin(self, now: Micros, host: OfficeHost) -> None:
         """Run the recovery of an office that was just opened. Its inputs wait until it may start."""
-        me, office = host.office_id, host.office
+        me = host.office_id
+        office = host.office
         assert office is not None
         deployment = restart.Deployment(
             (host.start_number,),
-            # A disk falls back at a power cut or a restore. A node sees either, but not whether anything was lost.
+            # A power cut or a restore from backup can lose synced records. A real node detects that either has
+            # happened, but not whether records were lost.
             may_be_copy=self._disks[me].has_lost_synced_records,
             known_height=max(office.height, self._store_heights.get(me, 0)),
-            decides_alone=decides_alone(self._model, len(self._peers(host)) + 1) and office.status.leader == me,
+            decides_alone=decides_alone(self._model, len(self._list_peers(host)) + 1) and office.status.leader == me,
         )
         record_count = len(self._disks[me].durable_records)
         machine = restart.RestartProtocol(
-            self._peers(host),
+            self._list_peers(host),
             self._model,
             self._diagnoses[me],
             record_count,
@@ -196,24 +206,27 @@ class Recovery:
             deployment=deployment,
         )
         self._recoveries[me] = _RecoveryInProgress(machine)
-        for peer, start in self._recoveries.items():
-            start.acknowledged_counts.pop(me, None)
-            self._wake(now, peer)
+        for peer, recovery in self._recoveries.items():
+            recovery.acknowledged_counts.pop(me, None)
+            self._resume_polling(now, peer)
         host.is_busy = True
         host.update_receiver()
-        self._carry_out(now, host, machine, machine.start())
+        self._perform_outputs(now, host, machine, machine.start())
 
-    def _carry_out(
+    def _perform_outputs(
         self, now: Micros, host: OfficeHost, machine: restart.RestartProtocol, outputs: Sequence[restart.RestartOutput]
     ) -> None:
-        me, start_number, disk = host.office_id, host.start_number, self._disks[host.office_id]
-        start = self._recoveries[me]
+        """Perform the actions that the restart protocol has asked for."""
+        me = host.office_id
+        start_number = host.start_number
+        disk = self._disks[me]
+        recovery = self._recoveries[me]
 
         def is_running() -> bool:
             return host.start_number == start_number and host.office is not None
 
         def answer_query(records: int | None, then: Micros, peer: OfficeHost) -> tuple[Height, HeardMessage | None]:
-            """Answer at the peer. A voter's query also states its record count, as every frame does."""
+            """Build the peer's reply. The query of a voting office carries its record count, like every frame."""
             assert peer.office is not None
             if records is not None and is_running():
                 self._max_sent_record_counts[me] = max(self._max_sent_record_counts[me], records)
@@ -227,32 +240,32 @@ class Recovery:
             if records is None:
                 machine.record_peer_status(peer, height, last_message.start_number if last_message else 0)
             else:
-                start.acknowledged_counts[peer] = records
+                recovery.acknowledged_counts[peer] = records
             answer = (last_message.record_count, last_message.start_number) if last_message else (None, 0)
-            self._carry_out(then, host, machine, machine.handle_last_heard(peer, *answer))
+            self._perform_outputs(then, host, machine, machine.handle_last_heard(peer, *answer))
 
-        def on_record(place: int, then: Micros, record: Record | None) -> None:
-            if record is not None and any(fault.position == place for fault in disk.list_damaged_records()):
-                disk.repair(place, record)
-                self._carry_out(then, host, machine, machine.handle_record_written(place))
+        def on_record(position: int, then: Micros, record: Record | None) -> None:
+            if record is not None and any(fault.position == position for fault in disk.list_damaged_records()):
+                disk.repair(position, record)
+                self._perform_outputs(then, host, machine, machine.handle_record_written(position))
 
         def timeout(then: Micros) -> None:
             if not is_running():
                 return
-            if (awaited := machine.awaited_quorum) and awaited != start.awaited:
-                start.awaited = awaited
+            if (awaited := machine.awaited_quorum) and awaited != recovery.awaited:
+                recovery.awaited = awaited
                 self._trace.record(then, PeersAwaited(me, *awaited))
             if machine.state in {
                 restart.RestartState.VOTING,
                 restart.RestartState.LEARNER,
-            } and not self._uninformed_peers(host):
-                start.suspended_timer = timeout
+            } and not self._list_uninformed_peers(host):
+                recovery.suspended_timer = timeout
             else:
-                self._carry_out(then, host, machine, machine.handle_timeout())
+                self._perform_outputs(then, host, machine, machine.handle_timeout())
 
         for output in outputs:
             if not is_running():
-                return  # it crashed during `Start`
+                return  # it crashed during `StartOffice`
             match output:
                 case restart.AskLastHeard(peer):
                     records = len(disk.durable_records) if machine.state is restart.RestartState.VOTING else None
@@ -265,12 +278,14 @@ class Recovery:
                         partial(on_reply, peer, records),
                         is_poll=is_poll,
                     )
-                case restart.AskRecord(peer, place, digest):
-                    self._queries.ask(now, host, peer, partial(self._find, digest), partial(on_record, place))
+                case restart.AskRecord(peer, position, digest):
+                    self._queries.ask(now, host, peer, partial(self._find_record, digest), partial(on_record, position))
                 case restart.SetTimer(after_us):
-                    self._scheduler.at(now + (_CUT_OFF_TICK_US if self._is_cut_off(host) else after_us), timeout)
+                    self._scheduler.at(
+                        now + (_CUT_OFF_POLL_INTERVAL_US if self._is_cut_off(host) else after_us), timeout
+                    )
                 case restart.StartOffice():
-                    self._release(now, host)
+                    self._finish_recovery(now, host)
                 case restart.QuarantineStore():
                     disk.quarantine(SET_BACK)
                     self._restart(now, me)
@@ -279,29 +294,35 @@ class Recovery:
                 case _:
                     invariant(False, "recovery.one-process-per-office", output=output)
 
-    def _uninformed_peers(self, host: OfficeHost) -> list[OfficeHost]:
-        """The running peers to which a poll of this office would be news."""
-        start, records = self._recoveries[host.office_id], len(host.disk.durable_records)
-        if start.machine.state is not restart.RestartState.VOTING:
+    def _list_uninformed_peers(self, host: OfficeHost) -> list[OfficeHost]:
+        """List the running peers that have not acknowledged this office's current record count."""
+        recovery = self._recoveries[host.office_id]
+        records = len(host.disk.durable_records)
+        if recovery.machine.state is not restart.RestartState.VOTING:
             return []
-        peers = (self._hosts[peer] for peer in self._peers(host) if start.acknowledged_counts.get(peer) != records)
+        peers = (
+            self._hosts[peer] for peer in self._list_peers(host) if recovery.acknowledged_counts.get(peer) != records
+        )
         return [peer for peer in peers if peer.office is not None]
 
     def _is_cut_off(self, host: OfficeHost) -> bool:
-        peers, link = self._uninformed_peers(host), self._network.get_link
-        return bool(peers) and not any(link(host.office_id, peer.office_id).is_open for peer in peers)
+        """Return whether some peers lack this office's record count, and it can reach none of them."""
+        peers = self._list_uninformed_peers(host)
+        get_link = self._network.get_link
+        return bool(peers) and not any(get_link(host.office_id, peer.office_id).is_open for peer in peers)
 
-    def _wake(self, now: Micros, office: OfficeId) -> None:
-        start = self._recoveries[office]
-        if start.suspended_timer is not None:
-            self._scheduler.at(now + restart.TICK_US, start.suspended_timer)
-            start.suspended_timer = None
+    def _resume_polling(self, now: Micros, office: OfficeId) -> None:
+        """Resume the office's polling timer if it is suspended."""
+        recovery = self._recoveries[office]
+        if recovery.suspended_timer is not None:
+            self._scheduler.at(now + restart.TICK_US, recovery.suspended_timer)
+            recovery.suspended_timer = None
 
-    def _find(self, digest: bytes, _now: Micros, peer: OfficeHost) -> Record | None:
+    def _find_record(self, digest: bytes, _now: Micros, peer: OfficeHost) -> Record | None:
         return self._disks[peer.office_id].find_record(digest)
 
-    def _release(self, now: Micros, host: OfficeHost) -> None:
-        # The office starts first, and then gets the inputs that have waited.
+    def _finish_recovery(self, now: Micros, host: OfficeHost) -> None:
+        """Start the office, and then deliver the inputs that arrived during its recovery."""
         waiting = list(host.inbox)
         host.inbox.clear()
         host.is_busy = False
@@ -312,11 +333,14 @@ class Recovery:
 
     def _start(self, now: Micros, host: OfficeHost) -> None:
         """Record the start and the events of blocks that were stored but not reported, then start the office."""
-        office, me = host.office, host.office_id
+        me = host.office_id
+        office = host.office
         assert office is not None
-        height, reported = office.height, None
+        height = office.height
+        reported = None
         if self._diagnoses[me].may_vote:
-            reported, disk = self._reported_heights[me], self._disks[me]
+            reported = self._reported_heights[me]
+            disk = self._disks[me]
             if (
                 disk.has_lost_synced_records
                 and height < reported
@@ -339,7 +363,7 @@ class Recovery:
         """Note the height of a block that an office has reported."""
         assert isinstance(event, BlockCommitted)
         self._reported_heights[event.office] = max(self._reported_heights[event.office], event.height)
-        self._wake(now, event.office)
+        self._resume_polling(now, event.office)
 
     def _observe_stop(self, now: Micros, event: Event) -> None:
         assert isinstance(event, OfficeStopped)
@@ -349,9 +373,10 @@ class Recovery:
         self, now: Micros, host: OfficeHost, receivers: Sequence[OfficeId], arrivals: Sequence[Micros]
     ) -> None:
         """Record a message of an office that is not quarantined."""
-        me, records = host.office_id, len(host.disk.durable_records)
+        me = host.office_id
+        records = len(host.disk.durable_records)
         if records > self._max_sent_record_counts[me]:
-            self._wake(now, me)
+            self._resume_polling(now, me)
             if arrivals.count(NEVER) < len(arrivals):
                 self._max_sent_record_counts[me] = records
         self._queries.last_heard.record_sent(now, me, receivers, arrivals, records, host.start_number)
@@ -401,8 +426,8 @@ class Recovery:
         self._queries.last_heard.forget_sender(office)
         self._reported_heights[office], self._max_sent_record_counts[office] = reported, 0
 
-    def _peers(self, host: OfficeHost) -> tuple[OfficeId, ...]:
-        """The other offices on its ledger."""
+    def _list_peers(self, host: OfficeHost) -> tuple[OfficeId, ...]:
+        """List the other offices on the same ledger."""
         return tuple(peer for peer in host.peer_ids if self._hosts[peer].refounding_step == host.refounding_step)
 
     def break_disk(self, now: Micros, office: OfficeId, how: DiskFaultMode) -> None:

@@ -1,9 +1,12 @@
-"""Simulates the emergency clause: offices that lost their quorum sign the last block and new members, and start anew.
+"""Simulates a refounding: under the emergency clause, offices that have lost their quorum continue with fewer members.
 
-The offices that are *present* run on the ledger of the office that refounds, and reach it over open links. The last
-block is the newest that one of them has. Each new member gets those blocks, and one more with the signatures. It keeps
-its own entries, forgets its votes, and from then on hears only offices of the new ledger, as under a new network name.
-An office that the new members admit later moves in the same way.
+One office starts the refounding. The *reachable* offices are those that run on its ledger and are connected to it,
+directly or through others. The longest chain among them is continued with one more block, in which enough signers
+endorse that chain's head and the new members.
+
+Each new member restarts from these blocks. It keeps its own submissions, loses its consensus votes, and from then on
+receives messages only from offices of the new ledger. An office that is admitted later moves in the same way.
+A ledger is identified by the id of the step that refounded it; the original ledger has the empty id.
 
 Not here: verifying the signatures (`ipchain.office.state`), and the new consensus (`ipchain.consensus.renumbered`).
 """
@@ -50,9 +53,9 @@ from ipchain.trace import (
 
 
 class _RefoundedLedger(NamedTuple):
-    """A refounded ledger: the event of its first member, and the blocks with which it began."""
+    """A refounded ledger: the event that is recorded for each office that moves to it, and its initial blocks."""
 
-    first_event: Refounded
+    refounding: Refounded
     blocks: tuple[BlockRecord, ...]
 
 
@@ -91,10 +94,10 @@ class Refoundings:
         self._unreachable_receivers = {office: _UnreachableReceiver(office, trace) for office in hosts}
         self._ledgers: dict[str, _RefoundedLedger] = {}
         self.reported_heights: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
-        """The newest block of its ledger that each office has reported."""
+        """The greatest height that each office has reported on its current ledger."""
         self._last_block_at: dict[OfficeId, Micros] = dict.fromkeys(hosts, 0)
         self._quorum_since: dict[OfficeId, tuple[bool, Micros]] = dict.fromkeys(hosts, (True, 0))
-        """Whether each office reaches a quorum, and since when that is so."""
+        """For each office: whether it can reach a quorum, and when that last changed."""
         changes = (OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, OfficeHalted)
         trace.listen(
             {
@@ -112,28 +115,29 @@ class Refoundings:
 
     def _update_quorums(self, now: Micros) -> None:
         for code in self._hosts:
-            reaches = self._has_quorum(self._find_reachable(code))
-            if reaches != self._quorum_since[code][0]:
-                self._quorum_since[code] = (reaches, now)
+            has_quorum = self._has_quorum(self._find_reachable(code))
+            if has_quorum != self._quorum_since[code][0]:
+                self._quorum_since[code] = (has_quorum, now)
 
     def _find_reachable(self, code: OfficeId) -> dict[OfficeId, Office]:
         """Return this office and the running offices of its ledger that it reaches, directly or through others."""
-        ledger, link = self._hosts[code].refounding_step, self._world.get_link
+        ledger_id = self._hosts[code].refounding_step
+        get_link = self._world.get_link
         running = {
             other: host.office
             for other, host in self._hosts.items()
-            if host.office is not None and host.refounding_step == ledger and not host.is_paused
+            if host.office is not None and host.refounding_step == ledger_id and not host.is_paused
         }
         reached = [code] if code in running else []
         for via in reached:  # a breadth-first search: the list grows during the loop
             for peer in running:
-                if peer not in reached and link(via, peer).is_open and link(peer, via).is_open:
+                if peer not in reached and get_link(via, peer).is_open and get_link(peer, via).is_open:
                     reached.append(peer)
         return {office: running[office] for office in reached}
 
-    def _has_quorum(self, present: Mapping[OfficeId, Office]) -> bool:
+    def _has_quorum(self, reachable: Mapping[OfficeId, Office]) -> bool:
         voters = {
-            code: office for code, office in present.items() if office.status.role not in {"quarantined", "halted"}
+            code: office for code, office in reachable.items() if office.status.role not in {"quarantined", "halted"}
         }
         if not voters:
             return False
@@ -141,25 +145,26 @@ class Refoundings:
         members = newest.roster.at(newest.height)
         if self._model.rests_on_one(len(members)):
             return newest.status.leader in voters
-        present_weight = sum(member.weight for member in members.members if member.office in voters)
-        return present_weight >= self._model.quorum(sum(members.weights))
+        reachable_weight = sum(member.weight for member in members.members if member.office in voters)
+        return reachable_weight >= self._model.quorum(sum(members.weights))
 
-    def _check_waiting_period(self, now: Micros, present: Mapping[OfficeId, Office], after_us: Micros) -> str:
-        """Return a refusal unless the quorum has been lost for `after_us`.
+    def _check_waiting_period(self, now: Micros, reachable: Mapping[OfficeId, Office], after_us: Micros) -> str:
+        """Return the reason to refuse a refounding, or an empty string if the quorum has been lost for `after_us`.
 
-        Connected offices have no quorum either if an entry has been pending all that time, as with Byzantine members.
+        The quorum also counts as lost if enough offices are connected, but an entry has been pending all that time,
+        for example because Byzantine members block it.
         """
-        code, office = next(iter(present.items()))
-        reaches, since = self._quorum_since[code]
-        since = max(since, *(self._last_block_at[member] for member in present))
-        if not reaches:
+        code, office = next(iter(reachable.items()))
+        has_quorum, since = self._quorum_since[code]
+        since = max(since, *(self._last_block_at[member] for member in reachable))
+        if not has_quorum:
             return "too-soon" if now - since < after_us else ""
-        waits_us = (
+        pending_us = (
             0
             if office.oldest_pending_since is None
             else self._hosts[code].local_time(now) - office.oldest_pending_since
         )
-        return "quorum-exists" if min(waits_us, now - since) < after_us else ""
+        return "quorum-exists" if min(pending_us, now - since) < after_us else ""
 
     def _observe_commit(self, now: Micros, event: Event) -> None:
         assert isinstance(event, BlockCommitted)
@@ -170,21 +175,27 @@ class Refoundings:
     # ---- the step --------------------------------------------------------------------------------
 
     def refound(self, now: Micros, on: date, step: str, act: Refound) -> str:
-        """Begin a new ledger. Return the reason for a refusal, or an empty string."""
+        """Refound the ledger as the step with this id asks, on the legal date `on`.
+
+        Return the reason for a refusal, or an empty string.
+        """
         clause = self._world.scenario.governance.settings.emergency
         assert clause is not None, step
         self._update_quorums(now)
-        present = self._find_reachable(act.at_office)
-        if not present:
+        reachable = self._find_reachable(act.at_office)
+        if not reachable:
             return "member-absent"
-        if reason := self._check_waiting_period(now, present, clause.after_us):
+        if reason := self._check_waiting_period(now, reachable, clause.after_us):
             return reason
-        holder = max(present, key=lambda code: len(list_block_records(self._hosts[code].records)))
-        blocks = list_block_records(self._hosts[holder].records)
+
+        longest_chain_office = max(reachable, key=lambda code: len(list_block_records(self._hosts[code].records)))
+        blocks = list_block_records(self._hosts[longest_chain_office].records)
         copies = {
-            code: self._with_blocks(code, blocks) for code in present if self._can_read_schema(code, present[holder])
+            code: self._build_copy_with_blocks(code, blocks)
+            for code in reachable
+            if self._can_read_schema(code, reachable[longest_chain_office])
         }
-        members = present[holder].state.council.constitution.members
+        members = reachable[longest_chain_office].state.council.constitution.members
         signers = [code for code in clause.signers if code in copies and code in members]
         payload = encode(Refounding(blocks[-1].header.digest if blocks else GENESIS, act.members))
         signatures = {}
@@ -195,40 +206,43 @@ class Refoundings:
             return "too-few-signers"
         if not copies.keys() >= set(act.members):
             return "member-absent"
+
         endorsements = sorted((code, signature) for code, signature in signatures.items() if code != act.at_office)
         request = Endorsed(REFOUND, payload, tuple(endorsements))
         persisted = _list_persisted(copies[act.at_office].submit(now, on, step, request))
         if not persisted:
-            return "too-few-signers"  # the office that enters it has no key
+            return "too-few-signers"  # the refounding office has no key to sign the entry
         (submission,) = persisted
         assert isinstance(submission, SubmissionRecord), submission
+
         host = self._hosts[act.at_office]
         batch = Batch(act.at_office, now, (submission.entry,))
         (block,) = list_block_records(
             _list_persisted(build_office_without_consensus(host.config, blocks, [(batch, None)]).start(now))
         )
-        name, head, *_ = block.header.hex_digests
-        began = Refounded(
+        new_head, head, *_ = block.header.hex_digests
+        refounding = Refounded(
             act.at_office,
             step,
             act.at_office,
             host.refounding_step,
             len(blocks),
             head,
-            name,
+            new_head,
             act.members,
             tuple(sorted(signatures)),
         )
-        self._ledgers[step] = _RefoundedLedger(began, (*blocks, block))
+        self._ledgers[step] = _RefoundedLedger(refounding, (*blocks, block))
         host.inherited_records = (*host.inherited_records, submission)
         self._move(now, act.members, step)
         return ""
 
-    def _can_read_schema(self, code: OfficeId, holder: Office) -> bool:
+    def _can_read_schema(self, code: OfficeId, newest_office: Office) -> bool:
         schema = self._hosts[code].config.schema
-        return schema is None or schema >= holder.state.settings.schema
+        return schema is None or schema >= newest_office.state.settings.schema
 
-    def _with_blocks(self, code: OfficeId, blocks: Sequence[BlockRecord]) -> Office:
+    def _build_copy_with_blocks(self, code: OfficeId, blocks: Sequence[BlockRecord]) -> Office:
+        """Build a temporary copy of the office that has executed these blocks, so that it can sign on top of them."""
         host = self._hosts[code]
         return build_office_without_consensus(host.config, (*_list_own_entries(host), *blocks))
 
@@ -236,38 +250,50 @@ class Refoundings:
 
     def _observe_enactment(self, now: Micros, event: Event) -> None:
         assert isinstance(event, DecisionEnacted)
-        ledger, admitted = self._hosts[event.office].refounding_step, OfficeId(event.concerns)
-        is_news = bool(ledger) and event.height > len(self._ledgers[ledger].blocks)
-        if is_news and event.kind == "admit-office" and admitted in self._hosts and self._model.next_epoch:
-            self._world.at(now, partial(self._admit, admitted, ledger))
+        ledger_id = self._hosts[event.office].refounding_step
+        admitted = OfficeId(event.concerns)
+        # An office that executes the inherited blocks again also reports the decisions in them.
+        is_after_refounding = bool(ledger_id) and event.height > len(self._ledgers[ledger_id].blocks)
+        if is_after_refounding and event.kind == "admit-office" and admitted in self._hosts and self._model.next_epoch:
+            self._world.at(now, partial(self._admit, admitted, ledger_id))
 
-    def _admit(self, code: OfficeId, ledger: str, now: Micros) -> None:
-        if self._hosts[code].refounding_step != ledger:
-            self._move(now, (code,), ledger)
+    def _admit(self, code: OfficeId, ledger_id: str, now: Micros) -> None:
+        if self._hosts[code].refounding_step != ledger_id:
+            self._move(now, (code,), ledger_id)
 
-    def _move(self, now: Micros, offices: Sequence[OfficeId], ledger: str) -> None:
-        began, blocks = self._ledgers[ledger]
-        make_core = build_core_factory(apply_refounding(self._world.scenario, began.by, began.members))
+    def _move(self, now: Micros, offices: Sequence[OfficeId], ledger_id: str) -> None:
+        """Restart these offices on the refounded ledger, and disconnect them from the offices of other ledgers."""
+        refounding, blocks = self._ledgers[ledger_id]
+        make_core = build_core_factory(apply_refounding(self._world.scenario, refounding.by, refounding.members))
         moving = [self._hosts[code] for code in offices]
         for host in moving:
             host.crash(now)
         for host in moving:
-            code, old_blocks = host.office_id, list_block_records(host.records)
+            code = host.office_id
+            old_blocks = list_block_records(host.records)
             pairs = enumerate(zip(old_blocks, blocks, strict=False))
-            shared = next((height for height, (old, new) in pairs if old.header != new.header), began.last_block)
-            self.reported_heights[code] = min(self.reported_heights[code], shared)
-            host.refounding_step, host.inherited_records = ledger, (*_list_own_entries(host), *blocks)
+            common_height = next(
+                (height for height, (old, new) in pairs if old.header != new.header), refounding.last_block
+            )
+            self.reported_heights[code] = min(self.reported_heights[code], common_height)
+            host.inherited_records = (*_list_own_entries(host), *blocks)
+            host.refounding_step = ledger_id
             host.config = replace(host.config, make_core=make_core)
             host.disk.erase()
             if self._recovery is not None:
                 self._recovery.reset_after_refounding(code, self.reported_heights[code])
-            self._world.record(now, replace(began, office=code))
+            self._world.record(now, replace(refounding, office=code))
+
         for host in self._hosts.values():
-            same = {code for code, other in self._hosts.items() if other.refounding_step == host.refounding_step}
+            same_ledger = {code for code, other in self._hosts.items() if other.refounding_step == host.refounding_step}
             host.connect(
-                {code: (self._receivers if code in same else self._unreachable_receivers)[code] for code in self._hosts}
+                {
+                    code: (self._receivers if code in same_ledger else self._unreachable_receivers)[code]
+                    for code in self._hosts
+                }
             )
-        # Messages that are under way to or from these offices belong to the old ledger.
+
+        # Messages that are in flight to or from these offices belong to the old ledger.
         receivers = {*self._hosts.values(), *self._receivers.values()}
         self._scheduler.remove(
             lambda entry: entry[1] in receivers and (entry[1].office_id in offices or entry[2] in offices)

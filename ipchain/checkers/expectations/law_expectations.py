@@ -1,8 +1,12 @@
 """Checkers for the legal expectations `confidential`, `deal`, `legal_effect`, `owed`, `ranks_from` and `settles`.
 
-Each office reports on its own register, under its own law, at the end of the run. A stopped office reports nothing, so
-a check that needs it is not tested, unless another office already fails it. Coverage is not tested while any office is
-stopped, because the act may have addressed that office.
+At the end of the run, each office reports on its own register under its own law, in events such as `EffectShown` and
+`RankShown`. A checker collects these reports and compares them with its expectation. A stopped office reports nothing,
+so a check that needs its report is not tested, unless another office's report already violates it.
+
+An act's *coverage* is the share of the offices concerned at which it binds third parties. It is not tested while any
+office is stopped, because the act may concern that office. Its *gap* at an office is the number of days from the
+contract until it binds third parties there.
 
 The rules are in `ipchain.rights.legal_effect`, `ipchain.rights.settling` and `ipchain.identity.confidential`.
 """
@@ -49,7 +53,7 @@ from ipchain.trace import (
 
 
 class ConfidentialityChecker:
-    """Checks who can read a confidential text. Every office tries at the end; only the named ones may succeed."""
+    """Checks that exactly the expected offices can read a confidential text. Every office tries to at the end."""
 
     __slots__ = ("_attempts", "_check", "_ending", "_expectation", "_is_deposit", "_possible_readers", "id")
     watches: Final[tuple[type[Event], ...]] = (ContentsTried, DepositShown, *RunEnding.watches)
@@ -62,13 +66,13 @@ class ConfidentialityChecker:
         self._ending = RunEnding()
         self._is_deposit = False
         self._possible_readers = set(self._check.readers)
-        """The offices that should read it, or were given a deposit. If one is stopped, the check is not tested."""
+        """The expected readers and the holders of a deposit. If any of them is stopped, the check is not tested."""
         self._attempts: dict[OfficeId, tuple[str, TimedEvent]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record each attempt to read."""
         if type(event) is ContentsTried:
-            # An office on two ledgers tries twice.
+            # An office on two ledgers tries on each, and counts as a reader if either attempt succeeds.
             if event.act == self._check.step and (event.came_of_it == "read" or event.office not in self._attempts):
                 self._attempts[event.office] = (event.came_of_it, (now, event))
         elif type(event) is DepositShown:
@@ -83,22 +87,22 @@ class ConfidentialityChecker:
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.check_completed(end):
-            return cut_short
+        if incomplete_result := self._ending.check_completed(end):
+            return incomplete_result
 
-        checks = len(self._attempts)
+        check_count = len(self._attempts)
         if mismatches := dict(self._find_mismatches()):
             evidence = tuple(self._attempts[office][1] for office in mismatches if office in self._attempts)[:3]
             sentence = observation_sentence("observed:confidential.otherwise", what=tuple(mismatches.values()))
-            return CheckResult(Finding.DOES_NOT_HOLD, sentence, checks, end, tuple(mismatches), evidence)
+            return CheckResult(Finding.DOES_NOT_HOLD, sentence, check_count, end, tuple(mismatches), evidence)
         if stopped := tuple(sorted(self._possible_readers.intersection(self._ending.stopped_offices))):
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
 
         if non_readers := tuple(office for office in self._attempts if office not in self._check.readers):
             sentence = observation_sentence("observed:confidential", readers=self._check.readers, others=non_readers)
-            return CheckResult(Finding.HOLDS, sentence, checks)
+            return CheckResult(Finding.HOLDS, sentence, check_count)
         if self._is_deposit:
-            return CheckResult(Finding.HOLDS, observation_sentence("observed:confidential.all"), checks)
+            return CheckResult(Finding.HOLDS, observation_sentence("observed:confidential.all"), check_count)
         return build_untested_result(observation_sentence("confidential.nobody-else", step=self._check.step))
 
     def _find_mismatches(self) -> Iterator[tuple[OfficeId, Sentence]]:
@@ -117,7 +121,7 @@ class ConfidentialityChecker:
 
 
 class DealChecker:
-    """Checks that a deal of several steps is completed, fails as a whole, or ends half-done."""
+    """Checks how a deal of several steps ends: all steps final, all refused, or some of each (`half-done`)."""
 
     __slots__ = ("_check", "_deals", "_expectation", "_timeline", "id")
     watches: Final[tuple[type[Event], ...]] = (*DealTracker.watches, RunEnded)
@@ -183,13 +187,17 @@ class DealChecker:
 class LegalEffectChecker:
     """Checks the legal effect of one act, as each office reports it (`EffectShown`)."""
 
-    __slots__ = ("_check", "_effects", "_ending", "_expectation", "_flaws", "_records", "id")
+    __slots__ = ("_check", "_effects", "_ending", "_expectation", "_flaws", "_report_events", "id")
     watches: Final[tuple[type[Event], ...]] = tuple(
         dict.fromkeys((*LegalEffects.watches, *FlawedEntries.watches, *RunEnding.watches))
     )
 
     def __init__(self, expectation: Expectation, steps: Iterable[Step] = (), law: str = "") -> None:
-        """Build the checker. If one of `steps` is forged or revoked, that flaw overrides what the offices report."""
+        """Build the checker for an expectation under this edition of the law.
+
+        Offices cannot tell that an entry is forged. If `steps` show that the act is forged or revoked, that overrides
+        the effect that the offices report.
+        """
         self._flaws = FlawedEntries(steps, law)
         assert isinstance(expectation.check, LegalEffect)
         self.id = expectation.id
@@ -197,7 +205,7 @@ class LegalEffectChecker:
         self._check = expectation.check
         self._effects = LegalEffects()
         self._ending = RunEnding()
-        self._records: dict[OfficeId, TimedEvent] = {}
+        self._report_events: dict[OfficeId, TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the reported effects and the stopped offices."""
@@ -206,7 +214,7 @@ class LegalEffectChecker:
             return
 
         if type(event) is EffectShown and event.act == self._check.step:
-            self._records[event.office] = (now, event)
+            self._report_events[event.office] = (now, event)
             if flaw := choose_decisive_flaw(self._flaws.find_flaws_by_step().get(event.act, ""), event.reason):
                 event = replace(event, has_effect=build_flawed_effect(flaw).has_effect, since="", reason=flaw)
         self._flaws.observe(now, event)
@@ -217,8 +225,8 @@ class LegalEffectChecker:
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.check_completed(end):
-            return cut_short
+        if incomplete_result := self._ending.check_completed(end):
+            return incomplete_result
         effects = {effect.report.office: effect for effect in self._effects.list_reports(self._check.step)}
         if not effects:
             return build_untested_result(observation_sentence("legal_effect.nobody-spoke", step=self._check.step))
@@ -229,7 +237,7 @@ class LegalEffectChecker:
         if wrong_coverage is not None:
             failures.append(wrong_coverage)
         if failures:
-            evidence = tuple(self._records[office] for office in mismatches if office in self._records)[:3]
+            evidence = tuple(self._report_events[office] for office in mismatches if office in self._report_events)[:3]
             sentence = observation_sentence("observed:legal_effect.otherwise", what=tuple(failures))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, len(effects), end, tuple(mismatches), evidence)
 
@@ -256,20 +264,20 @@ class LegalEffectChecker:
         return (*check.has, *check.has_not, *check.unknown, *(office for office, _ in check.gap_days))
 
     def _find_mismatches(self, effects: dict[OfficeId, ReportedEffect]) -> Iterator[tuple[OfficeId, Sentence]]:
-        """Yield the named offices that are running and do not report the expected effect or gap."""
+        """Yield each running office that the check names and whose effect or gap differs, with a description."""
         check = self._check
-        expected_answers = {
+        expected_effects = {
             **dict.fromkeys(check.has, "yes"),
             **dict.fromkeys(check.has_not, "no"),
             **dict.fromkeys(check.unknown, "unknown"),
         }
-        for office, expected_answer in expected_answers.items():
+        for office, expected_effect in expected_effects.items():
             effect = effects.get(office)
             if effect is None:
                 if office not in self._ending.stopped_offices:
                     yield office, observation_sentence("legal_effect.not-addressed", office=office)
-            elif effect.report.has_effect != expected_answer:
-                yield office, _describe_answer(office, effect)
+            elif effect.report.has_effect != expected_effect:
+                yield office, _describe_reported_effect(office, effect)
 
         for office, expected_days in check.gap_days:
             effect = effects.get(office)
@@ -277,7 +285,7 @@ class LegalEffectChecker:
                 if office not in self._ending.stopped_offices:
                     yield office, observation_sentence("legal_effect.not-addressed", office=office)
             elif effect.gap_days is None:
-                yield office, _describe_answer(office, effect)
+                yield office, _describe_reported_effect(office, effect)
             elif effect.gap_days != expected_days:
                 yield office, observation_sentence("legal_effect.gap", office=office, days=effect.gap_days)
 
@@ -300,13 +308,13 @@ class LegalEffectChecker:
         )
 
 
-def _describe_answer(office: OfficeId, effect: ReportedEffect) -> Sentence:
+def _describe_reported_effect(office: OfficeId, effect: ReportedEffect) -> Sentence:
     report = effect.report
     return observation_sentence("legal_effect.answer", office=office, answer=report.has_effect, why=report.reason)
 
 
 class RankChecker:
-    """Checks the day from which a right ranks in one register (`RankShown`)."""
+    """Checks a right's priority date in one register, by default that of the office of filing (`RankShown`)."""
 
     __slots__ = ("_check", "_ending", "_expectation", "_office", "_reports", "id")
     watches: Final[tuple[type[Event], ...]] = (RankShown, EntryExecuted, *RunEnding.watches)
@@ -336,8 +344,8 @@ class RankChecker:
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.check_completed(end):
-            return cut_short
+        if incomplete_result := self._ending.check_completed(end):
+            return incomplete_result
         office = self._office or next(iter(self._reports), None)  # an imported right has no filing
         if office in self._ending.stopped_offices:
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=(office,)))
@@ -357,7 +365,7 @@ class RankChecker:
 class AmountOwedChecker:
     """Checks what one party owes another party or an office, summed over the registers (`DutyShown`)."""
 
-    __slots__ = ("_check", "_ending", "_expectation", "_registers", "_reports", "id")
+    __slots__ = ("_check", "_ending", "_expectation", "_relevant_offices", "_reports", "id")
     watches: Final[tuple[type[Event], ...]] = (DutyShown, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation, steps: Iterable[Step]) -> None:
@@ -367,7 +375,10 @@ class AmountOwedChecker:
         self._check = check = expectation.check
         self._ending = RunEnding()
         licences = (step.act for step in steps if isinstance(step.act, License) and step.act.royalty)
-        self._registers = {check.to, *(licence.at_office for licence in licences if licence.licensee == check.by)}
+        self._relevant_offices = {
+            check.to,
+            *(licence.at_office for licence in licences if licence.licensee == check.by),
+        }
         self._reports: list[tuple[Micros, DutyShown]] = []
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -385,9 +396,9 @@ class AmountOwedChecker:
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.check_completed(end):
-            return cut_short
-        if stopped := tuple(office for office in self._ending.stopped_offices if office in self._registers):
+        if incomplete_result := self._ending.check_completed(end):
+            return incomplete_result
+        if stopped := tuple(office for office in self._ending.stopped_offices if office in self._relevant_offices):
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
 
         expected = self._check.exactly
@@ -401,17 +412,20 @@ class AmountOwedChecker:
         totals = {currency: amount for currency, amount in sums.items() if amount or currency == expected.currency}
         amounts = tuple(format_currency_amount(amount, currency) for currency, amount in totals.items())
         sentence = observation_sentence("observed:owed", amounts=amounts)
-        checks = max(len(self._reports), 1)
+        check_count = max(len(self._reports), 1)
         evidence = tuple(self._reports[:3])
         if totals == {expected.currency: expected.amount}:
-            return CheckResult(Finding.HOLDS, sentence, checks, evidence=evidence)
-        return CheckResult(Finding.DOES_NOT_HOLD, sentence, checks, end, evidence=evidence)
+            return CheckResult(Finding.HOLDS, sentence, check_count, evidence=evidence)
+        return CheckResult(Finding.DOES_NOT_HOLD, sentence, check_count, end, evidence=evidence)
 
 
 class StatusSettlementChecker:
-    """Checks after how many days a right's status is settled at each office, or that it is open (`LifeShown`)."""
+    """Checks how many days after filing a right's status is settled at each office (`LifeShown`).
 
-    __slots__ = ("_check", "_ending", "_expectation", "_histories", "id")
+    `ipchain.rights.settling` defines when a status is settled. At the offices in `open_at`, it must not be yet.
+    """
+
+    __slots__ = ("_check", "_ending", "_expectation", "_life_cycles", "id")
     watches: Final[tuple[type[Event], ...]] = (LifeShown, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation) -> None:
@@ -420,13 +434,13 @@ class StatusSettlementChecker:
         self._expectation = expectation
         self._check = expectation.check
         self._ending = RunEnding()
-        self._histories: dict[OfficeId, TimedEvent] = {}
+        self._life_cycles: dict[OfficeId, TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Record the right's history at each office."""
+        """Record the right's life cycle at each office."""
         if type(event) is LifeShown:
             if event.right == self._check.right:
-                self._histories[event.office] = (now, event)
+                self._life_cycles[event.office] = (now, event)
         else:
             self._ending.observe(now, event)
 
@@ -435,13 +449,13 @@ class StatusSettlementChecker:
         return build_verdict(self._expectation, self._evaluate(end))
 
     def _evaluate(self, end: Micros) -> CheckResult:
-        if cut_short := self._ending.check_completed(end):
-            return cut_short
+        if incomplete_result := self._ending.check_completed(end):
+            return incomplete_result
 
         offices = (*(office for office, _ in self._check.days), *self._check.open_at)
         mismatches = dict(self._find_mismatches())
         if mismatches:
-            evidence = tuple(self._histories[office] for office in mismatches if office in self._histories)[:3]
+            evidence = tuple(self._life_cycles[office] for office in mismatches if office in self._life_cycles)[:3]
             sentence = observation_sentence("observed:settles.otherwise", what=tuple(mismatches.values()))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, len(offices), end, tuple(mismatches), evidence)
 
@@ -458,13 +472,13 @@ class StatusSettlementChecker:
         for office, expected_days in expected_days_by_office.items():
             if office in self._ending.stopped_offices:
                 continue
-            record = self._histories.get(office)
+            record = self._life_cycles.get(office)
             if record is None:
                 yield office, observation_sentence("settles.no-part", office=office)
                 continue
-            history = record[1]
-            assert isinstance(history, LifeShown)
-            actual_days = _count_days_to_settle(history)
+            life_cycle = record[1]
+            assert isinstance(life_cycle, LifeShown)
+            actual_days = _count_days_to_settle(life_cycle)
             if actual_days is None and expected_days is not None:
                 yield office, observation_sentence("settles.open", office=office)
             elif actual_days is not None and actual_days != expected_days:
@@ -486,7 +500,7 @@ def find_offices_with_unknown_law(check: RanksFrom | Settles, scenario: Scenario
 
 
 class UnknownLawChecker:
-    """Replaces a check that no run can decide, because the law of these offices is unknown."""
+    """Reports an expectation as not tested, because it depends on offices whose law is unknown."""
 
     watches: Final[tuple[type[Event], ...]] = ()
 
@@ -505,8 +519,8 @@ class UnknownLawChecker:
         )
 
 
-def _count_days_to_settle(history: LifeShown) -> int | None:
+def _count_days_to_settle(life_cycle: LifeShown) -> int | None:
     """Count the days from the filing at this office until its status was settled. Return None while it is open."""
-    if not history.settled_on:
+    if not life_cycle.settled_on:
         return None
-    return (date.fromisoformat(history.settled_on) - date.fromisoformat(history.filed_on)).days
+    return (date.fromisoformat(life_cycle.settled_on) - date.fromisoformat(life_cycle.filed_on)).days

@@ -1,7 +1,12 @@
 """Tracks the designations of a right for the checkers: its extensions to further offices.
 
 A designation goes by a *route* (Madrid, Hague, PCT, or direct). The designated office's answer, or its silence until
-the end of the refusal period, opens the right's *part* in that office's register.
+the end of the refusal period, opens the right's *part*: its entry in that office's register.
+
+The checkers track two things about a right: its *periods* (deadlines and terms), and its *contents* (everything else,
+such as goods, licences and interests). `stop_tracking` gives up either with a reason code when a fact is missing, and
+the checks that need it are then not tested. The code `basis` means that the right derives from another one that is not
+tracked; it is unrelated to `basis_office`, the office of origin of an international registration.
 """
 
 from collections.abc import Container, Iterable
@@ -57,7 +62,10 @@ def is_route_closed_to(
 
 
 def resolve_route(act: acts.Extend, case: EntryContext) -> acts.Extend:
-    """Make an extension without a route direct if the treaty is closed to an owner, or the office's law is unknown."""
+    """Choose the direct route for an extension that names none, if it cannot use the usual treaty.
+
+    That is so if the treaty is closed to an owner, or if the law of the signing office is unknown.
+    """
     if act.route:
         return act
     is_treaty_closed = (
@@ -99,7 +107,7 @@ def apply_extension(act: acts.Extend, case: EntryContext) -> None:
 
 
 def accept_tacitly(record: RightState, book: RecordBook) -> None:
-    """Protect the right wherever the refusal period has ended in silence (Madrid Protocol Art. 4(1)(a), 5(5))."""
+    """Grant protection at each office that let its refusal period pass (Madrid Protocol Art. 4(1)(a), 5(5))."""
     for office, designation in record.pending_designations.items():
         accepted_on = designation.refusal_end_day
         if accepted_on > book.today or record.is_tacitly_accepted(office):
@@ -127,14 +135,16 @@ def apply_answer(act: acts.Answer, case: EntryContext) -> Asked | None:
 
     opens_part = record.is_tracked_in_detail and not was_tacitly_accepted
     is_new_designation = designation is not None and not designation.is_inherited
-    starts_afresh = opens_part and is_new_designation and case.law.has(clauses.FRESH_PART)
-    replaces_part = case.state_before and (opens_part or case.state_before != state_after)
-    if starts_afresh or replaces_part:
+    # Under this clause, nothing that was entered on an ended part passes to a later designation of the same office.
+    drops_earlier_items = opens_part and is_new_designation and case.law.has(clauses.FRESH_PART)
+    # `state_before` is empty if the office's register had no part of this right before the answer.
+    supersedes_existing_part = case.state_before and (opens_part or case.state_before != state_after)
+    if drops_earlier_items or supersedes_existing_part:
         proceedings.lapse_challenges(case)
     if designation is None or not opens_part:
         return None
 
-    if case.state_before or starts_afresh:
+    if case.state_before or drops_earlier_items:
         record.interests = [interest for interest in record.interests if interest.office != office]
         if case.state_before and office in record.pending_recordals:
             record.pending_recordals[office] = None

@@ -154,7 +154,7 @@ class PbftFollower:
                 all_effects.append(Observe(quorum))
                 reached_height = effect.height
             all_effects.append(effect)
-        if self._reads.questions and reached_height != self._seat.roster.until(self._began):
+        if self._reads.open_reads and reached_height != self._seat.roster.until(self._began):
             self._reads.settle(reached_height, all_effects)
         return all_effects
 

@@ -271,7 +271,7 @@ class PbftMember:
     def _confirm_read(self, out: list[Effect]) -> None:
         """Complete reads. After the last block of an epoch, the new members must confirm them too."""
         replica = self._replica
-        if self._reads.questions and replica.executed != replica.last:
+        if self._reads.open_reads and replica.executed != replica.last:
             self._reads.settle(replica.executed, out)
 
     # ---- from epoch to epoch --------------------------------------------------------------------
@@ -352,7 +352,7 @@ class PbftMember:
         if replica.halted:
             drop_effects_after_halt(out, self.timers)
             return
-        if self._reads.questions:
+        if self._reads.open_reads:
             self._confirm_read(out)
         if replica.executed == replica.last or (replica.held_back and replica.executed > replica.seat.history.height):
             # Continue once the office has executed these decisions, which determine the next members.

@@ -1,8 +1,10 @@
 """Linearizable reads without a ledger entry.
 
-The office asks all members for the highest sequence that may be final. The read completes once its ledger has reached
-the answers of a quorum. Every block that was final at the start had COMMITs of a quorum; the two quorums share an
-honest member, which reports that sequence or a later one. An answer that is too high is not needed for the quorum.
+The office asks all members for the highest sequence that may be final. The read completes once its own ledger is at
+least as high as the answers of a quorum.
+
+Every block that was final at the start had COMMITs of a quorum; the two quorums share an honest member, which reports
+that sequence or a later one. A Byzantine answer that is too high does no harm, since the quorum can do without it.
 
 Source: PBFT paper, section 5.1.3. The paper needs a quorum of equal answers, and orders the request if concurrent
 writes prevent that. Here the office waits for those writes.
@@ -20,67 +22,69 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import CopyConfirmed
 
 READ: Final = "read"
+"""The name of the timer that repeats the requests of open reads."""
 
 
 class OpenRead:
-    """An open read. `places` maps each member to the sequence that it reported."""
+    """A read that awaits its quorum, with the highest possibly final sequence number that each member has reported."""
 
-    __slots__ = ("places", "reference")
+    __slots__ = ("reference", "sequence_by_member")
 
     def __init__(self, reference: str) -> None:
         self.reference = reference
-        self.places: dict[OfficeId, Height] = {}
+        self.sequence_by_member: dict[OfficeId, Height] = {}
 
 
 class ReadOnlyRequests:
-    """The open reads of one office, across epochs. `questions` maps each read's number to its state."""
+    """The open reads of one office, across epochs. `open_reads` maps each read's number to its state."""
 
-    __slots__ = ("_again_us", "_newest", "_seat", "questions")
+    __slots__ = ("_context", "_last_number", "_retry_us", "open_reads")
 
-    def __init__(self, seat: CoreContext, retry_us: Micros) -> None:
-        self._seat = seat
-        self._again_us = retry_us
-        self._newest = -1
-        self.questions: dict[int, OpenRead] = {}
+    def __init__(self, context: CoreContext, retry_us: Micros) -> None:
+        self._context = context
+        self._retry_us = retry_us
+        self._last_number = -1
+        self.open_reads: dict[int, OpenRead] = {}
 
     def ask(self, now: Micros, reference: str, own_sequence: Height | None, out: list[Effect]) -> None:
         """Start a read, once per reference. `own_sequence` is this office's answer; None if it is not a member."""
-        if any(read.reference == reference for read in self.questions.values()):
+        if any(read.reference == reference for read in self.open_reads.values()):
             return
         # Number reads by the time, so that a reply from before a restart cannot match.
-        self._newest = max(now, self._newest + 1)
-        read = self.questions[self._newest] = OpenRead(reference)
+        self._last_number = max(now, self._last_number + 1)
+        read = self.open_reads[self._last_number] = OpenRead(reference)
         if own_sequence is not None:
-            read.places[self._seat.me] = own_sequence
-        out.extend((Broadcast(ReadRequest(self._newest)), SetTimer(READ, self._again_us)))
+            read.sequence_by_member[self._context.me] = own_sequence
+        out.extend((Broadcast(ReadRequest(self._last_number)), SetTimer(READ, self._retry_us)))
 
     def ask_again(self, own_sequence: Height | None, out: list[Effect]) -> None:
         """Repeat the requests: messages get lost, and a sequence of a failed view may never be reached."""
-        if not self.questions:
+        if not self.open_reads:
             return
-        for number, read in self.questions.items():
+        for number, read in self.open_reads.items():
             if own_sequence is not None:
-                read.places[self._seat.me] = own_sequence
+                read.sequence_by_member[self._context.me] = own_sequence
             out.append(Broadcast(ReadRequest(number)))
-        out.append(SetTimer(READ, self._again_us))
+        out.append(SetTimer(READ, self._retry_us))
 
     def begin_epoch(self, own_sequence: Height | None, out: list[Effect]) -> None:
         """Discard the answers of the previous epoch's members."""
-        for read in self.questions.values():
-            read.places.clear()
+        for read in self.open_reads.values():
+            read.sequence_by_member.clear()
         self.ask_again(own_sequence, out)
 
     def on_reply(self, sender: OfficeId, message: ReadReply) -> None:
         """Record a member's answer."""
-        read = self.questions.get(message.number)
+        read = self.open_reads.get(message.number)
         if read is not None:
-            read.places[sender] = message.sequence
+            read.sequence_by_member[sender] = message.sequence
 
     def settle(self, reached: Height, out: list[Effect]) -> None:
-        """Complete the reads that a ledger of this height satisfies."""
-        members = self._seat.roster.at(self._seat.history.height)
+        """Complete each read for which a quorum has reported sequences up to `reached`, the height of the ledger."""
+        members = self._context.roster.at(self._context.history.height)
         quorum = byzantine_quorum(len(members))
-        for number, read in list(self.questions.items()):
-            if sum(sequence <= reached and office in members for office, sequence in read.places.items()) >= quorum:
-                del self.questions[number]
-                out.append(Observe(CopyConfirmed(self._seat.me, read.reference, reached)))
+        for number, read in list(self.open_reads.items()):
+            answers = read.sequence_by_member.items()
+            if sum(sequence <= reached and office in members for office, sequence in answers) >= quorum:
+                del self.open_reads[number]
+                out.append(Observe(CopyConfirmed(self._context.me, read.reference, reached)))

@@ -1,7 +1,9 @@
 """Describe, before a run, how well the voting rules of linked ledgers fit, and the smallest change for a full fit.
 
-One ledger (the receiver) may follow the decisions of another (the sender). The fit is the share of the sender's
-winning coalitions whose decision the receiver would follow.
+One ledger (the receiver) may *follow* a governance decision of another (the sender): it applies the decision too, if
+enough of the sender's offices voted for it. A *winning coalition* is a set of the sender's offices that can adopt a
+decision. The *fit* is the share of these coalitions that are large enough for the receiver. A *remedy* is a change of
+one ledger's quota that raises the fit to 100 %. `ipchain.governance.fit` computes both.
 """
 
 from collections.abc import Iterator
@@ -23,9 +25,10 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_decimal, format_exact_share, join_with_and
 
 MAX_COALITIONS_NAMED: Final = 1_000_000
+"""If there are more winning coalitions, only the share is printed, and not their number."""
 
-_KIND: Final = "<kind>"
-"""A placeholder for the kind of decision, so that kinds with the same description can be grouped."""
+_KIND_PLACEHOLDER: Final = "<kind>"
+"""Stands for the kind of decision in a description, so that the descriptions of several kinds can be compared."""
 
 
 def describe_fits(scenario: Scenario) -> Iterator[str]:
@@ -43,12 +46,12 @@ def describe_fits(scenario: Scenario) -> Iterator[str]:
                 description = tuple(_describe_fit(sender_name, receiver_name, sender, receiver, kind, following.test))
                 kinds_by_description.setdefault(description, []).append(kind)
 
-            for (fit, *remedies), kinds in kinds_by_description.items():
-                yield f"{receiver_name} follows {sender_name} on {join_with_and(kinds)} {fit}"
+            for (fit_text, *remedies), kinds in kinds_by_description.items():
+                yield f"{receiver_name} follows {sender_name} on {join_with_and(kinds)} {fit_text}"
                 other_kinds = f"; the same for {join_with_and(kinds[1:])}" if kinds[1:] else ""
                 for remedy in remedies:
-                    suffix = other_kinds if _KIND in remedy else ""
-                    yield f"  {remedy.replace(_KIND, kinds[0])}{suffix}"
+                    suffix = other_kinds if _KIND_PLACEHOLDER in remedy else ""
+                    yield f"  {remedy.replace(_KIND_PLACEHOLDER, kinds[0])}{suffix}"
 
 
 def format_fit(share: Fraction) -> str:
@@ -64,7 +67,10 @@ def _describe_fit(
     kind: DecisionKind,
     test: FollowingTest,
 ) -> Iterator[str]:
-    """Yield the fit for one kind of decision, and then any remedies and warnings."""
+    """Describe the fit for one kind of decision.
+
+    The first text completes the sentence "RECEIVER follows SENDER on KIND ...". Any others are remedies and warnings.
+    """
     member_count = len(sender.members)
     sender_rule = sender.rule_for(kind)
     receiver_rule = receiver.rule_for(kind)
@@ -93,9 +99,9 @@ def _describe_fit(
         if remedies.raised_sender_quota is not None:
             yield f"Smallest change at {sender_name}: {_format_motion(remedies.raised_sender_quota, sender_rule)}"
         if remedies.lowered_receiver_quota is not None:
-            offices = f"{remedies.lowered_receiver_quota * member_count} of {member_count} offices"
+            required_offices = f"{remedies.lowered_receiver_quota * member_count} of {member_count} offices"
             motion = _format_motion(remedies.lowered_receiver_quota, receiver_rule)
-            yield f"Smallest change at {receiver_name}, to ask for {offices}: {motion}"
+            yield f"Smallest change at {receiver_name}, to ask for {required_offices}: {motion}"
         if remedies.raised_sender_quota is None:
             ledger_name = sender_name if remedies.lowered_receiver_quota else "either ledger"
             yield f"No quota of {ledger_name} makes the fit 100 %."
@@ -105,6 +111,10 @@ def _describe_fit(
 
 
 def _format_motion(quota: Fraction, current_rule: Rule) -> str:
-    """Format the motion that sets this quota. It must reset `more_than`, since a motion keeps what it does not name."""
-    reset = ", more_than: no" if current_rule.more_than else ""
-    return f"decision: change-rules, rule: {_KIND}, becomes: {{quota: {format_exact_share(quota)}{reset}}}"
+    """Format the keys of a `propose` step that sets this quota.
+
+    A motion leaves the keys that it does not name unchanged, so it must turn off `more_than` where that is set.
+    """
+    more_than_key = ", more_than: no" if current_rule.more_than else ""
+    new_rule = f"quota: {format_exact_share(quota)}{more_than_key}"
+    return f"decision: change-rules, rule: {_KIND_PLACEHOLDER}, becomes: {{{new_rule}}}"
