@@ -407,7 +407,11 @@ def with_pauses(seed, seen=None):
     if found := first_difference(steps, got, wanted, seen):
         return [f"step: {found[0]} is {outcome(got, found[0])}, not {found[1]}"]
     faults = [*broken(got), *broken(wanted), *(f"crossed: {one}" for one in got.crossed_steps.values())]
+    # A recognised licence has the effect of its recognition, whose line is compared. The twin has two separate acts.
+    recognised = {act["entry_of"] for _, verb, act in steps if verb == "recognise"}
     for name, verb, _ in steps:
+        if name in recognised:
+            continue
         if name in wanted.steps and verb != "move" and outcome(got, name) == outcome(wanted, name):
             several, one = (str(describe_step(facts, facts.steps[name])[0]) for facts in (got, wanted))
             faults += [f"line: {name} {several!r}, not {one!r}"] if several != one else []

@@ -669,7 +669,7 @@ class RunFacts:
                     act=licence.id,
                     recorded_at=original.recorded_at,
                     entered_on=original.entered_on,
-                    conflicts=original.conflicts or effect.conflicts,
+                    conflicts=tuple(dict.fromkeys((*original.conflicts, *effect.conflicts))),
                 )
 
     @cached_property
