@@ -3,13 +3,15 @@
     comparison = ipchain.compare(scenario, jobs=8, progress=True)
     comparison.summary("time_to_final.p95")
     comparison.difference("time_to_final.p95", baseline={"consensus": "raft"})
+    ipchain.compare("runs/raft-and-pbft")  # opens a stored comparison, and runs nothing
 
 A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `time_to_final.p95`.
 Each run is one sample. Cells share their seeds, so differences are paired.
 """
 
+import os
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
 from pathlib import Path
@@ -32,16 +34,19 @@ from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.experiment.comparisons.swept import find_numeric_settings, find_varied_settings
 from ipchain.experiment.comparisons.tally import VerdictWord
 from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.experiment.plan import is_stored_run
 from ipchain.experiment.processes import can_fork
 from ipchain.experiment.runner import Signatures
 from ipchain.names import Micros
 from ipchain.report.comparison import progress as comparison_progress
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.folder import is_comparison, read_comparison
 from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.comparison.tables import build_expectations_table, build_runs_table
 from ipchain.report.comparison.wording import format_verdict_label
+from ipchain.scenario.files import find_scenario
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -82,13 +87,17 @@ def compare(
     `wall_time_us` of real time; None means the file's budget. An interruption returns the results so far.
     `allow_code` and the plugins in `models`, `checks` and so on are as in `load`.
 
-    Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
+    Given the folder of a stored comparison, open it as `ipchain compare FOLDER` does, and run nothing.
+
+    Raises UsageError for a scenario without `compare`, DamagedRun for a damaged folder, ScenarioError, ComputerError
+    and InvariantViolation.
     """
-    loaded = asked_of(
-        scenario,
-        allow_code=allow_code,
-        handed=PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters),
-    )
+    plugins = PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters)
+    if folder := _find_result_folder(scenario):
+        run_options = {"signatures": signatures != "ideal", "strict": strict, **plugins._asdict()}
+        return _open_stored(folder, [name for name, is_given in run_options.items() if is_given])
+
+    loaded = asked_of(scenario, allow_code=allow_code, handed=plugins)
     workers = worker_pool(jobs, scheduler)
     if not can_fork() and any(
         is_placeholder_source(source) for plugin in loaded.value.plugins for _, source in plugin.files
@@ -109,6 +118,33 @@ def compare(
             reader=build_short_reply,
         )
     return Comparison(results, loaded)
+
+
+def _find_result_folder(scenario: ScenarioInput) -> Path | None:
+    """Return the folder of results that the argument names. A scenario of the same name takes precedence."""
+    if not isinstance(scenario, str | os.PathLike):
+        return None
+    is_folder = os.path.isdir(scenario)  # noqa: PTH112 - `Path.is_dir` fails on YAML text that is too long for a path
+    if not is_folder or not is_stored_run(Path(scenario)):
+        return None
+    try:
+        find_scenario(scenario)
+    except UsageError:
+        return Path(scenario)
+    return None
+
+
+def _open_stored(folder: Path, run_options: Sequence[str]) -> "Comparison":
+    """Open a stored comparison. `run_options` names the given arguments that would need new runs. Raises UsageError."""
+    if not is_comparison(folder):
+        raise UsageError(f"{folder} holds a single run, not a comparison; ipchain.load_runs reads its metrics")
+    if run_options:
+        raise UsageError(
+            f"{folder} is opened as it was stored, so '{run_options[0]}' cannot apply; "
+            "to run it again, pass the opened comparison's .scenario to ipchain.compare"
+        )
+    results = read_comparison(folder)
+    return Comparison(results, Scenario(results.scenario, allow_large=True, seeds=results.seeds))
 
 
 class Comparison:
@@ -170,7 +206,7 @@ class Comparison:
 
     @property
     def made(self) -> int:
-        """The number of runs that this call made; the others came from the cache."""
+        """The number of runs that this call made; the others came from the cache or from a folder."""
         return self._made.new_run_count
 
     def verdict_of(self, cell: str | Mapping[str, str]) -> VerdictWord:

@@ -7,10 +7,10 @@ It is immutable: `set`, `sweep` and `with_seeds` return a copy. `set` takes the 
 """
 
 import logging
+import os
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from numbers import Number
-from os import fspath
 from pathlib import Path
 from textwrap import dedent
 
@@ -317,7 +317,17 @@ def _find_source(name_or_content: str | Path | Mapping[str, object]) -> Scenario
         "\n" in name_or_content.strip() or name_or_content.lstrip().startswith("{ipchain:")
     ):
         return make_source_from_code(dedent(name_or_content).encode(errors="surrogatepass"))
-    return find_scenario(str(fspath(name_or_content)))
+
+    name = str(os.fspath(name_or_content))
+    try:
+        return find_scenario(name)
+    except UsageError:
+        if os.path.isfile(Path(name, "provenance.json")):  # noqa: PTH113 - `Path.is_file` fails on an invalid name
+            raise UsageError(
+                f"{name} holds results, not a scenario; ipchain.compare({name!r}) opens a stored comparison, "
+                f"and ipchain.load_runs({name!r}) reads the metrics of any stored run"
+            ) from None
+        raise
 
 
 def _parse_seeds(seeds: Iterable[int], label: str = "'seeds'") -> tuple[int, ...]:

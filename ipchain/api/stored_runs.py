@@ -9,6 +9,7 @@ from typing import Final
 
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
+from ipchain.experiment.plan import is_stored_run
 from ipchain.report import run_tables, tables
 from ipchain.report.comparison import tables as comparison_tables
 from ipchain.report.comparison.folder import is_comparison, read_comparison
@@ -31,12 +32,15 @@ _RUN_FOLDER_FILES: Final = ("summary.json", PROVENANCE, "scenario.resolved.yaml"
 def load_runs(runs: str | Path = "runs") -> Table:
     """Tabulate the runs in this folder, one row each and sorted by name, with verdict, trace hash and all metrics.
 
+    The folder may also be that of one run or comparison.
+
     Raises UsageError if there is no such folder, and DamagedRun if a run's files are damaged.
     """
     root = Path(runs)
     if not names_a_folder(root):
         raise UsageError(f"there is no folder {root}; 'ipchain run' and r.save() make one")
-    return _merge_tables([table for folder in _list_folders(root) for table in _read_runs(folder)])
+    folders = [root.resolve()] if is_stored_run(root) else _list_folders(root)
+    return _merge_tables([table for folder in folders for table in _read_runs(folder)])
 
 
 def _list_folders(root: Path) -> Iterator[Path]:
