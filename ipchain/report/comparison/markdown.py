@@ -8,7 +8,7 @@ from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
-from ipchain.report.comparison.summary import CellTold, ComparisonSummary, OnlyOne
+from ipchain.report.comparison.summary import CellTold, ComparisonAnswer, ComparisonSummary, OnlyOne, Spread
 from ipchain.report.comparison.wording import (
     describe_check_result,
     describe_passing_cells,
@@ -16,6 +16,7 @@ from ipchain.report.comparison.wording import (
     format_estimate_row,
     format_interval,
     format_signed_amount,
+    format_table_amount,
     format_verdict_label,
     list_assumptions,
 )
@@ -46,13 +47,21 @@ def format_comparison_markdown(summary: ComparisonSummary, reproduce: str) -> st
 
 def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]:
     yield Heading(summary.title, level=1)
-    yield from _build_answer_blocks(summary)
+    answer = build_comparison_answer(summary)
+    yield from _build_answer_blocks(summary, answer)
+    if summary.figures:
+        yield Heading(f"Means with {100 * summary.confidence:g} % intervals", level=2)
+        yield _build_interval_table(summary)
+    for title, sentences in (("What differs", answer.differences), ("What is not known yet", answer.unknown)):
+        if sentences:
+            yield Heading(title, level=2)
+            yield BulletList([sentence.en for sentence in sentences])
+    yield from _build_metric_blocks(summary)
 
     yield Heading("Cells", level=2)
     yield _build_cell_table(summary)
     yield Heading("Checks", level=2)
     yield _build_check_table(summary)
-    yield from _build_metric_blocks(summary)
 
     yield Heading("What these figures rest on", level=2)
     yield BulletList(tuple(list_assumptions(summary)))
@@ -64,8 +73,7 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     yield BulletList((f"ipchain {origin.ipchain}", *hashes))
 
 
-def _build_answer_blocks(summary: ComparisonSummary) -> Iterator[Block]:
-    answer = build_comparison_answer(summary)
+def _build_answer_blocks(summary: ComparisonSummary, answer: ComparisonAnswer) -> Iterator[Block]:
     yield SentenceLines([Strong(sentence.en) for sentence in answer.sentences])
 
     verdict = Strong(format_verdict_label(summary.verdict, answer.register)), f": {describe_passing_cells(summary)}."
@@ -73,10 +81,20 @@ def _build_answer_blocks(summary: ComparisonSummary) -> Iterator[Block]:
     yield SentenceLines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
     yield Paragraph(AuthorText(summary.description))
 
-    for title, sentences in (("What differs", answer.differences), ("What is not known yet", answer.unknown)):
-        if sentences:
-            yield Heading(title, level=2)
-            yield BulletList([sentence.en for sentence in sentences])
+
+def _build_interval_table(summary: ComparisonSummary) -> Table:
+    """Build the overview: a row for each cell, with the mean and the interval of each metric."""
+    rows = []
+    for index, cell in enumerate(summary.cells):
+        means = [_format_mean_with_interval(metric.cells[index].mean, metric.unit) for metric in summary.figures]
+        rows.append((cell.name, str(cell.runs), *means))
+    return Table(("Cell", "Runs", *(metric.name for metric in summary.figures)), rows)
+
+
+def _format_mean_with_interval(mean: Spread, unit: str) -> str:
+    if mean.value is None:
+        return "no sample"
+    return f"{format_table_amount(mean.value, unit)} ({format_interval(mean, unit)})"
 
 
 def _build_cell_table(summary: ComparisonSummary) -> Table:
