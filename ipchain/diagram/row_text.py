@@ -22,6 +22,7 @@ from ipchain.diagram.model import (
     Tone,
     diagram_sentence,
 )
+from ipchain.diagram.partitions import describe_partition
 from ipchain.diagram.recording import (
     DiagramEvent,
     HandledInput,
@@ -35,6 +36,7 @@ from ipchain.diagram.selection import DiagramSelection, SelectedEntry
 from ipchain.encoding import encode
 from ipchain.names import Micros, OfficeId
 from ipchain.problems import truncate
+from ipchain.scenario.sections.faults import Fault, Partition
 from ipchain.trace import (
     BlockCommitted,
     Event,
@@ -109,9 +111,17 @@ class RowWriter:
     """Writes a draft row for each entry of one selection."""
 
     def __init__(
-        self, recording: MessageRecording, selection: DiagramSelection, offices: Sequence[OfficeId], *, has_clock: bool
+        self,
+        recording: MessageRecording,
+        selection: DiagramSelection,
+        offices: Sequence[OfficeId],
+        faults: Sequence[Fault],
+        *,
+        has_clock: bool,
     ) -> None:
         self._selection = selection
+        self._offices = offices
+        self._partitions = {fault.id: fault.what for fault in faults if isinstance(fault.what, Partition)}
         self._formatter = MessageFormatter(frozenset(offices))
         sends = [entry for entry in recording.entries if isinstance(entry, SentMessage)]
 
@@ -267,6 +277,9 @@ class RowWriter:
                 return diagram_sentence("crashes-unsynced" if event.unsynced > 0 else "crashes", **facts)
             case StoreOpened():
                 return diagram_sentence("store-damaged" if event.may_vote else "store-damaged-no-vote", **facts)
+            case FaultBegan() if event.fault in self._partitions:
+                cut = describe_partition(self._partitions[event.fault], event.targets, self._offices)
+                return diagram_sentence("fault-begins", fault=facts["fault"], kind=cut)
             case FaultBegan():
                 return diagram_sentence("fault-begins-at" if event.targets else "fault-begins", **facts)
             case _ if type(event) in _EVENT_KEYS:
