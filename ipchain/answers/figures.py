@@ -28,9 +28,8 @@ def build_metric_check(question: Question) -> Expectation:
     office = OfficeId(question.at_office) or None
     template = question.like or Expectation("asked", "limit", Limit(question.name, ""), "should", "", "", "", 0)
     verb = template.check.of if isinstance(template.check, Limit) else None
-    check = Limit(
-        question.name, question.stat or ALL_METRICS[question.name].default_stat, verb, office, low=Fraction(0)
-    )
+    stat = question.stat or ALL_METRICS[question.name].default_stat
+    check = Limit(question.name, stat, verb, office, low=Fraction(0), except_hit_by=question.except_hit_by)
     return replace(template, check=check)
 
 
@@ -47,7 +46,7 @@ def read_metric(run: RunFacts, limit: Expectation) -> MetricReading:
         return _read_worst_ledger(run, limit, check)
 
     measurement = next((candidate for candidate in run.result.measurements if candidate.name == check.metric), None)
-    is_unfiltered = check.of is None and check.at_office is None
+    is_unfiltered = check.of is None and check.at_office is None and not check.except_hit_by
     if measurement and check.stat in measurement.stats and is_unfiltered and build_window(limit).is_always:
         return measurement.stats[check.stat], measurement.samples
     return _compute_from_trace(run, limit)

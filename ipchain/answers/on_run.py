@@ -413,14 +413,15 @@ def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limi
     period = _describe_measured_period(run, expectation)
     facts = {"where": where, "when": answer_clause("spaced", clause=period) if period else ""}
 
-    if check.metric == "time_to_final" and check.of is None:
+    counts_all_requests = check.of is None and not check.except_hit_by
+    if check.metric == "time_to_final" and counts_all_requests:
         if check.stat == "max":
             return question_clause("slowest", share=0, **facts)
         if check.stat in _PERCENTILES:
             return question_clause("final-within", share=_PERCENTILES[check.stat], **facts)
 
     key = f"figure-{check.metric}"
-    if key in question_clause and check.stat == ALL_METRICS[check.metric].default_stat and check.of is None:
+    if key in question_clause and check.stat == ALL_METRICS[check.metric].default_stat and counts_all_requests:
         return question_clause(key, **facts)
 
     metric_name = run.names.build_localized_text(partial(describe_limited_metric, check))
@@ -444,10 +445,20 @@ def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Senten
     return None
 
 
+def _describe_left_out_offices(run: RunFacts, fault_id: str) -> Sentence | None:
+    """Name the offices that the fault hit. Return None if it never began, or hit none."""
+    spans = [span for ledger in run.ledgers.values() or (run,) for span in ledger.faults if span.fault.id == fault_id]
+    offices = tuple(run.names.office(office) for span in spans for office in span.targets)
+    return question_clause("requests-left-out", offices=offices) if offices else None
+
+
 def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
     """Yield the events of the run that explain the metric's value, with None for each that does not apply."""
     definition = ALL_METRICS[check.metric]
     if definition.is_whole_run and check.metric not in _EXPLAINED_BY_DELAYS:
+        return
+    if check.except_hit_by:  # the impact of the faults would describe requests that the value does not count
+        yield _describe_left_out_offices(run, check.except_hit_by)
         return
     witness = run.scenario.witness
     if check.metric == TIME_TO_WITNESSED and witness:

@@ -31,7 +31,7 @@ from ipchain.experiment.comparisons import comparison as experiment
 from ipchain.experiment.comparisons.comparison import Ended, Standing
 from ipchain.experiment.comparisons.estimates import list_metric_names
 from ipchain.experiment.comparisons.finished_runs import RunCache
-from ipchain.experiment.comparisons.swept import find_numeric_settings, find_varied_settings
+from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings
 from ipchain.experiment.comparisons.tally import VerdictWord
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.plan import is_stored_run
@@ -252,18 +252,22 @@ class Comparison:
     ) -> "Figure":
         """Plot a figure, by default the first compared one: means with intervals, or its distribution over the seeds.
 
-        `x` and `line` name settings that vary, such as `offices` or `network.delay`; the others get panels. `x` may
-        name a second figure instead: `plot("time_to_final.p95", x="throughput")` joins the cells along what is swept.
-        `log` makes the figure's axis logarithmic. Raises UsageError, and ComputerError without Matplotlib.
+        `x` and `line` name axes or settings that vary, such as `offices` or `network.delay`; the others get panels.
+        `x` may name a second figure instead: `plot("time_to_final.p95", x="throughput")` joins the cells along what is
+        swept. `log` makes the figure's axis logarithmic. Raises UsageError, and ComputerError without Matplotlib.
         """
         require_matplotlib()
         from ipchain.api.plots.of_comparison import plot_comparison  # noqa: PLC0415 - an optional dependency
 
         summary = self.summary(figure or self._made.plan.figures[0].name)
-        settings = find_varied_settings(self._made.scenario, self._made.cells)
+        settings, setting_by_name = find_plot_settings(
+            self._made.scenario, self._made.cells, [*filter(None, (x, line))]
+        )
+        x = setting_by_name.get(x, x)
+        line = setting_by_name.get(line, line)
         kind = require_one_of(kind, "kind", ("lines", "distribution"))
         metric_names = {name.partition(".")[0] for name in self.figures}
-        is_x_a_figure = x not in settings and x.partition(".")[0] in metric_names
+        is_x_a_figure = x not in settings and x.partition(" ")[0].partition(".")[0] in metric_names
         if not is_x_a_figure:
             return plot_comparison(summary, self.runs, settings, {}, kind, x, line, log=log)
 

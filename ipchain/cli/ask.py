@@ -58,6 +58,9 @@ def ask(
     right: Annotated[str, flag("--right", help="With owed: only for this right.")] = "",
     deal: Annotated[str, flag("--deal", help="With outcome: a deal in place of a step.")] = "",
     stat: Annotated[str, flag("--stat", help="With metric: the statistic, such as max or p95.")] = "",
+    except_hit_by: Annotated[
+        str, flag("--except-hit-by", help="With metric: without the requests at the offices that this fault hit.")
+    ] = "",
     but_for: Annotated[
         Sequence[str],
         flag("--but-for", help="Play the story again without this step or fault, or with a setting; repeatable."),
@@ -71,7 +74,14 @@ def ask(
     """Put a question to a stored run, or list the questions that it can answer."""
     requested_language = parse_language(lang) if lang else None
     question_kind = parse_question_kind(kind) if kind else None
-    slot_options = {"at_office": at_office, "as_of": as_of, "right": right, "deal": deal, "stat": stat}
+    slot_options = {
+        "at_office": at_office,
+        "as_of": as_of,
+        "right": right,
+        "deal": deal,
+        "stat": stat,
+        "except_hit_by": except_hit_by,
+    }
     slots = {slot: text for slot, text in slot_options.items() if text}
 
     folder = _find_run_folder(run, runs)

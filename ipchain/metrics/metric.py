@@ -37,6 +37,7 @@ class SampleFilter(Struct, frozen=True):
 
     `windows` are sorted and disjoint. `verb` and `office` narrow the selection to requests with this verb and to one
     office. If `requires_containment` is set, a sample must lie entirely inside a window, not only begin there.
+    `except_hit_by` is the id of a fault: the requests at the offices that it hit are left out.
     """
 
     windows: Sequence[Window]
@@ -44,6 +45,7 @@ class SampleFilter(Struct, frozen=True):
     verb: str | None = None
     office: OfficeId | None = None
     requires_containment: bool = False
+    except_hit_by: str = ""
 
     def covers(self, moment: Micros) -> bool:
         """Return whether the moment lies inside a window."""
@@ -306,6 +308,7 @@ class MetricFold:
         verb: str | None = None,
         office: OfficeId | None = None,
         whole: bool = False,
+        except_hit_by: str = "",
     ) -> ValueAndCount:
         """Compute the statistic in the metric's unit, and its number of samples. See `SampleFilter` for the options."""
-        return self._rule(stat, SampleFilter(windows, end, verb, office, whole))
+        return self._rule(stat, SampleFilter(windows, end, verb, office, whole, except_hit_by))

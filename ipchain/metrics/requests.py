@@ -27,7 +27,7 @@ from ipchain.metrics.metric import (
 )
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
-from ipchain.trace import EntryExecuted, Event, OfficeStarted, Replied, Requested, RunStarted
+from ipchain.trace import EntryExecuted, Event, FaultBegan, OfficeStarted, Replied, Requested, RunStarted
 from ipchain.trace.copies import Copies
 
 AVAILABILITY_LIMIT_US: Final = 10 * SECOND
@@ -66,17 +66,22 @@ class RequestTracker(BulkFold):
         "_by_reference",
         "_executed",
         "_heights",
+        "fault_targets",
         "has_replies",
         "offices",
         "sample_cache",
     )
-    watches: Final[tuple[type[Event], ...]] = (Copies, EntryExecuted, OfficeStarted, Replied, Requested, RunStarted)
+    watches: Final[tuple[type[Event], ...]] = (
+        Copies, EntryExecuted, FaultBegan, OfficeStarted, Replied, Requested, RunStarted,
+    )  # fmt: skip
 
     def __init__(self) -> None:
         self.offices: tuple[OfficeId, ...] = ()
         self._bits: dict[OfficeId, int] = {}
         self._all_offices_mask = 0
         self.has_replies = False
+        self.fault_targets: dict[str, tuple[OfficeId, ...]] = {}
+        """The offices that each fault hit, by its id."""
         self._by_reference: dict[tuple[OfficeId, str], RequestTimeline] = {}
         self._blocks: dict[int, list[RequestTimeline | None]] = {}
         """By height, the request of each entry that was reported first."""
@@ -116,6 +121,8 @@ class RequestTracker(BulkFold):
                 self.has_replies = True
             elif type(event) is OfficeStarted and event.again:
                 self._mark_stored_blocks(now, event)
+            elif type(event) is FaultBegan:
+                self.fault_targets[event.fault] = event.targets
             elif type(event) is RunStarted:
                 self.offices = event.offices
                 self._all_offices_mask = sum(map(self._assign_bit, set(event.offices)))
@@ -190,6 +197,8 @@ def build_request_statistic(rule: Rule) -> Callable[[RequestTracker, str, Sample
 
     def compute(requests: RequestTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         samples = collect_request_samples(rule, requests, sample_filter.end, sample_filter.office)
+        if hit_offices := requests.fault_targets.get(sample_filter.except_hit_by):
+            samples = [sample for sample in samples if sample.office not in hit_offices]
         return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
 
     return compute

@@ -84,7 +84,7 @@ def find_subject_among(ids: Collection[str], question: Question, scenario: Scena
 
 
 def _find_subjects(question: Question, scenario: Scenario) -> Iterator[str]:
-    yield from (question.step, question.of, question.proposal)
+    yield from (question.step, question.of, question.proposal, question.except_hit_by)
     yield from _find_filings(scenario, {question.right})
     yield from (step.id for step in scenario.steps if step.deal and step.deal == question.deal)
     if question.like is not None:

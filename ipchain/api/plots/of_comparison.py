@@ -21,7 +21,7 @@ from ipchain.api.plots.figure import (
 )
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.swept import Settings
+from ipchain.experiment.comparisons.swept import Settings, parse_setting_numbers
 from ipchain.sentences.amounts import format_count
 
 Row = Mapping[str, Any]
@@ -116,8 +116,9 @@ def _choose_x_and_line(
     settings: Settings, swept_values: SweptValues, x: str, line: str, *, has_x: bool
 ) -> tuple[str, str]:
     """Fill in the defaults: the first numeric setting runs along x, and a non-numeric one gives the lines."""
-    x = _resolve_setting(x, settings)
-    line = _resolve_setting(line, settings)
+    for name in filter(None, (x, line)):
+        if name not in settings:
+            raise NoSuchName("setting that varies", name, settings)
     if x and x == line:
         raise UsageError(f"x and line are both '{x}'; name two different settings")
 
@@ -134,27 +135,21 @@ def _is_numeric(setting: str, settings: Settings, swept_values: SweptValues) -> 
     return setting in swept_values or bool(_parse_numbers(settings[setting]))
 
 
-def _resolve_setting(name: str, settings: Settings) -> str:
-    """Find the setting of this name, or the only one below this key. An empty name stays empty."""
-    if not name or name in settings:
-        return name
-    nested_settings = [setting for setting in settings if setting.startswith(f"{name}.")]
-    if len(nested_settings) != 1:
-        raise NoSuchName("setting that varies", name, settings)
-    return nested_settings[0]
-
-
 def _parse_numbers(values_by_cell: Mapping[str, str]) -> dict[str, float]:
-    """Map each value, such as `10 ms`, to its number. Return nothing unless all are numbers with the same unit."""
+    """Map each value, such as `10 ms`, to its number. Return nothing unless all are numbers of one kind.
+
+    The numbers are those written if all have the same unit, and otherwise in the base unit, such as microseconds.
+    """
+    in_base_unit = parse_setting_numbers({text: text for text in values_by_cell.values()})
     numbers = {}
     units = set()
     for text in values_by_cell.values():
         match = re.fullmatch(r"(\d+(?:\.\d+)?) ?(\D*)", text)
         if not match:
-            return {}
+            return in_base_unit
         numbers[text] = float(match[1])
         units.add(match[2])
-    return numbers if len(units) == 1 else {}
+    return numbers if len(units) == 1 else in_base_unit
 
 
 def _draw_means(

@@ -117,7 +117,13 @@ class LimitChecker:
         """Return the statistic over these windows (None if there are too few samples), and the number of samples."""
         check = self._check
         return self._gauge.compute_statistic(
-            check.stat, windows, end=end, verb=check.of, office=check.at_office, whole=self._window.outside_faults
+            check.stat,
+            windows,
+            end=end,
+            verb=check.of,
+            office=check.at_office,
+            whole=self._window.outside_faults,
+            except_hit_by=check.except_hit_by,
         )
 
     def _measure_baseline(self, end: Micros) -> Fraction | None:

@@ -274,7 +274,9 @@ def _measure_extra_statistics(
     end_us = result.ended_at_us
     values = {}
     for figure in requested:
-        if figure.metric not in measurable_metrics or figure.stat in ALL_METRICS[figure.metric].stats:
+        if figure.metric not in measurable_metrics:
+            continue
+        if figure.stat in ALL_METRICS[figure.metric].stats and not figure.except_hit_by:
             continue
         if ALL_METRICS[figure.metric].is_whole_run:  # it has no other statistic
             continue
@@ -285,7 +287,9 @@ def _measure_extra_statistics(
             else build_metric(figure.metric, result.folds)
         )
         result.folds.show(result.trace.compact, build_dispatching_reader(metric.handlers))
-        value, _ = metric.compute_statistic(figure.stat, ((warm_up_us, end_us + 1),), end=end_us)
+        value, _ = metric.compute_statistic(
+            figure.stat, ((warm_up_us, end_us + 1),), end=end_us, except_hit_by=figure.except_hit_by
+        )
         if value is not None:
             values[figure.name] = value
     return values

@@ -5,7 +5,7 @@ of a single setting below an axis.
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from fractions import Fraction
 from math import prod
 from typing import Final
@@ -13,6 +13,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.binding import ALIASES, TRIAL_AXIS
 from ipchain.scenario.reading.corrections import apply_corrections
 from ipchain.scenario.reading.overrides import apply_overrides, merge_over_base
 from ipchain.scenario.reading.parsed import ProblemReport
@@ -23,6 +24,8 @@ from ipchain.scenario.yaml.writing import YamlData
 
 Settings = dict[str, dict[str, str]]
 """For each setting that varies, its value in each cell."""
+
+_NOT_STATED: Final = "default"
 
 _UNITS: Final[Mapping[ScalarName, str]] = {
     "duration": "us",
@@ -58,17 +61,87 @@ def find_varied_settings(scenario: Scenario, cells: Mapping[str, Scenario]) -> S
     An axis is reported by its paths if its variants are exactly the combinations of their values. Otherwise it is
     reported as one setting, whose values are the names of the variants.
     """
+    return find_plot_settings(scenario, cells, ())[0]
+
+
+def find_plot_settings(
+    scenario: Scenario, cells: Mapping[str, Scenario], names: Collection[str]
+) -> tuple[Settings, dict[str, str]]:
+    """Find settings that together tell the cells apart, and that include those which a plot `names`.
+
+    A name is an axis or a path. Also return the setting that each name stands for: `network` is `network.delay` if
+    nothing else varies there. A name that does not vary is missing. The other axes are as in `find_varied_settings`.
+    """
     settings = Settings()
-    for axis, paths in _find_varied_paths(scenario, cells):
+    setting_by_name: dict[str, str] = {}
+    names_offices = any(ALIASES.get(name, name) == "offices" for name in names)
+    for axis, stated_paths in _find_varied_paths(scenario, cells):
         variant_names = {cell: dict(cell_scenario.cell)[axis] for cell, cell_scenario in cells.items()}
-        combination_count = prod(len(set(values.values())) for values in paths.values())
-        is_grid = combination_count == len(set(variant_names.values()))
-        is_stated_everywhere = all(len(values) == len(cells) for values in paths.values())
-        if paths and is_grid and is_stated_everywhere:
-            settings |= paths
-        else:
-            settings[axis] = variant_names
-    return settings
+        paths = _count_offices(axis, stated_paths, variant_names, cells) if names_offices else stated_paths
+        candidates = {axis: variant_names, **paths}
+        matches = {name: _match_setting(name, axis, candidates, len(cells)) for name in names}
+        named_settings = {name: setting for name, setting in matches.items() if setting}
+        setting_by_name |= named_settings
+
+        selected = {setting: _fill_in_defaults(candidates[setting], cells) for setting in named_settings.values()}
+        if not selected:
+            selected = paths if _is_grid(paths, variant_names) else {axis: variant_names}
+        elif not _tells_variants_apart(selected, variant_names):
+            selected |= {path: _fill_in_defaults(texts, cells) for path, texts in paths.items()}
+        settings |= selected
+    return settings, setting_by_name
+
+
+def _count_offices(
+    axis: str, paths: Settings, variant_names: Mapping[str, str], cells: Mapping[str, Scenario]
+) -> Settings:
+    """Replace the paths of single offices by the number of offices, if that is what this axis varies."""
+    counts = {cell: str(len(cell_scenario.listed_offices)) for cell, cell_scenario in cells.items()}
+    if axis == "offices" and _tells_variants_apart({axis: counts}, variant_names):
+        return {axis: counts}
+
+    is_set_by_trials = axis == TRIAL_AXIS and not any("offices" in dict(cell.cell) for cell in cells.values())
+    if not is_set_by_trials or len(set(counts.values())) == 1:
+        return paths
+    count_path = f"{TRIAL_AXIS}.offices"
+    other_paths = {path: texts for path, texts in paths.items() if not path.startswith(f"{count_path}.")}
+    return other_paths | {count_path: counts}
+
+
+def _match_setting(name: str, axis: str, candidates: Settings, cell_count: int) -> str:
+    """Return the axis, or the path below it, that the name stands for. Empty if it names nothing that varies there."""
+    key, dot, rest = name.partition(".")
+    path = f"{ALIASES.get(key, key)}{dot}{rest}"
+    if axis == TRIAL_AXIS and key != TRIAL_AXIS:
+        path = f"{TRIAL_AXIS}.{path}"
+
+    nested_paths = [candidate for candidate in candidates if candidate.startswith(f"{path}.")]
+    if len(nested_paths) == 1 and len(candidates[nested_paths[0]]) == cell_count:
+        return nested_paths[0]
+    if path in candidates:
+        return path
+    return axis if nested_paths else ""
+
+
+def _fill_in_defaults(texts: Mapping[str, str], cells: Iterable[str]) -> dict[str, str]:
+    return {cell: texts.get(cell, _NOT_STATED) for cell in cells}
+
+
+def _is_grid(paths: Settings, variant_names: Mapping[str, str]) -> bool:
+    """Return whether the variants of an axis are exactly the combinations of the values of its paths."""
+    combination_count = prod(len(set(values.values())) for values in paths.values())
+    is_stated_everywhere = all(len(values) == len(variant_names) for values in paths.values())
+    return bool(paths) and is_stated_everywhere and combination_count == len(set(variant_names.values()))
+
+
+def _tells_variants_apart(settings: Settings, variant_names: Mapping[str, str]) -> bool:
+    combinations = {tuple(texts[cell] for texts in settings.values()) for cell in variant_names}
+    return len(combinations) >= len(set(variant_names.values()))
+
+
+def parse_setting_numbers(texts: Mapping[str, str]) -> dict[str, float]:
+    """Parse a setting's value in each cell, such as `500 ms` and `2 s`, in one unit. Empty unless all are numbers."""
+    return next((values for _, values in _parse_in_each_unit(texts) if len(values) == len(texts)), {})
 
 
 def find_numeric_settings(scenario: Scenario, cells: Mapping[str, Scenario]) -> Iterator[NumericSetting]:

@@ -1,4 +1,4 @@
-"""A scatter plot of one metric against another, for the cells of a comparison.
+"""A scatter plot of one metric against another or against a setting, for the cells of a comparison.
 
 Each cell is a point with an interval on both axes. Lines join the points along the swept parameter.
 """
@@ -10,6 +10,7 @@ from typing import Final
 
 from markupsafe import Markup
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.report.charts.ecdf import series_class
 from ipchain.report.charts.formatting import format_rounded_amount
@@ -45,6 +46,9 @@ _HEIGHT: Final = 220
 _TICK_STEPS: Final = 5
 _MAX_LABELS: Final = 24
 _MAX_LABEL_WIDTH: Final = 160
+_LABEL_GAP: Final = 6
+_CATEGORY_SPREAD: Final = 0.5
+"""The share of a category's width over which its series are spread."""
 _SHAPES: Final = ("square", "up", "diamond", "ring", "down", "plus", "right")
 """Seven shapes and eight colours distinguish 56 lines."""
 
@@ -52,11 +56,17 @@ _Box = tuple[float, float, float, float]
 
 
 class ScatterAxis(Struct, frozen=True):
-    """An axis. `is_log` takes effect only if all its means are positive."""
+    """An axis. `is_log` takes effect only if all its means are positive.
+
+    The axis of a setting has `setting_values`: the text of each value by its position, in ascending order. If it
+    `is_categorical`, the positions are 0, 1, 2, ... and nothing lies between them, so points are not joined.
+    """
 
     name: str
     unit: str
     is_log: bool = False
+    setting_values: Mapping[float, str] = {}
+    is_categorical: bool = False
 
 
 class MeanWithInterval(Struct, frozen=True):
@@ -108,8 +118,13 @@ def draw_scatter(
         draw_x_axis(panel, x_scale, x_ticks, truncate_to_fit(x.name, panel.right)),
     ]
     styles = list(zip(cycle(_SHAPES), map(series_class, range(len(lines)))))
-    for (shape, colour), line_points in zip(styles, lines.values(), strict=True):
-        parts += _draw_series(line_points, x_scale, y_scale, shape, colour)
+    for index, ((shape, colour), line_points) in enumerate(zip(styles, lines.values(), strict=True)):
+        # Side by side within a category, the intervals of several series do not cover each other.
+        offset = _CATEGORY_SPREAD * ((index + 0.5) / len(lines) - 0.5) if x.is_categorical else 0
+        series = [
+            replace(point, x=MeanWithInterval(point.x.mean + offset)) if offset else point for point in line_points
+        ]
+        parts += _draw_series(series, x_scale, y_scale, shape, colour, is_joined=not x.is_categorical)
     if len(points) <= _MAX_LABELS:
         labels = [
             (point.label, (x_scale.to_coordinate(point.x.mean), y_scale.to_coordinate(point.y.mean)))
@@ -129,17 +144,22 @@ def draw_scatter(
     rows = [
         (
             point.name,
-            format_rounded_amount(words, point.x.mean, x.unit, 3),
+            x.setting_values.get(point.x.mean) or format_rounded_amount(words, point.x.mean, x.unit, 3),
             format_rounded_amount(words, point.y.mean, y.unit, 3),
         )
         for point in points
     ]
-    rightmost = max(range(len(points)), key=lambda index: points[index].x.mean)
-    name, x_text, y_text = rows[rightmost]
-    finding = words.say("charts.scatter_finding", cell=name, across=x.name, x=x_text, up=y.name, y=y_text)
+    if x.setting_values:
+        highest = max(range(len(points)), key=lambda index: points[index].y.mean)
+        name, x_text, y_text = rows[highest]
+        finding = words.say("charts.scatter_finding", cell=name, across=y.name, x=y_text, up=x.name, y=x_text)
+    else:
+        rightmost = max(range(len(points)), key=lambda index: points[index].x.mean)
+        name, x_text, y_text = rows[rightmost]
+        finding = words.say("charts.scatter_finding", cell=name, across=x.name, x=x_text, up=y.name, y=y_text)
     note = words.sentences(
         words.say("charts.scatter_note"),
-        words.say("charts.scatter_along", axis=along) if along else "",
+        words.say("charts.scatter_along", axis=along) if along and not x.setting_values else "",
         words.say("charts.scatter_log") if isinstance(y_scale, LogScale) else "",
     )
     svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT + legend_height), *parts, legend_svg)
@@ -158,7 +178,10 @@ def _shorten_for_legend(name: str) -> str:
 def _build_axis(
     dimension: ScatterAxis, ranges: Sequence[MeanWithInterval], start: float, stop: float, words: Localizer
 ) -> tuple[Scale, list[tuple[float, str]]]:
-    """Return a scale with round bounds, and its labelled ticks. A linear scale includes zero."""
+    """Return a scale with round bounds, and its labelled ticks. A linear scale of a metric includes zero."""
+    if dimension.setting_values:
+        return _build_setting_axis(dimension, start, stop)
+
     ends = [end for range_ in ranges for end in (range_.mean, *range_.bounds)]
     scale: Scale
     if dimension.is_log and all(range_.mean > 0 for range_ in ranges):
@@ -176,12 +199,23 @@ def _build_axis(
     return scale, [(tick, format_rounded_amount(words, tick, dimension.unit, 3, has_zeros=False)) for tick in ticks]
 
 
+def _build_setting_axis(dimension: ScatterAxis, start: float, stop: float) -> tuple[Scale, list[tuple[float, str]]]:
+    """Return a scale with a tick at each value of the setting, and room for the labels at both ends."""
+    values = dimension.setting_values
+    low, high = min(values), max(values)
+    margin = 0.5 if dimension.is_categorical or low == high else (high - low) / 10
+    label_width = (stop - start) / len(values) - _LABEL_GAP if dimension.is_categorical else _MAX_LABEL_WIDTH
+    ticks = [(position, truncate_to_fit(label, label_width)) for position, label in values.items()]
+    return LinearScale(low - margin, high + margin, start, stop), ticks
+
+
 def _draw_series(
-    points: Sequence[ScatterPoint], x_scale: Scale, y_scale: Scale, shape: str, colour: str
+    points: Sequence[ScatterPoint], x_scale: Scale, y_scale: Scale, shape: str, colour: str, *, is_joined: bool
 ) -> Iterator[Markup]:
     """Draw one line with its intervals and markers, and a cross on each failed cell."""
     positions = [(x_scale.to_coordinate(point.x.mean), y_scale.to_coordinate(point.y.mean)) for point in points]
-    yield element("path", d=build_polyline_path(positions), class_=f"line {colour}")
+    if is_joined:
+        yield element("path", d=build_polyline_path(positions), class_=f"line {colour}")
     for point, (x, y) in zip(points, positions, strict=True):
         left, right = map(x_scale.to_coordinate, point.x.bounds)
         bottom, top = map(y_scale.to_coordinate, point.y.bounds)

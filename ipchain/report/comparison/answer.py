@@ -89,9 +89,11 @@ def find_register_states(summary: ComparisonSummary) -> Mapping[str, RegisterSta
 def name_compared_metric(metric: FigureTold, words: Localizer) -> str:
     """Name a metric, with its statistic unless that is the mean or the total: `time until final (p95)`."""
     name = words.word("figure", metric.metric)
-    if metric.stat in {"mean", "total"}:
-        return name
-    return words.say("compared.stat", figure=name, stat=metric.stat)
+    if metric.stat not in {"mean", "total"}:
+        name = words.say("compared.stat", figure=name, stat=metric.stat)
+    if metric.except_hit_by:
+        return words.say("compared.except-hit-by", figure=name, fault=metric.except_hit_by)
+    return name
 
 
 def _merge_languages(sentences_by_language: Mapping[str, Sequence[str]]) -> tuple[LocalizedText, ...]:

@@ -149,6 +149,7 @@ def _summarize_metric(metric: Compared, estimates: Estimates) -> FigureTold:
         source=declaration.source,
         cells=tuple(map(_summarize_metric_in_cell, cell_estimates)),
         differences=tuple(map(_summarize_difference, metric_differences)),
+        except_hit_by=metric.except_hit_by,
     )
 
 

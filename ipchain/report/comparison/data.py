@@ -11,7 +11,7 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 
 from ipchain.experiment.comparisons.comparison import Comparison
-from ipchain.experiment.comparisons.swept import find_numeric_settings
+from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings, parse_setting_numbers
 from ipchain.report.comparison.summary import ComparisonSummary, Number
 from ipchain.report.data.localized import localize_sentence, localize_with_names, wrap_author_text
 from ipchain.report.provenance import format_reproduce_command
@@ -20,6 +20,7 @@ from ipchain.scenario.completing.requirements import describe_guarantee, describ
 from ipchain.scenario.describing.writer import list_distinct_expectations
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_fault_tolerance, split_by_ledger
+from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.sections.comparison import Plot
 from ipchain.scenario.sections.metric_words import DEFINITIONS
 from ipchain.sentences.catalogue import Language, language_or_english
@@ -56,14 +57,23 @@ class FailedRun(Struct, frozen=True, kw_only=True):
     command: Annotated[str, Meta(description="the command that makes it again")]
 
 
+class SettingInCell(Struct, frozen=True, kw_only=True):
+    """The place of one cell in a plot over a setting."""
+
+    text: Annotated[str, Meta(description="the value of the setting; empty: the cell's variant stands for it")]
+    number: Annotated[float | None, Meta(description="the value as a number; null unless all values are numbers")]
+    others: Annotated[str, Meta(description="further settings of the same axis that tell its lines apart; or empty")]
+
+
 class PlotSpec(Struct, frozen=True, kw_only=True):
-    """A scatter plot of the metric `y` against the metric `x`, with one point for each cell."""
+    """A plot of the metric `y` against the metric or setting `x`, with one point for each cell."""
 
     x: str
     y: str
     along: Annotated[str, Meta(description="the axis whose variants are joined by a line; or empty")]
     log: bool
     order: Annotated[tuple[str, ...], Meta(description="the cells, in the order in which they are joined")]
+    setting: Annotated[dict[str, SettingInCell], Meta(description="by cell, if x is a setting; else empty")] = {}
 
 
 class ComparisonPageData(Struct, frozen=True, kw_only=True):
@@ -137,6 +147,9 @@ def _describe_requirements(cells: tuple[Scenario, ...]) -> dict[str, LocalizedTe
 
 def _resolve_plot(comparison: Comparison, plot: Plot) -> PlotSpec:
     """Order a plot's cells by the first numeric setting that all cells sweep, on the axis `along` if it names one."""
+    if isinstance(plot.x, str):
+        return _resolve_setting_plot(comparison, plot, plot.x)
+
     cells = comparison.cells
     axis = plot.along
     cell_order = tuple(cells)
@@ -146,6 +159,33 @@ def _resolve_plot(comparison: Comparison, plot: Plot) -> PlotSpec:
             cell_order = tuple(sorted(cells, key=setting.values.__getitem__))
             break
     return PlotSpec(x=plot.x.name, y=plot.y.name, along=axis, log=plot.log, order=cell_order)
+
+
+def _resolve_setting_plot(comparison: Comparison, plot: Plot, name: str) -> PlotSpec:
+    """Place each cell on the setting `name`. If that is the same in all cells that were run, use its whole axis."""
+    cells = comparison.cells
+    settings, setting_by_name = find_plot_settings(comparison.scenario, cells, [name])
+    if name not in setting_by_name:
+        key = name.partition(".")[0]
+        name = key if any(axis.key == key for axis in comparison.plan.axes) else TRIAL_AXIS
+        settings, setting_by_name = find_plot_settings(comparison.scenario, cells, [name])
+
+    path = setting_by_name[name]
+    axis = path.partition(".")[0]
+    variant_names = {cell: dict(cell_scenario.cell)[axis] for cell, cell_scenario in cells.items()}
+    numbers = parse_setting_numbers(settings[path])
+    other_paths = [other for other in settings if other != path and other.partition(".")[0] == axis]
+    # Variants may have labels, which read better than the text of a setting that is no number.
+    shows_variants = not numbers and not other_paths and (name == axis or settings[path] == variant_names)
+
+    places = {}
+    for cell in cells:
+        others = " · ".join(f"{other} = {settings[other][cell]}" for other in other_paths)
+        text = "" if shows_variants else settings[path][cell]
+        places[cell] = SettingInCell(text=text, number=numbers.get(cell), others=others)
+    order = sorted(cells, key=lambda cell: numbers.get(cell, 0))
+    x = axis if shows_variants else path.removeprefix(f"{TRIAL_AXIS}.")
+    return PlotSpec(x=x, y=plot.y.name, along=axis, log=plot.log, order=tuple(order), setting=places)
 
 
 def _describe_fault_tolerance(cell: Scenario) -> LocalizedText:

@@ -123,43 +123,81 @@ def _format_title(metric: FigureTold, words: Localizer) -> str:
 
 
 def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[ChartBlock]:
-    """Draw the scatter plots that the scenario asks for. A plot is left out if no cell has both of its metrics."""
-    metrics = {metric.name: metric for metric in page_data.summary.figures}
+    """Draw the plots that the scenario asks for. A plot is left out if no cell has its metrics."""
+    summary = page_data.summary
+    metrics = {metric.name: metric for metric in summary.figures}
     for number, plot in enumerate(page_data.plots, 1):
-        if plot.x not in metrics or plot.y not in metrics:
+        if plot.y not in metrics:
             continue
-        x_metric, y_metric = metrics[plot.x], metrics[plot.y]
-        lines = _collect_plot_lines(page_data.summary, plot, x_metric, y_metric, words)
-        if not lines:
+        if plot.setting:
+            x_name = plot.x
+            x_axis, x_values = _place_on_setting(summary, plot, words)
+        elif plot.x in metrics:
+            x_name = name_compared_metric(metrics[plot.x], words)
+            x_axis = ScatterAxis(_format_title(metrics[plot.x], words), metrics[plot.x].unit)
+            x_values = _collect_means(metrics[plot.x])
+        else:
             continue
 
-        title = words.say(
-            "compared.against", after=_format_title(y_metric, words), before=name_compared_metric(x_metric, words)
-        )
-        x_axis = ScatterAxis(_format_title(x_metric, words), x_metric.unit)
-        y_axis = ScatterAxis(_format_title(y_metric, words), y_metric.unit, plot.log)
-        yield draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
+        y_metric = metrics[plot.y]
+        lines = _collect_plot_lines(summary, plot, x_values, _collect_means(y_metric), words)
+        if lines:
+            title = words.say("compared.against", after=_format_title(y_metric, words), before=x_name)
+            y_axis = ScatterAxis(_format_title(y_metric, words), y_metric.unit, plot.log)
+            yield draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
+
+
+def _collect_means(metric: FigureTold) -> dict[str, MeanWithInterval]:
+    """Collect the mean of each cell that has one."""
+    return {
+        estimate.cell: MeanWithInterval(estimate.mean.value, estimate.mean.low, estimate.mean.high)
+        for estimate in metric.cells
+        if estimate.mean.value is not None
+    }
+
+
+def _place_on_setting(
+    summary: ComparisonSummary, plot: PlotSpec, words: Localizer
+) -> tuple[ScatterAxis, dict[str, MeanWithInterval]]:
+    """Build the axis of a setting, and each cell's position on it. Values that are no numbers are evenly spaced."""
+    variants = VariantNamer(summary, words)
+    labels = {}
+    for cell in summary.cells:
+        text = plot.setting[cell.name].text
+        labels[cell.name] = text or variants.label_variant(plot.along, cell.choice[plot.along])
+
+    positions = {cell: place.number for cell, place in plot.setting.items() if place.number is not None}
+    is_categorical = not positions
+    if is_categorical:
+        categories = list(dict.fromkeys(labels.values()))
+        positions = {cell: categories.index(label) for cell, label in labels.items()}
+    ticks = {positions[cell]: labels[cell] for cell in plot.order}
+    axis = ScatterAxis(plot.x, "", setting_values=ticks, is_categorical=is_categorical)
+    return axis, {cell: MeanWithInterval(position) for cell, position in positions.items()}
 
 
 def _collect_plot_lines(
-    summary: ComparisonSummary, plot: PlotSpec, x_metric: FigureTold, y_metric: FigureTold, words: Localizer
+    summary: ComparisonSummary,
+    plot: PlotSpec,
+    x_values: Mapping[str, MeanWithInterval],
+    y_values: Mapping[str, MeanWithInterval],
+    words: Localizer,
 ) -> dict[str, list[ScatterPoint]]:
     """Collect the points of each line, by the line's name. A line joins cells that differ only on `plot.along`."""
     display_names = build_cell_display_names(summary, words)
     line_by_cell = build_cell_display_names(summary, words, without=plot.along)
-    rows = list(zip(summary.cells, x_metric.cells, y_metric.cells, strict=True))
-    rows.sort(key=lambda row: plot.order.index(row[0].name))
+    for cell_name, place in plot.setting.items():
+        line_by_cell[cell_name] = " · ".join(filter(None, (line_by_cell[cell_name], place.others)))
 
     lines: dict[str, list[ScatterPoint]] = {name: [] for name in line_by_cell.values()}
-    for cell, x_estimate, y_estimate in rows:
-        x_mean, y_mean = x_estimate.mean, y_estimate.mean
-        if x_mean.value is None or y_mean.value is None:
+    for cell in sorted(summary.cells, key=lambda cell: plot.order.index(cell.name)):
+        if cell.name not in x_values or cell.name not in y_values:
             continue
         point = ScatterPoint(
             name=display_names[cell.name],
-            label=cell.choice.get(plot.along, ""),
-            x=MeanWithInterval(x_mean.value or 0, x_mean.low, x_mean.high),
-            y=MeanWithInterval(y_mean.value or 0, y_mean.low, y_mean.high),
+            label="" if plot.setting else cell.choice.get(plot.along, ""),
+            x=x_values[cell.name],
+            y=y_values[cell.name],
             has_failed=cell.verdict == "does-not-hold",
         )
         lines[line_by_cell[cell.name]].append(point)

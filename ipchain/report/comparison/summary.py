@@ -165,6 +165,7 @@ class FigureTold(Struct, frozen=True, kw_only=True):
     source: str
     cells: tuple[FigureInCell, ...]
     differences: Annotated[tuple[DifferenceTold, ...], Meta(description="every other cell less the baseline")]
+    except_hit_by: Annotated[str, Meta(description="the fault at whose offices no request counts; or empty")] = ""
 
 
 class OnlyOne(Struct, frozen=True, kw_only=True):

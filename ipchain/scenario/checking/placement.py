@@ -547,7 +547,9 @@ class LedgerAssignment:
             return
 
         ledger = expectation.get("ledger", str) or ALL_LEDGERS
+        limit = expectation.get_mapping("limit") or expectation
         references = (
+            limit.get_scalar("except_hit_by"),
             expectation.get_scalar("during"),
             expectation.get_scalar("after"),
             *_find_named_steps(expectation),

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from ipchain.problems import InvalidValue, Problem
 from ipchain.rights.acts import list_verbs_where
 from ipchain.scenario.changes import InvalidChange, ScenarioReloader, parse_change
+from ipchain.scenario.checking.excepted_faults import check_excepted_fault
 from ipchain.scenario.checking.references import check_name_exists, report_absent_office
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.model import Scenario
@@ -100,6 +101,8 @@ def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario)
         _check_guarantee(leaf, scenario, report)
     if "name" in slots:
         _check_metric(question, slots, scenario, report)
+    if leaf := slots.get("except_hit_by"):
+        check_excepted_fault(leaf, question.name, [scenario], report)
 
     offices = tuple(office.code for office in scenario.offices)
     if question.at_office and question.at_office not in offices:

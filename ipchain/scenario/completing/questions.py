@@ -48,7 +48,14 @@ def derive_question(expectation: Expectation, scenario: Scenario) -> Question | 
             return _derive_from_final_state(check, scenario)
         case Limit():
             office = check.at_office or ""
-            return Question("metric", name=check.metric, stat=check.stat, at_office=office, like=expectation)
+            return Question(
+                "metric",
+                name=check.metric,
+                stat=check.stat,
+                at_office=office,
+                like=expectation,
+                except_hit_by=check.except_hit_by,
+            )
         case Decision():
             return Question("decision", proposal=check.proposal)
         case LegalEffect():

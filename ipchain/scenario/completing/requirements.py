@@ -217,6 +217,8 @@ def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
         phrase = _say("stat-of", figure=phrase, stat=_say(f"stat-{check.stat}"))
     if check.at_office is not None:
         phrase = _say("at-office", what=phrase, office=names.office(check.at_office))
+    if check.except_hit_by:
+        phrase = _say("except-hit-by", what=phrase, fault=check.except_hit_by)
     return phrase
 
 

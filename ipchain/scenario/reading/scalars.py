@@ -38,7 +38,7 @@ ScalarName = Literal[
     "spread", "slowing", "bound", "how-often", "axis-cell", "metric-name", "path", "seeds", "selection",
     "drift", "shift", "wanted-offices", "law", "office-count", "identifier", "code", "cost", "money",
     "party-or-office", "yearly-size", "latitude", "longitude", "day-or-term", "day-or-unknown", "change", "switch",
-    "axis",
+    "axis", "metric-or-setting",
 ]  # fmt: skip
 """The names of the kinds of scalar."""
 
@@ -304,13 +304,33 @@ def parse_code_reference(text: str) -> str | InvalidValue:
 
 
 def parse_metric_name(text: str) -> str | InvalidValue:
-    """Validate the name of a metric, with or without a statistic: `throughput`, `time_to_final.p95`."""
-    metric, dot, statistic = text.strip().partition(".")
+    """Validate the name of a metric: `throughput`, `time_to_final.p95`, `time_to_final.max except_hit_by crash`."""
+    figure, _ = split_excepted_fault(text)
+    name, *further_words = figure.split() or [""]
+    metric, dot, statistic = name.partition(".")
     if metric not in ALL_METRICS:
         return InvalidValue("E205", f"'{truncate(metric)}' is not a metric", did_you_mean(metric, ALL_METRICS))
     if dot and statistic not in STATS:
         return InvalidValue("E205", f"'{truncate(statistic)}' is not a statistic", did_you_mean(statistic, STATS))
+    if further_words:
+        return InvalidValue("E205", f"'{truncate(text)}' is not a metric", "only 'except_hit_by FAULT' may follow it")
     return text.strip()
+
+
+def split_excepted_fault(text: str) -> tuple[str, str]:
+    """Split `METRIC except_hit_by FAULT` into the metric and the fault's id. The id is empty for any other text."""
+    match text.split():
+        case [figure, "except_hit_by", fault_id]:
+            return figure, fault_id
+        case _:
+            return text.strip(), ""
+
+
+def parse_metric_or_setting(text: str) -> str | InvalidValue:
+    """Validate the name of a metric. Any other dotted name may be a setting, which only its comparison can tell."""
+    name = text.strip()
+    is_setting = re.fullmatch(r"[\w-]+(\.[\w-]+)*", name) and name.partition(".")[0] not in ALL_METRICS
+    return name if is_setting else parse_metric_name(name)
 
 
 _DURATION_PATTERN: Final = r"^\s*(\d+(\.\d+)?\s*(us|ms|s|min|h|days?)\s*)+$"
@@ -428,6 +448,9 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "axis": ScalarKind(parse_identifier, "a key under 'variants', such as consensus", IDENTIFIER_PATTERN),
         "axis-cell": ScalarKind(keep_as_written, "the name of a variant", _NAME_PATTERN),
         "metric-name": ScalarKind(parse_metric_name, "a metric, if need be with a statistic: time_to_final.p95"),
+        "metric-or-setting": ScalarKind(
+            parse_metric_or_setting, "a metric, or a setting that varies: throughput, offices, network.delay"
+        ),
         "identifier": ScalarKind(parse_identifier, "letters, digits, hyphens and underscores", IDENTIFIER_PATTERN),
         "code": ScalarKind(
             parse_code_reference, "a class or function: my_protocol.py:PrimaryBackup", CODE_REFERENCE_PATTERN

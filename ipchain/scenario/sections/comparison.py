@@ -18,9 +18,19 @@ from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.problems import Position, truncate
-from ipchain.scenario.reading.binding import TRIAL_AXIS, Key, KeyGroup, ListOf, MappingOf, Scalar, ShapeByYamlForm
+from ipchain.scenario.reading.binding import (
+    ALIASES,
+    TRIAL_AXIS,
+    Key,
+    KeyGroup,
+    ListOf,
+    MappingOf,
+    Scalar,
+    ShapeByYamlForm,
+)
 from ipchain.scenario.reading.figures import format_duration, format_exact_share, join_with_and
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ParsedValue, ProblemReport
+from ipchain.scenario.reading.scalars import split_excepted_fault
 from ipchain.scenario.sections.cells import (
     CellCoordinates,
     applies_to_cell,
@@ -29,7 +39,7 @@ from ipchain.scenario.sections.metric_words import ALL_METRICS, WIRE_METRIC_BY_P
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping, quote_if_needed
 from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
-from ipchain.suggestions import format_short_list
+from ipchain.suggestions import did_you_mean, format_short_list
 
 
 @replaceable
@@ -60,25 +70,37 @@ class Cell(Struct, frozen=True):
 
 @replaceable
 class Compared(Struct, frozen=True):
-    """A metric and the statistic of it that is compared across runs."""
+    """A metric and the statistic of it that is compared across runs.
+
+    `except_hit_by` names a fault: the requests at the offices that it hit in a run are left out.
+    """
 
     metric: str
     stat: str
+    except_hit_by: str = ""
 
     @property
     def name(self) -> str:
-        """The name as scenario files write it: `time_to_final.p95`."""
-        return f"{self.metric}.{self.stat}"
+        """The name as scenario files write it: `time_to_final.p95`, `time_to_final.max except_hit_by crash`."""
+        name = f"{self.metric}.{self.stat}"
+        return f"{name} except_hit_by {self.except_hit_by}" if self.except_hit_by else name
+
+
+def build_compared(valid_name: str) -> Compared:
+    """Build the compared metric from a name that `parse_metric_name` accepts. The statistic has a default."""
+    figure, fault_id = split_excepted_fault(valid_name)
+    metric, _, stat = figure.partition(".")
+    return Compared(metric, stat or ALL_METRICS[metric].default_stat, fault_id)
 
 
 @replaceable
 class Plot(Struct, frozen=True):
-    """A plot of one metric against another. With `log`, y is logarithmic.
+    """A plot of a metric against another, or against a setting such as `network.delay`. With `log`, y is logarithmic.
 
-    A line joins the variants of the axis `along`. If that is empty, the first axis with numeric variants is used.
+    With two metrics, a line joins the variants of the axis `along`, by default of the first with numeric variants.
     """
 
-    x: Compared
+    x: Compared | str
     y: Compared
     along: str = ""
     log: bool = False
@@ -138,9 +160,14 @@ _CELL_FILTER: Final = MappingOf(
 _PLOT: Final = KeyGroup(
     "plot",
     (
-        Key("x", Scalar("metric-name"), "the figure from left to right", is_required=True),
+        Key("x", Scalar("metric-or-setting"), "the figure or the setting from left to right", is_required=True),
         Key("y", Scalar("metric-name"), "the figure from bottom to top", is_required=True),
-        Key("along", Scalar("axis"), "the axis whose variants a line joins", default="the first with numbers"),
+        Key(
+            "along",
+            Scalar("axis"),
+            "if x is a figure: the axis whose variants a line joins",
+            default="the first with numbers",
+        ),
         Key("log", Scalar("yes-no"), "y is logarithmic", default="no"),
     ),
 )
@@ -178,7 +205,12 @@ COMPARE: Final = KeyGroup(
             "the figures that are compared",
             default=", ".join(DEFAULT_METRICS),
         ),
-        Key("plots", ListOf(_PLOT), "one figure against another; both are compared too", default="none"),
+        Key(
+            "plots",
+            ListOf(_PLOT),
+            "a figure against a setting or another figure; they are compared too",
+            default="none",
+        ),
     ),
 )
 
@@ -228,10 +260,10 @@ def parse_comparison(top: ParsedMapping, report: ProblemReport) -> ComparisonPla
     axes = tuple(_add_labels(axis, cells, compare.get_mapping("labels"), report) for axis in axes)
 
     seeds = _parse_seeds(compare, "seeds", report) or DEFAULT_SEEDS
-    plots = tuple(_parse_plots(compare, axes, report))
+    plots = tuple(_parse_plots(top, compare, axes, report))
     baseline = _find_baseline(compare, cells, defined_variants, report)
     listed_metrics = _parse_metrics(compare, report)
-    plotted_metrics = [metric for plot in plots for metric in (plot.x, plot.y)]
+    plotted_metrics = [metric for plot in plots for metric in (plot.x, plot.y) if isinstance(metric, Compared)]
 
     measure = top.get_mapping("measure") or ParsedMapping(top.position)
     budget = top.get_mapping("budget") or ParsedMapping(top.position)
@@ -544,31 +576,91 @@ def _parse_metric(item: ParsedValue | None, report: ProblemReport) -> Compared |
     """Parse `metric` or `metric.statistic`. Report a statistic that the metric lacks. None if absent or invalid."""
     if not isinstance(item, ParsedScalar) or not isinstance(item.value, str):
         return None
-    name, _, statistic = item.value.partition(".")
+    compared = build_compared(item.value)
+    name = compared.metric
+    statistic = compared.stat
     metric = ALL_METRICS[name]
 
     if metric.is_unavailable:
         report.add("E693", item.position, f"the metric '{name}' is not available yet")
-    elif statistic and statistic != metric.default_stat and metric.is_single_value:
+    elif statistic != metric.default_stat and metric.is_single_value:
         message = f"'{name}' is one figure for each run and has no '{statistic}'"
         report.add("E205", item.position, message, f"write '{name}' or '{name}.{metric.default_stat}'")
-    elif statistic and metric.is_whole_run and statistic not in metric.stats:
+    elif metric.is_whole_run and statistic not in metric.stats:
         alternatives = " or ".join(f"'{name}.{valid_statistic}'" for valid_statistic in metric.stats)
         report.add("E205", item.position, f"'{name}' has no statistic '{statistic}'", f"write {alternatives}")
-    return Compared(name, statistic or metric.default_stat)
+    return compared
 
 
-def _parse_plots(compare: ParsedMapping, axes: Sequence[Axis], report: ProblemReport) -> Iterator[Plot]:
+def _parse_plots(
+    top: ParsedMapping, compare: ParsedMapping, axes: Sequence[Axis], report: ProblemReport
+) -> Iterator[Plot]:
     for plot in compare.blocks("plots"):
-        x = _parse_metric(plot.fields.get("x"), report)
+        x = _parse_plot_x(plot.get_scalar("x"), top, axes, report)
         y = _parse_metric(plot.fields.get("y"), report)
         along = plot.get("along", str) or ""
         if along and along not in _collect_axis_keys(axes):
             message = f"'{truncate(along)}' is no axis of this comparison"
             note = f"write one of {format_short_list([axis.key for axis in axes])}"
             report.add("E410", plot.fields["along"].position, message, note)
+        elif along and isinstance(x, str) and along not in {x.partition(".")[0], TRIAL_AXIS}:
+            message = f"the lines follow the setting '{x}', so 'along' has no meaning"
+            report.add("E209", plot.key_positions["along"], message, "take it away")
         if x and y:
             yield Plot(x, y, along, bool(plot.get("log", bool)))
+
+
+def _parse_plot_x(
+    leaf: ParsedScalar | None, top: ParsedMapping, axes: Sequence[Axis], report: ProblemReport
+) -> Compared | str | None:
+    """Parse a metric, an axis, or the path of a setting that variants state. None if absent or invalid (E205)."""
+    if leaf is None:
+        return None
+    figure, _ = split_excepted_fault(leaf.text)
+    key, dot, rest = figure.partition(".")
+    if key in ALL_METRICS:
+        return _parse_metric(leaf, report)
+
+    setting = f"{ALIASES.get(key, key)}{dot}{rest}"
+    settings = _list_stated_settings(top, axes)
+    if setting in settings:
+        return setting
+
+    message = f"'{truncate(leaf.text)}' is neither a metric nor a setting that this comparison varies"
+    # A key of the format is no misspelt metric, however similar it looks.
+    is_scenario_key = setting.partition(".")[0] in {*top.key_positions, *settings}
+    note = did_you_mean(setting, settings if is_scenario_key else [*settings, *ALL_METRICS])
+    report.add("E205", leaf.position, message, note, f"The axes are {format_short_list([axis.key for axis in axes])}.")
+    return None
+
+
+def _list_stated_settings(top: ParsedMapping, axes: Sequence[Axis]) -> list[str]:
+    """List the axes and every path below them that a variant states. The paths of a trial need no prefix."""
+    variants = top.get_mapping("variants") or ParsedMapping(top.position)
+    paths = []
+    for axis in axes:
+        axis_variants = variants.get_mapping(axis.key) or ParsedMapping(top.position)
+        paths.append(axis.key)
+        for variant in axis_variants.fields.values():
+            paths.extend(_list_paths_below(axis.key, variant))
+    paths += [path.removeprefix(f"{TRIAL_AXIS}.") for path in paths]
+    return list(dict.fromkeys(paths))
+
+
+def _list_paths_below(path: str, value: ParsedValue) -> Iterator[str]:
+    """Yield the dotted path of everything in a value. An item of a list has its index, and also its `id`."""
+    children: list[tuple[object, ParsedValue]] = []
+    if isinstance(value, ParsedMapping):
+        children.extend(value.fields.items())
+    elif isinstance(value, ParsedList):
+        for index, item in enumerate(value.items):
+            children.append((index, item))
+            if isinstance(item, ParsedMapping) and (item_id := item.get("id", str)):
+                children.append((item_id, item))
+
+    for name, child in children:
+        yield f"{path}.{name}"
+        yield from _list_paths_below(f"{path}.{name}", child)
 
 
 def _parse_confidence(measure: ParsedMapping, report: ProblemReport) -> Fraction:
@@ -649,7 +741,8 @@ def write_comparison_lines(plan: ComparisonPlan) -> Iterator[YamlLine]:
     for plot in plan.plots:
         along = f", along: {plot.along}" if plot.along else ""
         log = ", log: yes" if plot.log else ""
-        yield YamlLine(f"    - {{x: {plot.x.name}, y: {plot.y.name}{along}{log}}}")
+        x = plot.x if isinstance(plot.x, str) else plot.x.name
+        yield YamlLine(f"    - {{x: {x}, y: {plot.y.name}{along}{log}}}")
 
 
 def _write_axes(axes: Sequence[Axis]) -> Iterator[YamlLine]:

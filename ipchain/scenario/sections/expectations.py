@@ -143,6 +143,7 @@ class Limit(Struct, frozen=True):
 
     `of` restricts it to requests with one action, and `at_office` to one office. `low_included` and `high_included`
     make a bound inclusive. With `of_before`, the bound is a share of the same statistic before the window of `during`.
+    `except_hit_by` names a fault: the requests at the offices that it hit are left out.
     """
 
     metric: str
@@ -154,6 +155,7 @@ class Limit(Struct, frozen=True):
     low_included: bool = True
     high_included: bool = True
     of_before: bool = False
+    except_hit_by: str = ""
 
 
 @replaceable
@@ -512,6 +514,7 @@ def _read_limit(details: ParsedMapping, context: ReadContext) -> Limit | None:
         stat=details.get("stat", str) or metric.default_stat,
         of=details.get("of", str),
         at_office=OfficeId(office) if office is not None else None,
+        except_hit_by=details.get("except_hit_by", str) or "",
     )
     if metric.is_whole_run and limit.stat not in metric.stats:
         message = f"'{name}' has no statistic '{limit.stat}'"
@@ -588,6 +591,7 @@ def _write_limit(limit: Limit) -> str:
         "stat": limit.stat,
         "of": limit.of,
         "at_office": limit.at_office,
+        "except_hit_by": limit.except_hit_by and quote_if_needed(limit.except_hit_by),
         **_write_bounds(limit),
     }
     return format_inline_mapping({key: text for key, text in texts.items() if text})
@@ -622,6 +626,9 @@ METRIC_KEYWORDS: Final = OneOf(
     {name: metric.meaning for name, metric in ALL_METRICS.items()},
     frozenset((name for name, metric in ALL_METRICS.items() if metric.is_unavailable)),
     takes_plugins=True,
+)
+EXCEPT_HIT_BY: Final = Key(
+    "except_hit_by", Scalar("fault"), "without the requests at the offices that this fault hits", default="none"
 )
 EXPECTATION: Final = TaggedGroup(
     "expectation",
@@ -793,6 +800,7 @@ EXPECTATION: Final = TaggedGroup(
                         default="all",
                     ),
                     Key("at_office", Scalar("office"), "only at this office", default="all"),
+                    EXCEPT_HIT_BY,
                     Key("below", Scalar("bound"), "less than this"),
                     Key("at_most", Scalar("bound"), "this or less"),
                     Key("above", Scalar("bound"), "more than this"),

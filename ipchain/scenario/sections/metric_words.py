@@ -31,7 +31,7 @@ class Metric(Struct, frozen=True):
     prerequisite: Literal["", "requests", "motions", "holdings", "costs", "clients", "witness"] = ""
     """What a scenario must contain for the metric to have any samples."""
     has_verb_filter: bool = False
-    """Whether the key `of` can restrict it to one verb."""
+    """Whether each sample is a request, so that the keys `of` and `except_hit_by` can select among them."""
     has_office_filter: bool = False
     """Whether the key `at_office` can restrict it to one office."""
     has_message_kind_breakdown: bool = False

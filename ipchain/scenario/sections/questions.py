@@ -14,7 +14,7 @@ from msgspec import Struct
 
 from ipchain.scenario.reading.binding import Key, KeyGroup, ListOf, OneOf, Scalar, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar
-from ipchain.scenario.sections.expectations import GUARANTEE_KEYWORDS, METRIC_KEYWORDS, Expectation
+from ipchain.scenario.sections.expectations import EXCEPT_HIT_BY, GUARANTEE_KEYWORDS, METRIC_KEYWORDS, Expectation
 from ipchain.scenario.sections.metric_words import STATS
 from ipchain.scenario.yaml.writing import YamlData, YamlLine, format_inline_yaml
 from ipchain.structs import replaceable
@@ -45,6 +45,7 @@ class Question(Struct, frozen=True):
     """The changes for counterfactual runs of the scenario, as the file writes them."""
     like: Expectation | None = None
     """The `limit` under `answers` that a metric question comes from. It supplies the verb, time window and ledger."""
+    except_hit_by: str = ""
 
 
 _RIGHT: Final = Key("right", Scalar("right"), "the right that is looked at", is_required=True)
@@ -105,6 +106,7 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
             Key("name", METRIC_KEYWORDS, "the figure", is_required=True),
             Key("stat", OneOf("statistic", STATS), "the statistic of it", default="the metric's own"),
             _AT_OFFICE,
+            EXCEPT_HIT_BY,
         ),
     ),
     "noticed": (

@@ -1,0 +1,67 @@
+"""Check `except_hit_by`, which leaves the requests at the offices that a fault hits out of a metric.
+
+It can stand in a limit, in a question, and in the name of a compared metric.
+"""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from ipchain.scenario.checking.references import check_name_exists
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport, iter_scalars
+from ipchain.scenario.reading.scalars import split_excepted_fault
+from ipchain.scenario.sections.faults import Fault, Partition, RelayFault, TargetRole
+from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.suggestions import format_short_list
+
+
+def check_excepted_faults_of_limits(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Check `except_hit_by` in the limits of a scenario."""
+    for expectation in top.blocks("expect"):
+        limit = expectation.get_mapping("limit")
+        if limit is None:
+            continue
+        metric = limit.get("metric", str)
+        fault_name = limit.get_scalar("except_hit_by")
+        if metric and fault_name:
+            check_excepted_fault(fault_name, metric, [scenario], report)
+
+
+def check_excepted_faults_of_figures(compare: ParsedMapping, cells: Sequence[Scenario], report: ProblemReport) -> None:
+    """Check `except_hit_by` in the metrics and plots of a comparison. A cell without the fault leaves nothing out."""
+    for leaf in iter_scalars(compare):
+        if leaf.kind not in {"metric-name", "metric-or-setting"}:
+            continue
+        figure, fault_id = split_excepted_fault(leaf.text)
+        if fault_id:
+            check_excepted_fault(replace(leaf, text=fault_id), figure.partition(".")[0], cells, report)
+
+
+def check_excepted_fault(
+    fault_name: ParsedScalar, metric: str, scenarios: Sequence[Scenario], report: ProblemReport
+) -> None:
+    """Report a metric that counts no requests (E209), and a fault that is unknown (E404) or spares no office (E209)."""
+    if not ALL_METRICS[metric].has_verb_filter:
+        candidates = [name for name, candidate in ALL_METRICS.items() if candidate.has_verb_filter]
+        message = f"'{metric}' counts no requests; 'except_hit_by' cannot narrow it"
+        report.add("E209", fault_name.position, message, "take it away", f"It narrows {format_short_list(candidates)}.")
+        return
+
+    faults = [(fault, scenario) for scenario in scenarios for fault in scenario.faults]
+    named_faults = [(fault, scenario) for fault, scenario in faults if fault.id == fault_name.text]
+    if not named_faults:
+        known_ids = dict.fromkeys(fault.id for fault, _ in faults)
+        check_name_exists(fault_name, "E404", "fault", known_ids, report, "name one fault, not a step or 'chaos'")
+    elif not any(_singles_out_offices(fault, scenario) for fault, scenario in named_faults):
+        message = f"'{fault_name.text}' does not hit some offices and spare the others"
+        note = "name a fault such as 'crash: leader' or 'partition: {isolate: leader}'"
+        report.add("E209", fault_name.position, message, note)
+
+
+def _singles_out_offices(fault: Fault, scenario: Scenario) -> bool:
+    if isinstance(fault.what, RelayFault) or (isinstance(fault.what, Partition) and fault.what.groups):
+        return False
+    if isinstance(fault.target, TargetRole):
+        return fault.target.role != "all"
+    return len(fault.target) < len(scenario.offices)
