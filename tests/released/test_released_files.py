@@ -122,6 +122,17 @@ def test_stored_runs_keep_their_results(command, release):
 
 
 @pytest.mark.slow
+@of(*LAWS)
+@pytest.mark.usefixtures("command")
+def test_a_stored_comparison_opens_in_python_with_its_means():
+    comparison = ipchain.compare("runs/two")
+    stored = read("runs/two/summary.json")["figures"][0]
+
+    assert comparison.made == 0
+    assert list(comparison.summary(stored["name"])["estimate"]) == [cell["mean"]["value"] for cell in stored["cells"]]
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "runs"), [("1de8584b", 4), ("02b1c81b", 1), ("a5fcb29b", 1)])
 def test_an_archive_is_reproduced_and_names_its_version(command, release, runs):
     output = " ".join(command("run study.zip --jobs 1 --runs again").split())
