@@ -1,0 +1,23 @@
+"""The example that gives our side of the measurements on real etcd and Indy in docs/validation.md."""
+
+from pathlib import Path
+
+import pytest
+
+import ipchain
+from ipchain.names import SECOND
+
+EXAMPLE = Path(__file__).parents[2] / "examples" / "real-platforms.ipchain.yaml"
+
+
+@pytest.mark.slow
+def test_the_example_gives_the_latencies_that_its_timers_imply():
+    comparison = ipchain.compare(ipchain.load(EXAMPLE).with_seeds([1]), jobs=1)
+    runs = {run["cell"]: run for run in comparison.runs}
+
+    assert comparison.ok
+    assert round(runs["indy+none"]["time_to_final.median"] / SECOND) == 1
+    for fault in ("killed", "frozen"):
+        assert round(runs[f"indy+{fault}"]["time_to_final.max"] / SECOND) == 60
+        # An election begins 5 to 10 s after the last heartbeat, and the next request is due within a second.
+        assert 3.5 < runs[f"etcd+{fault}"]["time_to_final.max"] / SECOND < 10.5
