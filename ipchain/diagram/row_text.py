@@ -1,7 +1,7 @@
 """Writes the text of a diagram's rows: each message with its fields, each event, and what a Byzantine office forged."""
 
 from bisect import bisect
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -22,7 +22,6 @@ from ipchain.diagram.model import (
     Tone,
     diagram_sentence,
 )
-from ipchain.diagram.partitions import describe_partition
 from ipchain.diagram.recording import (
     DiagramEvent,
     HandledInput,
@@ -36,7 +35,6 @@ from ipchain.diagram.selection import DiagramSelection, SelectedEntry
 from ipchain.encoding import encode
 from ipchain.names import Micros, OfficeId
 from ipchain.problems import truncate
-from ipchain.scenario.sections.faults import Fault, Partition
 from ipchain.trace import (
     BlockCommitted,
     Event,
@@ -54,6 +52,9 @@ from ipchain.trace import (
     VoteCast,
 )
 from ipchain.trace.events import CopyAsked, CopyConfirmed, PeersAwaited, RuleBroken
+
+FaultDescriber = Callable[[FaultBegan], str]
+"""Describes a fault from its scenario, which diagrams do not see. An empty result stands for its kind and targets."""
 
 _LINE_WIDTH: Final = 80
 _MAX_TEXT_LENGTH: Final = 4 * _LINE_WIDTH
@@ -115,13 +116,12 @@ class RowWriter:
         recording: MessageRecording,
         selection: DiagramSelection,
         offices: Sequence[OfficeId],
-        faults: Sequence[Fault],
+        describe_fault: FaultDescriber | None,
         *,
         has_clock: bool,
     ) -> None:
         self._selection = selection
-        self._offices = offices
-        self._partitions = {fault.id: fault.what for fault in faults if isinstance(fault.what, Partition)}
+        self._describe_fault = describe_fault
         self._formatter = MessageFormatter(frozenset(offices))
         sends = [entry for entry in recording.entries if isinstance(entry, SentMessage)]
 
@@ -277,10 +277,9 @@ class RowWriter:
                 return diagram_sentence("crashes-unsynced" if event.unsynced > 0 else "crashes", **facts)
             case StoreOpened():
                 return diagram_sentence("store-damaged" if event.may_vote else "store-damaged-no-vote", **facts)
-            case FaultBegan() if event.fault in self._partitions:
-                cut = describe_partition(self._partitions[event.fault], event.targets, self._offices)
-                return diagram_sentence("fault-begins", fault=facts["fault"], kind=cut)
             case FaultBegan():
+                if self._describe_fault and (description := self._describe_fault(event)):
+                    return diagram_sentence("fault-begins", fault=facts["fault"], kind=description)
                 return diagram_sentence("fault-begins-at" if event.targets else "fault-begins", **facts)
             case _ if type(event) in _EVENT_KEYS:
                 return diagram_sentence(_EVENT_KEYS[type(event)], **facts)

@@ -21,11 +21,10 @@ from ipchain.diagram.model import (
 )
 from ipchain.diagram.recording import DiagramEvent, MessageRecording, SentMessage
 from ipchain.diagram.relevance import RowRank
-from ipchain.diagram.row_text import DraftRow, RowWriter, choose_stronger_mark
+from ipchain.diagram.row_text import DraftRow, FaultDescriber, RowWriter, choose_stronger_mark
 from ipchain.diagram.selection import DiagramSelection
 from ipchain.names import OfficeId
 from ipchain.problems import printable
-from ipchain.scenario.sections.faults import Fault
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import translate
 from ipchain.trace import (
@@ -50,13 +49,13 @@ def build_diagram(
     title: str,
     *,
     has_clock: bool,
-    faults: Sequence[Fault] = (),
+    describe_fault: FaultDescriber | None = None,
 ) -> Diagram:
-    """Build the diagram of a selection. `faults` are those of the scenario, including the randomly drawn ones.
+    """Build the diagram of a selection.
 
     Without a clock, as for a counterexample of the model checker, no row is dropped and none has a time.
     """
-    writer = RowWriter(recording, selection, offices, faults, has_clock=has_clock)
+    writer = RowWriter(recording, selection, offices, describe_fault, has_clock=has_clock)
     drafts = sorted(writer.write_rows(), key=lambda draft: draft.position)
     notes: list[str] = []
     if has_clock:

@@ -3,7 +3,7 @@
 import pytest
 
 import ipchain
-from ipchain.diagram.partitions import describe_partition
+from ipchain.experiment.partition_text import describe_partition
 from ipchain.scenario.sections.faults import Partition, TargetRole
 
 OFFICES = ("QM", "QN", "QO", "QP", "QQ")

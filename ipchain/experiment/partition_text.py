@@ -1,4 +1,4 @@
-"""Describes a partition for the row in which it begins: which links it cuts, and in which direction.
+"""Describes a partition for the diagram row in which it begins: which links it cuts, and in which direction.
 
 The trace has only the offices that a fault is aimed at. The shape of the cut comes from the scenario.
 """
@@ -7,7 +7,14 @@ from collections.abc import Sequence
 
 from ipchain.diagram.model import diagram_sentence
 from ipchain.names import OfficeId
-from ipchain.scenario.sections.faults import Partition
+from ipchain.scenario.sections.faults import Fault, Partition
+from ipchain.trace import FaultBegan
+
+
+def describe_fault_kind(faults: Sequence[Fault], offices: Sequence[OfficeId], event: FaultBegan) -> str:
+    """Describe the fault that begins if it is one of the partitions among `faults`. Return an empty string if not."""
+    details = next((fault.what for fault in faults if fault.id == event.fault), None)
+    return describe_partition(details, event.targets, offices) if isinstance(details, Partition) else ""
 
 
 def describe_partition(partition: Partition, targets: tuple[OfficeId, ...], offices: Sequence[OfficeId]) -> str:
