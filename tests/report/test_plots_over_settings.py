@@ -148,6 +148,25 @@ compare: {{axes: {{faults: [short, long]}}, plots: [{{x: faults.f.until, y: thro
     assert [plot.x for plot in resolve(outages)] == ["faults"]
 
 
+def test_the_resolved_scenario_loads_if_another_axis_has_the_key_of_a_rewritten_setting():
+    text = """\
+ipchain: 1
+title: Two keys named until
+duration: 3 s
+offices: 3
+variants:
+  faults: {short: [{id: f, at: 0 s, until: 1 s, crash: QM}], long: [{id: f, at: 0 s, until: 2 s, crash: QM}]}
+  load: {light: [{id: filings, register: {kind: patent}, rate: 4 / s, until: 1 s}]}
+compare:
+  axes: {faults: [short, long], load: [light]}
+  plots: [{x: faults.f.until, y: throughput}, {x: load.filings.until, y: throughput}]
+"""
+    resolved, problems = parse(dump_resolved_yaml(parse(text, "x")[0]), "x")
+
+    assert resolved is not None, problems
+    assert [plot.x for plot in resolved.compare.plots] == ["faults", "load.filings.until"]
+
+
 @pytest.mark.slow
 def test_the_first_table_of_summary_md_has_the_mean_and_interval_of_each_cell():
     comparison = ipchain.compare(ipchain.load(AXES).with_seeds(range(1, 5)), jobs=1)
