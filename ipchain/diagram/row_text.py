@@ -1,7 +1,7 @@
 """Writes the text of a diagram's rows: each message with its fields, each event, and what a Byzantine office forged."""
 
 from bisect import bisect
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -52,6 +52,9 @@ from ipchain.trace import (
     VoteCast,
 )
 from ipchain.trace.events import CopyAsked, CopyConfirmed, PeersAwaited, RuleBroken
+
+FaultDescriber = Callable[[FaultBegan], str]
+"""Describes a fault from its scenario, which diagrams do not see. An empty result stands for its kind and targets."""
 
 _LINE_WIDTH: Final = 80
 _MAX_TEXT_LENGTH: Final = 4 * _LINE_WIDTH
@@ -109,9 +112,16 @@ class RowWriter:
     """Writes a draft row for each entry of one selection."""
 
     def __init__(
-        self, recording: MessageRecording, selection: DiagramSelection, offices: Sequence[OfficeId], *, has_clock: bool
+        self,
+        recording: MessageRecording,
+        selection: DiagramSelection,
+        offices: Sequence[OfficeId],
+        describe_fault: FaultDescriber | None,
+        *,
+        has_clock: bool,
     ) -> None:
         self._selection = selection
+        self._describe_fault = describe_fault
         self._formatter = MessageFormatter(frozenset(offices))
         sends = [entry for entry in recording.entries if isinstance(entry, SentMessage)]
 
@@ -268,6 +278,8 @@ class RowWriter:
             case StoreOpened():
                 return diagram_sentence("store-damaged" if event.may_vote else "store-damaged-no-vote", **facts)
             case FaultBegan():
+                if self._describe_fault and (description := self._describe_fault(event)):
+                    return diagram_sentence("fault-begins", fault=facts["fault"], kind=description)
                 return diagram_sentence("fault-begins-at" if event.targets else "fault-begins", **facts)
             case _ if type(event) in _EVENT_KEYS:
                 return diagram_sentence(_EVENT_KEYS[type(event)], **facts)
