@@ -10,6 +10,12 @@ from typing import Final, NamedTuple
 from msgspec.structs import replace
 
 from ipchain.answers import deadlines, failures, faults
+from ipchain.answers.bottlenecks import (
+    coincides_with_waiting,
+    describe_bottlenecks,
+    has_failed_timed_check,
+    is_about_delay,
+)
 from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.answers.diagnosis import diagnose_register
 from ipchain.answers.expected import summarise_expectations
@@ -18,12 +24,13 @@ from ipchain.answers.model import Answer, AnswerDraft, Asked, QuestionReply, Ste
 from ipchain.answers.remarks import collect_remarks
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.answers.steps import describe_step, format_decision_time, list_refusal_rules
+from ipchain.experiment.facts.bottlenecks import list_bottlenecks
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
 from ipchain.scenario.checking.left_out import describe_law_simplifications
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import Question, QuestionKind
-from ipchain.sentences.clauses import answer_clause, as_sentence, round_duration, with_as_of_date
+from ipchain.sentences.clauses import answer_clause, as_sentence, join_clauses, round_duration, with_as_of_date
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
 
@@ -88,6 +95,7 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
 def build_draft(run: RunFacts) -> AnswerDraft:
     """Build the clauses of the answer. Every legal claim states its date, or stands under a question that does."""
     register_state, failure = diagnose_register(run)
+    failure, caveat, saturation_remarks = _place_bottlenecks(run, failure, _find_caveat(run, failure))
     failure_text = " ".join(filter(None, (failure.main_clause, failure.extra_clause))) if failure else ""
     replies = tuple(
         _drop_repeated_grounds(reply_to(run, question), failure_text) for question in list_questions(run.scenario)
@@ -96,13 +104,11 @@ def build_draft(run: RunFacts) -> AnswerDraft:
     step_lines = {step.id: describe_step(run, step) for step in run.scenario.steps}
     if run.ledgers:
         step_lines.update(describe_registry_steps(run))
-    caveat = _find_caveat(run, failure)
 
     deciding_grounds = [reply.grounds[0] for reply in replies if reply.grounds]
-    text_so_far = " ".join((failure_text, *deciding_grounds))
-    remarks = tuple(
-        with_as_of_date(remark, run.end_date) for remark in collect_remarks(run) if remark not in text_so_far
-    )
+    text_so_far = " ".join((failure_text, caveat or "", *deciding_grounds))
+    all_remarks = (*saturation_remarks, *collect_remarks(run))
+    remarks = tuple(with_as_of_date(remark, run.end_date) for remark in all_remarks if remark not in text_so_far)
 
     return AnswerDraft(
         failure=failure,
@@ -115,6 +121,25 @@ def build_draft(run: RunFacts) -> AnswerDraft:
             for step_id, (line, tone) in step_lines.items()
         },
     )
+
+
+def _place_bottlenecks(
+    run: RunFacts, failure: TopicStatement | None, caveat: Sentence | None
+) -> tuple[TopicStatement | None, Sentence | None, tuple[Sentence, ...]]:
+    """Add what was saturated to the failure or the caveat if it may explain them. Otherwise return it as a remark."""
+    bottlenecks = list_bottlenecks(run)
+    if not bottlenecks:
+        return failure, caveat, ()
+
+    clause = describe_bottlenecks(bottlenecks)
+    may_explain_waiting = coincides_with_waiting(run, bottlenecks)
+    if failure is not None and failure.topic == "stall" and not may_explain_waiting:
+        return failure, caveat, (clause,)
+    if failure is not None and is_about_delay(failure):
+        return replace(failure, extra_clause=join_clauses((clause, failure.extra_clause))), caveat, ()
+    if may_explain_waiting or has_failed_timed_check(run):
+        return failure, join_clauses((caveat, clause)), ()
+    return failure, caveat, (clause,)
 
 
 def list_warnings(run: RunFacts) -> tuple[LocalizedText, ...]:

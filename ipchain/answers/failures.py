@@ -13,7 +13,7 @@ from ipchain.experiment.facts.overload import find_overload
 from ipchain.experiment.facts.records import Request
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.split import ForkBranch, LedgerFork
-from ipchain.experiment.facts.stalls import has_stalled, has_stopped, list_undecided_requests
+from ipchain.experiment.facts.stalls import STALL_US, has_stalled, has_stopped, list_undecided_requests
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.office.endorsements import REFOUND
 from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
@@ -151,10 +151,19 @@ def _rank_violation(violation: tuple[str, Verdict]) -> tuple[bool, int]:
 
 
 def describe_waiting_requests(run: RunFacts, waiting: Sequence[Request]) -> Sentence:
-    """Say how many requests are undecided, at which offices, and how long the first has waited."""
+    """Say how many requests are undecided, at which offices, and how long the first has waited.
+
+    If `waiting` has only some of the undecided requests, give both counts.
+    """
     offices = run.names.offices(request.office for request in waiting)
     waited_us = round_duration(run.measure_wait(waiting[0]))
-    return answer_clause("left-waiting", count=len(waiting), offices=offices, waited=waited_us)
+    total = sum(request.decided_us is None for request in run.requests.values())
+    if total == len(waiting):
+        return answer_clause("left-waiting", count=total, offices=offices, waited=waited_us)
+
+    shortest_us = min(map(run.measure_wait, waiting))
+    key = "left-waiting-long" if shortest_us >= STALL_US else "left-waiting-some"
+    return answer_clause(key, total=total, count=len(waiting), offices=offices, least=STALL_US, waited=waited_us)
 
 
 def describe_overload(run: RunFacts) -> TopicStatement | None:

@@ -6,7 +6,8 @@ from itertools import islice
 from ipchain.answers.circumstances import describe_active_fault
 from ipchain.answers.failures import describe_waiting_requests
 from ipchain.answers.model import TopicStatement
-from ipchain.checkers.verdict import Finding
+from ipchain.checkers.verdict import Finding, observation_sentence
+from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.records import Request
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
@@ -85,6 +86,12 @@ def describe_untested_fault(run: RunFacts) -> Sentence | None:
     if verdict is None or not verdict.checks or verdict.finding is not Finding.NOT_TESTED or not run.result.is_complete:
         return None
     return answer_clause("fault-missed", what=as_clause(verdict.observed))
+
+
+def describe_missed_faults(run: RunFacts) -> Iterator[Sentence]:
+    """Name the faults that hit nothing, also where that does not change the verdict."""
+    if missed_ids := list_missed_faults(run):
+        yield answer_clause("fault-missed", what=as_clause(observation_sentence("strikes.missed", faults=missed_ids)))
 
 
 def describe_progress_since(run: RunFacts, since_us: Micros) -> Sentence:

@@ -17,6 +17,7 @@ from ipchain.sentences.sentence import Count, Sentence
 
 def collect_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Yield every remark, in the order in which they are shown."""
+    yield from faults.describe_missed_faults(run)
     yield from list_setting_remarks(run)
     if sizes := run.scenario.signature_sizes:
         yield answer_clause("signature-sizes", signature=Count(sizes.signature), frame=Count(sizes.frame_signature))

@@ -42,6 +42,7 @@ from ipchain.diagram.model import Diagram
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment import runner
 from ipchain.experiment.explanation import explain_violation
+from ipchain.experiment.facts.bottlenecks import Bottleneck, list_bottlenecks
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Ended, Signatures
 from ipchain.metrics.metric import Measurement
@@ -231,9 +232,10 @@ def _format_ask_call(kind: str, value: str, slots: dict[str, str], but_for: tupl
 
 
 _PUBLIC_NAMES: Final = (
-    "answer", "ask", "assert_holds", "at", "decisions", "ended", "ended_at_us", "events", "expectations", "governance",
-    "ledger", "metrics", "offices", "ok", "parts", "path", "plot", "provenance", "report", "requests", "right", "save",
-    "scenario", "scenario_hash", "scorecard", "seed", "series", "trace", "trace_hash", "verdict", "verdicts", "votes",
+    "answer", "ask", "assert_holds", "at", "bottlenecks", "decisions", "ended", "ended_at_us", "events", "expectations",
+    "governance", "ledger", "metrics", "offices", "ok", "parts", "path", "plot", "provenance", "report", "requests",
+    "right", "save", "scenario", "scenario_hash", "scorecard", "seed", "series", "trace", "trace_hash", "verdict",
+    "verdicts", "votes",
 )  # fmt: skip
 
 
@@ -393,6 +395,11 @@ class Result:
     def trace(self) -> Trace:
         """Every event, in order."""
         return self._played.trace
+
+    @property
+    def bottlenecks(self) -> tuple[Bottleneck, ...]:
+        """The links, uplinks and processors that were saturated, the longest first. Empty if there were none."""
+        return list_bottlenecks(self._facts)
 
     @property
     def measurements(self) -> tuple[Measurement, ...]:

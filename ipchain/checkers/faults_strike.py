@@ -2,28 +2,60 @@
 
 A fault that can miss reports its number of hits when it ends. A fault also misses if no office has its target role,
 such as the minority of two offices, or if it affects only messages to an office that is down throughout.
-Faults that always hit, such as the crash of a named office, are not counted.
+
+The other kinds of fault nearly always hit, and report only a miss (`FaultMissed`). Random and overlapping faults are
+often redundant, so such a miss leaves the run untested only if no fault hit anything.
 """
 
 from typing import Final
 
 from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.names import Micros, OfficeId
-from ipchain.trace import Event, FaultBegan, FaultHit, FaultRecounted, OfficeStarted, OfficeStopped
+from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.expectations import Always
+from ipchain.trace import Event, FaultBegan, FaultHit, FaultMissed, FaultRecounted, OfficeStarted, OfficeStopped
 
 _MESSAGE_FAULT_KINDS: Final = frozenset({"busy", "clog", "garble"})
 """Faults that affect messages, and so miss an office that is down. A disk fault can hit such an office."""
 
 
+def requests_fault_check(scenario: Scenario) -> bool:
+    """Return whether an expectation of the scenario names this guarantee."""
+    return any(expectation.check == Always(FAULTS_TAKE_EFFECT) for expectation in scenario.expect)
+
+
 class FaultImpactGuarantee:
-    """Checks that every injected fault that could miss has taken effect at least once."""
+    """Checks that every injected fault that could miss has taken effect at least once.
 
-    __slots__ = ("_byzantine_by_fault", "_missed_faults", "_stopped_offices", "_targets_down", "tally")
+    With `is_requested`, the scenario names this guarantee, and a fault that reports no miss counts as a check too.
+    """
+
+    __slots__ = (
+        "_begun_faults",
+        "_byzantine_by_fault",
+        "_is_requested",
+        "_missed_faults",
+        "_stopped_offices",
+        "_targets_down",
+        "_uncounted_misses",
+        "tally",
+    )
     name: Final = "faults-strike"
-    watches: Final[tuple[type[Event], ...]] = (FaultBegan, FaultHit, FaultRecounted, OfficeStarted, OfficeStopped)
+    watches: Final[tuple[type[Event], ...]] = (
+        FaultBegan,
+        FaultHit,
+        FaultMissed,
+        FaultRecounted,
+        OfficeStarted,
+        OfficeStopped,
+    )
 
-    def __init__(self) -> None:
+    def __init__(self, *, is_requested: bool = False) -> None:
         self.tally = CheckTally()
+        self._is_requested = is_requested
+        self._begun_faults: set[str] = set()
+        self._uncounted_misses: set[str] = set()
         self._missed_faults: dict[str, None] = {}
         self._byzantine_by_fault: dict[str, OfficeId] = {}
         self._stopped_offices: set[OfficeId] = set()
@@ -41,7 +73,13 @@ class FaultImpactGuarantee:
                 fault: targets for fault, targets in self._targets_down.items() if event.office not in targets
             }
             return
+        if isinstance(event, FaultMissed):
+            self.tally.evaluation_count += 1
+            self._missed_faults[event.fault] = None
+            self._uncounted_misses.add(event.fault)
+            return
         if isinstance(event, FaultBegan):
+            self._begun_faults.add(event.fault)
             if event.kind == "byzantine":
                 self._byzantine_by_fault[event.fault] = event.targets[0]
             if not event.targets:
@@ -59,9 +97,14 @@ class FaultImpactGuarantee:
 
     def close(self, _end: Micros) -> None:
         """Report faults that missed as not tested, never as a violation."""
+        if self._is_requested:
+            self.tally.evaluation_count = max(self.tally.evaluation_count, len(self._begun_faults))
         if not self._missed_faults:
             return
+
         faults = tuple(self._missed_faults)
+        has_any_hit = bool(self._begun_faults.difference(faults))
+        self.tally.is_gap_excused = has_any_hit and self._uncounted_misses.issuperset(faults)
         if all(fault in self._byzantine_by_fault for fault in faults):
             offices = tuple(dict.fromkeys(self._byzantine_by_fault[fault] for fault in faults))
             self.tally.coverage_gap = observation_sentence("strikes.never-lied", faults=faults, offices=offices)

@@ -22,7 +22,7 @@ from ipchain.checkers.consensus.safety import (
 from ipchain.checkers.consensus.steady_leader import SteadyLeaderGuarantee
 from ipchain.checkers.consensus.tendermint_rules import TendermintRules
 from ipchain.checkers.consensus.voters import build_voters
-from ipchain.checkers.faults_strike import FaultImpactGuarantee
+from ipchain.checkers.faults_strike import FaultImpactGuarantee, requests_fault_check
 from ipchain.checkers.governance.ballot_recount import BallotRecountGuarantee
 from ipchain.checkers.governance.each_ledger import PerLedgerGuarantee, Subject
 from ipchain.checkers.governance.held_blocks import RefoundedAgreementGuarantee
@@ -198,7 +198,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "one-order": lambda scenario, _verifier: LinearizabilityGuarantee(
         step.act.right for step in scenario.steps if isinstance(step.act, Query) and step.act.latest
     ),
-    FAULTS_TAKE_EFFECT: lambda _scenario, _verifier: FaultImpactGuarantee(),
+    FAULTS_TAKE_EFFECT: lambda scenario, _verifier: FaultImpactGuarantee(is_requested=requests_fault_check(scenario)),
     "keys-end-in-time": lambda _scenario, _verifier: KeyValidityGuarantee(),
     "registers-agree-after-faults": lambda scenario, _verifier: LivenessGuarantee(
         entry_us=compute_backlog_entry_us(scenario), forged=find_forged_steps(scenario)

@@ -28,6 +28,7 @@ from ipchain.checkers.expectations.law_expectations import (
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
 from ipchain.checkers.expectations.power import PowerChecker
+from ipchain.checkers.faults_strike import FaultImpactGuarantee, requests_fault_check
 from ipchain.checkers.guarantee_catalogue import (
     GUARANTEES,
     build_for_each_ledger,
@@ -133,6 +134,17 @@ def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None =
         # Whether an injected fault took effect does not depend on what the protocol tolerates.
         checkers.append(GuaranteeChecker(guarantee, severity="must" if name == FAULTS_TAKE_EFFECT else severity))
     return tuple(checkers)
+
+
+def build_standby_checkers(scenario: Scenario, checkers: Sequence[Checker]) -> tuple[GuaranteeChecker, ...]:
+    """Build the checkers whose verdict is listed only if they find a `coverage_gap`.
+
+    That is `faults-strike`, in a scenario whose faults nearly always hit and which `checkers` therefore omits.
+    """
+    is_checked = requests_fault_check(scenario) or any(checker.id == FAULTS_TAKE_EFFECT for checker in checkers)
+    if is_checked or not (scenario.built_in and scenario.faults):
+        return ()
+    return (GuaranteeChecker(FaultImpactGuarantee()),)
 
 
 def _build_tracker_guarantees(names: set[str], scenario: Scenario, verifier: Verifier) -> dict[str, Guarantee]:

@@ -19,6 +19,7 @@ from ipchain.checkers.consensus.lost_votes import LostVote, describe_lost_votes
 from ipchain.checkers.ledger.true_dates import describe_skipped_time
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
+from ipchain.experiment.facts.bottlenecks import Bottleneck, list_bottlenecks
 from ipchain.experiment.facts.records import StepResult
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
@@ -228,6 +229,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     skipped_us: Annotated[int | None, Meta(description="with skip_quiet: the time that was not played")] = None
     timeline: Annotated[Timeline | None, Meta(description="what the network did; null before version 0.4.0")] = None
     measures: Annotated[tuple[MeasureLine, ...], Meta(description="the main metrics in words")] = ()
+    bottlenecks: Annotated[tuple[Bottleneck, ...], Meta(description="what was saturated, the longest first")] = ()
 
     @property
     def has_failed(self) -> bool:
@@ -333,6 +335,7 @@ def summarise(
     )
     first_ledger = next(iter(result.parts.values()), result)
     skipped_us = _sum_skipped_time(first_ledger)  # all ledgers of a run skip together
+    skip_notices = describe_skipped_time(skipped_us, result.ended_at_us, was_refused=run.was_skip_refused)
     draft = build_draft(run)
     answer = build_answer(run, causes, draft)
 
@@ -367,10 +370,11 @@ def summarise(
         faults=tuple(_summarise_faults(run)),
         live=None if result.live is None else _summarise_lateness(result.live),
         lost_votes=tuple(vote for ledger in ledger_runs for vote in ledger.lost_votes),
-        notices=tuple(map(str, (*lost_vote_messages, *describe_skipped_time(skipped_us, result.ended_at_us)))),
+        notices=tuple(map(str, (*lost_vote_messages, *skip_notices))),
         skipped_us=skipped_us,
         timeline=build_timeline(run, draft.step_outcomes, answer.step),
         measures=describe_measures(run),
+        bottlenecks=list_bottlenecks(run),
     )
 
 

@@ -14,19 +14,20 @@ from ipchain.scenario.sections.costs import ClientLine
 from ipchain.scenario.sections.network import compute_delays
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.load_acts import pad_filing
+from ipchain.scenario_driver.saturation import SaturationMonitor
 from ipchain.trace import Replied
+from ipchain.trace.events import Resource
 
 
 class ClientLinks:
     """All links between clients and offices in one run."""
 
-    def __init__(self, world: DriverHost) -> None:
+    def __init__(self, world: DriverHost, saturation: SaturationMonitor) -> None:
         scenario = world.scenario
         self._world = world
         self._settings = scenario.clients or ClientLine()
         self._distances_us = compute_delays(scenario.listed_offices, scenario.network) if scenario.is_lone else {}
-        self._free_at: dict[tuple[OfficeId, OfficeId, str], Micros] = {}
-        """When each direction of a link has transmitted its backlog."""
+        self._saturation = saturation
 
     def send_request(
         self, now: Micros, home: OfficeId, server: OfficeId, action: Request, deliver: Callable[[Request, Micros], None]
@@ -34,7 +35,7 @@ class ClientLinks:
         """Send a request from a client at `home`. A filing is padded, so that the offices carry its size too."""
         size_bytes = max(request_bytes(action), self._settings.request_bytes)
         padded_action = pad_filing(action, self._settings.request_bytes)
-        arrival = self._compute_arrival(now, home, server, "request", size_bytes)
+        arrival = self._compute_arrival(now, home, server, "client-requests", size_bytes)
         self._world.at(arrival, partial(deliver, padded_action))
 
     def send_reply(
@@ -47,17 +48,18 @@ class ClientLinks:
             if on_reply is not None:
                 on_reply(then)
 
-        self._world.at(self._compute_arrival(now, server, home, "reply", self._settings.reply_bytes), arrive)
+        arrival = self._compute_arrival(now, server, home, "client-replies", self._settings.reply_bytes)
+        self._world.at(arrival, arrive)
 
     def _compute_arrival(
-        self, now: Micros, sender: OfficeId, receiver: OfficeId, direction: str, size_bytes: int
+        self, now: Micros, sender: OfficeId, receiver: OfficeId, direction: Resource, size_bytes: int
     ) -> Micros:
         """Queue a message on its link, and return when it arrives."""
         sent_at = now
         bandwidth_bps = self._settings.bandwidth_bps
         if bandwidth_bps is not None:
-            link = (sender, receiver, direction)
+            home = sender if direction == "client-requests" else receiver
+            link = self._saturation.track(direction, home, bandwidth_bps=bandwidth_bps)
             transmission_us = -(-size_bytes * 8_000_000 // bandwidth_bps)  # rounded up
-            sent_at = max(now, self._free_at.get(link, 0)) + transmission_us
-            self._free_at[link] = sent_at
+            sent_at = link.occupy(now, transmission_us)
         return sent_at + self._settings.delay_us + self._distances_us.get((sender, receiver), 0)

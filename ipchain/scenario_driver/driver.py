@@ -11,7 +11,9 @@ from ipchain.scenario_driver.clients import Clients
 from ipchain.scenario_driver.end_state import OfficeAtEnd, record_end_state
 from ipchain.scenario_driver.faults import Faults
 from ipchain.scenario_driver.host import DriverHost
+from ipchain.scenario_driver.missed_faults import MissedFaultDetector
 from ipchain.scenario_driver.run_calendar import RunCalendar
+from ipchain.scenario_driver.saturation import SaturationMonitor
 from ipchain.scenario_driver.topology import Topology
 from ipchain.trace import Listeners, Requested
 
@@ -22,6 +24,8 @@ class ScenarioDriver:
     def __init__(self, world: DriverHost, topology: Topology, calendar: RunCalendar | None = None) -> None:
         self.calendar: Final = calendar or RunCalendar(world.scenario.calendar)
         self._world = world
+        self.saturation: Final = SaturationMonitor(world)
+        self._missed_faults = MissedFaultDetector(world, topology.offices)
         self._clients = Clients(world, self.calendar, self.restart_unless_faulted)
         self.certificates: Final = self._clients.certificates
         """The certificate that each `certify` step was issued. Read-only."""
@@ -41,17 +45,22 @@ class ScenarioDriver:
 
     def begin(self) -> None:
         """Schedule the faults, then steps and load: at the same moment a fault comes first."""
+        self.saturation.begin()
+        self._missed_faults.begin()
         self._faults.plan()
-        self._clients.plan()
+        self._clients.plan(self.saturation)
 
     def restart_unless_faulted(self, now: Micros, office: OfficeId) -> None:
         """Restart an office that is down, unless an active fault keeps it down."""
         self._faults.restart_unless_faulted(now, office)
 
     def close(self, now: Micros) -> None:
-        """Record the hit counts of the faults that are still active at the end of the run."""
+        """Record the hit counts of the faults that are still active, the faults that missed, and the saturation."""
         self._faults.close(now)
         self._clients.close(now)
+        self._world.trace.flush()
+        self._missed_faults.close(now)
+        self.saturation.close(now)
 
     def record_end_state(self, now: Micros, offices: Collection[OfficeAtEnd]) -> None:
         """Record the ledger and the registers of every office."""

@@ -215,6 +215,11 @@ class Network:
         has_bandwidth_limit = any(link.bandwidth_bps is not None for link in self._links.values())
         return has_bandwidth_limit or self._uplink_bps is not None or self._delay_model is not None
 
+    @property
+    def jitter_table(self) -> "array[int]":
+        """The sorted quantiles of the jitter, for a spread of `distributions.TABLE_UNIT`."""
+        return self._jitter_table
+
     def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the link from one office to another."""
         return self._links[sender, receiver]

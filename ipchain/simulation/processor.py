@@ -24,6 +24,7 @@ from ipchain.rights.receipt import Receipt
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import PICOS_PER_MICRO
 from ipchain.scenario.sections.costs import REPLY, REQUEST, ClientLine, Costs, Picos, Prices
+from ipchain.scenario_driver.saturation import BusyTime
 from ipchain.simulation.crash_point import CrashNow, Effects, ProcessorWork
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.scheduler import Scheduler
@@ -36,10 +37,13 @@ WORK_REPORTS_PER_RUN: Final = 100
 class Processor:
     """Takes the place of the host's service queue, and counts the signatures of its office."""
 
-    def __init__(self, scenario: Scenario, costs: Costs, host: OfficeHost, scheduler: Scheduler) -> None:
+    def __init__(
+        self, scenario: Scenario, costs: Costs, host: OfficeHost, scheduler: Scheduler, busy_time: BusyTime
+    ) -> None:
         self.office_id: Final = host.office_id
         self._host = host
         self._scheduler = scheduler
+        self._busy_time = busy_time
         self._prices: Callable[[str], Prices] = cache(partial(costs.of, host.office_id))
         peers = len(scenario.offices) - 1
         self._copies_per_broadcast = min(1, peers) if costs.multicast else peers
@@ -152,6 +156,7 @@ class Processor:
     def begin(self, now: Micros, work: ProcessorWork) -> Micros:
         """Begin this work, and return when it ends."""
         self._busy_us += work.duration_us
+        self._busy_time.occupy(now, work.duration_us)
         self._busy_until = now + work.duration_us
         return self._busy_until
 
@@ -159,6 +164,7 @@ class Processor:
         """Abort the work in progress, because the office has crashed."""
         self._busy_us -= max(0, self._busy_until - now)
         self._busy_until = now
+        self._busy_time.abort(now)
 
     def add_skipped_work(self, busy_us: Micros, signed: int, verified: int) -> None:
         """Add the work of skipped time to the next report: its duration, and the signatures made and checked."""

@@ -5,6 +5,7 @@ what is sent. A skip postpones these timers and messages, and records their traf
 and all clocks stay true, so blocks, votes and dates are those of a run without skips.
 
 A sample is valid for one situation: the same offices running, the same links, members and faults.
+A sample is too short to show rare elections, so time is not skipped where `election_risk` expects any.
 
 Not here: adding skipped traffic to the metrics (`ipchain.metrics.entries`), and the check of dates (`true-dates`).
 """
@@ -16,15 +17,29 @@ from typing import Final, NamedTuple
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import SKIPPED
+from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
 from ipchain.office.relay import RELAY_TIMER
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import RecurringAction
 from ipchain.scenario_driver.network import Network
+from ipchain.simulation.election_risk import estimate_elections_per_heartbeat
 from ipchain.simulation.office_host import OfficeHost, Timers
 from ipchain.simulation.processor import Processor
 from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler
-from ipchain.trace import NEVER, Event, FaultBegan, FaultEnded, Lost, ProofCarried, QuietSkipped, Sent, Trace, Worked
+from ipchain.trace import (
+    NEVER,
+    Event,
+    FaultBegan,
+    FaultEnded,
+    Lost,
+    ProofCarried,
+    QuietSkipped,
+    Sent,
+    SkipRefused,
+    Trace,
+    Worked,
+)
 
 SAMPLE_PERIODS: Final = 12
 """A sample lasts this many heartbeats or leader timeouts, whichever is longer: no protocol waits longer to act."""
@@ -33,6 +48,9 @@ SHORTEST_SAMPLE_US: Final[Micros] = 30 * SECOND
 
 SAMPLE_RENEWAL_FACTOR: Final = 4
 """A sample is renewed when its situation is this many times as old, because the counters in messages grow longer."""
+
+MAX_EXPECTED_ELECTIONS: Final = 0.001
+"""Time is skipped only if at most one run in a thousand would have had an election in it."""
 
 Records = Sequence[tuple[Micros, Event]]
 
@@ -85,7 +103,13 @@ class QuietLedgerMonitor:
         self._change_count = 0
         self._skipped_until: Micros = 0
         self._local_times_before_skip: list[Micros] = []
+        self._scenario = scenario
+        self._active_faults: set[str] = set()
+        self._risk_inputs: object = None
+        self._may_elect = False
+        self._has_reported_refusal = False
         self.follow_changes(trace)
+        trace.listen(dict.fromkeys((FaultBegan, FaultEnded), (self._track_fault,)))
 
     def follow_changes(self, trace: Trace) -> None:
         """Treat each fault and each relayed proof in this trace as a new situation, since relayers react to them."""
@@ -93,6 +117,12 @@ class QuietLedgerMonitor:
 
     def _count_change(self, _now: Micros, _event: Event) -> None:
         self._change_count += 1
+
+    def _track_fault(self, _now: Micros, event: Event) -> None:
+        if type(event) is FaultBegan:
+            self._active_faults.add(event.fault)
+        elif type(event) is FaultEnded:
+            self._active_faults.discard(event.fault)
 
     def is_quiet(self, now: Micros) -> bool:
         """Return True if `steady_state` describes the ledger from now on. Otherwise begin or end a sample."""
@@ -103,7 +133,8 @@ class QuietLedgerMonitor:
             self.unchanged_since = now
             self._sample = None
             self._trace.copy = None
-        if situation is None:
+            self._assess_election_risk(now)
+        if situation is None or self._may_elect:
             return False
         if self._sample is not None:
             return now >= self._sample.since + self._sample_us and self._end_sample(now, self._sample, situation)
@@ -116,6 +147,33 @@ class QuietLedgerMonitor:
         if now >= self.unchanged_since + self.timeout_us:
             self._begin_sample(now)
         return False
+
+    def _assess_election_risk(self, now: Micros) -> None:
+        """Decide whether lost or late heartbeats may start an election for as long as the present situation lasts."""
+        settings = self._scenario.consensus.settings
+        if not isinstance(settings, RaftSettings):
+            return
+        running = {code: host.office for code, host in self._hosts.items() if host.office is not None}
+        terms = {code: status.round for code, office in running.items() if (status := office.status).role == "leader"}
+        if not terms:
+            self._may_elect = False
+            self._risk_inputs = None
+            return
+
+        leader = max(terms, key=terms.__getitem__)
+        followers = running[leader].roster.newest.peers_of(leader)
+        inputs = (leader, followers, tuple(running), self._network.change_count, self._change_count)
+        if inputs == self._risk_inputs:
+            return
+        self._risk_inputs = inputs
+
+        fault_lengths_us = (fault.for_us for fault in self._scenario.faults if fault.id in self._active_faults)
+        longest_situation_us = min((self._scenario.duration_us, *fault_lengths_us))
+        risk = estimate_elections_per_heartbeat(settings, self._network, leader, followers, running)
+        self._may_elect = risk * longest_situation_us / self.heartbeat_us > MAX_EXPECTED_ELECTIONS
+        if self._may_elect and not self._has_reported_refusal:
+            self._has_reported_refusal = True
+            self._trace.record(now, SkipRefused(leader))
 
     def _describe_situation(self) -> object:
         """Return all that determines what a quiet ledger sends; None while its time cannot be skipped."""

@@ -4,7 +4,7 @@ It models computers that are slower than their links. A message is delivered whe
 no time. With `costs`, a `processor` takes its place.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Protocol
 
 from ipchain.consensus.core import NOTHING, Effect, Message
@@ -28,12 +28,32 @@ class Receiver(Protocol):
 
 
 class ServiceQueue:
-    """Receives the messages for one office. `processing_us` is the time for each."""
+    """Receives the messages for one office. `processing_us` is the time for each.
 
-    __slots__ = ("_extra_us", "_free_at", "_processing_us", "_receiver", "_scheduler", "_slowed_count", "office_id")
+    `on_work` is called with the arrival and the processing time of each message that takes any.
+    """
 
-    def __init__(self, scheduler: Scheduler, office_id: OfficeId, inside: Receiver, processing_us: Micros) -> None:
+    __slots__ = (
+        "_extra_us",
+        "_free_at",
+        "_on_work",
+        "_processing_us",
+        "_receiver",
+        "_scheduler",
+        "_slowed_count",
+        "office_id",
+    )
+
+    def __init__(
+        self,
+        scheduler: Scheduler,
+        office_id: OfficeId,
+        inside: Receiver,
+        processing_us: Micros,
+        on_work: Callable[[Micros, Micros], None] | None = None,
+    ) -> None:
         self.office_id = office_id
+        self._on_work = on_work
         self._scheduler = scheduler
         self._receiver = inside
         self._processing_us = processing_us
@@ -45,7 +65,10 @@ class ServiceQueue:
         """Deliver the message after those before it, and after its own processing time."""
         if self._free_at < now:  # noqa: PLR1730 - `max` is a slow call
             self._free_at = now
-        self._free_at += self._processing_us + self._extra_us
+        work_us = self._processing_us + self._extra_us
+        self._free_at += work_us
+        if work_us and self._on_work is not None:
+            self._on_work(now, work_us)
         self._slowed_count += self._extra_us > 0
         self._scheduler.put(self._free_at, self._receiver, sender, message)
         return NOTHING

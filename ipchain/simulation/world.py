@@ -47,6 +47,7 @@ from ipchain.scenario_driver.office_setup import (
 )
 from ipchain.scenario_driver.progress import ReportProgress, watch_progress
 from ipchain.scenario_driver.run_calendar import RunCalendar
+from ipchain.scenario_driver.saturation import BusyTime
 from ipchain.scenario_driver.topology import build_topology
 from ipchain.simulation import recovery, service_queue
 from ipchain.simulation.crash_point import Effects
@@ -78,6 +79,12 @@ GarbleMessage = Callable[[Micros, OfficeId, OfficeId, Message], str]
 def choose_scheduler(scenario: Scenario) -> Scheduler:
     """Choose the scheduler that suits the number of offices. Only a heap can skip time."""
     return HeapScheduler() if scenario.skip_quiet or len(scenario.offices) <= _FEW_OFFICES else Scheduler()
+
+
+def _count_work(host: OfficeHost, busy_time: BusyTime, now: Micros, work_us: Micros) -> None:
+    """Count the processing of a message, unless its office is down: the service queue outlives a crash."""
+    if host.office is not None:
+        busy_time.occupy(now, work_us)
 
 
 class SimulatedWorld:
@@ -136,8 +143,9 @@ class SimulatedWorld:
             )
             for office in topology.offices
         }
+        saturation = self.driver.saturation
         self._processors = {
-            office: Processor(scenario, scenario.costs, host, self.scheduler)
+            office: Processor(scenario, scenario.costs, host, self.scheduler, saturation.track("processor", office))
             for office, host in self.hosts.items()
             if scenario.costs is not None
         }
@@ -145,7 +153,14 @@ class SimulatedWorld:
         if not queues and service_queue.needs_service_queue(scenario):
             each_us = scenario.network.processing_us
             queues = {
-                office: ServiceQueue(self.scheduler, office, host, each_us) for office, host in self.hosts.items()
+                office: ServiceQueue(
+                    self.scheduler,
+                    office,
+                    host,
+                    each_us,
+                    partial(_count_work, host, saturation.track("processor", office)),
+                )
+                for office, host in self.hosts.items()
             }
         for host in self.hosts.values():
             host.connect(queues or self.hosts)

@@ -19,14 +19,18 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, Requested
 
 
-def describe_skipped_time(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, ...]:
-    """Return a notice on the percentage of the run that `skip_quiet` skipped, or none if that option was off."""
+def describe_skipped_time(skipped_us: Micros | None, end_us: Micros, *, was_refused: bool) -> tuple[Sentence, ...]:
+    """Return notices on the percentage of the run that `skip_quiet` skipped, or none if that option was off.
+
+    `was_refused` means that some time was not skipped because of the risk of elections.
+    """
     if skipped_us is None:
         return ()
     if not skipped_us:
-        return (observation_sentence("quiet.none"),)
+        return (observation_sentence("quiet.refused" if was_refused else "quiet.none"),)
     percentage = skipped_us * 10_000 // max(1, end_us) / 100
-    return (observation_sentence("quiet.skipped", share=f"{percentage:g}"),)
+    skipped = observation_sentence("quiet.skipped", share=f"{percentage:g}")
+    return (skipped, observation_sentence("quiet.partly-refused")) if was_refused else (skipped,)
 
 
 class TrueDatesGuarantee:

@@ -42,6 +42,7 @@ from ipchain.names import Micros
 from ipchain.scenario.describing.writer import list_distinct_expectations, redact_secrets
 from ipchain.scenario.loader import load_all_cells, to_scenario_text
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.unsupported import refuse_signature_sizes
@@ -164,7 +165,10 @@ def compare(
     if plan is None:
         raise UsageError(f"'{scenario.name}' compares nothing: it has no 'compare'")
     scenario = redact_secrets(scenario, allow_large=allow_large)
-    selected_cells = _load_selected_cells(scenario, plan, cells, allow_large=allow_large)
+    all_cells = load_all_cells(scenario, allow_large=allow_large)
+    selected_cells = _select_cells(all_cells, plan, cells)
+    # Decided by all cells, so that the metrics of a cell do not depend on the selection.
+    compares_models = len({ledger.consensus.name for cell in all_cells for ledger in split_by_ledger(cell)}) > 1
     if (signatures, transport) != ("ideal", "simulated"):
         for cell in selected_cells.values():
             refuse_signature_sizes(cell)
@@ -196,6 +200,7 @@ def compare(
             transport=transport,
             speed=speed,
             question_reader=reader if list_cell_questions(selected_cells[name]) else None,
+            omits_opening_election=compares_models,
         )
         for name, seed in planned_runs
     ]
@@ -235,7 +240,7 @@ def rebuild_comparison(
     invariant(plan is not None, "comparison.compares", scenario=scenario.name)
     assert plan is not None
     choices = [cell.choice for cell in plan.cells if cell.name in cells]
-    selected_cells = _load_selected_cells(scenario, plan, choices, allow_large=True)
+    selected_cells = _select_cells(load_all_cells(scenario, allow_large=True), plan, choices)
     planned_seeds = {name: set(plan.seeds_of(name, seeds)) for name in selected_cells}
     planned_runs = [run for run in runs if run.seed in planned_seeds.get(run.cell, ())]
     return _assemble_comparison(
@@ -282,11 +287,10 @@ def _assemble_comparison(
     )
 
 
-def _load_selected_cells(
-    scenario: Scenario, plan: ComparisonPlan, cells: Sequence[CellCoordinates] | None, *, allow_large: bool
+def _select_cells(
+    all_cells: Sequence[Scenario], plan: ComparisonPlan, cells: Sequence[CellCoordinates] | None
 ) -> dict[str, Scenario]:
-    """Load the scenarios of these cells, by name. None selects all cells of the plan."""
-    all_cells = load_all_cells(scenario, allow_large=allow_large)
+    """Return the scenarios of these cells, by name. None selects all cells of the plan."""
     selection = [cell.choice for cell in plan.cells] if cells is None else list(cells)
     invariant(set(selection) <= {cell.cell for cell in all_cells}, "comparison.cells-are-its-own", cells=selection)
     names = {cell.choice: cell.name for cell in plan.cells}

@@ -16,6 +16,9 @@ import msgspec
 from ipchain.checkers.verdict import Verdict
 from ipchain.errors import ComputerError
 from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, Replied, Word, compute_cache_key
+from ipchain.experiment.comparisons.opening_election import measure_wait_for_first_leader, omit_opening_election
+from ipchain.experiment.facts.bottlenecks import list_bottlenecks
+from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.overload import Overload, find_overload
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import has_stalled
@@ -55,7 +58,8 @@ class RunTask:
     """One planned run of a comparison.
 
     The worker must match `code_digest` and `scenario_digest`, the digest of the resolved scenario. `metrics` are the
-    requested ones. Without a `question_reader`, no questions are answered.
+    requested ones. Without a `question_reader`, no questions are answered. With `omits_opening_election`, the time
+    without a leader counts from the first leader on.
     """
 
     text: ScenarioText
@@ -69,6 +73,7 @@ class RunTask:
     transport: Transport = "simulated"
     speed: Speed = Fraction(1)
     question_reader: QuestionReader | None = None
+    omits_opening_election: bool = False
 
     @property
     def cell(self) -> str:
@@ -94,6 +99,7 @@ class RunTask:
             transport=self.transport,
             speed=str(self.speed),
             is_asked=self.question_reader is not None,
+            omits_opening_election=self.omits_opening_election,
         )
 
 
@@ -135,7 +141,8 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
     was_late = result.live is not None and result.live.lateness.exceeds_allowance
     requested = interop_metrics.find_requested_metrics(result.scenario, (figure.metric for figure in task.metrics))
     skipped = interop_metrics.RULES.keys() - requested  # each reads the whole trace again
-    facts = RunFacts(result if was_late else _add_measurements(result, warm_up_us, skipped))
+    measured = result if was_late else _add_measurements(result, warm_up_us, skipped)
+    facts = RunFacts(omit_opening_election(measured) if task.omits_opening_election else measured)
     metrics = {} if was_late else _collect_metrics(facts.result, task.metrics, warm_up_us)
 
     ledgers = facts.ledgers.values() or (facts,)
@@ -151,6 +158,9 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         settled=settling.is_steady,
         stalled=any(map(_has_stalled, ledgers)),
         overload=next(filter(None, map(_find_overload, ledgers)), None),
+        bottleneck=next(iter(list_bottlenecks(facts)), None),
+        missed_faults=list_missed_faults(facts),
+        opening_election_us=max(measure_wait_for_first_leader(ledger.result) for ledger in ledgers),
     )
     if task.question_reader is None:
         return record

@@ -15,6 +15,7 @@ import msgspec
 from msgspec import Struct
 
 from ipchain.errors import ComputerError, IpchainError
+from ipchain.experiment.facts.bottlenecks import Bottleneck
 from ipchain.experiment.facts.overload import Overload
 from ipchain.names import Micros
 from ipchain.sentences.localized import LocalizedText
@@ -67,6 +68,8 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `stalled` is True if a ledger no longer decided at the end.
     - `overload` is that of the first overloaded ledger.
     - `replies` answer the questions of the file. A record of a release before 0.3.0 has none.
+    - `bottleneck` is the resource that was saturated longest, and `missed_faults` are those that hit nothing.
+    - `opening_election_us` is the longest time that a measured request waited for the first leader.
     """
 
     cell: str
@@ -81,6 +84,9 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     stalled: bool = False
     overload: Overload | None = None
     replies: tuple[Replied, ...] = ()
+    bottleneck: Bottleneck | None = None
+    missed_faults: tuple[str, ...] = ()
+    opening_election_us: Micros = 0
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

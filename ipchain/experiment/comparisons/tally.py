@@ -191,7 +191,7 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
     examples: dict[str, tuple[int, Finding]] = {}
     for seed in seeds:
         finding = runs[seed].find_check_result(check_id) if seed in runs else None
-        group = _classify(finding)
+        group = _classify(finding) if seed in runs else "left_over"
         seeds_by_group[group].append(seed)
         if finding is not None:
             examples.setdefault(group, (seed, finding))
@@ -214,10 +214,8 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
 
 
 def _classify(finding: Finding | None) -> str:
-    """Name the group of seeds in which the seed of this finding belongs."""
-    if finding is None:
-        return "left_over"
-    if finding.is_idle:
+    """Name the group of seeds to which a run with this finding belongs. None: the run does not list the check."""
+    if finding is None or finding.is_idle:
         return "idle"
     return {"holds": "held", "does-not-hold": "broke", "not-tested": "untested"}[finding.word]
 

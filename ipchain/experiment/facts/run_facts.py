@@ -77,6 +77,7 @@ from ipchain.trace import (
     Refounded,
     RegisterShown,
     Requested,
+    SkipRefused,
     StepDecided,
     StoreOpened,
     Trace,
@@ -445,6 +446,12 @@ class RunFacts:
     def time_as_leader_us(self) -> Mapping[str, Micros]:
         """How long each office was the leader."""
         return dict(sum_time_led_us(tuple(self.profiles), self.leadership, self.end_us))
+
+    @property
+    def was_skip_refused(self) -> bool:
+        """Whether `skip_quiet` ran some time in full because an election could begin, on any ledger of the run."""
+        whole = self._parent or self
+        return any(ledger.list_events(SkipRefused) for ledger in whole.ledgers.values() or (whole,))
 
     @cached_property
     def lost_votes(self) -> tuple[LostVote, ...]:

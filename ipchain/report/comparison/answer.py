@@ -10,12 +10,14 @@ violated guarantees, overload, failed checks, missing runs, the main difference,
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
+from itertools import islice
 from typing import Final
 
 from ipchain.answers.model import RegisterState
+from ipchain.names import SECOND
 from ipchain.report.comparison.contrasts import MetricShift, VariantContrast, find_contrasts
 from ipchain.report.comparison.questions import answer_question_over_runs
-from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
+from ipchain.report.comparison.summary import CellTold, CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import MIN_RELIABLE_SEEDS, describe_run_share, format_amount_range
 from ipchain.report.page.words import Localizer
@@ -29,6 +31,7 @@ from ipchain.scenario.sections.guarantee_words import (
 )
 from ipchain.sentences.amounts import format_measured_rate
 from ipchain.sentences.catalogue import LANGUAGES
+from ipchain.sentences.clauses import round_duration
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import format_argument, translate
 from ipchain.sentences.translation import translate_text
@@ -53,6 +56,11 @@ _SAFETY_GUARANTEES: Final = tuple(
 )
 _UNNAMED_GUARANTEE: Final = ""
 _GUARANTEES_WORST_FIRST: Final = (*_SAFETY_GUARANTEES, _UNNAMED_GUARANTEE, *_LIVENESS_GUARANTEES)
+
+_LONG_OPENING_US: Final = SECOND // 2
+_DELAYED_BY_OPENING: Final = frozenset(
+    {"time_to_final", "time_to_everywhere", "time_to_reply", "availability", "throughput"}
+)
 
 _LARGE_SHIFT_SIZE: Final = 0.1
 _PER_CENT_RATIO_RANGE: Final = (0.8, 1.25)
@@ -193,15 +201,23 @@ class _AnswerWriter:
         self._describe_cells = self._variants.describe_cells
         self._describe_runs = partial(describe_run_share, words=words)
         self._cells = {cell.name: cell for cell in summary.cells}
+        self._compares_models = len({model for cell in summary.cells for model in cell.model.split("+")}) > 1
         self._broken_cells = {
             cell for violation in violations for cell, count in violation.violating_runs.items() if count
         }
 
     def write_headlines(self) -> tuple[str, ...]:
-        """Write the sentences that open the report."""
+        """Write the sentences that open the report. They end with the bottleneck of a cell that failed."""
         if not self._summary.runs:
             return (self._say("compared.no-runs"),)
+        failed_cells = [
+            cell
+            for cell in self._summary.cells
+            if cell.overload or cell.verdict == "does-not-hold" or cell.name in self._broken_cells
+        ]
+        return (*self._write_findings(), *islice(self._describe_bottlenecks(failed_cells), 1))
 
+    def _write_findings(self) -> tuple[str, ...]:
         register_failures = self._describe_register_failures()
         other_problems = (*self._describe_failed_checks(), *self._describe_missing_results())
         if self._summary.questions:
@@ -219,15 +235,19 @@ class _AnswerWriter:
         return (self._say(key, seeds=len(self._summary.made_from.seeds)),)
 
     def write_differences(self) -> tuple[str, ...]:
-        """Write one sentence for each pair of variants, and one for each step whose outcome differs."""
+        """Write one sentence for each pair of variants, each step whose outcome differs, and each bottleneck."""
         sentences = [
             self._describe_contrast(contrast, contrast.shifts, contrast.equal_metrics) for contrast in self._contrasts
         ]
-        return (*sentences, *self._describe_differing_outcomes())
+        if self._compares_models and any(figure.metric == "time_without_leader" for figure in self._summary.figures):
+            sentences.append(self._say("compared.opening-left-out"))
+        return (*sentences, *self._describe_differing_outcomes(), *self._describe_bottlenecks(self._summary.cells))
 
     def write_caveats(self) -> Iterator[str]:
         """Yield sentences on what these runs cannot tell."""
         yield from self._describe_inconclusive_metrics()
+        yield from self._describe_opening_election()
+        yield from self._describe_missed_faults()
         if self._broken_cells and self._contrasts:
             yield self._say("compared.broken-figures", where=self._describe_cells(self._broken_cells))
 
@@ -261,6 +281,28 @@ class _AnswerWriter:
         for metric_names, pairs in pairs_by_metrics.items():
             pair_names = format_argument(tuple(pairs), "s", self._words.language)
             yield self._say("compared.open", pairs=pair_names, figures=metric_names)
+
+    def _describe_opening_election(self) -> Iterator[str]:
+        """Warn if requests waited for the first leader under some models, and a compared metric includes that wait."""
+        cells = self._summary.cells
+        waits_us = {
+            cell.name: cell.opening_election_us for cell in cells if cell.opening_election_us >= _LONG_OPENING_US
+        }
+        metrics = [figure for figure in self._summary.figures if figure.metric in _DELAYED_BY_OPENING]
+        if waits_us and metrics and self._compares_models:
+            yield self._say(
+                "compared.opening-election",
+                figures=self._name_metrics(metrics),
+                where=self._describe_cells(waits_us),
+                waited=round_duration(max(waits_us.values())),
+            )
+
+    def _describe_missed_faults(self) -> Iterator[str]:
+        cells = [cell for cell in self._summary.cells if cell.missed_faults]
+        if cells:
+            faults = tuple(dict.fromkeys(fault for cell in cells for fault in cell.missed_faults))
+            where = self._describe_cells([cell.name for cell in cells])
+            yield self._say("compared.missed-faults", faults=faults, count=len(faults), where=where)
 
     def _list_split_rate_bounds(self) -> Iterator[tuple[float, int]]:
         """Yield (upper bound on the share of runs whose ledger splits, number of runs) for cells without violations."""
@@ -343,6 +385,21 @@ class _AnswerWriter:
         affected_cells = {*overload_by_cell, *self._broken_cells}
         unaffected_runs = {name: cell.runs for name, cell in self._cells.items() if name not in affected_cells}
         yield self._locate_problem(problem, overload_by_cell, unaffected_runs, "compared.overloaded-here")
+
+    def _describe_bottlenecks(self, cells: Sequence[CellTold]) -> Iterator[str]:
+        """Yield one sentence for each resource that was the bottleneck of any of these cells."""
+        bottlenecks = {cell.name: cell.bottleneck for cell in cells if cell.bottleneck}
+        for resource in dict.fromkeys(bottleneck.name for bottleneck in bottlenecks.values()):
+            by_cell = {name: bottleneck for name, bottleneck in bottlenecks.items() if bottleneck.name == resource}
+            saturated_runs = sum(bottleneck.runs for bottleneck in by_cell.values())
+            total_us = sum(bottleneck.runs * bottleneck.saturated_us for bottleneck in by_cell.values())
+            clause = self._say(
+                "compared.saturated",
+                resource=self._words.said(resource),
+                runs=self._describe_runs(saturated_runs, sum(self._cells[name].runs for name in by_cell)),
+                length=round_duration(total_us // saturated_runs),
+            )
+            yield self._say("compared.here", where=self._describe_cells(by_cell), what=clause)
 
     def _describe_failed_checks(self) -> Iterator[str]:
         """Describe the required checks that failed, except those that are reported as violated guarantees."""

@@ -6,6 +6,7 @@ differences between cells. A cell is one combination of variants. `summary` defi
 
 import hashlib
 import json
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
@@ -26,6 +27,7 @@ from ipchain.experiment.comparisons.estimates import (
 from ipchain.experiment.comparisons.finished_runs import FinishedRun, Replied, record_sha256
 from ipchain.experiment.comparisons.swept import find_varied_settings
 from ipchain.experiment.comparisons.tally import Check, InCell
+from ipchain.experiment.facts.bottlenecks import Bottleneck
 from ipchain.experiment.facts.overload import Overload
 from ipchain.metrics.binomial import BinomialCount, compute_bounds, describe_bounds
 from ipchain.metrics.bootstrap import Estimate, Precision
@@ -35,6 +37,7 @@ from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.summary import (
     FORMAT,
     AxisTold,
+    CellBottleneck,
     CellTold,
     CheckInCell,
     CheckTold,
@@ -250,7 +253,19 @@ def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTo
         lock_holes=sum(_has_title_doubled_by_lock(run) for run in runs),
         stalled=sum(run.stalled for run in runs),
         overload=_summarize_overload([run.overload for run in runs if run.overload]),
+        bottleneck=_summarize_bottlenecks([run.bottleneck for run in runs if run.bottleneck]),
+        missed_faults=dict(Counter(fault for run in runs for fault in run.missed_faults)),
+        opening_election_us=sum(run.opening_election_us for run in runs) // max(1, len(runs)),
     )
+
+
+def _summarize_bottlenecks(bottlenecks: Sequence[Bottleneck]) -> CellBottleneck | None:
+    """Summarize the most frequent bottleneck among the runs of a cell. Return None if no run had one."""
+    if not bottlenecks:
+        return None
+    ((name, run_count),) = Counter(bottleneck.name for bottleneck in bottlenecks).most_common(1)
+    total_us = sum(bottleneck.saturated_us for bottleneck in bottlenecks if bottleneck.name == name)
+    return CellBottleneck(name=name, runs=run_count, saturated_us=total_us // run_count)
 
 
 def _has_title_doubled_by_lock(run: FinishedRun) -> bool:

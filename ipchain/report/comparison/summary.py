@@ -54,6 +54,14 @@ class OverloadTold(Struct, frozen=True, kw_only=True):
     queued: Annotated[float, Meta(description="the longest queue")]
 
 
+class CellBottleneck(Struct, frozen=True, kw_only=True):
+    """The resource that was saturated longest in most runs of a cell."""
+
+    name: LocalizedText
+    runs: Annotated[int, Meta(description="runs in which it was saturated longest")]
+    saturated_us: Annotated[int, Meta(description="mean over these runs")]
+
+
 class CellTold(Struct, frozen=True, kw_only=True):
     """One cell, which is a combination of one variant of each axis, and its result."""
 
@@ -71,6 +79,9 @@ class CellTold(Struct, frozen=True, kw_only=True):
     stalled: Annotated[int, Meta(description="runs that ended with a register that no longer decided")] = 0
     lock_holes: Annotated[int, Meta(description="runs in which a hash time lock doubled a title")] = 0
     overload: OverloadTold | None = None
+    bottleneck: CellBottleneck | None = None
+    missed_faults: Annotated[dict[str, int], Meta(description="runs in which it hit nothing, by fault")] = {}
+    opening_election_us: Annotated[int, Meta(description="longest wait of a request for the first leader; mean")] = 0
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):

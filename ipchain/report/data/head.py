@@ -99,7 +99,7 @@ def gather_run_header(run: RunFacts, summary: Summary) -> RunHeader:
 
     notices = (
         *describe_lost_votes(scenario, run.trace, run.lost_votes),
-        *describe_skipped_time(summary.skipped_us, summary.ended_at_us),
+        *describe_skipped_time(summary.skipped_us, summary.ended_at_us, was_refused=run.was_skip_refused),
     )
     return RunHeader(
         scenario=scenario.name,
