@@ -301,8 +301,9 @@ class _AnswerWriter:
         cells = [cell for cell in self._summary.cells if cell.missed_faults]
         if cells:
             faults = tuple(dict.fromkeys(fault for cell in cells for fault in cell.missed_faults))
+            fault_names = format_argument(faults, "and", self._words.language)
             where = self._describe_cells([cell.name for cell in cells])
-            yield self._say("compared.missed-faults", faults=faults, count=len(faults), where=where)
+            yield self._say("compared.missed-faults", faults=fault_names, count=len(faults), where=where)
 
     def _list_split_rate_bounds(self) -> Iterator[tuple[float, int]]:
         """Yield (upper bound on the share of runs whose ledger splits, number of runs) for cells without violations."""
