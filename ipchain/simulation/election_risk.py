@@ -2,7 +2,7 @@
 
 Only Raft watches its leader while idle. The other models run their timeouts only while an entry waits.
 
-The estimate is an upper bound. A follower times out when the gap between two heartbeats reaches the shortest election
+The estimate is cautious: a follower times out as soon as the gap between two heartbeats reaches the shortest election
 timeout. With pre-votes, a majority must time out together. With the quorum check, the leader also steps down when too
 many followers fail to reply in one period.
 """
@@ -28,7 +28,7 @@ def estimate_elections_per_heartbeat(
     followers: Sequence[OfficeId],
     running: Collection[OfficeId],
 ) -> float:
-    """Bound the probability that an election begins in one heartbeat interval. `followers` are the other voters."""
+    """Estimate the probability that an election begins in one heartbeat interval. `followers` are the other voters."""
     quorum = majority(len(followers) + 1)
     running_followers = [office for office in followers if office in running]
     connected = [office for office in running_followers if network.get_link(leader, office).is_open]
@@ -54,20 +54,18 @@ def estimate_elections_per_heartbeat(
 
 
 def _estimate_silence(settings: RaftSettings, network: Network, links: Sequence[DirectedLink]) -> float:
-    """Bound the probability that a heartbeat over these links is followed by none for a whole election timeout."""
+    """Estimate the probability that a heartbeat over these links is followed by none for a whole election timeout."""
     loss = min(1.0, sum(link.loss for link in links) / PROBABILITY_SCALE)
     timeout_us, _ = settings.election_timeout_us
 
-    probability = 0.0
-    chance_of_losses = 1.0
-    # After each further loss, less jitter is enough to reach the timeout.
+    # Each heartbeat that is due within the timeout must be lost, or late by the time that remains.
+    probability = 1.0
     for slack_us in range(timeout_us - settings.heartbeat_us, 0, -settings.heartbeat_us):
-        jitter_us = slack_us // len(links)
-        probability += chance_of_losses * fsum(_bound_jitter(network, link, jitter_us) for link in links)
-        chance_of_losses *= loss
-        if chance_of_losses < _NEGLIGIBLE_PROBABILITY:
-            return min(1.0, probability)
-    return min(1.0, probability + chance_of_losses)
+        lateness = fsum(_bound_jitter(network, link, slack_us // len(links)) for link in links)
+        probability *= min(1.0, loss + lateness)
+        if probability < _NEGLIGIBLE_PROBABILITY:
+            return 0.0
+    return probability
 
 
 def _bound_jitter(network: Network, link: DirectedLink, excess_us: Micros) -> float:

@@ -13,11 +13,11 @@ WITHOUT_CRASH = FIRST_ELECTION.partition("faults:")[0].replace("20 s", "6 s")
 
 
 def compare(text, tmp_path, seeds="1-3"):
-    """Return the comparison's answer, and the mean of its first metric by cell."""
+    """Return the comparison's answer, and the mean time without a leader by cell."""
     file = tmp_path / "models.ipchain.yaml"
     file.write_text(text.replace("1-20", seeds))
     comparison = ipchain.compare(file, jobs=1)
-    means = {row["cell"]: row["mean"] for row in comparison.summary(comparison.figures[0])}
+    means = {row["cell"]: row["estimate"] for row in comparison.summary("time_without_leader")}
     return comparison.answer, means
 
 
@@ -41,7 +41,7 @@ def test_a_comparison_within_raft_still_measures_the_opening_election(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize(("warm_up", "is_named"), [("0 s", True), ("4 s", False)])
 def test_the_answer_names_an_opening_election_that_requests_waited_for(tmp_path, warm_up, is_named):
-    text = WITHOUT_CRASH.replace("time_without_leader", "time_to_final").replace("1 / s", "5 / s")
+    text = WITHOUT_CRASH.replace("time_without_leader", "time_without_leader, time_to_final").replace("1 / s", "5 / s")
     answer, _ = compare(f"{text}measure: {{warm_up: {warm_up}}}", tmp_path, seeds="1-2")
     assert any("opening election" in caveat.en for caveat in answer.unknown) is is_named
 

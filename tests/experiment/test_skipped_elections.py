@@ -48,7 +48,7 @@ def run_idle(*overrides, text=IDLE, seconds=90):
         ("network.loss=1 %", *UNGUARDED),
         ("network.loss=1 %", *TIGHT),
         ("network.loss=1 %", "faults=[{at: 2 s, crash: US}]"),
-        ("network.delay=900 ms", "network.jitter=150 ms", *TIGHT, *UNGUARDED),
+        ("network.delay=300 ms", "network.jitter=100 ms", *TIGHT, *UNGUARDED),
         ("faults=[{at: 2 s, lose: {link: [EM, US], share: 1 %}}]", *UNGUARDED),
     ],
     ids=["one loss", "three losses", "pre-votes", "quorum check", "jitter", "fault"],
@@ -64,7 +64,7 @@ def test_time_is_not_skipped_where_an_election_is_likely(overrides):
     [
         (),
         UNGUARDED,
-        ("network.profile=consortium-wan",),
+        ("network={loss: 0.1 %, delay: 80 ms, jitter: 25 %, shape: exponential}",),
         ("network.loss=0.1 %", "faults=[{at: 2 s, for: 2 h, crash: US}]"),
         ("network.loss=0.001 %", *UNGUARDED),
     ],

@@ -14,7 +14,7 @@ from ipchain.scenario.reading.binding import KeyGroup, OneOf, ShapeByYamlForm
 from ipchain.scenario.sections.faults import CHAOS_KINDS, DEFAULT_CHAOS_KINDS, FAULT_DECLARATIONS, FaultKind
 from ipchain.scenario_driver.link_faults import LinkFaults
 from ipchain.scenario_driver.random_faults import FAULT_DRAWERS
-from ipchain.trace import FaultBegan, FaultEnded, FaultHit, RunStarted
+from ipchain.trace import FaultBegan, FaultEnded, FaultHit, FaultMissed, RunStarted
 
 SCENARIO = """
 ipchain: 1
@@ -59,7 +59,8 @@ def scenario_with(kind):
 
 
 def events(result):
-    return [one for one in result.trace if not isinstance(one[1], FaultBegan | FaultEnded | FaultHit | RunStarted)]
+    bookkeeping = FaultBegan | FaultEnded | FaultHit | FaultMissed | RunStarted
+    return [record for record in result.trace if not isinstance(record[1], bookkeeping)]
 
 
 @cache
@@ -85,10 +86,13 @@ def test_every_fault_changes_the_run_and_counts_its_hits_if_it_can_miss(kind):
     scenario = scenario_with(kind)
     result = run(scenario)
     assert events(result) != healthy()
+    assert not result.trace.only(FaultMissed)
     assert any(type(event) is FaultHit for _, event in result.trace) == scenario.faults[0].can_miss
 
 
 def test_a_fault_that_nothing_injects_is_noticed(monkeypatch):
     monkeypatch.setattr(LinkFaults, "begin", lambda *_: None)
     monkeypatch.setattr(LinkFaults, "end", lambda *_: None)
-    assert events(run(scenario_with("lose"))) == healthy()
+    result = run(scenario_with("lose"))
+    assert events(result) == healthy()
+    assert result.trace.only(FaultMissed)
