@@ -267,6 +267,11 @@ class Network:
         uplink_us = 0 if self._uplink_bps is None else _compute_duration_us(size_bytes, self._uplink_bps)
         return link_us + copy_count * uplink_us
 
+    @property
+    def jitter_table(self) -> "array[int]":
+        """The sorted quantiles of the jitter, for a spread of `distributions.TABLE_UNIT`."""
+        return self._jitter_table
+
     def get_link(self, sender: OfficeId, receiver: OfficeId) -> DirectedLink:
         """Return the link from one office to another."""
         return self._links[sender, receiver]
