@@ -72,6 +72,7 @@ from ipchain.node.control_messages import (
     SetClockErrors,
     SetKeys,
     SetSchema,
+    SetTransfers,
     Spoke,
     StatusQuery,
     Stop,
@@ -86,6 +87,7 @@ from ipchain.node.control_messages import (
     unpacked,
 )
 from ipchain.node.control_server import SOCKET_NAME
+from ipchain.node.reported_transfers import TransferState
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import (
@@ -280,6 +282,10 @@ class ControlClient(asyncio.Protocol):
     async def set_schema(self, version: int) -> None:
         """Let an office of a live run read the schemas up to this one. Refused if it has stopped for a schema."""
         await self._ask(lambda call: SetSchema(call, version), Done)
+
+    async def set_transfers(self, state: TransferState) -> None:
+        """Tell an office of a live run the state of its transfers."""
+        await self._ask(lambda call: SetTransfers(call, state), Done)
 
     async def relay_entry(self, entry: SignedTransaction) -> None:
         """Deliver an entry to an office of a live run as if a peer had relayed it."""

@@ -25,6 +25,7 @@ from ipchain.interop.link import LinkView
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.block import Header
 from ipchain.names import Height, Micros, OfficeId, RightId
+from ipchain.node.reported_transfers import TransferState
 from ipchain.node.storage.record_codec import build_decodable_type, convert_decoded
 from ipchain.office.queries import OutsiderQuery
 from ipchain.office.used_references import ListedEntry
@@ -189,6 +190,13 @@ class SetSchema(Struct, frozen=True, array_like=True, tag=475):
     version: int
 
 
+class SetTransfers(Struct, frozen=True, array_like=True, tag=480):
+    """In a live run only: the state of the office's transfers over the emulated links."""
+
+    call: int
+    state: TransferState
+
+
 class RelayEntry(Struct, frozen=True, array_like=True, tag=321):
     """In a live run only: deliver an entry as if a peer had relayed it."""
 
@@ -299,7 +307,7 @@ ControlRequest = (
     | SetClockErrors | GetProof | GetContents | VerifyDisclosure | TakeKey | GetPublicKey | BackUpStore
     | ReadRequest | LawQuery
     | SetKeys | RelayEntry | ReadRegister | GetCertificateFile | GetKeysFile | SetSchema | MembersQuery
-    | RestoreDeposit
+    | RestoreDeposit | SetTransfers
 )  # fmt: skip
 
 

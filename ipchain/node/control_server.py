@@ -64,6 +64,7 @@ from ipchain.node.control_messages import (
     SetClockErrors,
     SetKeys,
     SetSchema,
+    SetTransfers,
     Spoke,
     StatusQuery,
     Stop,
@@ -82,6 +83,7 @@ from ipchain.node.deposit_checks import DepositChecks
 from ipchain.node.endorsing import PeerEndorsementCollector
 from ipchain.node.host import AsyncOfficeHost, Submitted
 from ipchain.node.listening import ACCEPTS_PER_TURN, extend_backlog, stop_listening
+from ipchain.node.reported_transfers import ReportedTransfers
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, seal_confidential_request
 from ipchain.office.disclosure import BEHIND, Disclosure
@@ -125,6 +127,11 @@ class ControlledNode(ConnectionOwner, Protocol):
     @property
     def has_external_clock(self) -> bool:
         """True in a live run, where `Begin` supplies the clock."""
+        ...
+
+    @property
+    def reported_transfers(self) -> ReportedTransfers:
+        """The state of its transfers in a live run."""
         ...
 
     @property
@@ -390,6 +397,12 @@ class ControlServer:
                 client.reply(Done(call) if is_set else Refused(call, "key", "only a live run sets an office's keys"))
             case SetSchema(call, version):
                 client.reply(Done(call) if node.set_schema(version) else Refused(call, "schema", "start it anew"))
+            case SetTransfers(call, state):
+                if node.has_external_clock:
+                    node.reported_transfers.state = state
+                    client.reply(Done(call))
+                else:
+                    client.reply(Refused(call, "transfers", "this office measures its links itself"))
             case RelayEntry(call, body, signature):
                 if node.host is None or not node.has_external_clock:
                     client.reply(Refused(call, "entry", "this office takes entries from its peers only"))

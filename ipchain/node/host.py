@@ -27,30 +27,25 @@ from msgspec import Struct
 
 from ipchain.consensus.core import Broadcast, CancelTimer, Effect, Message, Observe, Persist, Record, Send, SetTimer
 from ipchain.errors import invariant
-from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.node.clock import RunClock
 from ipchain.node.record_writer import RecordWriter
 from ipchain.office.office import Office
 from ipchain.office.state import Request
+from ipchain.office.timer_holding import RECHECK_US, TimerHolder
 from ipchain.scenario_driver.office_clock import ClockError, OfficeClock
 from ipchain.trace import Event
-
-LONG_TIMER_US: Final = 200 * MILLISECOND
-MAX_HOLD_US: Final = 30 * SECOND
-"""Timers of LONG_TIMER_US or more can be held back, but a peer that trickles a message must not stop them for good."""
 
 
 class _Timer:
     """A running timer. `wakes_at` is when the loop will check it; None once it has fired."""
 
-    __slots__ = ("due_at", "generation", "handle", "is_long", "wakes_at")
+    __slots__ = ("due_at", "generation", "handle", "length_us", "wakes_at")
 
-    def __init__(
-        self, generation: int, due_at: Micros, handle: asyncio.TimerHandle | None, *, is_long: bool = False
-    ) -> None:
-        self.is_long = is_long
+    def __init__(self, generation: int, due_at: Micros, length_us: Micros, handle: asyncio.TimerHandle | None) -> None:
         self.generation = generation
         self.due_at = due_at
+        self.length_us = length_us
         self.handle = handle
         self.wakes_at = None if handle is None else due_at
 
@@ -65,20 +60,24 @@ class Timers:
     Some timers are reset with every message and rarely fire. A postponed timer therefore keeps its loop handle and
     reschedules itself when it wakes early. A timer of length 0 fires behind the waiting inputs, which lets a leader put
     simultaneous requests into one block.
+
+    On slow links, `holder` may make a due timer wait. It judges progress by `get_height`.
     """
 
-    __slots__ = ("_clock", "_fire", "_generation", "_on_fired", "_running", "_should_postpone")
+    __slots__ = ("_clock", "_fire", "_generation", "_get_height", "_holder", "_on_fired", "_running")
 
     def __init__(
         self,
         clock: RunClock,
         fire: Callable[[str, int], None],
         on_fired: Callable[[Micros, Micros], None] | None,
-        holds: Callable[[], bool] | None = None,
+        holder: TimerHolder | None,
+        get_height: Callable[[], Height],
     ) -> None:
         self._clock = clock
         self._fire = fire
-        self._should_postpone = holds
+        self._holder = holder
+        self._get_height = get_height
         self._on_fired = on_fired
         self._running: dict[str, _Timer] = {}
         self._generation = 0
@@ -86,17 +85,19 @@ class Timers:
     def set(self, timer: str, now: Micros, after_us: Micros) -> None:
         """Fire `after_us` after `now`; replaces an earlier setting."""
         self._generation += 1
-        due, is_long = now + after_us, after_us >= LONG_TIMER_US
+        if self._holder is not None:
+            self._holder.reset(timer)
+        due = now + after_us
         running = self._running.get(timer)
         if running is not None:
             if after_us > 0 and running.wakes_at is not None and running.wakes_at <= due:
-                running.generation, running.due_at, running.is_long = self._generation, due, is_long
+                running.generation, running.due_at, running.length_us = self._generation, due, after_us
                 return
             running.cancel()
-        if after_us > 0:
-            self._running[timer] = _Timer(self._generation, due, self._wake_after(timer, after_us), is_long=is_long)
-        else:
-            self._running[timer] = _Timer(self._generation, due, None)
+
+        handle = self._wake_after(timer, after_us) if after_us > 0 else None
+        running = self._running[timer] = _Timer(self._generation, due, after_us, handle)
+        if handle is None and not self._try_hold(now, timer, running):
             self._fire(timer, self._generation)
 
     def cancel(self, timer: str) -> None:
@@ -128,18 +129,20 @@ class Timers:
         if running.due_at != running.wakes_at and now < running.due_at:
             running.handle, running.wakes_at = self._wake_after(timer, running.due_at - now), running.due_at
             return
-        if (
-            self._should_postpone is not None
-            and running.is_long
-            and now - running.due_at < MAX_HOLD_US
-            and self._should_postpone()
-        ):
-            running.handle, running.wakes_at = self._wake_after(timer, LONG_TIMER_US), now + LONG_TIMER_US
+        if self._try_hold(now, timer, running):
             return
         running.wakes_at = None
         if self._on_fired is not None:
             self._on_fired(running.due_at, now)
         self._fire(timer, running.generation)
+
+    def _try_hold(self, now: Micros, timer: str, running: _Timer) -> bool:
+        """Check a due timer again later if it should wait. Its due time moves, because the wait is no lateness."""
+        if self._holder is None or not self._holder.should_hold(now, timer, running.length_us, self._get_height()):
+            return False
+        running.due_at = running.wakes_at = now + RECHECK_US
+        running.handle = self._wake_after(timer, RECHECK_US)
+        return True
 
 
 class Started(Struct, frozen=True, tag="started"):
@@ -222,7 +225,7 @@ class AsyncOfficeHost:
 
     `leave` receives its events. `failed` is called once, with a write error or a bug; nothing is sent afterwards.
     `rang` receives the due time and the actual time of every timer, to measure lateness.
-    Long timers wait while `holds_timers` returns True.
+    `timer_holder` decides which timers wait for a slow link.
     """
 
     __slots__ = (
@@ -258,7 +261,7 @@ class AsyncOfficeHost:
         failed: Callable[[BaseException], None],
         recorder: Recorder | None = None,
         rang: Callable[[Micros, Micros], None] | None = None,
-        holds_timers: Callable[[], bool] | None = None,
+        timer_holder: TimerHolder | None = None,
     ) -> None:
         self.office = office
         self._port = port
@@ -269,7 +272,7 @@ class AsyncOfficeHost:
         self._recorder = recorder
         self.faulty_clock: OfficeClock | None = None
         """The faulty clock that the office reads during a clock fault."""
-        self._timers = Timers(clock, self._fire, rang, holds_timers)
+        self._timers = Timers(clock, self._fire, rang, timer_holder, lambda: office.height)
         self._local_inputs: deque[tuple[Input, int | Callable[[Micros], None] | None]] = deque()
         """Local inputs: the start, fired timers and requests. They are handled before messages."""
         self._unwritten_records: list[Record] = []

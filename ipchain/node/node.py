@@ -30,6 +30,7 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.interop.certificate_file import format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND, Height, Micros, OfficeId, RightId
 from ipchain.node.clock import RunClock
 from ipchain.node.config import EXECUTION_DELAY_US, NodeConfig, build_office_config, build_restart, create_recorder
@@ -61,6 +62,7 @@ from ipchain.node.presence import format_data_option
 from ipchain.node.quarantine import LearnerPort, LearnerWriter
 from ipchain.node.record_writer import RecordWriter, StoreWriter
 from ipchain.node.renewals import check_renewals
+from ipchain.node.reported_transfers import ReportedTransfers
 from ipchain.node.status_page import StatusPage, collect_node_metrics, describe_health_problem, format_prometheus
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.ledger_reader import StoredLedger, StoredRecords
@@ -76,6 +78,7 @@ from ipchain.office.deferred_execution import DeferredExecutionOffice
 from ipchain.office.disclosure import erase_due, erase_unentered
 from ipchain.office.new_day import NewDay
 from ipchain.office.office import Office
+from ipchain.office.timer_holding import TimerHolder
 from ipchain.recovery.new_store import decides_alone
 from ipchain.recovery.restart import RestartState
 from ipchain.rights.law import parse_law_version
@@ -147,6 +150,7 @@ class Node:
         self.port = MqttPort(
             config.broker, with_current_keys(config.consortium, registry), frame_signer, instance, self, status
         )
+        self.reported_transfers = ReportedTransfers()
         self._restart = build_restart(config, opened, instances, self.office)
         past_consortium = with_past_keys(
             config.consortium, registry, b"" if config.keys is None else config.keys.recovered_key
@@ -370,6 +374,7 @@ class Node:
             port, writer = LearnerPort(port), LearnerWriter()
         if self._config.failpoint is not None:
             port, writer = FailpointPort(port, self._config.failpoint), FailpointWriter(writer, self._config.failpoint)
+        transfers = self.reported_transfers if self._config.waits_for_begin else self.port.pacer
         self.host = AsyncOfficeHost(
             self.office,
             port,
@@ -378,7 +383,7 @@ class Node:
             leave=self._record_event,
             failed=self.fail,
             recorder=self._recorder,
-            holds_timers=self.port.holds_timers,
+            timer_holder=TimerHolder(transfers, has_heartbeats=self.port.has_heartbeats),
         )
         office = self.office
         self._record_event(
@@ -515,6 +520,10 @@ class Node:
         """Wake the host, because a message is waiting."""
         if self.host is not None:
             self.host.wake()
+
+    def is_committed(self, entry: SignedTransaction) -> bool:
+        """Return whether the office has committed this entry."""
+        return self.office.is_committed(entry)
 
     def get_current_view(self) -> int:
         """Return the core's round."""

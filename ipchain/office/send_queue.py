@@ -119,6 +119,11 @@ class SendQueue:
                 return priority
         return _RELAY_PRIORITY if self._entries else None
 
+    @property
+    def queued_count(self) -> int:
+        """The number of waiting messages and relayed entries."""
+        return sum(map(len, self._lanes)) + len(self._entries)
+
     def has_waiting(self, traffic: Traffic) -> bool:
         """Return whether a message of this class, or a more urgent one, waits. Relayed entries do not count."""
         return any(self._lanes[: _PRIORITIES[traffic] + 1])

@@ -5,8 +5,11 @@ import asyncio
 import pytest
 from host_harness import HostHarness, ScriptedOffice, kept_then_said, played, wait_us
 
+from ipchain.consensus.block_timing import BATCH
 from ipchain.consensus.core import Broadcast, CancelTimer, Observe, Persist, Send, SetTimer
 from ipchain.node.host import Submitted
+from ipchain.node.reported_transfers import ReportedTransfers, TransferState
+from ipchain.office.timer_holding import TimerHolder
 
 
 def test_a_word_leaves_when_the_records_above_it_are_durable_and_in_its_order():
@@ -227,13 +230,40 @@ def test_a_flood_of_messages_leaves_the_loop_its_turns():
     assert played(scene) > 10
 
 
-@pytest.mark.parametrize(("busy_until_s", "fires_at_s"), [(0, 1), (4.9, 5), (1000, 31)])
-def test_a_busy_line_holds_long_timers_back_for_a_limited_time(busy_until_s, fires_at_s):
+def fire_timers(timers, state, busy_until_s):
+    """Return when each timer fires, in milliseconds, and the worst lateness, if the link is in `state` for a while."""
+    lateness_us = []
+
     async def scene():
-        office = ScriptedOffice(start=(SetTimer("short", 1000), SetTimer("long", 1_000_000)))
-        harness = HostHarness(office, holds_timers=lambda: harness.clock.now() < busy_until_s * 1_000_000)
+        office = ScriptedOffice(start=timers)
+        office.height = 0
+        transfers = ReportedTransfers()
+        transfers.state = state
+        harness = HostHarness(
+            office,
+            timer_holder=TimerHolder(transfers, has_heartbeats=False),
+            rang=lambda due, now: lateness_us.append(now - due),
+        )
         harness.host.start()
+        await wait_us(busy_until_s * 1_000_000)
+        transfers.state = TransferState()
         await wait_us(60_000_000)
         return [(round(at / 1000), name) for at, name in office.took[1:]]
 
-    assert played(scene) == [(1, "short"), (fires_at_s * 1000, "long")]
+    return played(scene), max(lateness_us)
+
+
+@pytest.mark.parametrize(("busy_until_s", "fires_at_s"), [(0.1, 1), (4.9, 5), (100, 31)])
+def test_a_transfer_holds_timeouts_for_a_limited_time_and_that_is_no_lateness(busy_until_s, fires_at_s):
+    timers = (SetTimer("short", 1000), SetTimer("long", 1_000_000))
+    fired, lateness_us = fire_timers(timers, TransferState(is_transferring=True), busy_until_s)
+
+    assert fired == [(1, "short"), (fires_at_s * 1000, "long")]
+    assert lateness_us < 1000
+
+
+@pytest.mark.parametrize("interval_us", [0, 1_000_000])
+def test_a_backlog_holds_the_next_block(interval_us):
+    fired, _ = fire_timers((SetTimer(BATCH, interval_us),), TransferState(has_backlog=True), 2.9)
+
+    assert fired == [(3000, BATCH)]

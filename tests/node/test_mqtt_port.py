@@ -2,6 +2,7 @@
 
 import asyncio
 import socket
+import time
 from collections import Counter
 from contextlib import asynccontextmanager, suppress
 from functools import partial
@@ -50,6 +51,12 @@ class Notes:
 
     def wake(self):
         self.news.set()
+
+    def now(self):
+        return time.monotonic_ns() // 1000
+
+    def is_committed(self, entry):
+        return False
 
     def get_current_view(self):
         return 0
@@ -325,8 +332,8 @@ def test_an_outbox_loses_its_oldest_and_keeps_each_publish_within_the_limit():
     asyncio.run(play())
 
 
-def test_on_a_slow_line_a_heartbeat_overtakes_a_large_append(broker, monkeypatch):
-    """EM measures its line as slow. RU does not, and receives both in their order."""
+def test_on_a_slow_link_a_heartbeat_overtakes_a_large_append(broker, monkeypatch):
+    """EM measures its link as slow. RU does not, and receives both in their order."""
     monkeypatch.setattr(echo, "SLOW_US", 0)
     entry = SignedTransaction(bytes(150_000), b"s" * 64)
     append = AppendEntries(1, 0, 0, (Entry(1, Batch("AU", 0, (entry,))),), 0)
@@ -337,10 +344,13 @@ def test_on_a_slow_line_a_heartbeat_overtakes_a_large_append(broker, monkeypatch
             await next_of(au)
             au.broadcast(append)
             au.broadcast(Heartbeat(1, 2, 0, 1))
-            assert [(await next_of(em))[1] for _ in range(2)] == [Heartbeat(1, 2, 0, 0), append]
+            assert [(await next_of(em))[1] for _ in range(2)] == [Heartbeat(1, 2, 0, 1), append]
             assert [(await next_of(ru))[1] for _ in range(2)] == [append, Heartbeat(1, 2, 0, 1)]
             assert em.notes.notes["slow-line"] == 1
-            assert not em.holds_timers(), "Raft needs its timers for heartbeats"
+            assert [receivers for kind, *_, receivers in au.notes.spoken if kind == "AppendEntries"] == [
+                ("EM",),
+                ("RU",),
+            ]
 
     asyncio.run(play())
 

@@ -1,18 +1,23 @@
 """Carries messages between the offices of one process in real time.
 
 The same network model as in a simulation decides when a message arrives, and the schedule holds it until then. Messages
-are frozen values and senders are trusted, so nothing is copied, encoded or authenticated.
+are frozen values and senders are trusted, so nothing is copied, encoded or authenticated. Limited links have the
+simulation's flow control.
 """
 
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Final
 
 from ipchain.consensus.core import Message
 from ipchain.encoding import size_bytes
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.schedule import Deliver, InFlight, RunSchedule
 from ipchain.names import Micros, OfficeId
 from ipchain.node.clock import RunClock
+from ipchain.office.timer_holding import TimerHolder
+from ipchain.scenario_driver.flow_control import FlowControl
 from ipchain.scenario_driver.network import Network
 from ipchain.trace import NEVER, Lost, Sent, Trace
 
@@ -21,9 +26,9 @@ MAX_QUEUED_MESSAGES: Final = 1_000_000
 
 
 class InProcessLinks:
-    """Takes messages from the ports and schedules their arrival."""
+    """Takes messages from the ports and schedules their arrival. `flow_control` is None if no link is limited."""
 
-    __slots__ = ("_clock", "_deliver", "_peers", "_schedule", "_trace", "network")
+    __slots__ = ("_clock", "_deliver", "_flow_control", "_peers", "_schedule", "_trace", "network")
 
     def __init__(
         self,
@@ -33,7 +38,9 @@ class InProcessLinks:
         clock: RunClock,
         trace: Trace,
         deliver: Deliver,
+        flow_control: FlowControl | None,
     ) -> None:
+        self._flow_control = flow_control
         self.network = network
         self._schedule = schedule
         self._clock = clock
@@ -41,9 +48,24 @@ class InProcessLinks:
         self._deliver = deliver
         self._peers = {office: tuple(peer for peer in offices if peer != office) for office in offices}
 
+    def connect(self, office: OfficeId, is_committed: Callable[[SignedTransaction], bool]) -> TimerHolder | None:
+        """Give an office that starts its send queues, and return the holder of its timers; None if it needs neither."""
+        if self._flow_control is None:
+            return None
+        sender = self._flow_control.add_sender(office, partial(self._send_now, office), is_committed)
+        self.disconnect(office)
+        return sender.timer_holder
+
+    def disconnect(self, office: OfficeId) -> None:
+        """Drop the queued messages from and to an office."""
+        if self._flow_control is not None:
+            self._flow_control.disconnect(office)
+
     def broadcast(self, sender: OfficeId, message: Message) -> None:
         """Send the message to every other office."""
         now = self._clock.now()
+        if self._try_queue(now, sender, self._peers[sender], message):
+            return
         size = size_bytes(message)
         arrivals = self.network.broadcast(now, sender, size)
         if arrivals is not None:
@@ -56,8 +78,8 @@ class InProcessLinks:
     def send(self, sender: OfficeId, to: OfficeId, message: Message) -> None:
         """Send the message to one other office."""
         now = self._clock.now()
-        size = size_bytes(message)
-        self._transmit(now, sender, *self.network.draw_deliveries(now, sender, (to,), size), message, size)
+        if not self._try_queue(now, sender, (to,), message):
+            self._send_now(sender, now, to, message)
 
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
@@ -68,6 +90,18 @@ class InProcessLinks:
 
         for _, sender, receiver, message in self._schedule.remove(is_lost):
             self._trace.record_message(now, Lost(sender, receiver, type(message).__name__, "partition"))
+        if self._flow_control is not None:
+            self._flow_control.drop_on_closed_links()
+
+    def _try_queue(self, now: Micros, sender: OfficeId, receivers: Sequence[OfficeId], message: Message) -> bool:
+        return self._flow_control is not None and self._flow_control.senders[sender].try_queue(now, receivers, message)
+
+    def _send_now(self, sender: OfficeId, now: Micros, to: OfficeId, message: Message) -> bool:
+        """Put a message on its link, and return whether it will arrive."""
+        size = size_bytes(message)
+        receivers, arrivals = self.network.draw_deliveries(now, sender, (to,), size)
+        self._transmit(now, sender, receivers, arrivals, message, size)
+        return arrivals[0] != NEVER
 
     def _transmit(
         self,

@@ -98,6 +98,7 @@ class LiveOffice:
             failed=self._on_failure,
             recorder=recorder,
             rang=self._on_timer,
+            timer_holder=self._links.connect(self.office_id, office.is_committed),
         )
         if self._clock_errors:
             self._host.faulty_clock = OfficeClock(self._clock.now(), self._clock_errors)
@@ -117,6 +118,7 @@ class LiveOffice:
         lost_records = self._host.unsynced_record_count
         self._host.stop()
         self._host = None
+        self._links.disconnect(self.office_id)
         self.writer.crash()
         self._deferred_requests.clear()
         return lost_records

@@ -37,6 +37,7 @@ from ipchain.recovery.record_kinds import encode_for_store
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.driver import ScenarioDriver
 from ipchain.scenario_driver.end_state import OfficeAtEnd
+from ipchain.scenario_driver.flow_control import FlowControl
 from ipchain.scenario_driver.host import Action, Calendar, OnAccepted, OnAnswer
 from ipchain.scenario_driver.network import DirectedLink
 from ipchain.scenario_driver.office_clock import ClockError
@@ -131,7 +132,11 @@ class InProcessWorld:
     def start(self, clock: RunClock) -> None:
         """Start the offices."""
         self.clock = clock
-        self.links = InProcessLinks(self._offices, self._network, self._run.schedule, clock, self.trace, self._deliver)
+        network = self._network
+        flow_control = FlowControl(self.scenario, network, self.at) if network.has_bandwidth_limit else None
+        self.links = InProcessLinks(
+            self._offices, network, self._run.schedule, clock, self.trace, self._deliver, flow_control
+        )
         self.hosts: dict[OfficeId, LiveOffice] = {
             office: LiveOffice(
                 office,

@@ -6,10 +6,13 @@ counts as late.
 
 A frame is identified by sender, instance and sequence number. A frame that was not registered with `published`, such as
 an office's probe to itself, reaches no peer.
+
+Not here: the send queues of limited links (`paced_frames`).
 """
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
+from itertools import count
 from typing import Final, Protocol
 
 from ipchain.names import SECOND, Micros, OfficeId
@@ -39,8 +42,11 @@ class FrameReceiver(Protocol):
 OnFrame = Callable[[OfficeId, OfficeId | None, bytes], None]
 """Called for every published frame with its sender and recipient (None for a broadcast)."""
 
-FrameKey = tuple[int, int, int, OfficeId]
-"""The sender's index, instance and sequence number, and the receiver."""
+TryQueue = Callable[[Micros, OfficeId, tuple[OfficeId, ...], bytes], bool]
+"""Offers a frame, with its sender and receivers, to flow control. Returns whether that has taken it over."""
+
+FrameKey = tuple[int, int, int, OfficeId] | int
+"""The sender's index, instance and sequence number, and the receiver; a serial number for a queued message."""
 
 
 class _InFlight:
@@ -50,6 +56,7 @@ class _InFlight:
     """
 
     __slots__ = (
+        "deliver",
         "frame",
         "kind",
         "overdue_count",
@@ -72,10 +79,12 @@ class _InFlight:
         self.topic = ""
         self.frame = b""
         """Empty until the broker has passed it on."""
+        self.deliver: Callable[[], object] | None = None
+        """Delivers a message from a send queue, which needs no frame from the broker."""
 
 
 class LinkEmulator:
-    """The links of one run. The owner of the sockets fills in `receivers`.
+    """The links of one run. The owner of the sockets fills in `receivers`, and `try_queue` if links are limited.
 
     `kinds` maps message codes to names. `now` reads the run's clock, `at` schedules an action, `record` adds a message
     to the trace, and `was_late` gets the due time and the actual time of a late frame.
@@ -95,6 +104,8 @@ class LinkEmulator:
     ) -> None:
         self.network: Final = network
         self.receivers: dict[OfficeId, FrameReceiver] = {}
+        self.try_queue: TryQueue | None = None
+        self._queued_serials = count()
         self._peers = {office: tuple(peer for peer in offices if peer != office) for office in offices}
         self._kinds = kinds
         self._now = now
@@ -115,13 +126,16 @@ class LinkEmulator:
             self._on_frame(sender, to, frame)
 
         now = self._now()
+        receivers = self._peers[sender] if to is None else (to,)
+        if self.try_queue is not None and self.try_queue(now, sender, receivers, frame):
+            return
+
         kind = self._kinds.get(header.kind, "?")
         size = header.payload_bytes
-        receivers: Sequence[OfficeId] = self._peers[sender] if to is None else (to,)
         arrivals = self.network.broadcast(now, sender, size) if to is None else None
         if arrivals is None:
             receivers, arrivals = self.network.draw_deliveries(now, sender, receivers, size)
-        self._record(now, Sent(sender, kind, size, tuple(receivers), arrivals))
+        self._record(now, Sent(sender, kind, size, receivers, arrivals))
 
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             key = (header.sender, header.instance, header.sequence, receiver)
@@ -132,6 +146,25 @@ class LinkEmulator:
                 in_flight.scheduled_count += 1
                 self._schedule(arrival, partial(self._arrive, key=key, in_flight=in_flight))
         self._forget_old(now)
+
+    def send_queued(
+        self, now: Micros, sender: OfficeId, receiver: OfficeId, kind: str, size: int, deliver: Callable[[], object]
+    ) -> bool:
+        """Send a message that leaves a send queue, and return whether it will arrive."""
+        if self._is_over:
+            return False
+        receivers, arrivals = self.network.draw_deliveries(now, sender, (receiver,), size)
+        self._record(now, Sent(sender, kind, size, receivers, arrivals))
+        if arrivals[0] == NEVER:
+            return False
+
+        key = next(self._queued_serials)
+        in_flight = self._in_flight[key] = _InFlight(sender, receiver, kind, now)
+        in_flight.deliver = deliver
+        in_flight.scheduled_count = len(arrivals)
+        for arrival in arrivals:
+            self._schedule(arrival, partial(self._arrive, key=key, in_flight=in_flight))
+        return True
 
     def on_forwarded(self, receiver: OfficeId, topic: str, frame: bytes) -> None:
         """Take a frame from the broker and deliver it when it is due."""
@@ -174,7 +207,7 @@ class LinkEmulator:
         if self._in_flight.get(key) is not in_flight:
             return  # dropped in flight
         in_flight.scheduled_count -= 1
-        if in_flight.frame or not self.receivers[in_flight.receiver].is_connected:
+        if in_flight.frame or in_flight.deliver is not None or not self.receivers[in_flight.receiver].is_connected:
             self._deliver(now, in_flight)
             self._remove_if_done(key, in_flight)
         else:
@@ -184,13 +217,18 @@ class LinkEmulator:
 
     def _deliver(self, now: Micros, in_flight: _InFlight) -> None:
         endpoint = self.receivers[in_flight.receiver]
-        if endpoint.is_connected:
+        if not endpoint.is_connected:
+            self._record_loss(now, in_flight, "stopped")
+            return
+
+        is_corrupted = self.network.draw_corruption(in_flight.sender, in_flight.receiver)
+        if in_flight.deliver is None:
             frame = in_flight.frame
-            if self.network.draw_corruption(in_flight.sender, in_flight.receiver):
+            if is_corrupted:
                 frame = frame[:-1] + bytes([frame[-1] ^ 1])  # any byte will do: the signature covers all
             endpoint.receive(in_flight.topic, frame)
-        else:
-            self._record_loss(now, in_flight, "stopped")
+        elif not is_corrupted:
+            in_flight.deliver()
 
     def _time_out(self, _now: Micros, *, key: FrameKey, in_flight: _InFlight, due: Micros) -> None:
         if self._in_flight.get(key) is in_flight and in_flight.overdue_count:

@@ -18,6 +18,7 @@ from msgspec.structs import replace
 
 from ipchain.consensus.core import CoreStatus
 from ipchain.identity.purposes import KeyRole
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerProxy
 from ipchain.live.processes.fork_client import ForkClient, ForkedProcess, ProcessFailed
 from ipchain.live.processes.mirrored_ring import MirroredRing
@@ -27,6 +28,7 @@ from ipchain.node.clock import RunClock
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
 from ipchain.node.control_server import SOCKET_NAME as CONTROL_SOCKET
+from ipchain.node.reported_transfers import TransferState
 from ipchain.rights.view import RightView
 from ipchain.scenario_driver.faults import LEADER_ROLES
 from ipchain.scenario_driver.office_clock import ClockError
@@ -225,6 +227,16 @@ class RemoteOffice:
         if self.status is not None:
             with suppress(OfficeGone, RequestRefused):  # refused before `begin`, which then sends the errors
                 await (await self.get_control_client()).misread(errors)
+
+    async def set_transfers(self, state: TransferState) -> None:
+        """Tell the process the state of its transfers."""
+        with suppress(OfficeGone):
+            await (await self.get_control_client()).set_transfers(state)
+
+    async def relay_entry(self, entry: SignedTransaction) -> None:
+        """Deliver an entry as if a peer had relayed it."""
+        with suppress(OfficeGone, RequestRefused):
+            await (await self.get_control_client()).relay_entry(entry)
 
     async def send_keys(self, role: KeyRole) -> None:
         """Tell the process of a change of its keys."""

@@ -6,7 +6,7 @@ connection.
 
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import AsyncExitStack, suppress
+from contextlib import AsyncExitStack
 from fractions import Fraction
 from pathlib import Path
 from typing import Final
@@ -20,6 +20,7 @@ from ipchain.live.processes.broker_proxy import BrokerProxy, build_endpoint
 from ipchain.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.live.processes.link_emulator import LinkEmulator, OnFrame
 from ipchain.live.processes.mirrored_ring import MirroredRing
+from ipchain.live.processes.paced_frames import PacedFrames
 from ipchain.live.processes.remote_office import FetchedViews, RemoteOffice
 from ipchain.live.processes.run import NETWORK, ProcessRun
 from ipchain.live.processes.run_layout import RunLayout
@@ -110,6 +111,8 @@ class ProcessWorld:
         self.merger = self._run.create_merger(self.trace, self.driver.listeners)
         self._network = topology.make_network(scenario.seed)
         self._on_frame = on_frame
+        self._paced_frames: PacedFrames | None = None
+        """None if no link has a bandwidth limit."""
         self.remote_offices: dict[OfficeId, RemoteOffice] = {}
         self._ledgers: dict[OfficeId, tuple[BlockRecord, ...]] = dict.fromkeys(self._offices, ())
 
@@ -190,6 +193,11 @@ class ProcessWorld:
                 failed=self._on_office_failure,
                 ledger=self.scenario.ledger,
             )
+
+        if self._network.has_bandwidth_limit:
+            self._paced_frames = PacedFrames(self.scenario, self._run, self.emulator, self.remote_offices)
+            self.emulator.try_queue = self._paced_frames.try_queue
+            self.listen(self._paced_frames.listeners)
 
     async def fork(self) -> None:
         """Start the processes of the offices, and wait until all are connected."""
@@ -297,12 +305,7 @@ class ProcessWorld:
 
     def relay_entry(self, _now: Micros, office: OfficeId, entry: SignedTransaction) -> None:
         """Deliver an entry as if a peer had relayed it."""
-
-        async def deliver() -> None:
-            with suppress(OfficeGone, RequestRefused):
-                await (await self.remote_offices[office].get_control_client()).relay_entry(entry)
-
-        self._spawn(deliver())
+        self._spawn(self.remote_offices[office].relay_entry(entry))
 
     def upgrade(self, now: Micros, office: OfficeId, version: int, done: Action) -> None:
         """Let the office read schemas up to this version. An office that has halted at a schema is stopped first."""
@@ -344,6 +347,8 @@ class ProcessWorld:
 
     def restart(self, now: Micros, office: OfficeId) -> None:
         """Start the office's next process."""
+        if self._paced_frames is not None:
+            self._paced_frames.disconnect(office)
         self._spawn(self._restart(now, office))
 
     def pause(self, now: Micros, office: OfficeId) -> None:
@@ -376,6 +381,8 @@ class ProcessWorld:
     def drop_on_closed_links(self, now: Micros) -> None:
         """Drop the messages in flight on closed links."""
         self.emulator.drop_on_closed_links(now)
+        if self._paced_frames is not None:
+            self._paced_frames.flow_control.drop_on_closed_links()
 
     def start_broker(self, _now: Micros) -> None:
         """Restart the broker. The offices reconnect by themselves."""

@@ -11,7 +11,7 @@ Existing files are reused, so repeating an interrupted command completes it.
 """
 
 import itertools
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from ipaddress import ip_address
 from pathlib import Path
@@ -32,8 +32,11 @@ from ipchain.node.local_network.brokers import is_process_running
 from ipchain.node.local_network.state import BROKER, NetworkState, Region, format_folder_option, read_state
 from ipchain.rights.clauses import EDITION_2026
 from ipchain.scenario.data.law_editions import format_installed_law, get_edition
-from ipchain.scenario.loader import apply_older_law
+from ipchain.scenario.loader import apply_older_law, parse_written_tree
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.consensus import write_consensus_lines
+from ipchain.scenario.sections.governance import write_governance_lines
+from ipchain.scenario.yaml.tree import MapNode
 
 CONSORTIUM_FILE: Final = "consortium.yaml"
 
@@ -62,25 +65,45 @@ def build_test_consortium(folder: Path, network: str, scenario: Scenario) -> Con
         members[office.code] = card.keys
     consortium = build_consortium(network, scenario, members)
     if (folder / CONSORTIUM_FILE).exists():
-        # A network keeps the law that it began with, whatever the office files say today.
+        # A network keeps the law and the defaults that it began with, whatever they are today.
         original = read_consortium(folder / CONSORTIUM_FILE).scenario
         under_original_law = consortium.scenario
         edition = max(get_edition(original.law), EDITION_2026)
         if edition in scenario.older_editions:
             under_original_law = build_consortium(network, apply_older_law(scenario, edition), members).scenario
-        if _extract_settings(original) == _extract_settings(under_original_law) and consortium.scenario.law in {
-            original.law,
-            format_installed_law(members),
-        }:
+        stated_paths = _locate_settings(scenario).keys() | _find_chosen_settings(original)
+        is_same = _extract_settings(original, stated_paths) == _extract_settings(under_original_law, stated_paths)
+        if is_same and consortium.scenario.law in {original.law, format_installed_law(members)}:
             return replace(consortium, scenario=original)
     return consortium
 
 
-def _extract_settings(scenario: Scenario) -> object:
-    """Return the parts of a scenario that identify a network, without its law and its wording."""
+def _extract_settings(scenario: Scenario, stated_paths: Collection[str]) -> object:
+    """Return the parts of a scenario that identify a network, without its law, its wording and its defaults."""
     offices = [(office.code, office.weight, office.review_us) for office in scenario.offices]
     steps = [step.act for step in scenario.steps]
-    return scenario.name, scenario.seed, offices, scenario.consensus, scenario.governance, steps
+    lines = (*write_consensus_lines(scenario.consensus, len(offices)), *write_governance_lines(scenario.governance))
+    settings = [line.text for line in lines if ".".join(line.path.split(".")[:2]) in stated_paths]
+    return scenario.name, scenario.seed, offices, scenario.consensus.members, settings, steps
+
+
+def _locate_settings(scenario: Scenario) -> dict[str, int]:
+    """Map the keys that the scenario's text has under `consensus` and `governance` to their line numbers."""
+    tree = parse_written_tree(scenario)
+    line_numbers = {}
+    for section in ("consensus", "governance"):
+        node = tree.get(section)
+        if isinstance(node, MapNode):
+            line_numbers |= {f"{section}.{entry.key.text}": entry.key.spot.line for entry in node.entries}
+        elif node is not None:
+            line_numbers[f"{section}.model"] = node.spot.line
+    return line_numbers
+
+
+def _find_chosen_settings(stored: Scenario) -> set[str]:
+    """Find the settings of a stored scenario that its author chose. It remarks on the others that they are defaults."""
+    lines = stored.source.split(b"\n")
+    return {path for path, number in _locate_settings(stored).items() if b" # default" not in lines[number - 1]}
 
 
 def locate_office_keys(folder: Path, office: OfficeId) -> Path:

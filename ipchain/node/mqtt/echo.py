@@ -17,6 +17,7 @@ from aiomqtt import Client
 from nacl.bindings import randombytes
 
 from ipchain.errors import ComputerError
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.node.mqtt.connection import Topics
 from ipchain.node.wire.frame import Header
@@ -31,6 +32,14 @@ class PortOwner(Protocol):
 
     def wake(self) -> None:
         """The inbox has a message."""
+        ...
+
+    def now(self) -> Micros:
+        """Return the time of the office's host."""
+        ...
+
+    def is_committed(self, entry: SignedTransaction) -> bool:
+        """Return whether the office has committed this entry, which it then need not relay."""
         ...
 
     def get_current_view(self) -> int:

@@ -7,7 +7,7 @@ connection loses messages, which protocols retransmit.
 import asyncio
 import time
 from collections import Counter, deque
-from collections.abc import Callable, Hashable
+from collections.abc import Callable
 from contextlib import suppress
 from enum import Enum
 from math import inf
@@ -15,11 +15,10 @@ from random import Random
 from typing import Final
 
 from aiomqtt import Client, MqttError
-from msgspec.structs import replace
 
 from ipchain.consensus.core import Message
 from ipchain.consensus.raft.messages import AppendEntries, Heartbeat
-from ipchain.encoding import digest_of
+from ipchain.encoding import size_bytes
 from ipchain.errors import ComputerError
 from ipchain.identity.keys import Signer
 from ipchain.ledger.transaction import SignedTransaction
@@ -51,7 +50,7 @@ from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import Reason, WireError
 from ipchain.node.wire.sealing import FrameSealer, Unsendable
 from ipchain.office.messages import Relay
-from ipchain.office.send_queue import Traffic
+from ipchain.office.send_queue import Traffic, may_overtake, prepare_outgoing
 
 OVERLOAD_STEP_US: Final[Micros] = 2 * SECOND
 """How long the inbox may stay over half full before the next step of load shedding."""
@@ -102,9 +101,6 @@ NON_VOTER_DELAY_S: Final = 3
 
 PROBE_EVERY_ATTEMPTS: Final = 8
 """The second attempt in each series of this many failures is followed by a probe for the cause."""
-
-HOLD_AFTER_TRANSFER_S: Final = 2
-"""Time for the votes on a large block to arrive."""
 
 REPORT_EVERY_S: Final = 2
 CERTIFICATE_WARNING_EVERY_S: Final = 24 * 3600
@@ -160,7 +156,7 @@ class MqttPort:
         self._overload = OverloadDetector()
         self._priority_outbox, self._bulk_outbox = Outbox(), Outbox()
         self._paced_outbox = Outbox(joins=False)
-        self._pacer = pacing.Pacer(lambda to, packet: self._paced_outbox.put(self._topic_of(to), packet))
+        self.pacer: Final = pacing.Pacer(len(self._peers), self._send_packet, self._seal_paced, owner.is_committed)
         self._echo = EchoMonitor(self._topics, self._topics.direct_topics[me], self._sealer, owner)
         self._entries_to_relay: dict[SignedTransaction, None] = {}
         """Entries to relay at the end of this loop iteration."""
@@ -213,14 +209,10 @@ class MqttPort:
         envelope = self._inbox.take()
         return None if envelope is None else (envelope.sender, envelope.message)
 
-    def holds_timers(self) -> bool:
-        """Whether timeouts should wait, because this office's slow link is carrying a large frame.
-
-        A protocol without heartbeats judges its leader by the arrival of blocks, and would replace each leader before
-        its block is through. Raft's timers keep running, because they send the heartbeats.
-        """
-        is_busy = time.monotonic() - self._pacer.last_transfer_at < HOLD_AFTER_TRANSFER_S
-        return self._echo.is_slow and is_busy and Heartbeat not in self._kinds
+    @property
+    def has_heartbeats(self) -> bool:
+        """Whether the protocol has heartbeats, which overtake its blocks."""
+        return Heartbeat in self._kinds
 
     # ---- metrics ---------------------------------------------------------------------------------
 
@@ -237,7 +229,7 @@ class MqttPort:
     @property
     def outbox_drop_count(self) -> int:
         """Frames dropped from a full outbox."""
-        return self._priority_outbox.dropped_count + self._bulk_outbox.dropped_count + self._pacer.dropped_count
+        return self._priority_outbox.dropped_count + self._bulk_outbox.dropped_count + self.pacer.dropped_count
 
     @property
     def inbox_size(self) -> int:
@@ -352,7 +344,7 @@ class MqttPort:
         warned_at = -inf
         while True:
             now = time.monotonic()
-            self._pacer.tick(now, is_slow=self._echo.is_slow)
+            self.pacer.tick(self._owner.now(), is_slow=self._echo.is_slow)
             if self._echo.is_slow and not was_slow:
                 was_slow = True
                 self._owner.note("slow-line")
@@ -380,40 +372,59 @@ class MqttPort:
     # ---- out -------------------------------------------------------------------------------------
 
     def _send(self, message: Message, to: OfficeId | None) -> None:
-        kind = self._kinds[type(message)]
         receivers = self._peers if to is None else (to,)
-        if isinstance(message, Heartbeat) and any(self._pacer.is_sending(peer, kind.traffic) for peer in receivers):
-            if to is None:
-                for peer in receivers:
-                    self._send(message, peer)
-                return
-            # It overtakes the appends that it would ask about, and the leader would take them for lost.
-            message = replace(message, expected=0)
+        paced_peers = tuple(filter(self.pacer.is_paced, receivers))
+        if not paced_peers or may_overtake(message, size_bytes(message)):
+            self._send_whole(message, to, receivers)
+            return
+
+        outgoing = prepare_outgoing(message, self._kinds[type(message)].traffic)
+        for peer in paced_peers:
+            self.pacer.put(self._owner.now(), peer, outgoing)
+        if other_peers := tuple(peer for peer in receivers if peer not in paced_peers):
+            self._send_whole(message, to, other_peers)
+
+    def _send_whole(self, message: Message, to: OfficeId | None, receivers: tuple[OfficeId, ...]) -> None:
+        """Seal one frame and queue it for the receivers, which may be only some of those of a broadcast."""
         try:
-            frame = self._sealer.seal(message, to)
+            frame = self._seal(message, to, receivers)
         except Unsendable as error:
             if isinstance(message, Relay) and len(message.entries) > 1:
                 middle = len(message.entries) // 2
-                self._send(Relay(message.entries[:middle]), to)
-                self._send(Relay(message.entries[middle:]), to)
-                return
-            # A setting that does not fit the limits of the wire, such as the size of a batch.
-            self.unsendable_counts[kind.name] += 1
-            self._owner.note("unsendable", kind=kind.name, why=error.reason.value, size_bytes=error.size_bytes)
+                self._send_whole(Relay(message.entries[:middle]), to, receivers)
+                self._send_whole(Relay(message.entries[middle:]), to, receivers)
+            else:
+                self._note_unsendable(error)
             return
-        outbox = self._bulk_outbox if kind.traffic is Traffic.SYNC else self._priority_outbox
-        # Entries never overtake: many small messages fill a link as a large one does.
-        is_bulky = len(frame) > pacing.SMALLEST_PIECE_BYTES or kind.traffic is not Traffic.CONSENSUS
-        if (is_bulky or isinstance(message, AppendEntries)) and any(map(self._pacer.is_paced, receivers)):
-            contents: set[Hashable] = set(message.entries) if isinstance(message, Relay) else {digest_of(message)}
-            for peer in receivers:
-                if self._pacer.is_paced(peer):
-                    self._pacer.put(peer, kind.traffic, frame, contents, time.monotonic())
-                else:
-                    outbox.put(self._topic_of(peer), frame)
-        else:
+
+        is_sync = self._kinds[type(message)].traffic is Traffic.SYNC
+        outbox = self._bulk_outbox if is_sync else self._priority_outbox
+        if len(receivers) == len(self._peers):
             outbox.put(self._topic_of(to), frame)
+        else:
+            for peer in receivers:
+                outbox.put(self._topic_of(peer), frame)
+
+    def _seal_paced(self, message: Message, to: OfficeId) -> bytes:
+        """Seal a message that leaves a send queue. The frame is empty if the message cannot be sent."""
+        try:
+            return self._seal(message, to, (to,))
+        except Unsendable as error:
+            self._note_unsendable(error)
+            return b""
+
+    def _seal(self, message: Message, to: OfficeId | None, receivers: tuple[OfficeId, ...]) -> bytes:
+        frame = self._sealer.seal(message, to)
         self._owner.on_message_sent(type(message).__name__, unpack(frame), receivers)
+        return frame
+
+    def _note_unsendable(self, error: Unsendable) -> None:
+        """Report a setting that does not fit the limits of the wire, such as the size of a batch."""
+        self.unsendable_counts[error.kind] += 1
+        self._owner.note("unsendable", kind=error.kind, why=error.reason.value, size_bytes=error.size_bytes)
+
+    def _send_packet(self, to: OfficeId | None, packet: bytes) -> None:
+        self._paced_outbox.put(self._topic_of(to), packet)
 
     def _topic_of(self, to: OfficeId | None) -> str:
         return self._topics.broadcast_topic if to is None else self._topics.direct_topics[to]
@@ -432,7 +443,7 @@ class MqttPort:
             self.ignored_publish_counts["kept" if retained else "topic"] += 1
             return
         if publish.startswith(pacing.MAGIC):
-            publish = b"" if sender == self._me else self._pacer.receive(sender, publish, time.monotonic())
+            publish = b"" if sender == self._me else self.pacer.receive(self._owner.now(), sender, publish)
             if not publish:
                 return
         now_us = time.monotonic_ns() // 1000
@@ -473,7 +484,7 @@ class MqttPort:
     def _handle_node_message(self, peer: OfficeId, header: Header, message: NodeMessage) -> None:
         """The port answers `Recall` itself, so that waiting and quarantined offices answer too."""
         if isinstance(message, Gone):
-            self._pacer.drop_queued(peer)
+            self.pacer.drop_queued(peer)
         if isinstance(message, Recall):
             if not header.records:
                 self._send(StartHints(self._owner.get_height(), self.opener.get_voting_instance(peer)), peer)

@@ -1,0 +1,112 @@
+"""Live runs on limited links have the simulation's flow control."""
+
+from collections import Counter
+from fractions import Fraction
+
+import pytest
+
+from ipchain.live.in_process.event_loop import RunTimeLoop
+from ipchain.live.in_process.world import InProcessWorld
+from ipchain.live.processes.world import ProcessWorld
+from ipchain.scenario.loader import parse
+from ipchain.scenario_driver.host import StopRun
+from ipchain.trace import EntryExecuted, LeaderChosen, Sent
+
+OFFICES = ("EM", "JP", "KR", "US")
+FILING_COUNT = 30
+FILING_BYTES = 20_000
+
+BURST = f"""
+ipchain: 1
+title: A burst of large filings on slow links
+offices: [EM, JP, KR, US]
+duration: 5 min
+load:
+  - register: {{kind: trade-mark}}
+    rate: {FILING_COUNT} / s
+    model: evenly-spaced
+    at_offices: [US]
+    from: 2 s
+    until: 3 s
+    size: 20 KB
+"""
+
+RAFT = "consensus: {model: raft, first_leader: EM}"
+IMPATIENT_PBFT = "consensus: {model: pbft, first_leader: EM, view_change_timeout: 2 s}"
+"""A full block takes longer than this timeout at 400 kbit/s."""
+
+FAULTS = """
+faults:
+  - {at: 4 s, for: 2 s, crash: KR}
+  - {at: 7 s, for: 2 s, partition: [[EM, KR, US], [JP]]}
+"""
+
+
+def run_burst(make_world, *lines):
+    """Run until every office has executed every filing, and return the events."""
+    scenario, problems = parse("\n".join((BURST, *lines)), "burst")
+    assert scenario is not None, problems
+    world = make_world(scenario)
+    executed = set()
+
+    def note_executed(_now, event):
+        if event.verb == "register":
+            executed.add((event.office, event.entry))
+
+    def stop_when_done(_progress):
+        if len(executed) == FILING_COUNT * len(OFFICES):
+            raise StopRun("completed")
+
+    world.listen({EntryExecuted: (note_executed,)})
+    world.run(stop_when_done)
+
+    assert Counter(office for office, _ in executed) == dict.fromkeys(OFFICES, FILING_COUNT)
+    return [event for _, event in world.trace.records]
+
+
+def in_memory(scenario):
+    return InProcessWorld(scenario, new_loop=lambda: RunTimeLoop(skipping=True, free_work=True))
+
+
+def over_mqtt(scenario):
+    return ProcessWorld(scenario, speed=Fraction(2))
+
+
+def count_copies_on_busiest_link(events):
+    """Count how many times the busiest link carried the bytes of the filings."""
+    link_bytes = Counter()
+    for event in events:
+        if type(event) is Sent:
+            for receiver in event.receivers:
+                link_bytes[event.sender, receiver] += event.size_bytes
+    return max(link_bytes.values()) / (FILING_COUNT * FILING_BYTES)
+
+
+def count_leader_changes(events):
+    return len({event.round for event in events if type(event) is LeaderChosen}) - 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("consensus", [RAFT, IMPATIENT_PBFT], ids=["raft", "pbft"])
+@pytest.mark.parametrize("limit", ["bandwidth: 400 kbit/s", "uplink: 1 Mbit/s"])
+def test_in_memory_a_burst_crosses_each_link_once_and_replaces_no_leader(consensus, limit):
+    events = run_burst(in_memory, consensus, f"network: {{{limit}}}")
+
+    assert count_copies_on_busiest_link(events) < 1.2
+    assert count_leader_changes(events) == 0
+
+
+@pytest.mark.slow
+def test_over_mqtt_blocks_that_outlast_the_timeout_replace_no_leader():
+    events = run_burst(over_mqtt, IMPATIENT_PBFT, "network: {bandwidth: 400 kbit/s}")
+
+    assert count_copies_on_busiest_link(events) < 2
+    assert count_leader_changes(events) == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("make_world", [in_memory, over_mqtt])
+def test_an_office_that_crashes_or_is_cut_off_during_a_burst_catches_up(make_world):
+    events = run_burst(make_world, RAFT, "network: {bandwidth: 1 Mbit/s}", FAULTS)
+
+    assert count_copies_on_busiest_link(events) < 3
