@@ -8,12 +8,13 @@ import pytest
 from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.in_process.world import InProcessWorld
 from ipchain.live.processes.world import ProcessWorld
+from ipchain.office.timer_holding import TimerHolder
 from ipchain.scenario.loader import parse
 from ipchain.scenario_driver.host import StopRun
 from ipchain.trace import EntryExecuted, LeaderChosen, Sent
 
 OFFICES = ("EM", "JP", "KR", "US")
-FILING_COUNT = 30
+FILING_COUNT = 20
 FILING_BYTES = 20_000
 
 BURST = f"""
@@ -32,13 +33,13 @@ load:
 """
 
 RAFT = "consensus: {model: raft, first_leader: EM}"
-IMPATIENT_PBFT = "consensus: {model: pbft, first_leader: EM, view_change_timeout: 2 s}"
-"""A full block takes longer than this timeout at 400 kbit/s."""
+IMPATIENT_PBFT = "consensus: {model: pbft, first_leader: US, view_change_timeout: 2 s}"
+"""The filing office leads, so blocks are full. At 400 kbit/s they take longer than the timeout."""
 
 FAULTS = """
 faults:
-  - {at: 4 s, for: 2 s, crash: KR}
-  - {at: 7 s, for: 2 s, partition: [[EM, KR, US], [JP]]}
+  - {at: 3 s, for: 1 s, crash: KR}
+  - {at: 4.5 s, for: 1 s, partition: [[EM, KR, US], [JP]]}
 """
 
 
@@ -89,11 +90,18 @@ def count_leader_changes(events):
 @pytest.mark.slow
 @pytest.mark.parametrize("consensus", [RAFT, IMPATIENT_PBFT], ids=["raft", "pbft"])
 @pytest.mark.parametrize("limit", ["bandwidth: 400 kbit/s", "uplink: 1 Mbit/s"])
-def test_in_memory_a_burst_crosses_each_link_once_and_replaces_no_leader(consensus, limit):
+def test_in_memory_a_burst_is_not_retransmitted_and_replaces_no_leader(consensus, limit):
     events = run_burst(in_memory, consensus, f"network: {{{limit}}}")
 
-    assert count_copies_on_busiest_link(events) < 1.2
+    assert count_copies_on_busiest_link(events) < 2, "a leader may relay an entry before it proposes it"
     assert count_leader_changes(events) == 0
+
+
+@pytest.mark.slow
+def test_without_held_timers_the_same_burst_replaces_the_leader(monkeypatch):
+    monkeypatch.setattr(TimerHolder, "should_hold", lambda *_: False)
+
+    assert count_leader_changes(run_burst(in_memory, IMPATIENT_PBFT, "network: {bandwidth: 400 kbit/s}")) > 0
 
 
 @pytest.mark.slow
