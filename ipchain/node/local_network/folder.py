@@ -90,7 +90,7 @@ def _extract_settings(scenario: Scenario, stated_paths: Collection[str]) -> obje
 def _locate_settings(scenario: Scenario) -> dict[str, int]:
     """Map the keys that the scenario's text has under `consensus` and `governance` to their line numbers."""
     tree = parse_written_tree(scenario)
-    line_numbers = {}
+    line_numbers: dict[str, int] = {}
     for section in ("consensus", "governance"):
         node = tree.get(section)
         if isinstance(node, MapNode):
