@@ -35,7 +35,10 @@ DELIVERED_TIMEOUT_US: Final[Micros] = 30 * SECOND
 """The timeout after an acknowledged transmission. It is finite, because the peer's protocol may have refused it."""
 
 MAX_QUEUED_BYTES: Final = 16 * 1024 * 1024
-"""Per peer: twice Raft's window. Relayed entries do not count, because the mempool holds and bounds them."""
+"""Per peer: twice Raft's window. Relayed entries do not count, because the mempool bounds the uncommitted ones."""
+
+PRUNE_ABOVE_ENTRIES: Final = 1024
+"""If more relayed entries wait, the committed ones are removed: blocks may keep them from their turn for ever."""
 
 _STILL_QUEUED: Final[Micros] = 1 << 62
 
@@ -216,7 +219,17 @@ class SendQueue:
         """Forget old attempts whenever their number has doubled, which keeps the cost per message constant."""
         if len(self._attempts) <= self._prune_at_size:
             return
+        if len(self._entries) > PRUNE_ABOVE_ENTRIES:
+            self._drop_committed_entries()
         self._attempts = {
             content: attempt for content, attempt in self._attempts.items() if now < attempt.resend_at + MAX_TIMEOUT_US
         }
         self._prune_at_size = 2 * len(self._attempts)
+
+    def _drop_committed_entries(self) -> None:
+        entries, self._entries = self._entries, deque()
+        for entry in entries:
+            if self._is_committed(entry):
+                self._attempts.pop(entry.digest, None)
+            else:
+                self._entries.append(entry)

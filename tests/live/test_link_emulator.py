@@ -91,6 +91,19 @@ def test_a_broadcast_arrives_everywhere_when_due_and_not_before():
     assert not fixture.late
 
 
+@pytest.mark.parametrize(
+    ("garble", "is_connected", "arrives"), [(0, True, True), (WHOLE, True, False), (0, False, False)]
+)
+def test_a_queued_message_counts_as_acknowledged_only_if_it_arrives_intact(garble, is_connected, arrives):
+    fixture = Fixture(garble=garble)
+    fixture.receivers[US].is_connected = is_connected
+    deliveries = []
+    is_acknowledged = fixture.emulator.send_queued(0, EM, US, "Relay", 2000, lambda: deliveries.append(US))
+    fixture.until(50 * MS)
+
+    assert is_acknowledged == bool(deliveries) == arrives
+
+
 def test_a_direct_message_reaches_only_its_recipient():
     fixture = Fixture()
     fixture.say(EM, to=US)

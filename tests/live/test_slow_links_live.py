@@ -16,6 +16,8 @@ from ipchain.trace import EntryExecuted, LeaderChosen, Sent
 OFFICES = ("EM", "JP", "KR", "US")
 FILING_COUNT = 20
 FILING_BYTES = 20_000
+MAX_LATENESS_US = 500_000
+"""Half of the shortest timeout here, that of Raft."""
 
 BURST = f"""
 ipchain: 1
@@ -62,6 +64,8 @@ def run_burst(make_world, *lines):
     world.run(stop_when_done)
 
     assert Counter(office for office, _ in executed) == dict.fromkeys(OFFICES, FILING_COUNT)
+    if world.lateness.worst_us > MAX_LATENESS_US:
+        pytest.skip("every filing is final, but on a busy computer timeouts and retransmissions prove nothing")
     return [event for _, event in world.trace.records]
 
 

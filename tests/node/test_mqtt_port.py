@@ -21,7 +21,7 @@ from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
-from ipchain.node.mqtt import connection, echo
+from ipchain.node.mqtt import connection, echo, pacing
 from ipchain.node.mqtt import port as port_module
 from ipchain.node.mqtt.connection import MAX_OUTBOX_FRAMES, BrokerLogin, Outbox, build_topics, create_mqtt_client
 from ipchain.node.mqtt.echo import FAIL_AFTER_ECHOES, EchoMonitor, NotAuthorised
@@ -353,6 +353,24 @@ def test_on_a_slow_link_a_heartbeat_overtakes_a_large_append(broker, monkeypatch
             ]
 
     asyncio.run(play())
+
+
+def test_messages_that_were_queued_before_the_instance_was_raised_are_not_signed_with_the_new_one():
+    notes = Notes()
+    port = MqttPort(BrokerLogin(BrokerAddress("127.0.0.1", 0, secured=False)), CONSORTIUM, SIGNERS["AU"], 1, notes)
+    port.pacer.receive(0, "EM", pacing.HEADER.pack(pacing.MAGIC, pacing.SLOW, 0, 0, 0))
+    first, second = (AppendEntries(1, index, 1, (Entry(1, Batch("AU", 0, ())),), 0) for index in (1, 2))
+    port.send("EM", first)
+    port.send("EM", second)
+    frame_bytes = len(FrameSealer(CONSORTIUM, SIGNERS["AU"], 1).seal(first))
+    ack = pacing.HEADER.pack(pacing.MAGIC, pacing.ACK, 0, 0, frame_bytes)
+
+    port.set_instance(2)
+    port.pacer.receive(notes.now(), "EM", ack)
+    assert [instance for _, instance, *_ in notes.spoken] == [1]
+
+    port.send("EM", first)
+    assert [instance for _, instance, *_ in notes.spoken] == [1, 2]
 
 
 @pytest.mark.slow

@@ -12,6 +12,7 @@ from ipchain.node.mqtt import pacing
 from ipchain.node.mqtt.pacing import HEADER, MAGIC, PIECE, Pacer
 from ipchain.node.wire.kinds import CLIENT, CONSENSUS, SYNC
 from ipchain.node.wire.limits import MAX_FRAME_BYTES
+from ipchain.node.wire.node_messages import EndorsementWanted
 from ipchain.office import send_queue
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import DELIVERED_TIMEOUT_US, prepare_outgoing
@@ -27,6 +28,8 @@ class Frame(Struct):
 
 
 def seal(message, _to):
+    if isinstance(message, EndorsementWanted):
+        return message.statement
     return b"".join(entry.body for entry in message.entries) if isinstance(message, Relay) else message.data
 
 
@@ -129,6 +132,18 @@ def test_a_message_that_did_not_burden_the_link_may_be_repeated_at_once():
         link.deliver()
 
     assert link.arrived == [b"small", b"small"]
+
+
+def test_a_node_message_may_be_repeated_as_soon_as_it_has_arrived():
+    """An office asks for endorsements for only ten seconds."""
+    link = Link()
+    request = prepare_outgoing(EndorsementWanted(LARGE), CLIENT)
+    for _ in range(2):
+        link.au.put(link.now, "EM", request)
+        link.au.put(link.now, "EM", request)
+        link.deliver()
+
+    assert link.arrived == [LARGE, LARGE]
 
 
 def test_entries_that_are_committed_while_they_wait_are_not_relayed():

@@ -7,6 +7,7 @@ from office_harness import DAY, OfficeHarness, batch, filing
 
 from ipchain.consensus.hub.messages import Held
 from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat
+from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND
 from ipchain.office import send_queue
 from ipchain.office.messages import Relay
@@ -66,6 +67,16 @@ def test_nothing_is_queued_twice_however_it_is_grouped(entries):
 
 def test_an_entry_that_is_committed_while_it_waits_is_not_sent(entries):
     assert drain(fill(relay(*entries), committed=entries[:2])) == [relay(entries[2])]
+
+
+def test_committed_entries_do_not_pile_up_if_their_turn_never_comes(entries):
+    queue = SendQueue(lambda entry: entry != entries[0])
+    queue.put(0, relay(entries[0]))
+    for number in range(5 * send_queue.PRUNE_ABOVE_ENTRIES):
+        queue.put(0, relay(SignedTransaction(b"%d" % number, b"")))
+
+    assert queue.queued_count < 3 * send_queue.PRUNE_ABOVE_ENTRIES
+    assert drain(queue) == [relay(entries[0])]
 
 
 def test_a_relay_is_cut_to_size_but_has_at_least_one_entry(entries):

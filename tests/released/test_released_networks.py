@@ -82,6 +82,27 @@ def test_a_setting_that_either_file_states_must_agree(first, second, is_same, tm
     assert ("has another consortium already" not in capfd.readouterr().err) == is_same
 
 
+@pytest.mark.parametrize(
+    "settings",
+    [
+        "governance: {model: two-chamber, weights: {OFFICE: 3, US: 1}}",
+        "consensus: {model: hub, members: [OFFICE]}\ngovernance: {members: all}",
+    ],
+    ids=["chambers", "hub"],
+)
+def test_a_setting_that_is_stored_under_another_key_must_agree(settings, tmp_path, monkeypatch, capfd):
+    monkeypatch.chdir(tmp_path)
+    scenario = f"ipchain: 1\ntitle: Derived\noffices: [EM, JP, US]\nduration: 1 min\n{settings}\n"
+    scenario += "load: [{register: {kind: patent}, rate: 1 / s}]\n"
+    exit_codes = []
+    for office in ("EM", "EM", "JP"):
+        Path("derived.ipchain.yaml").write_text(scenario.replace("OFFICE", office))
+        exit_codes.append(main(["network", "up", "derived.ipchain.yaml", "--port", "8883", "--no-start"]))
+
+    assert exit_codes == [0, 0, 2]
+    assert "has another consortium already" in capfd.readouterr().err
+
+
 def test_the_defaults_that_a_consortium_file_leaves_out_are_as_in_the_releases():
     """Stored files rely on them. To change one, write it always, and give files without it the old value."""
     consensus = load("cable-cut", overrides=("consensus=raft",)).consensus

@@ -150,21 +150,24 @@ class LinkEmulator:
     def send_queued(
         self, now: Micros, sender: OfficeId, receiver: OfficeId, kind: str, size: int, deliver: Callable[[], object]
     ) -> bool:
-        """Send a message that leaves a send queue, and return whether it will arrive."""
+        """Send a message that leaves a send queue, and return whether it will arrive intact."""
         if self._is_over:
             return False
         receivers, arrivals = self.network.draw_deliveries(now, sender, (receiver,), size)
         self._record(now, Sent(sender, kind, size, receivers, arrivals))
-        if arrivals[0] == NEVER:
+        intact_arrivals = [
+            arrival for arrival in arrivals if arrival != NEVER and not self.network.draw_corruption(sender, receiver)
+        ]
+        if not intact_arrivals:
             return False
 
         key = next(self._queued_serials)
         in_flight = self._in_flight[key] = _InFlight(sender, receiver, kind, now)
         in_flight.deliver = deliver
-        in_flight.scheduled_count = len(arrivals)
-        for arrival in arrivals:
+        in_flight.scheduled_count = len(intact_arrivals)
+        for arrival in intact_arrivals:
             self._schedule(arrival, partial(self._arrive, key=key, in_flight=in_flight))
-        return True
+        return self.receivers[receiver].is_connected
 
     def on_forwarded(self, receiver: OfficeId, topic: str, frame: bytes) -> None:
         """Take a frame from the broker and deliver it when it is due."""
@@ -219,16 +222,13 @@ class LinkEmulator:
         endpoint = self.receivers[in_flight.receiver]
         if not endpoint.is_connected:
             self._record_loss(now, in_flight, "stopped")
-            return
-
-        is_corrupted = self.network.draw_corruption(in_flight.sender, in_flight.receiver)
-        if in_flight.deliver is None:
+        elif in_flight.deliver is not None:
+            in_flight.deliver()
+        else:
             frame = in_flight.frame
-            if is_corrupted:
+            if self.network.draw_corruption(in_flight.sender, in_flight.receiver):
                 frame = frame[:-1] + bytes([frame[-1] ^ 1])  # any byte will do: the signature covers all
             endpoint.receive(in_flight.topic, frame)
-        elif not is_corrupted:
-            in_flight.deliver()
 
     def _time_out(self, _now: Micros, *, key: FrameKey, in_flight: _InFlight, due: Micros) -> None:
         if self._in_flight.get(key) is in_flight and in_flight.overdue_count:

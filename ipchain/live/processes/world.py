@@ -393,6 +393,8 @@ class ProcessWorld:
         self._broker.kill()
         for proxy in self._proxies:
             proxy.disconnect_all()
+            if self._paced_frames is not None:
+                self._paced_frames.flow_control.disconnect(proxy.office)
 
     async def _restart_broker(self) -> None:
         await asyncio.to_thread(self._broker.start)

@@ -40,6 +40,9 @@ from ipchain.scenario.yaml.tree import MapNode
 
 CONSORTIUM_FILE: Final = "consortium.yaml"
 
+_DERIVED_PATHS: Final = frozenset({"consensus.first_leader", "governance.chambers"})
+"""Settings that are stored as defaults, but can follow from `consensus.members` and `governance.weights`."""
+
 
 @dataclass(frozen=True, slots=True)
 class BrokerPlacement:
@@ -71,7 +74,7 @@ def build_test_consortium(folder: Path, network: str, scenario: Scenario) -> Con
         edition = max(get_edition(original.law), EDITION_2026)
         if edition in scenario.older_editions:
             under_original_law = build_consortium(network, apply_older_law(scenario, edition), members).scenario
-        stated_paths = _locate_settings(scenario).keys() | _find_chosen_settings(original)
+        stated_paths = _locate_settings(scenario).keys() | _find_chosen_settings(original) | _DERIVED_PATHS
         is_same = _extract_settings(original, stated_paths) == _extract_settings(under_original_law, stated_paths)
         if is_same and consortium.scenario.law in {original.law, format_installed_law(members)}:
             return replace(consortium, scenario=original)

@@ -23,6 +23,7 @@ from ipchain.consensus.core import Message
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.node.wire.limits import KIB, MAX_FRAME_BYTES
+from ipchain.node.wire.node_messages import NODE_MESSAGES
 from ipchain.office.mempool import BATCH_BYTES
 from ipchain.office.send_queue import TARGET_DELAY_US, Outgoing, SendQueue, Traffic
 from ipchain.office.timer_holding import HOLD_AFTER_TRANSFER_US
@@ -206,7 +207,8 @@ class Pacer:
         peer.transfers[class_index].popleft()
         was_burden = peer.sent_bytes < total or any(peer.transfers) or peer.has_queued(Traffic.CLIENT)
         for outgoing in transfer.messages:
-            if was_burden:
+            # A node repeats its messages only while an answer is missing, and may give up before the timeout ends.
+            if was_burden and not isinstance(outgoing.message, NODE_MESSAGES):
                 peer.queue.start_timeout(outgoing, now, is_acknowledged=True)
             else:
                 peer.queue.forget(outgoing)

@@ -265,7 +265,12 @@ class MqttPort:
     # ---- connection ------------------------------------------------------------------------------
 
     def set_instance(self, instance: int) -> None:
-        """Use a higher instance number from now on."""
+        """Use a higher instance number from now on.
+
+        Queued messages are dropped: they may come from an outdated store, and the new number would make them valid.
+        """
+        for peer in self._peers:
+            self.pacer.drop_queued(peer)
         self._sealer.instance = instance
         self.opener.set_instance(instance)
 
