@@ -2,6 +2,7 @@
 
 import asyncio
 import socket
+import time
 from collections import Counter
 from contextlib import asynccontextmanager, suppress
 from functools import partial
@@ -20,7 +21,7 @@ from ipchain.node.broker.address import BrokerAddress
 from ipchain.node.broker.probe import ProbeConnection
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
-from ipchain.node.mqtt import connection, echo
+from ipchain.node.mqtt import connection, echo, pacing
 from ipchain.node.mqtt import port as port_module
 from ipchain.node.mqtt.connection import MAX_OUTBOX_FRAMES, BrokerLogin, Outbox, build_topics, create_mqtt_client
 from ipchain.node.mqtt.echo import FAIL_AFTER_ECHOES, EchoMonitor, NotAuthorised
@@ -50,6 +51,12 @@ class Notes:
 
     def wake(self):
         self.news.set()
+
+    def now(self):
+        return time.monotonic_ns() // 1000
+
+    def is_committed(self, entry):
+        return False
 
     def get_current_view(self):
         return 0
@@ -325,8 +332,8 @@ def test_an_outbox_loses_its_oldest_and_keeps_each_publish_within_the_limit():
     asyncio.run(play())
 
 
-def test_on_a_slow_line_a_heartbeat_overtakes_a_large_append(broker, monkeypatch):
-    """EM measures its line as slow. RU does not, and receives both in their order."""
+def test_on_a_slow_link_a_heartbeat_overtakes_a_large_append(broker, monkeypatch):
+    """EM measures its link as slow. RU does not, and receives both in their order."""
     monkeypatch.setattr(echo, "SLOW_US", 0)
     entry = SignedTransaction(bytes(150_000), b"s" * 64)
     append = AppendEntries(1, 0, 0, (Entry(1, Batch("AU", 0, (entry,))),), 0)
@@ -337,12 +344,33 @@ def test_on_a_slow_line_a_heartbeat_overtakes_a_large_append(broker, monkeypatch
             await next_of(au)
             au.broadcast(append)
             au.broadcast(Heartbeat(1, 2, 0, 1))
-            assert [(await next_of(em))[1] for _ in range(2)] == [Heartbeat(1, 2, 0, 0), append]
+            assert [(await next_of(em))[1] for _ in range(2)] == [Heartbeat(1, 2, 0, 1), append]
             assert [(await next_of(ru))[1] for _ in range(2)] == [append, Heartbeat(1, 2, 0, 1)]
             assert em.notes.notes["slow-line"] == 1
-            assert not em.holds_timers(), "Raft needs its timers for heartbeats"
+            assert [receivers for kind, *_, receivers in au.notes.spoken if kind == "AppendEntries"] == [
+                ("EM",),
+                ("RU",),
+            ]
 
     asyncio.run(play())
+
+
+def test_messages_that_were_queued_before_the_instance_was_raised_are_not_signed_with_the_new_one():
+    notes = Notes()
+    port = MqttPort(BrokerLogin(BrokerAddress("127.0.0.1", 0, secured=False)), CONSORTIUM, SIGNERS["AU"], 1, notes)
+    port.pacer.receive(0, "EM", pacing.HEADER.pack(pacing.MAGIC, pacing.SLOW, 0, 0, 0))
+    first, second = (AppendEntries(1, index, 1, (Entry(1, Batch("AU", 0, ())),), 0) for index in (1, 2))
+    port.send("EM", first)
+    port.send("EM", second)
+    frame_bytes = len(FrameSealer(CONSORTIUM, SIGNERS["AU"], 1).seal(first))
+    ack = pacing.HEADER.pack(pacing.MAGIC, pacing.ACK, 0, 0, frame_bytes)
+
+    port.set_instance(2)
+    port.pacer.receive(notes.now(), "EM", ack)
+    assert [instance for _, instance, *_ in notes.spoken] == [1]
+
+    port.send("EM", first)
+    assert [instance for _, instance, *_ in notes.spoken] == [1, 2]
 
 
 @pytest.mark.slow
