@@ -31,7 +31,7 @@ from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.plugins.child import CHILDREN, Child, ChildFailed, ReplicaFailed, compute_checksums, resolve_command
+from ipchain.plugins.child import CHILDREN, Child, ChildFailed, ReplicaFailed, is_same_program, resolve_command
 from ipchain.plugins.mistakes import BrokenProgram, PluginError
 from ipchain.trace.events import CopyConfirmed
 
@@ -108,6 +108,28 @@ _ANSWER: Final = msgspec.json.Decoder(_Answer)
 _BATCH: Final = msgspec.msgpack.Decoder(Batch)
 
 
+def _decode_answer(line: bytes) -> _Answer:
+    """Decode a line, in which a field that is null counts as left out. Go writes null for a nil list."""
+    try:
+        return _ANSWER.decode(line)
+    except msgspec.ValidationError:
+        if b"null" not in line:
+            raise
+    return _ANSWER.decode(msgspec.json.encode(_drop_nulls(msgspec.json.decode(line))))
+
+
+def _drop_nulls(value: object) -> object:
+    if isinstance(value, list):
+        return [_drop_nulls(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+
+    fields = {key: _drop_nulls(item) for key, item in value.items() if item is not None}
+    if "data" in value and value.get("do") in ("store", "send"):
+        fields.setdefault("data", "")  # it cannot be left out, and nil bytes are empty
+    return fields
+
+
 class Bridge:
     """A protocol in another process. Derive from it and set `command`; `patience_s` limits each answer."""
 
@@ -182,7 +204,7 @@ class Bridge:
         self._child = children.get(command)
         if self._child is None or not self._child.is_usable:
             # The permission to run, and the run's record, are for the program that was found at loading.
-            if compute_checksums(command) != self.settings.plugin.description.programs:
+            if not is_same_program(command, self.settings.plugin.description.programs):
                 raise ChildFailed("is not the one that the plugin's class had as 'command' when it was loaded")
             self._child = children[command] = Child(command)
             self._ask({"do": "hello", "version": _VERSION})
@@ -210,7 +232,7 @@ class Bridge:
         request["n"] = number = next(self._child.lines)
         line = self._child.exchange(msgspec.json.encode(request) + b"\n", self.patience_s)
         try:
-            response = _ANSWER.decode(line)
+            response = _decode_answer(line)
         except (msgspec.DecodeError, ValueError, RecursionError) as error:
             raise ChildFailed(f"wrote {line[:60]!r}, which is no answer ({str(error)[:200]!r})") from None
         if response.n != number:
@@ -262,7 +284,7 @@ class Bridge:
         log = ""
         if self._child is not None:
             self._child.end()
-            log = self._child.log.decode(errors="replace").strip()
+            log = self._child.log.format_excerpt()
         when = f"at '{do}' of {self.context.me} at {now // SECOND}.{now % SECOND:06} s"
         message = f"a mistake in the plugin '{self.settings.plugin.name}': {when}, its program {failure}"
         error_type = PluginError if isinstance(failure, ReplicaFailed) and do != "hello" else BrokenProgram

@@ -23,11 +23,21 @@ from itertools import count
 from pathlib import Path
 from typing import Final
 
+from ipchain.plugins.child_log import ChildLog
+
 Command = tuple[str, ...]
 
 _MAX_LINE_BYTES: Final = 64 * 2**20
-_LOG_TAIL_BYTES: Final = 600
 _CHUNK_BYTES: Final = 2**16
+_MIN_POLL_S: Final = 0.001
+_MAX_POLL_S: Final = 0.1
+
+_CODE_SUFFIXES: Final = (
+    ".beam", ".cjs", ".class", ".clj", ".dll", ".exe", ".exs", ".go", ".hs", ".jar", ".java", ".jl", ".js", ".kts",
+    ".lua", ".mjs", ".ml", ".php", ".pl", ".py", ".pyc", ".pyz", ".rb", ".scala", ".sh", ".so", ".ts", ".wasm",
+)  # fmt: skip
+_CODE_MAGIC: Final = (b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe")
+"""The first bytes of a script, and of an executable for Linux or macOS."""
 
 _WATCHDOG: Final = ("/bin/sh", "-c", "read line; kill -s KILL 0")
 """Kills its process group when its input closes, which also happens when this process is killed."""
@@ -66,6 +76,27 @@ def compute_checksums(command: Command) -> tuple[str, ...]:
     return tuple(f"{_sha256(file, file.stat().st_ctime_ns)} {file.name}" for file in files)
 
 
+def is_same_program(command: Command, checksums: tuple[str, ...]) -> bool:
+    """Return whether the command runs the code that had these checksums.
+
+    An argument that is not code may appear or change, because the program may write to it, as to a log.
+    """
+    program, *arguments = command
+    current = compute_checksums((program, *filter(_is_code, arguments)))
+    scripts = {checksum for checksum in checksums if checksum.endswith(_CODE_SUFFIXES)}
+    return current[:1] == checksums[:1] and scripts <= set(current) <= set(checksums)
+
+
+def _is_code(word: str) -> bool:
+    if not os.path.isfile(word):  # noqa: PTH113 - any length of word
+        return False
+    if word.endswith(_CODE_SUFFIXES):
+        return True
+    with suppress(OSError), Path(word).open("rb") as stream:
+        return stream.read(4).startswith(_CODE_MAGIC)
+    return False
+
+
 @lru_cache(maxsize=16)
 def _sha256(file: Path, _changed_ns: int) -> str:
     with file.open("rb") as stream:
@@ -75,9 +106,8 @@ def _sha256(file: Path, _changed_ns: int) -> str:
 class Child:
     """A child process, in a process group that also contains whatever it starts.
 
-    `stderr_tail` is the end of its standard error. The other public attributes serve `consensus.bridge`:
-    `request_numbers` and `replica_numbers` number the requests and the replicas in the program, and
-    `discardable_replicas` lists the replicas that it can discard.
+    `log` holds its standard error. The other public attributes serve `consensus.bridge`: `lines` and `nodes` number the
+    requests and the replicas in the program, and `forgotten` lists the replicas that it can discard.
     """
 
     def __init__(self, command: Command) -> None:
@@ -100,7 +130,7 @@ class Child:
             os.set_blocking(descriptor, False)
 
         self._owner_pid: int | None = os.getpid()
-        self.log = b""
+        self.log = ChildLog()
         self.lines = count()
         self.nodes = count()
         self.forgotten: list[int] = []
@@ -119,40 +149,58 @@ class Child:
         if not self.is_usable:
             raise ChildFailed("has been ended")
 
-        deadline = time.monotonic() + patience_s
+        self.log.begin_request()
+        interval_s = max(_MIN_POLL_S, min(_MAX_POLL_S, patience_s / 10))
+        waited_s = 0.0
+        exit_status = None
         unsent = memoryview(request)
         line = bytearray()
-        while not line.endswith(b"\n"):
+        while True:
+            started_s = time.monotonic()
             if unsent:
                 with suppress(BlockingIOError, BrokenPipeError):
                     sent_bytes = os.write(self._input, unsent)
                     unsent = unsent[sent_bytes:]
 
-            remaining_s = deadline - time.monotonic()
-            if remaining_s <= 0:
-                excerpt = f", only {bytes(line[:60])!r}" if line else ""
-                raise ChildFailed(f"gave no answer in {patience_s} s{excerpt} (flush each line, or raise 'patience_s')")
+            chunk = self._read_output(_MIN_POLL_S if unsent else interval_s)
+            line += chunk
+            if len(line) > _MAX_LINE_BYTES:
+                raise ChildFailed(f"wrote a line of more than {_MAX_LINE_BYTES >> 20} MiB")
+            if b"\n" in chunk[:-1]:
+                raise ChildFailed(f"wrote several lines, beginning {bytes(line[:60])!r} (log to standard error)")
+            if chunk.endswith(b"\n"):
+                return bytes(line)
 
-            poll_timeout_ms = 1 if unsent else min(remaining_s, 1) * 1000
-            for descriptor, _ in self._poller.poll(poll_timeout_ms):
-                chunk = os.read(descriptor, _CHUNK_BYTES)
-                if descriptor == self._errors:
-                    self.log = (self.log + chunk)[-_LOG_TAIL_BYTES:]
-                    if not chunk:
-                        self._poller.unregister(descriptor)
-                    continue
-                if not chunk:
-                    with suppress(subprocess.TimeoutExpired):
-                        exit_status = self._process.wait(min(remaining_s, 1))
-                        raise ReplicaFailed(f"ended with status {exit_status}")
-                    raise ChildFailed("closed its output")
+            # A much longer interval means that this process was suspended, which is not the program's delay.
+            waited_s += min(time.monotonic() - started_s, 2 * interval_s)
+            is_overdue = waited_s >= patience_s
+            # A process that the program started may keep the pipe open. After status 0 it may even answer: the program
+            # was its launcher. The status dates from before the read, so that a last answer is not lost.
+            if exit_status is not None and not chunk and (exit_status != 0 or is_overdue):
+                raise ReplicaFailed(f"ended with status {exit_status}")
+            if is_overdue:
+                raise ChildFailed(_describe_missing_answer(bytes(line), patience_s))
+            exit_status = self._process.poll()
 
-                line += chunk
-                if len(line) > _MAX_LINE_BYTES:
-                    raise ChildFailed(f"wrote a line of more than {_MAX_LINE_BYTES >> 20} MiB")
-                if b"\n" in chunk[:-1]:
-                    raise ChildFailed(f"wrote several lines, beginning {bytes(line[:60])!r} (log to standard error)")
-        return bytes(line)
+    def _read_output(self, timeout_s: float) -> bytes:
+        """Wait for either pipe, and return what standard output has, if anything. Raises ChildFailed at its end."""
+        chunk = b""
+        for descriptor, _ in self._poller.poll(timeout_s * 1000):
+            if descriptor == self._errors:
+                self._read_log()
+                continue
+            chunk = os.read(descriptor, _CHUNK_BYTES)
+            if not chunk:
+                with suppress(subprocess.TimeoutExpired):
+                    raise ReplicaFailed(f"ended with status {self._process.wait(1)}")
+                raise ChildFailed("closed its output")
+        return chunk
+
+    def _read_log(self) -> None:
+        if chunk := os.read(self._errors, _CHUNK_BYTES):
+            self.log.append(chunk)
+        else:
+            self._poller.unregister(self._errors)
 
     def end(self) -> None:
         """Kill the process group.
@@ -168,7 +216,18 @@ class Child:
                 os.killpg(self._watchdog.pid, signal.SIGKILL)
             self._process.kill()
             with suppress(BlockingIOError):
-                self.log = (self.log + os.read(self._errors, _CHUNK_BYTES))[-_LOG_TAIL_BYTES:]
+                self.log.append(os.read(self._errors, _CHUNK_BYTES))
+
+
+def _describe_missing_answer(partial_line: bytes, patience_s: float) -> str:
+    """Say that no whole line came in time, with the remedy that fits the part that did."""
+    if not partial_line:
+        return f"gave no answer in {patience_s} s (flush each line, or raise 'patience_s')"
+
+    remedy = "end each answer with the line end '\\n'"
+    if not partial_line.rstrip().endswith(b"}"):
+        remedy += ", and then flush"  # the rest may be in its buffer
+    return f"gave no answer in {patience_s} s, only {partial_line[:60]!r} without a line end ({remedy})"
 
 
 _PROCESS_WIDE_CHILDREN: Final[dict[Command, Child]] = {}
