@@ -43,6 +43,7 @@ from ipchain.search.fuzz.schedule import (
     get_law_of_draw,
     is_at_least,
     maybe_draw_history_schedule,
+    maybe_draw_late_message_schedule,
     maybe_draw_leader_change_schedule,
     maybe_draw_non_validator_schedule,
 )
@@ -143,6 +144,8 @@ def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenari
         schedule = maybe_draw_settings_schedule(model, seed, get_law_of_draw(draw))
     if not schedule and is_at_least(draw, 3):
         schedule = maybe_draw_history_schedule(model, seed, liars=liars, draw=draw)
+    if not schedule and draw == "latest" and not liars:
+        schedule = maybe_draw_late_message_schedule(model, seed)
     if not schedule and is_at_least(draw, 5):
         schedule = maybe_draw_non_validator_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and is_at_least(draw, 6) and not liars:

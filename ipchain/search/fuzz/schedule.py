@@ -25,7 +25,7 @@ A version of the generator is called a draw. A numbered draw never changes, so a
 - Draw 5 adds members that are not validators.
 - Draw 6 adds `leader_changes`, misplaced acts in the stories, and for every protocol of a user a storm that lasts
   several of its timeouts.
-- The default, `latest`, is not pinned: it has all of draw 6, under the newest law.
+- The default, `latest`, is not pinned: it has all of draw 6, under the newest law, and adds `late_messages`.
 
 `fault_kinds` draws the faults, and `tuning` the protocol settings.
 """
@@ -71,6 +71,7 @@ from ipchain.search.fuzz import occasions
 from ipchain.search.fuzz.acts import add_random_acts
 from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_storm, draw_total_outages
 from ipchain.search.fuzz.histories import History, list_histories, with_interrupted_changes, with_lost_disk
+from ipchain.search.fuzz.late_messages import with_late_messages
 from ipchain.search.fuzz.leader_changes import with_leader_changes
 from ipchain.search.fuzz.own_liars import with_behaviours, with_custom_protocol_attacks
 from ipchain.search.fuzz.stories import with_story
@@ -537,6 +538,18 @@ def maybe_draw_leader_change_schedule(model: ModelName, seed: int, draw: Draw = 
         return None
     extra_offices = rng.choose((0, 0, 0, 0, 1, 2, 2) if MODELS[model].smallest < 4 else (0, 0, 0, 1))
     return _build_history_schedule(model, seed, rng, with_leader_changes, extra_offices, draw)
+
+
+def maybe_draw_late_message_schedule(model: ModelName, seed: int) -> Scenario | None:
+    """Draw a schedule with `late_messages` for one seed in seven (only in `latest`), else return None.
+
+    Where no other history fits the protocol, one seed in three has one.
+    """
+    rng = RandomStream(seed, f"fuzz:{model}:late-messages")
+    if model == "hub" or not rng.happens(1, 7 if list_histories(model) else 3):
+        return None
+    extra_offices = rng.choose((0, 0, 1, 2, 2) if MODELS[model].smallest < 4 else (0, 0, 0, 1))
+    return _build_history_schedule(model, seed, rng, with_late_messages, extra_offices, LATEST_DRAW)
 
 
 def _build_history_schedule(
