@@ -46,6 +46,7 @@ from ipchain.search.fuzz.schedule import (
     maybe_draw_late_message_schedule,
     maybe_draw_leader_change_schedule,
     maybe_draw_non_validator_schedule,
+    maybe_draw_slow_link_schedule,
 )
 from ipchain.search.fuzz.settings import maybe_draw_settings_schedule
 from ipchain.search.fuzz.tuning import ModelName
@@ -145,7 +146,7 @@ def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenari
     if not schedule and is_at_least(draw, 3):
         schedule = maybe_draw_history_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and draw == "latest" and not liars:
-        schedule = maybe_draw_late_message_schedule(model, seed)
+        schedule = maybe_draw_slow_link_schedule(model, seed) or maybe_draw_late_message_schedule(model, seed)
     if not schedule and is_at_least(draw, 5):
         schedule = maybe_draw_non_validator_schedule(model, seed, liars=liars, draw=draw)
     if not schedule and is_at_least(draw, 6) and not liars:

@@ -25,7 +25,8 @@ A version of the generator is called a draw. A numbered draw never changes, so a
 - Draw 5 adds members that are not validators.
 - Draw 6 adds `leader_changes`, misplaced acts in the stories, and for every protocol of a user a storm that lasts
   several of its timeouts.
-- The default, `latest`, is not pinned: it has all of draw 6, under the newest law, and adds `late_messages`.
+- The default, `latest`, is not pinned: it has all of draw 6, under the newest law, and adds `late_messages` and
+  `slow_links`.
 
 `fault_kinds` draws the faults, and `tuning` the protocol settings.
 """
@@ -39,7 +40,7 @@ from msgspec import structs
 
 from ipchain.adversary.by_type import TYPE_DRIVEN_ATTACKS
 from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
-from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.catalogue import MODELS, Settings
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.experiment.generated_scenarios import build_filing_load, build_uniform_network, generate_scenario
@@ -65,9 +66,10 @@ from ipchain.scenario.sections.faults import (
     Pause,
     Slow,
 )
+from ipchain.scenario.sections.network import Network
 from ipchain.scenario.sections.steps import Assign, Extend, Query, Register, Step, StepAction, Verb
 from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
-from ipchain.search.fuzz import occasions
+from ipchain.search.fuzz import occasions, slow_links
 from ipchain.search.fuzz.acts import add_random_acts
 from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_storm, draw_total_outages
 from ipchain.search.fuzz.histories import History, list_histories, with_interrupted_changes, with_lost_disk
@@ -560,19 +562,8 @@ def _build_history_schedule(
     timing = fit_timing_to_model(
         model, structs.replace(draw_timing(rng), block_interval_us=0, block_size=FULL_BLOCK_SIZE)
     )
-    scenario = generate_scenario(
-        draw_protocol_settings(model, timing, rng),
-        offices,
-        build_uniform_network(timing.delay_us),
-        seed=seed,
-        duration_us=0,
-        name=f"drawn-{model}-{seed}",
-    )
-    scenario = replace(
-        _with_offices(scenario, offices, draw),
-        parties=(Party(_OWNER, "Ann", offices[0]),),
-        consensus=replace(scenario.consensus, relay_window_us=0),
-    )
+    settings = draw_protocol_settings(model, timing, rng)
+    scenario = _build_consortium(model, seed, settings, offices, build_uniform_network(timing.delay_us), draw)
 
     targets = FaultTargets(offices, MODELS[model].tolerated(len(offices)), timing)
     scenario = history(scenario, rng, targets)
@@ -580,6 +571,43 @@ def _build_history_schedule(
     scenario = _with_healing(scenario, model, targets, offices[0], recover="fewest" if has_bare_quorum else "all")
     guarantees = () if history is with_lost_disk else ("honest-proofs-hold", MESSAGES_KEEP_RULES)
     return replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
+
+
+def maybe_draw_slow_link_schedule(model: ModelName, seed: int) -> Scenario | None:
+    """Draw a schedule with `slow_links` for one seed in seven (only in `latest`), else return None.
+
+    There is none for a user's protocol, whose timeouts cannot be fitted to the links.
+    """
+    rng = RandomStream(seed, f"fuzz:{model}:slow-links")
+    if model not in get_args(ModelName) or not rng.happens(1, 7):
+        return None
+
+    offices = INVENTED_CODES[: max(rng.choose((3, 3, 4, 5)), MODELS[model].smallest)]
+    timing = draw_timing(rng)
+    network = slow_links.draw_slow_network(rng, offices, timing.delay_us)
+    filing_bytes = slow_links.draw_filing_bytes(rng)
+    timing = slow_links.fit_timing_to_links(timing, network, len(offices), filing_bytes)
+    settings = draw_protocol_settings(model, timing, rng)
+    scenario = _build_consortium(model, seed, settings, offices, network, LATEST_DRAW)
+    scenario = replace(scenario, consensus=replace(scenario.consensus, relay_window_us=rng.choose(_RELAY_WINDOWS_US)))
+
+    targets = FaultTargets(offices, MODELS[model].tolerated(len(offices)), timing)
+    scenario = slow_links.with_large_filings(scenario, rng, targets, filing_bytes)
+    scenario = _with_healing(scenario, model, targets, rng.choose(offices))
+    guarantees = ("honest-proofs-hold",) if model == "hub" else ("honest-proofs-hold", MESSAGES_KEEP_RULES)
+    return replace(scenario, expect=(*scenario.expect, *map(_expect_always, guarantees)))
+
+
+def _build_consortium(
+    model: ModelName, seed: int, settings: Settings, offices: tuple[OfficeId, ...], network: Network, draw: Draw
+) -> Scenario:
+    """Build a schedule without faults, load or duration, whose offices relay each entry at once."""
+    scenario = generate_scenario(settings, offices, network, seed=seed, duration_us=0, name=f"drawn-{model}-{seed}")
+    return replace(
+        _with_offices(scenario, offices, draw),
+        parties=(Party(_OWNER, "Ann", offices[0]),),
+        consensus=replace(scenario.consensus, relay_window_us=0),
+    )
 
 
 STEADY_LEADER: Final = "steady-leader"

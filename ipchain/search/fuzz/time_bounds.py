@@ -14,6 +14,8 @@ the leader timeout. A filing made at the healing is final in the whole core afte
    interval and some message delays (`_DELAYS_PER_BLOCK`). With rotating leaders, the turns of faulty offices keep
    failing (`_compute_failed_turns_us`). A Raft leader that sends one block per message serves two lagging followers at
    a time (`_compute_catch_up_us`).
+4. **Transmission.** On slow links, every large filing may still have to cross the slowest link, `_COPIES_PER_FILING`
+   times. Small messages are covered by the timeout, which `slow_links` fits to the links.
 
 A Raft leader outside the core keeps leading over lossy links as long as a majority hears it. Retransmissions then
 replace the leader change: each takes at most 2 timeouts, and `_count_resend_timeouts` bounds their number.
@@ -26,6 +28,7 @@ Most schedules need two timeouts. A stuck protocol exceeds any bound, as the pla
 
 from collections.abc import Collection, Mapping
 from fractions import Fraction
+from math import ceil
 from typing import Final
 
 from ipchain.consensus.authority.settings import AuthoritySettings
@@ -37,7 +40,8 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import FaultDetails, MessageFault
-from ipchain.scenario.sections.steps import Query, Vote
+from ipchain.scenario.sections.network import Network
+from ipchain.scenario.sections.steps import Load, Query, Vote
 from ipchain.search.fuzz.tuning import ConsortiumTiming
 from ipchain.simulation.recovery import needs_recovery
 
@@ -56,6 +60,12 @@ _DELAYS_PER_BLOCK: Final[Mapping[str, int]] = {
 PBFT: three phases, and the checkpoint that moves the window. HotStuff: a proposal and its votes. Tendermint: three
 phases, and the last vote on its way to the next proposer. Authority: a turn with entries and one without."""
 
+_COPIES_PER_FILING: Final = 4
+"""A filing is relayed and then sent in a block. Copies of both from the storm may be ahead of them in the queue."""
+
+_OVERHEAD_BYTES: Final = 2_000
+"""Allowance for the headers, signatures and votes that accompany one filing to one peer."""
+
 _ACCEPTED_RISK: Final = Fraction(1, 10_000)
 """The accepted probability that a lossy leader needs more retransmissions than the bound allows."""
 
@@ -66,7 +76,8 @@ def compute_recovery_bound_us(scenario: Scenario, pace: ConsortiumTiming, outage
     timeout_count = UNCAPPED_TIMEOUTS if isinstance(settings, TendermintSettings) else LEADER_CHANGE_TIMEOUTS
     restart_us = RESTART_US if needs_recovery(scenario) else 0
     leader_change_us = max(timeout_count, _count_resend_timeouts(settings, outages)) * pace.timeout_us
-    return restart_us + leader_change_us + _compute_backlog_us(scenario, pace, len(outages))
+    backlog_us = _compute_backlog_us(scenario, pace, len(outages))
+    return restart_us + leader_change_us + backlog_us + _compute_queueing_us(scenario)
 
 
 def compute_progress_bound_us(settings: Settings, pace: ConsortiumTiming, outages: Collection[FaultDetails]) -> Micros:
@@ -76,7 +87,30 @@ def compute_progress_bound_us(settings: Settings, pace: ConsortiumTiming, outage
 
 def compute_agreement_bound_us(scenario: Scenario, pace: ConsortiumTiming) -> Micros:
     """Compute the bound for all offices to reach one ledger after all are healed, including catch-up."""
-    return AGREEMENT_US + _compute_catch_up_us(scenario, pace)
+    catch_up_us = _compute_catch_up_us(scenario, pace)
+    if queueing_us := _compute_queueing_us(scenario):
+        # Timeouts that fit slow links can be longer than `AGREEMENT_US`.
+        return max(AGREEMENT_US, LATER_FILING_TIMEOUTS * pace.timeout_us) + catch_up_us + queueing_us
+    return AGREEMENT_US + catch_up_us
+
+
+def compute_transmission_us(network: Network, office_count: int, filing_bytes: int) -> Micros:
+    """Compute how long one filing for all peers occupies the slowest link or uplink. It is 0 without such limits."""
+    bits = 8 * (filing_bytes + _OVERHEAD_BYTES)
+    link_rates = filter(None, (network.bandwidth_bps, *(link.bandwidth_bps for link in network.links)))
+    link_us = max((bits * SECOND // rate_bps for rate_bps in link_rates), default=0)
+    if network.uplink_bps is None:
+        return link_us
+    return link_us + (office_count - 1) * bits * SECOND // network.uplink_bps
+
+
+def _compute_queueing_us(scenario: Scenario) -> Micros:
+    """Compute the time for which the filings of all loads may occupy slow links after the healing."""
+    return _COPIES_PER_FILING * sum(
+        ceil(_count_filings(scenario, load))
+        * compute_transmission_us(scenario.network, len(scenario.offices), load.size_bytes)
+        for load in scenario.load
+    )
 
 
 def _count_resend_timeouts(settings: Settings, outages: Collection[FaultDetails]) -> int:
@@ -110,14 +144,19 @@ def _compute_backlog_us(scenario: Scenario, pace: ConsortiumTiming, faulty_count
 
 def _count_entries(scenario: Scenario) -> int:
     """Return an upper bound on the number of entries from load and steps."""
-    rate = sum((load.rate for load in scenario.load), Fraction(0))
-    load_entries = int(rate * scenario.duration_us / SECOND) + 1
+    load_entries = int(sum(_count_filings(scenario, load) for load in scenario.load)) + 1
     step_entries = sum(
         len(step.act.ballots) if isinstance(step.act, Vote) else 1
         for step in scenario.steps
         if not isinstance(step.act, Query)
     )
     return load_entries + step_entries
+
+
+def _count_filings(scenario: Scenario, load: Load) -> Fraction:
+    """Count the filings of an evenly spaced load. Estimate those of a random one as if it lasted the whole storm."""
+    duration_us = load.until_us - load.from_us if load.model == "evenly-spaced" else scenario.duration_us
+    return load.rate * duration_us / SECOND
 
 
 def _compute_max_delay_us(pace: ConsortiumTiming) -> Micros:
