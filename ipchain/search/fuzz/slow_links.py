@@ -68,7 +68,8 @@ def with_large_filings(scenario: Scenario, rng: RandomStream, targets: FaultTarg
     load_s = rng.choose((1, storm_s))
     from_us = rng.between(0, storm_s - load_s) * SECOND
     offices = rng.choose((targets.offices, (rng.choose(targets.offices),)))
-    rate = Fraction(rng.between(2, _MAX_FILINGS), load_s)
+    filing_count = rng.between(2, _MAX_FILINGS)
+    rate = Fraction(1_000 * filing_count // load_s, 1_000)  # a scenario file states a rate as a decimal
     load = build_filing_load(rate, offices, from_us, from_us + load_s * SECOND)
     load = structs.replace(load, model="evenly-spaced", size_bytes=filing_bytes)
     return replace(scenario, load=(load,), faults=faults, duration_us=storm_us)
