@@ -44,7 +44,7 @@ def test_a_forgotten_vote_is_found_behind_the_bridge(name):
 
 @pytest.mark.parametrize("name", ["AssertsMatchAtRefusal", "AssertsRoleAtRefusal"])
 def test_an_assertion_on_a_late_refusal_is_tripped_behind_the_bridge(name):
-    with pytest.raises(PluginError, match="its program failed: .*refus"):
+    with pytest.raises(PluginError, match=r"its program failed: .*refus"):
         list(map(play, draw_for_plugin(name)))
 
 

@@ -69,12 +69,13 @@ def test_they_hold_and_repeat_from_their_file(model):
 
 
 @pytest.mark.slow
-def test_a_bug_that_needs_no_slow_link_is_found_and_shrinks_to_a_file_without_one(monkeypatch):
+def test_a_missed_deadline_shrinks_to_one_filing_and_keeps_the_links_that_it_was_computed_for(monkeypatch):
     monkeypatch.setattr(rules, "follower_commit", lambda commit, *_: commit)
     monkeypatch.setattr(rules, "heartbeat_commit", lambda *_: 0)
     (schedule,) = draw_slow_schedules("raft", 1)
 
     shrunk, _ = parse(shrink(schedule, "core-settles-is-final", where=WorkerPool(1)).body, "shrunk")
 
-    assert not has_slow_links(shrunk)
+    assert (len(shrunk.steps), shrunk.load, shrunk.faults) == (1, (), ())
+    assert has_slow_links(shrunk)
     assert "core-settles-is-final" in play(shrunk).broken
