@@ -1,4 +1,6 @@
-"""The Raft of `bridge_raft.py`, correct and with bugs that only a late message of the same term shows.
+"""The Raft of `bridge_raft.py`, unchanged and with bugs that only a late message of the same term shows.
+
+Without pre-votes, all of them also miss the bound on progress where an office stays deaf and keeps campaigning.
 
 From the repository's root: ipchain fuzz tests/plugins/bridge_raft_bugs.py:ForgetsVoteOnYielding --allow-code
 """
