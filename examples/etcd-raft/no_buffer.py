@@ -1,4 +1,4 @@
-"""ipchain's Raft without the buffer that makes it slower than etcd's when messages are lost."""
+"""ipchain's Raft without the buffer for appends that arrive early."""
 
 from dataclasses import replace
 
@@ -6,7 +6,7 @@ from ipchain.consensus.raft.core import RaftCore
 
 
 class NoBuffer(RaftCore):
-    """Raft whose followers refuse an append behind a gap, as etcd's do."""
+    """Raft whose followers refuse every append behind a gap, as etcd's do."""
 
     def __init__(self, context, settings):
         super().__init__(context, replace(settings, max_early_appends=0))
