@@ -31,6 +31,7 @@ class ScenarioDriver:
         """The certificate that each `certify` step was issued. Read-only."""
         self._faults = Faults(world, topology)
         self._clients.on_milestone = self._on_milestone
+        self._clients.on_endorsement_query = self._missed_faults.observe_endorsement_query
         self._milestone_listener: Callable[[Micros, str, str], None] = lambda *_: None
 
     def _on_milestone(self, now: Micros, step: str, milestone: str) -> None:

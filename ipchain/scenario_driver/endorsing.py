@@ -30,6 +30,7 @@ class EndorsementCollector:
     """Collects the endorsements for one request, then calls `on_endorsed` once with the endorsed request.
 
     `queue` is shared by the requests of one office and act. It holds those that need another round, oldest first.
+    `on_query` is called with the office and each endorser that it tries to reach, because the trace has no such event.
     """
 
     def __init__(
@@ -40,6 +41,7 @@ class EndorsementCollector:
         request: Request | ConfidentialRequest,
         on_endorsed: OnEndorsed,
         queue: "list[EndorsementCollector]",
+        on_query: Callable[[OfficeId, OfficeId], None],
     ) -> None:
         self._world: Final = world
         self._office: Final = office
@@ -47,6 +49,7 @@ class EndorsementCollector:
         self._request: Final = request
         self._on_endorsed: Final = on_endorsed
         self._queue: Final = queue
+        self._on_query: Final = on_query
         self._endorsed = as_endorsed(request)
         self._has_asked = False
         self._is_done = False
@@ -93,6 +96,7 @@ class EndorsementCollector:
             endorser = office.code
             if endorser == self._office:
                 continue
+            self._on_query(self._office, endorser)
             outbound = self._world.get_link(self._office, endorser)
             inbound = self._world.get_link(endorser, self._office)
             if outbound.is_open and inbound.is_open:

@@ -1,6 +1,6 @@
 """Finds the faults that hit nothing, among those that do not count their own hits (`Fault.can_miss`).
 
-- A fault on links hits when it affects a message to a running office.
+- A fault on links hits when it affects a message to a running office, an endorsement, or a restart.
 - A crash or a pause hits when it stops an office, or keeps it stopped after another fault has ended.
 - A full disk hits when it stops an office, and a wrong clock when its office runs.
 - A fault that waits for a step misses if it never begins.
@@ -76,6 +76,12 @@ class MissedFaultDetector:
             if fault.id in self._without_hit and (fault.after or fault.id in self._targets):
                 self._world.record(now, FaultMissed(fault.id))
 
+    def observe_endorsement_query(self, office: OfficeId, endorser: OfficeId) -> None:
+        """Credit the faults that block or delay this query. It is never lost, duplicated or reordered."""
+        if self._without_hit:
+            self._world.trace.flush()
+            self._credit_link_faults(office, endorser, frozenset({"partition", "slow", "broker"}))
+
     def _read(self, records: Sequence[tuple[Micros, Event]]) -> None:
         if not self._without_hit:
             return
@@ -135,6 +141,8 @@ class MissedFaultDetector:
             case OfficeStarted() | PeersAwaited():
                 self._stopped.discard(event.office)
                 self._credit_office_faults(frozenset({event.office}), frozenset({"pause", "skew"}))
+                for silent_peer in event.peers if isinstance(event, PeersAwaited) else ():
+                    self._credit_link_faults(event.office, silent_peer, frozenset({"partition", "lose"}))
             case OfficePaused():
                 self._paused.add(event.office)
             case OfficeResumed():
@@ -171,6 +179,14 @@ class MissedFaultDetector:
                 return targets <= self._stopped | self._paused
             case _:
                 return isinstance(fault.what, FullDisk)
+
+    def _credit_link_faults(self, office: OfficeId, peer: OfficeId, kinds: frozenset[str]) -> None:
+        """Credit the faults of these kinds on either direction of a query, for which the trace has no `Sent`."""
+        if peer in self._stopped:
+            return
+        for fault_id, watch in tuple(self._link_watches.items()):
+            if watch.kind in kinds and not watch.pairs.isdisjoint({(office, peer), (peer, office)}):
+                self._credit(fault_id)
 
     def _credit_office_faults(self, offices: frozenset[OfficeId], kinds: frozenset[str]) -> None:
         for fault in tuple(self._office_watches.values()):

@@ -13,6 +13,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import load, parse
+from ipchain.trace.events import PeersAwaited
 
 INPUTS = Path(__file__).parent / "misleading"
 
@@ -30,8 +31,8 @@ DURING = "at: 1 s, for: 4 s"
 JP_IS_DOWN = "{at: 500 ms, for: 6 s, crash: JP}"
 
 
-def run_faults(*faults, extra="", **options):
-    scenario, problems = parse(f"{HUB}faults: [{', '.join(faults)}]\n{extra}", "faults")
+def run_faults(*faults, text=HUB, extra="", **options):
+    scenario, problems = parse(f"{text}faults: [{', '.join(faults)}]\n{extra}", "faults")
     assert scenario is not None, problems
     return run(scenario, measured=False, keep_messages=False, **options)
 
@@ -79,6 +80,28 @@ def test_a_fault_on_links_misses_where_no_message_passes(fault):
 )
 def test_a_fault_that_is_too_rare_or_too_short_misses(fault):
     assert list_missed(run_faults(f"{{id: weak, {fault}}}")) == ("weak",)
+
+
+@pytest.mark.parametrize(
+    ("fault", "missed"),
+    [
+        ("partition: {from: KR, to: [JP]}", ()),
+        ("slow: {link: [JP, KR], delay: +200 ms}", ()),
+        ("lose: {link: [JP, KR], share: 100 %}", ("cut",)),
+    ],
+)
+def test_a_fault_hits_if_it_holds_up_an_endorsement(fault, missed):
+    text = f"{HUB.replace('at_office: EM', 'at_office: JP')}governance: {{endorse: {{register: 3}}}}\n"
+    assert list_missed(run_faults(f"{{id: cut, at: 2 s, for: 1 ms, {fault}}}", text=text)) == missed
+
+
+def test_a_partition_hits_if_it_holds_up_a_restart():
+    restart = ("{at: 0 s, for: 4 s, crash: {office: JP, when: after-persist}}", "{at: 3 s, crash: EM}")
+    text = HUB.replace("8 s", "20 s").replace("hub, first", "raft, first")
+    result = run_faults(*restart, "{at: 3 s, partition: {from: JP, to: [KR]}}", text=text)
+
+    assert result.trace.only(PeersAwaited)
+    assert list_missed(result) == ()
 
 
 def test_a_full_disk_hits_when_its_office_writes():
