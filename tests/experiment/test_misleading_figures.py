@@ -1,11 +1,17 @@
 """The opening election is not held against Raft, and undecided requests have one count."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from msgspec import structs
 from wording import wording
 
 import ipchain
+from ipchain.experiment.comparisons import comparison as comparisons
+from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.scenario.loader import parse
 
 INPUTS = Path(__file__).parent / "misleading"
 FIRST_ELECTION = (INPUTS / "first-election-counted.ipchain.yaml").read_text()
@@ -29,6 +35,20 @@ def test_only_the_election_after_the_crash_counts(tmp_path):
     assert means == means_after_warm_up
     assert means["raft"] > 0
     assert wording("compared.opening-left-out") in [sentence.en for sentence in answer.differences]
+
+
+@pytest.mark.slow
+def test_stored_runs_that_include_the_opening_election_are_not_said_to_omit_it():
+    scenario, _ = parse(WITHOUT_CRASH.replace("1-20", "1"), "models")
+    comparison = comparisons.compare(scenario, where=WorkerPool(1))
+    older_runs = tuple(structs.replace(run, omits_opening_election=False) for run in comparison.runs)
+
+    def claims_omission(runs):
+        answer = summarize_comparison(replace(comparison, runs=runs)).answer
+        return wording("compared.opening-left-out") in [sentence.en for sentence in answer.differences]
+
+    assert claims_omission(comparison.runs)
+    assert not claims_omission(older_runs)
 
 
 @pytest.mark.slow

@@ -161,6 +161,7 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         bottleneck=next(iter(list_bottlenecks(facts)), None),
         missed_faults=list_missed_faults(facts),
         opening_election_us=max(measure_wait_for_first_leader(ledger.result) for ledger in ledgers),
+        omits_opening_election=task.omits_opening_election,
     )
     if task.question_reader is None:
         return record

@@ -70,6 +70,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `replies` answer the questions of the file. A record of a release before 0.3.0 has none.
     - `bottleneck` is the resource that was saturated longest, and `missed_faults` are those that hit nothing.
     - `opening_election_us` is the longest time that a measured request waited for the first leader.
+    - `omits_opening_election` is True if the time without a leader counts from the first leader on.
     """
 
     cell: str
@@ -87,6 +88,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     bottleneck: Bottleneck | None = None
     missed_faults: tuple[str, ...] = ()
     opening_election_us: Micros = 0
+    omits_opening_election: bool = False
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

@@ -239,7 +239,8 @@ class _AnswerWriter:
         sentences = [
             self._describe_contrast(contrast, contrast.shifts, contrast.equal_metrics) for contrast in self._contrasts
         ]
-        if self._compares_models and any(figure.metric == "time_without_leader" for figure in self._summary.figures):
+        is_omitted = any(cell.omits_opening_election for cell in self._summary.cells)
+        if is_omitted and any(figure.metric == "time_without_leader" for figure in self._summary.figures):
             sentences.append(self._say("compared.opening-left-out"))
         return (*sentences, *self._describe_differing_outcomes(), *self._describe_bottlenecks(self._summary.cells))
 

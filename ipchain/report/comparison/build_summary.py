@@ -256,6 +256,7 @@ def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTo
         bottleneck=_summarize_bottlenecks([run.bottleneck for run in runs if run.bottleneck]),
         missed_faults=dict(Counter(fault for run in runs for fault in run.missed_faults)),
         opening_election_us=sum(run.opening_election_us for run in runs) // max(1, len(runs)),
+        omits_opening_election=any(run.omits_opening_election for run in runs),
     )
 
 

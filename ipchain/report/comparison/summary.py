@@ -82,6 +82,7 @@ class CellTold(Struct, frozen=True, kw_only=True):
     bottleneck: CellBottleneck | None = None
     missed_faults: Annotated[dict[str, int], Meta(description="runs in which it hit nothing, by fault")] = {}
     opening_election_us: Annotated[int, Meta(description="longest wait of a request for the first leader; mean")] = 0
+    omits_opening_election: Annotated[bool, Meta(description="time_without_leader starts at the first leader")] = False
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):
