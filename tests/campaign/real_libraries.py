@@ -43,8 +43,8 @@ def pysyncobj():
     search = "fuzz pysyncobj_core.py:PySyncObj --jobs 1"
     expect("run restart-waits.ipchain.yaml", 0, "HOLDS", "0.3.17")
     expect(f"{search} --draw 3 --seeds 50", 1, "one-leader: ", "0.3.14")
-    expect(f"{search} --seeds 1-300 --fail-fast", 1, "seed ", "0.3.14")
-    expect(f"{search} --seeds 1-300", 0, "broke something", "0.3.17")
+    expect(f"{search} --draw 6 --seeds 1-300 --fail-fast", 1, "seed ", "0.3.14")
+    expect(f"{search} --draw 6 --seeds 1-300", 0, "broke something", "0.3.17")
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.search.fuzz.campaign import Breach, play_for, schedule_of
-from ipchain.search.fuzz.schedule import draw_history_schedule
+from ipchain.search.fuzz.schedule import draw_history_schedule, draw_schedule
 
 
 @pytest.mark.parametrize("model", ["hub", "raft", "pbft"])
@@ -43,7 +43,7 @@ def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypa
 
 @pytest.mark.parametrize(("model", "seed"), [("authority", 1), ("hub", 37)], ids=["stated homes", "a term of decades"])
 def test_a_schedule_has_the_same_steps_as_its_file(model, seed):
-    schedule = schedule_of(model, seed)
+    schedule = draw_schedule(model, seed)
     written, problems = parse(dump_resolved_yaml(schedule), schedule.name)
 
     assert written is not None, problems
