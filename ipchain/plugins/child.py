@@ -33,8 +33,10 @@ _MIN_POLL_S: Final = 0.001
 _MAX_POLL_S: Final = 0.1
 
 _CODE_SUFFIXES: Final = (
-    ".beam", ".cjs", ".class", ".clj", ".dll", ".exe", ".exs", ".go", ".hs", ".jar", ".java", ".jl", ".js", ".kts",
-    ".lua", ".mjs", ".ml", ".php", ".pl", ".py", ".pyc", ".pyz", ".rb", ".scala", ".sh", ".so", ".ts", ".wasm",
+    ".R", ".awk", ".bash", ".beam", ".cjs", ".class", ".clj", ".cs", ".cts", ".dart", ".dll", ".erl", ".ex", ".exe",
+    ".exs", ".fsx", ".go", ".groovy", ".hs", ".jar", ".java", ".jl", ".js", ".kts", ".lisp", ".lua", ".mjs", ".ml",
+    ".mts", ".php", ".pl", ".py", ".pyc", ".pyz", ".rb", ".rkt", ".scala", ".scm", ".sh", ".so", ".swift", ".tcl",
+    ".ts", ".wasm",
 )  # fmt: skip
 _CODE_MAGIC: Final = (b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe")
 """The first bytes of a script, and of an executable for Linux or macOS."""

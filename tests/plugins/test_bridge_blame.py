@@ -74,7 +74,7 @@ def test_a_log_among_the_arguments_is_no_part_of_the_program(tmp_path, exists):
     assert len((tmp_path / "groups").read_text().split()) >= 2
 
 
-@pytest.mark.parametrize(("name", "text"), [("raft.js", "start()"), ("raft", "#!/bin/sh")])
+@pytest.mark.parametrize(("name", "text"), [("raft.js", "start()"), ("raft.mts", "start()"), ("raft", "#!/bin/sh")])
 def test_code_among_the_arguments_may_not_change_or_appear(tmp_path, name, text):
     script = tmp_path / name
     script.write_text(text)
@@ -84,7 +84,10 @@ def test_code_among_the_arguments_may_not_change_or_appear(tmp_path, name, text)
     assert is_same_program(words, checksums)
     assert not is_same_program(words, checksums[:1])
     assert not is_same_program(("/bin/cat", str(script)), checksums)
-    assert not is_same_program(words, (checksums[0], f"{'0' * 64} {name}"))
+
+    script.write_text(f"{text}\nedited")
+
+    assert not is_same_program(words, checksums)
 
 
 @pytest.mark.slow
