@@ -22,7 +22,7 @@ import msgspec
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
-from ipchain.problems import Problem, ScenarioError, truncate
+from ipchain.problems import Position, Problem, ScenarioError, Source, truncate
 from ipchain.rights.clauses import EDITION_2027, EDITIONS, ENTITLEMENT, FIRST_EDITION, NEWEST_EDITION
 from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -34,11 +34,13 @@ from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.yaml.forms import ARTICLE, FACT_KEYS, open_form
 from ipchain.scenario.yaml.guard import MAX_NESTING_DEPTH
-from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, read_tree
+from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode, read_tree
 from ipchain.sentences.citation import with_article
 
 INVENTED_OFFICES_KEY: Final = "invented"
 """The key under which all invented offices share their facts. The key of a real office is its code."""
+
+_POSITION_IN_EDITION: Final = Position(Source("law", ("",)), 1, 1)
 
 FactsByPath = Mapping[str, tuple[str, ...]]
 """One office's facts by dotted path. Each is (value, source, as_of, confidence, note), in the order of `FACT_KEYS`."""
@@ -154,7 +156,7 @@ def get_edition(law: str) -> str:
 
 @lru_cache(maxsize=256)
 def _build_profile(law: str, office: OfficeId) -> LegalProfile:
-    """Build a profile by writing the facts as an office file and parsing that, so that both pass the same checks."""
+    """Build a profile by reading the facts as the tree of an office file, so that both pass the same checks."""
     facts = _resolve_facts(law, office)
     if not facts and office in load_st3_offices():
         return build_unknown_profile(office, get_edition(law))
@@ -162,7 +164,9 @@ def _build_profile(law: str, office: OfficeId) -> LegalProfile:
 
     problems: list[Problem] = []
     try:
-        file = open_form(read_tree(msgspec.json.encode(document), "law"), "the law", LAW_KEYS, problems)
+        # Corrections come from outside, so their text must also pass the guards of the parser.
+        tree = _convert_to_tree(document) if law in EDITIONS else read_tree(msgspec.json.encode(document), "law")
+        file = open_form(tree, "the law", LAW_KEYS, problems)
     except ScenarioError as error:
         file = None
         problems = list(error.problems)
@@ -186,6 +190,17 @@ def _nest_facts(facts: FactsByPath, installed_facts: FactsByPath) -> dict[str, A
         if has_same_value_and_source and installed_fact[-1]:
             group[ARTICLE] = installed_fact[-1]
     return document
+
+
+def _convert_to_tree(value: str | Mapping[str, Any]) -> Node:
+    """Build the tree that the parser would read from this value as JSON."""
+    if isinstance(value, str):
+        return ScalarNode(_POSITION_IN_EDITION, value, quoted=True)
+    entries = [
+        Entry(ScalarNode(_POSITION_IN_EDITION, key, quoted=True), _convert_to_tree(child))
+        for key, child in value.items()
+    ]
+    return MapNode(_POSITION_IN_EDITION, tuple(entries))
 
 
 def _resolve_facts(law: str, office: OfficeId) -> FactsByPath:
