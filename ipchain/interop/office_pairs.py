@@ -6,8 +6,9 @@ filled. So it depends on the two legal profiles, the common model and the status
 Not here: the loss for the actual rights of a run (`ipchain.metrics.interoperability`).
 """
 
+from collections import Counter
 from collections.abc import Sequence
-from itertools import permutations
+from itertools import permutations, product
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -49,6 +50,14 @@ class OfficePair(Struct, frozen=True):
     round_trip: RoundTrip
 
 
+class EqualPairs(Struct, frozen=True):
+    """The status agreement that `count` ordered pairs of offices share, on each `MappingBasis`."""
+
+    sourced_agreement: CodeAgreement
+    model_agreement: CodeAgreement
+    count: int
+
+
 class ExchangePartner(Struct, frozen=True):
     """An office as a party to an exchange of records. `sourced_codes` rest on `MappingBasis.SOURCES`."""
 
@@ -77,16 +86,14 @@ def measure_pair(sender: ExchangePartner, receiver: ExchangePartner, model: Comm
     return OfficePair(
         sender.office,
         receiver.office,
-        CodeAgreement(
-            compute_mapping_coverage(sender.sourced_codes, receiver.sourced_codes),
-            compute_status_kappa(sender.sourced_codes, receiver.sourced_codes),
-        ),
-        CodeAgreement(
-            compute_mapping_coverage(sender.side.codes, receiver.side.codes),
-            compute_status_kappa(sender.side.codes, receiver.side.codes),
-        ),
+        _measure_agreement(sender.sourced_codes, receiver.sourced_codes),
+        _measure_agreement(sender.side.codes, receiver.side.codes),
         sum_round_trips(trips),
     )
+
+
+def _measure_agreement(sender: StatusCodes, receiver: StatusCodes) -> CodeAgreement:
+    return CodeAgreement(compute_mapping_coverage(sender, receiver), compute_status_kappa(sender, receiver))
 
 
 def measure_all_pairs(
@@ -106,6 +113,25 @@ def measure_all_pairs(
             cache[cache_key] = measure_pair(sender, receiver, model)
         pairs.append(replace(cache[cache_key], sender=sender.office, receiver=receiver.office))
     return tuple(pairs)
+
+
+def group_pairs_by_law(
+    profiles: Sequence[LegalProfile], model: CommonModel, table: StatusTable, kind: Kind = Kind.TRADE_MARK
+) -> tuple[EqualPairs, ...]:
+    """Measure the agreements of `measure_all_pairs` once for each pair of laws, without the slow round trips."""
+    laws = [anonymise_partner(build_partner(profile, kind, model, table)) for profile in profiles]
+    office_counts = Counter(map(laws.index, laws))
+
+    groups = []
+    for sender_law, receiver_law in product(office_counts, repeat=2):
+        receiver_count = office_counts[receiver_law] - (sender_law == receiver_law)  # no office pairs with itself
+        if receiver_count:
+            sender = laws[sender_law]
+            receiver = laws[receiver_law]
+            sourced_agreement = _measure_agreement(sender.sourced_codes, receiver.sourced_codes)
+            model_agreement = _measure_agreement(sender.side.codes, receiver.side.codes)
+            groups.append(EqualPairs(sourced_agreement, model_agreement, office_counts[sender_law] * receiver_count))
+    return tuple(groups)
 
 
 def anonymise_partner(original: ExchangePartner) -> ExchangePartner:

@@ -12,6 +12,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from enum import Enum
 from fractions import Fraction
+from functools import lru_cache
 from typing import Final
 
 from msgspec import Struct
@@ -123,6 +124,7 @@ def build_status_codes(
     return StatusCodes(office, codes, words, used_count)
 
 
+@lru_cache(maxsize=64)
 def list_resting_states(cycle: LifeCycle) -> tuple[State, ...]:
     """List the states that a right can rest in, in table order, without those that a filing only passes through.
 

@@ -3,15 +3,15 @@
 The measures themselves are computed in `interoperability`.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping
 from fractions import Fraction
 from functools import partial
 from operator import attrgetter
-from statistics import mean
 from typing import Final
 
 from ipchain.interop.layers import Layer, LayerCounts, compute_interoperability_score
-from ipchain.interop.office_pairs import OfficePair
+from ipchain.interop.office_pairs import EqualPairs
 from ipchain.interop.round_trip import RoundTrip, sum_round_trips
 from ipchain.metrics.deadlines import count_survival
 from ipchain.metrics.interoperability import Interoperability
@@ -22,7 +22,6 @@ from ipchain.scenario.sections.expectations import Limit
 from ipchain.trace import Event
 
 _NOT_MEASURED: Final[ValueAndCount] = (None, 0)
-_PAIR_STATISTICS: Final[Mapping[str, Callable[[Sequence[Fraction]], Fraction]]] = {"min": min, "mean": mean, "max": max}
 
 Rule = Callable[[Interoperability, str, OfficeId | None], ValueAndCount]
 """Takes a statistic from the measures of a run, for one office or for all."""
@@ -49,7 +48,8 @@ def find_requested_metrics(scenario: Scenario, compared: Iterable[str] = ()) -> 
 
 
 def _sum_round_trips(measures: Interoperability, office: OfficeId | None) -> RoundTrip:
-    return sum_round_trips(trip for (home, _), trip in measures.losses.items() if office in {None, home})
+    losses_by_home = measures.losses_by_home
+    return sum_round_trips(trip for home, trip in losses_by_home.items() if office is None or home == office)
 
 
 def _measure_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
@@ -105,13 +105,26 @@ def _measure_deadlines_met(measures: Interoperability, _stat: str, _office: Offi
 
 
 def _measure_over_pairs(
-    value_of: Callable[[OfficePair], Fraction | None], measures: Interoperability, stat: str, _office: OfficeId | None
+    value_of: Callable[[EqualPairs], Fraction | None], measures: Interoperability, stat: str, _office: OfficeId | None
 ) -> ValueAndCount:
     """Take a statistic over the ordered pairs of offices for which the value is defined."""
-    values = [value for value in map(value_of, measures.pairs) if value is not None]
-    if not values or stat not in _PAIR_STATISTICS:
+    pair_counts: Counter[Fraction] = Counter()
+    for pairs in measures.pairs_by_law:
+        if (value := value_of(pairs)) is not None:
+            pair_counts[value] += pairs.count
+    sample_count = pair_counts.total()
+    if not sample_count:
         return _NOT_MEASURED
-    return _PAIR_STATISTICS[stat](values), len(values)
+
+    match stat:
+        case "min":
+            return min(pair_counts), sample_count
+        case "max":
+            return max(pair_counts), sample_count
+        case "mean":
+            return Fraction(sum(value * count for value, count in pair_counts.items()), sample_count), sample_count
+        case _:
+            return _NOT_MEASURED
 
 
 def _measure_status_contradictions(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:

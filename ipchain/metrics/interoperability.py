@@ -23,7 +23,14 @@ from ipchain.interop.layers import (
     count_passes_by_layer,
 )
 from ipchain.interop.layers import LayerCounts as Passed
-from ipchain.interop.office_pairs import OfficePair, anonymise_partner, build_partner, measure_all_pairs
+from ipchain.interop.office_pairs import (
+    EqualPairs,
+    OfficePair,
+    anonymise_partner,
+    build_partner,
+    group_pairs_by_law,
+    measure_all_pairs,
+)
 from ipchain.interop.record_shapes import Shape, count_record_shapes
 from ipchain.interop.record_shapes import get_record_shape as get_record_shape  # noqa: PLC0414 - released here
 from ipchain.interop.round_trip import RoundTrip, measure_round_trip, sum_round_trips
@@ -161,6 +168,12 @@ class Interoperability:
         return measure_all_pairs(tuple(self._profiles.values()), standards.model, standards.table)
 
     @cached_property
+    def pairs_by_law(self) -> tuple[EqualPairs, ...]:
+        """The status agreements of `pairs`, grouped. This is much faster."""
+        standards = load_standards()
+        return group_pairs_by_law(tuple(self._profiles.values()), standards.model, standards.table)
+
+    @cached_property
     def synonyms(self) -> tuple[SynonymGroup, ...]:
         """The status labels of the run's offices and of IPAS, grouped by meaning."""
         return group_by_meaning(load_standards().table, self._profiles)
@@ -189,6 +202,14 @@ class Interoperability:
     def losses(self) -> Mapping[Route, RoundTrip]:
         """What the run's own records lose on each route."""
         return measure_losses(self._shapes, self._profiles, load_standards())
+
+    @cached_property
+    def losses_by_home(self) -> Mapping[OfficeId, RoundTrip]:
+        """The sum of `losses` over the routes from each office."""
+        trips_by_home: defaultdict[OfficeId, list[RoundTrip]] = defaultdict(list)
+        for (home, _), trip in self.losses.items():
+            trips_by_home[home].append(trip)
+        return {home: sum_round_trips(trips) for home, trips in trips_by_home.items()}
 
     @cached_property
     def _events(self) -> Sequence[tuple[Micros, Event]]:

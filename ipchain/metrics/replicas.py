@@ -37,6 +37,8 @@ from ipchain.trace.copies import Copies, expand_copies, with_originals
 DIVERGENCE_BOUND_US: Final[Micros] = 10 * SECOND
 """How long two replicas may differ before they count as diverged. Source: docs/interoperability.md."""
 
+_NO_SOURCE: Final = OfficeId("")
+
 StatusKey = tuple[str, OfficeId]
 """A right and the register in which it has the status."""
 
@@ -239,6 +241,8 @@ class _StalenessTracker:
         self._final_since: dict[str, Micros] = {}
         self._heights: dict[OfficeId, list[tuple[Height, Micros]]] = {}
         """By source, the heights of its entries and when they became final anywhere."""
+        self._first_reports: defaultdict[Height, list[tuple[OfficeId, Micros]]] = defaultdict(list)
+        """By height, the source of each entry and when it became final anywhere; `_NO_SOURCE` if it took no effect."""
         self._newest: defaultdict[OfficeId, dict[OfficeId, Micros]] = defaultdict(dict)
         """By reader and source, when the newest applied entry became final anywhere."""
         self._since: defaultdict[OfficeId, dict[OfficeId, Micros]] = defaultdict(dict)
@@ -248,19 +252,11 @@ class _StalenessTracker:
 
     def observe(self, now: Micros, event: Event) -> None:
         if type(event) is EntryExecuted:
-            if event.outcome in EFFECTIVE_OUTCOMES:
-                final_at = self._final_since.get(event.entry)
-                if final_at is None:
-                    final_at = self._final_since[event.entry] = now
-                    self._heights.setdefault(event.signer, []).append((event.height, now))
-                self._advance_ramps(now, event.office, {event.signer: final_at})
+            self._on_entry(now, event)
         elif type(event) is Copies:
-            final_since = self._final_since
-            final_times = {
-                original.signer: final_since[original.entry]
-                for original in event.originals
-                if original.outcome in EFFECTIVE_OUTCOMES
-            }
+            first = event.originals[0]
+            final_times = dict(self._first_reports[first.height][first.index : first.index + len(event.originals)])
+            final_times.pop(_NO_SOURCE, None)
             self._advance_ramps(now, event.office, final_times)
         elif type(event) is OfficeStarted:
             for source, entries in self._heights.items():
@@ -275,6 +271,20 @@ class _StalenessTracker:
         """Close the open ramps at the end of the run."""
         for reader in self._since:
             self._close_ramps(end, reader)
+
+    def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
+        report = (_NO_SOURCE, now)
+        if event.outcome in EFFECTIVE_OUTCOMES:
+            final_at = self._final_since.get(event.entry)
+            if final_at is None:
+                final_at = self._final_since[event.entry] = now
+                self._heights.setdefault(event.signer, []).append((event.height, now))
+            self._advance_ramps(now, event.office, {event.signer: final_at})
+            report = (event.signer, final_at)
+
+        first_reports = self._first_reports[event.height]
+        if event.index == len(first_reports):
+            first_reports.append(report)
 
     def _close_ramps(self, now: Micros, reader: OfficeId) -> None:
         self._advance_ramps(now, reader, dict(self._newest[reader]))
@@ -293,5 +303,6 @@ class _StalenessTracker:
             if ramp_start < now:
                 deltas[ramp_start - previous_final_at] += 1
                 deltas[now - previous_final_at] -= 1
-            newest[source] = max(previous_final_at, final_at)
+            if final_at >= previous_final_at:
+                newest[source] = final_at
             ramp_starts[source] = now
