@@ -21,6 +21,8 @@ from ipchain.rights.legal_profile import Term
 LAST_DAY: Final = date.max
 """The calendar's end, where terms that are too long stop."""
 
+_ONE_DAY: Final = timedelta(days=1)
+
 LONGEST_TERM: Final = Term(years=1_000, months=12_000, days=400_000)
 """The upper limit for each component of a term that a ledger entry states."""
 
@@ -53,12 +55,12 @@ def find_earliest_start(end: date, length: Term) -> date:
 
 def day_after(day: date) -> date:
     """Return the next day; `LAST_DAY` at the latest."""
-    return day if day == LAST_DAY else day + timedelta(days=1)
+    return day if day == LAST_DAY else day + _ONE_DAY
 
 
 def day_before(day: date) -> date:
     """Return the previous day; the calendar's first at the earliest."""
-    return day if day == date.min else day - timedelta(days=1)
+    return day if day == date.min else day - _ONE_DAY
 
 
 def end_of_month(day: date) -> date:

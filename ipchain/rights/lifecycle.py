@@ -122,6 +122,8 @@ class Event(Enum):
     TERM_PASSED = "term-passed"
     DUTY_MISSED = "duty-missed"
 
+    __hash__ = object.__hash__  # as for `State`
+
 
 DATE_DRIVEN_EVENTS: Final = (
     Event.OPPOSITION_PERIOD_PASSED,

@@ -43,6 +43,10 @@ class FirstReports:
         if type(event) is EntryExecuted and event.index == len(self.reports_by_height[event.height]):
             self.reports_by_height[event.height].append(event)
 
+    def resolve(self, event: EntriesRepeated) -> Copies:
+        """Return the reports for which this event stands."""
+        return Copies(event.office, self.reports_by_height[event.height][event.index : event.index + event.count])
+
 
 def with_originals(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Micros, Event]]:
     """Yield the records, with `Copies` in place of each `EntriesRepeated`."""
@@ -52,10 +56,7 @@ def with_originals(records: Iterable[tuple[Micros, Event]]) -> Iterator[tuple[Mi
         if type(event) is EntryExecuted:
             first.observe(now, event)
         elif type(event) is EntriesRepeated:
-            yield (
-                now,
-                Copies(event.office, first.reports_by_height[event.height][event.index : event.index + event.count]),
-            )
+            yield now, first.resolve(event)
             continue
         yield record
 
