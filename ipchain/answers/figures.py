@@ -4,7 +4,6 @@ from fractions import Fraction
 
 from msgspec.structs import replace
 
-from ipchain.checkers.cross_ledger.several_ledgers import build_cross_ledger_checker
 from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.judge import build_limit_checker, show_events
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -70,11 +69,12 @@ def _compute_from_trace(run: RunFacts, limit: Expectation) -> MetricReading:
     """Feed the trace to a checker of the limit, and take the value that it observed."""
     folds = Folds(run.scenario)
     folds.get_or_create(InteropSource).measures = measure_interoperability(run.result)
-    checker = (
-        build_cross_ledger_checker(limit, run.scenario)
-        if run.ledgers
-        else build_limit_checker(limit, run.scenario, folds)
-    )
+    if run.ledgers:
+        from ipchain.checkers.cross_ledger import several_ledgers  # noqa: PLC0415 - one ledger does not need it
+
+        checker = several_ledgers.build_cross_ledger_checker(limit, run.scenario)
+    else:
+        checker = build_limit_checker(limit, run.scenario, folds)
     show_events([checker], run.trace.compact, attach_meters(folds, run.trace))
 
     verdict = checker.evaluate(run.end_us)

@@ -37,7 +37,6 @@ from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.summary import combine_summaries
 from ipchain.scenario.checking.estimate import RunCostEstimate, estimate_run_cost, sum_sequential_costs
-from ipchain.scenario.describing.explain import format_timeline
 from ipchain.scenario.loader import load_all_cells
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_tolerance_by_ledger, format_consensus_models
@@ -70,8 +69,7 @@ def print_plan(
             print(escape_controls(f"{scenario.title} ({run.scenario})"))
             print(f"  {describe_tolerance_by_ledger(scenario)}")
             print(f"  {len(scenario.expect)} expectations, {format_run_time(scenario.duration_us)} simulated")
-            for line in format_timeline(scenario):
-                print(escape_controls(f"  {line}"))
+            _print_timeline(scenario)
         print(f"  seed {run.seed}")
     for comparison in comparisons:
         _print_comparison_plan(comparison)
@@ -91,6 +89,12 @@ def _print_comparison_plan(comparison: PlannedComparison) -> None:
     for line in describe_comparison(comparison.plan):
         print(escape_controls(f"  {line}"))
     print(f"  now: {len(comparison.cells)} cells, {len(comparison.seeds)} seeds")
+    _print_timeline(scenario)
+
+
+def _print_timeline(scenario: Scenario) -> None:
+    from ipchain.scenario.describing.explain import format_timeline  # noqa: PLC0415 - only for --dry-run
+
     for line in format_timeline(scenario):
         print(escape_controls(f"  {line}"))
 

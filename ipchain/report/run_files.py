@@ -16,7 +16,7 @@ from ipchain.answers.causes import Causes, find_all_causes
 from ipchain.diagram.model import Diagram
 from ipchain.encoding import encode
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.explanation import explain_violation
+from ipchain.experiment.consensus_violations import list_consensus_violations
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.ledger.transaction import SignedTransaction
@@ -178,11 +178,19 @@ def _try_render_pages(
 ) -> tuple[dict[str, bytes], Diagram | None, Exception | None]:
     """Return the pages and their data by file name, the diagram of a violation, and the error if rendering failed."""
     try:
-        diagram = explain_violation(run.result)
+        diagram = _draw_violation(run.result)
         render = _render_several_ledgers if run.ledgers else _render_single_ledger
         return render(run, summary, language, diagram), diagram, None
     except Exception as error:  # noqa: BLE001 - the caller raises it once the other files are saved
         return {}, None, error
+
+
+def _draw_violation(result: Result) -> Diagram | None:
+    if not list_consensus_violations(result):
+        return None
+    from ipchain.experiment.explanation import explain_violation  # noqa: PLC0415 - most runs have no violation
+
+    return explain_violation(result)
 
 
 def _render_single_ledger(

@@ -4,10 +4,11 @@ A packed right takes a third of the memory and is unpacked on access. Offices th
 share their rights too, and do not pack them.
 """
 
-from collections.abc import Iterator, MutableMapping, Sequence
+from collections.abc import Iterator, Mapping, MutableMapping, Sequence
 from dataclasses import fields
 from datetime import date
 from fractions import Fraction
+from functools import cache
 from itertools import islice
 from types import GenericAlias
 from typing import Any, Final, cast, get_type_hints, overload
@@ -213,17 +214,22 @@ def _decode_fraction(_kind: type, value: Any) -> Fraction:
 
 def _find_cycle(name: str) -> LifeCycle | None:
     """Find a life-cycle table by name, or return None. The tables for unknown law are built on first use."""
-    return _CYCLES.get(name) or next(
+    return _index_cycles().get(name) or next(
         (cycle for cycle in map(build_unknown_law_cycle, Kind) if cycle.name == name), None
     )
 
 
-_CYCLES: Final = {
-    cycle.name: cycle
-    for tables in LIFE_CYCLE_TABLES.values()
-    for base_cycle in tables.values()
-    for cycle in (base_cycle, get_import_table(base_cycle))
-}
+@cache
+def _index_cycles() -> Mapping[str, LifeCycle]:
+    """Index the life-cycle tables by name. The import tables are slow to build, and most runs never need them."""
+    return {
+        cycle.name: cycle
+        for tables in LIFE_CYCLE_TABLES.values()
+        for base_cycle in tables.values()
+        for cycle in (base_cycle, get_import_table(base_cycle))
+    }
+
+
 _PackedPart: Final = _define_packed_struct(RegisterPart, cycle=str)
 _PackedParts: Final = GenericAlias(tuple, (_PackedPart, ...))
 _PackedRight: Final = _define_packed_struct(Right, parts=_PackedParts, tacit=_PackedParts)

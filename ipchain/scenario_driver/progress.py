@@ -1,9 +1,9 @@
 """Reports the progress of a run at regular intervals, and ends a run that exceeds its budget of events."""
 
 from collections.abc import Callable, Iterable
-from typing import Final, Protocol
+from typing import Final, NamedTuple, Protocol
 
-from ipchain.names import Micros
+from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import Action, RecurringAction, StopRun
 from ipchain.trace import Requested, Trace
@@ -12,6 +12,19 @@ REPORTS_PER_RUN: Final = 200
 
 ReportProgress = Callable[[Micros], None]
 """Called with the time of the run. It may raise StopRun."""
+
+
+class BudgetWatchdog(NamedTuple):
+    """A `ReportProgress` that displays nothing and only enforces the budget of real time.
+
+    The growing trace calls it often enough for that, so it is scheduled at most once in a simulated second.
+    """
+
+    check: ReportProgress
+
+    def __call__(self, now: Micros) -> None:
+        """Raise StopRun if the run is over its budget."""
+        self.check(now)
 
 
 class ClockedRun(Protocol):
@@ -40,6 +53,8 @@ def watch_progress(
     """
     interval = max(1, world.scenario.duration_us // REPORTS_PER_RUN)
     budget = world.scenario.budget.events
+    if isinstance(progress, BudgetWatchdog) and budget is None:
+        interval = max(interval, SECOND)
     stop_reason = ""
 
     def call_progress(now: Micros, *_: object) -> None:

@@ -7,7 +7,7 @@ before the record is durable. Inputs wait in the inbox while disk or processor w
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import Final, Protocol
+from typing import TYPE_CHECKING, Final, Protocol
 
 from ipchain.adversary.byzantine_office import ByzantineOffice
 from ipchain.consensus.core import (
@@ -22,7 +22,6 @@ from ipchain.consensus.core import (
     Send,
     SetTimer,
 )
-from ipchain.diagram.recording import MessageRecording
 from ipchain.encoding import size_bytes
 from ipchain.errors import invariant
 from ipchain.names import Height, Micros, OfficeId
@@ -50,6 +49,9 @@ from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.service_queue import Receiver
 from ipchain.simulation.short_trace import ShortTrace
 from ipchain.trace import NEVER, Lost, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped, Sent, Trace
+
+if TYPE_CHECKING:
+    from ipchain.diagram.recording import MessageRecording
 
 Input = Callable[[Micros], Effects]
 """A call into the office, made when the office is free."""

@@ -7,13 +7,12 @@ a trace; the checkers judge it.
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from msgspec.structs import replace
 
 from ipchain.adversary.byzantine_office import ByzantineOffice
 from ipchain.consensus.core import CoreStatus, Effect, Message
-from ipchain.diagram.recording import MessageRecording
 from ipchain.identity.confidential import IdealTexts
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
@@ -68,6 +67,9 @@ from ipchain.trace import (
     Trace,
     Watcher,
 )
+
+if TYPE_CHECKING:
+    from ipchain.diagram.recording import MessageRecording
 
 _FEW_OFFICES: Final = 7
 
@@ -234,7 +236,7 @@ class SimulatedWorld:
         """Add listeners to the trace."""
         self.trace.listen(listeners)
 
-    def record_messages(self, recording: MessageRecording) -> None:
+    def record_messages(self, recording: "MessageRecording") -> None:
         """Let the offices report each message and input. Call it before the run; the trace stays the same."""
         for host in self.hosts.values():
             host.recording = recording

@@ -170,7 +170,11 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
         ),
         ("run healthy --set consensus.model=pbft", "ipchain.consensus.raft.core ipchain.consensus.hotstuff.core rich"),
         ("run healthy", "ipchain.report.comparison networkx ipchain.node multiprocessing asyncio"),
-        ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data jinja2 joblib"),
+        (
+            "run healthy --seed 2",
+            "ipchain.diagram.recording ipchain.checkers.cross_ledger.links ipchain.scenario.describing.explain",
+        ),
+        ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data ipchain.diagram.recording jinja2 joblib"),
     ],
 )
 @pytest.mark.usefixtures("unmeasured_subprocesses")

@@ -14,7 +14,7 @@ from msgspec import Struct
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.explanation import CONSENSUS_GUARANTEES
+from ipchain.experiment.consensus_violations import CONSENSUS_GUARANTEES
 from ipchain.experiment.runner import Signatures, run_without_metrics
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import PluginError
