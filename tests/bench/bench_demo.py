@@ -1,4 +1,4 @@
-"""Compare the CPU time of `make demo` with that of `ipchain run cable-cut` at a5fcb29b. `make bench` prints it.
+"""Compare the CPU time of `make demo` with that of `ipchain run cable-cut` at a5fcb29b. `make bench-all` prints it.
 
     python tests/bench/bench_demo.py            # medians of 9 rounds
     python tests/bench/bench_demo.py --quick    # one round
@@ -10,11 +10,9 @@ The exit code is 1 if the ratio is above 0.7.
 import argparse
 import statistics
 import sys
-import tempfile
 from pathlib import Path
 
-from bench_commands import Side
-from bench_engine import ROOT, checkout
+from sides import Side, open_sides
 
 DEMO = ("run", "tour", "--signatures", "ed25519")
 BASELINE = ("run", "cable-cut")
@@ -25,14 +23,11 @@ ROUNDS = 9
 
 def measure_cpu_seconds(current: Side, baseline: Side, rounds: int) -> tuple[float, float]:
     """Return the median CPU time of the demo and of the baseline."""
-    current.warm_up()
-    baseline.warm_up()
-
     demo_times = []
     baseline_times = []
     for _ in range(rounds):
-        demo_times.append(current.cost(DEMO).processor_s)
-        baseline_times.append(baseline.cost(BASELINE).processor_s)
+        demo_times.append(current.measure_command(DEMO).processor_s)
+        baseline_times.append(baseline.measure_command(BASELINE).processor_s)
     return statistics.median(demo_times), statistics.median(baseline_times)
 
 
@@ -43,9 +38,7 @@ def main() -> int:
     arguments = parser.parse_args()
     rounds = 1 if arguments.quick else ROUNDS
 
-    with checkout(arguments.against) as baseline_tree, tempfile.TemporaryDirectory(prefix="ipchain-bench-") as bytecode:
-        current = Side(ROOT, Path(bytecode))
-        baseline = Side(baseline_tree, Path(bytecode))
+    with open_sides(arguments.against) as (current, baseline):
         demo_s, baseline_s = measure_cpu_seconds(current, baseline, rounds)
 
     ratio = demo_s / baseline_s

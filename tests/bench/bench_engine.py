@@ -1,7 +1,7 @@
-"""How fast the simulator decides under each model, beside another commit in the same run. `make bench` prints it.
+"""How fast the simulator decides under each model, beside another commit in the same run. `make bench-all` prints it.
 
-    make bench                      # six models, 4 to 128 offices, against the release; some minutes
-    make bench SMOKE=--quick        # the same table from one short round each
+    python tests/bench/bench_engine.py           # six models, 4 to 128 offices, against release 0.1.0; some minutes
+    python tests/bench/bench_engine.py --quick   # the same table from one short round each
     python tests/bench/bench_engine.py --models hotstuff --sizes 16          # one line
     python tests/bench/bench_engine.py --against HEAD~1                      # a commit, or a folder with `ipchain/`
     python tests/bench/bench_engine.py --part shares --models pbft --sizes 4
@@ -23,56 +23,40 @@ import signal
 import statistics
 import subprocess
 import sys
-import tempfile
 import time
 from collections import Counter
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from collections.abc import Callable
+from contextlib import ExitStack
 from dataclasses import fields
 from fractions import Fraction
 from pathlib import Path
 from types import FrameType
 
+from sides import FIRST_RELEASE, ROOT, checkout
+
 import ipchain
-from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.runner import run
+from ipchain.experiment.runner import Result, run
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.trace import BlockCommitted, Requested, Sent
 
 try:
-    from ipchain.checkers.judge import build_checkers, build_listeners, combine_verdicts
-    from ipchain.experiment.generated_scenarios import (
-        build_filing_load,
-        build_uniform_network,
-        generate_office_codes,
-        generate_scenario,
-    )
-    from ipchain.scenario_driver.distributions import build_exponential_table, build_normal_table
-    from ipchain.simulation.world import SimulatedWorld
-except ImportError:  # the names of the release
-    from ipchain.experiment.synthetic import filings as build_filing_load
-    from ipchain.experiment.synthetic import office_codes as generate_office_codes
-    from ipchain.experiment.synthetic import synthetic as generate_scenario
-    from ipchain.experiment.synthetic import uniform_network as build_uniform_network
-    from ipchain.staging.quantiles import exponential as build_exponential_table
-    from ipchain.staging.quantiles import normal as build_normal_table
+    from ipchain.experiment import generated_scenarios
+except ImportError:  # release 0.1.0
+    from ipchain.experiment import synthetic as generated_scenarios
 
-    from ipchain.checkers.judge import checkers_for as build_checkers
-    from ipchain.checkers.judge import overall as combine_verdicts
-    from ipchain.checkers.judge import watcher as build_listeners
-    from ipchain.simulation.world import World as SimulatedWorld
 
-try:  # each side judges as its `run` does: after the run, or while it goes on
-    from ipchain.checkers.judge import show_events
-    from ipchain.scenario_driver.gc_pause import gc_paused
-except ImportError:
-    show_events = None
+def find_generator(*names: str) -> Callable:
+    """Find a function of `generated_scenarios` under any of the names that it has had."""
+    return next(getattr(generated_scenarios, name) for name in names if hasattr(generated_scenarios, name))
 
-ROOT = Path(__file__).resolve().parents[2]
-RELEASE = "e59e4f6"
+
+build_filing_load = find_generator("build_filing_load", "filings")
+build_uniform_network = find_generator("build_uniform_network", "uniform_network")
+generate_office_codes = find_generator("generate_office_codes", "office_codes")
+generate_scenario = find_generator("generate_scenario", "generated_scenario", "synthetic")
 
 DELAY_US = 250 * MILLISECOND
 SPREAD_US = 50 * MILLISECOND
@@ -119,48 +103,39 @@ def consortium(
     )
 
 
-def simulate(scenario: Scenario) -> tuple[float, SimulatedWorld, bool]:
-    """Seconds, the world afterwards, and whether every guarantee held."""
-    checkers = []
-
-    def watch(verifier):
-        checkers.extend(build_checkers(scenario, verifier))
-        return () if show_events else (build_listeners(checkers),)
-
-    world = SimulatedWorld(scenario, watchers=watch, keep_messages=True)
+def simulate(scenario: Scenario) -> tuple[float, Result]:
+    """Run and judge the scenario without metrics. Return the processor seconds and the result."""
     gc.collect()  # a round does not pay for the one before
     started = time.process_time()
-    world.run()
-    if show_events:
-        with gc_paused():
-            show_events(checkers, world.trace.compact)
-    world.trace.digest()
+    result = run(scenario, measured=False)
     seconds = time.process_time() - started
-    verdicts = [checker.evaluate(scenario.duration_us) for checker in checkers]
-    return seconds, world, combine_verdicts(verdicts) is Finding.HOLDS
+    assert result.ok, "a guarantee did not hold: the figures would mean nothing"
+    return seconds, result
+
+
+def build_busy_scenario(model: str, members: int, decisions: int, per_second: int) -> Scenario:
+    """Build a `consortium` that ends a second after its last decision. It is run once to find that time."""
+    _, result = simulate(consortium(model, members, decisions, per_second))
+    last_us = max(now for now, event in result.trace if type(event) is BlockCommitted)
+    return consortium(model, members, decisions, per_second, ends_us=last_us + SECOND)
 
 
 def play_rounds(model: str, members: int, decisions: int, load_name: str) -> None:
     """One side: name its package, then play a round for each line of input and print the figures."""
     per_second = decisions if load_name == "full" else LIGHT_PER_SECOND
-    warm_up()
-    _, world, _ = simulate(consortium(model, members, decisions, per_second))
-    last_us = max(now for now, event in world.trace if type(event) is BlockCommitted)
-    # Messages after the last decision do not count.
-    scenario = consortium(model, members, decisions, per_second, ends_us=last_us + SECOND)
+    scenario = build_busy_scenario(model, members, decisions, per_second)
     print(json.dumps(ipchain.__file__), flush=True)
     for _ in sys.stdin:
-        del world
-        seconds, world, held = simulate(scenario)
-        assert held, "a guarantee did not hold: the figures would mean nothing"
+        seconds, result = simulate(scenario)
         messages, asked, heights = 0, 0, set()
-        for _, event in world.trace:
+        for _, event in result.trace:
             if type(event) is Sent:
                 messages += len(event.receivers)
             elif type(event) is Requested:
                 asked += 1
             elif type(event) is BlockCommitted and event.entries:
                 heights.add(event.height)
+        del result  # so that the next round does not free it
         assert len(heights) == asked, f"{len(heights)} of {asked} filings were decided in time"
         print(json.dumps({"decided": asked, "rate": asked / seconds, "messages": messages / asked}), flush=True)
 
@@ -198,29 +173,9 @@ class Side:
         return json.loads(line) if line else sys.exit(f"The package in {self._folder} failed; see the error above.")
 
 
-@contextmanager
-def checkout(against: str) -> Iterator[Path]:
-    """The folder of this name, or else a temporary one with the files of this commit."""
-    if (Path(against) / "ipchain").is_dir():
-        yield Path(against).resolve()
-        return
-    archive = subprocess.run(
-        ["git", "-C", ROOT, "archive", "--end-of-options", against], check=False, capture_output=True
-    )
-    if archive.returncode:
-        sys.exit(
-            f"{against} is neither a folder with `ipchain/` nor a commit of this clone.\n"
-            "In a shallow clone, run `git fetch --unshallow`. Or name another with --against COMMIT_OR_FOLDER."
-        )
-    with tempfile.TemporaryDirectory(prefix="ipchain-bench-") as folder:
-        subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
-        yield Path(folder).resolve()
-
-
 def warm_up() -> None:
-    """Tables that a process computes once: neither side pays for them."""
-    build_normal_table()
-    build_exponential_table()
+    """Compute the tables that a process needs only once."""
+    simulate(consortium("raft", 4, 4, 4))
 
 
 def shares(model: str, members: int, decisions: int) -> None:
@@ -305,7 +260,7 @@ def table(against: str, models: list[str], sizes: list[int], load_name: str, rou
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--against", default=RELEASE, metavar="COMMIT_OR_FOLDER", help="default: the release")
+    parser.add_argument("--against", default=FIRST_RELEASE, metavar="COMMIT_OR_FOLDER", help="default: 0.1.0")
     parser.add_argument("--models", default=",".join(DECISIONS))
     parser.add_argument("--sizes", default=",".join(SIZES), help="how many offices")
     parser.add_argument("--load", choices=("full", "light"), default="full")

@@ -11,14 +11,20 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 
+def build_arguments(share):
+    """Build the arguments of `ipchain` for this share of the year."""
+    hours = round(share * 365 * 24)
+    shortened = ("--set", f"duration={hours + 7} h", "--set", f"load.filings.until={hours} h")
+    return ("run", "year-of-madrid", "--allow-large", *shortened)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("share", type=float, help="of the year")
-    hours = round(parser.parse_args().share * 365 * 24)
+    arguments = build_arguments(parser.parse_args().share)
     with TemporaryDirectory() as runs:
-        command = [sys.executable, "-m", "ipchain", "run", "year-of-madrid", "--allow-large", "--runs", runs]
-        shortened = ["--set", f"duration={hours + 7} h", "--set", f"load.filings.until={hours} h"]
-        code = subprocess.run([*command, *shortened], check=False).returncode
+        command = [sys.executable, "-m", "ipchain", *arguments, "--runs", runs]
+        code = subprocess.run(command, check=False).returncode
         disk = sum(file.stat().st_size for file in Path(runs).rglob("*") if file.is_file())
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     print(

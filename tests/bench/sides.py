@@ -1,0 +1,103 @@
+"""The two sides of a benchmark: this tree, and another commit. Each runs in processes of its own."""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import NamedTuple
+
+ROOT = Path(__file__).resolve().parents[2]
+FIRST_RELEASE = "e59e4f6"
+LAST_RELEASE = "a5fcb29b"
+
+PHASES_FILE = "phases.json"
+"""A command may leave the processor time of its phases in this file."""
+
+
+class Cost(NamedTuple):
+    """What a command took. Processor time includes its workers. A MB is a million bytes."""
+
+    processor_s: float
+    wall_s: float
+    megabytes: float
+    run_s: float = 0
+    measure_s: float = 0
+    report_s: float = 0
+
+
+class Side(NamedTuple):
+    """A folder with `ipchain/`, and the folder for its bytecode."""
+
+    tree: Path
+    bytecode: Path
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """The environment in which Python takes this side's package, without the user's settings."""
+        ignored = ("IPCHAIN_", "PYTHONDONTWRITEBYTECODE")
+        environment = {name: value for name, value in os.environ.items() if not name.startswith(ignored)}
+        environment.pop("CI", None)
+        return environment | {"PYTHONPATH": str(self.tree), "PYTHONPYCACHEPREFIX": str(self.bytecode)}
+
+    def warm_up(self) -> None:
+        """Compile the bytecode and templates, so that no measured command pays for them."""
+        compile_all = [sys.executable, "-m", "compileall", "-q", self.tree / "ipchain"]
+        subprocess.run(compile_all, env=self.environment, check=True)
+        self.measure_command(("run", "healthy"))  # compiles libraries and templates
+
+    def measure_command(self, arguments: Sequence[str], program: Sequence[str] = ("-m", "ipchain")) -> Cost:
+        """Run the command once in an empty folder. `program` tells Python how to start it."""
+        command = [sys.executable, *program, *arguments]
+        with tempfile.TemporaryDirectory(prefix="ipchain-bench-") as folder, tempfile.TemporaryFile("w+") as output:
+            started_s = time.monotonic()
+            process = subprocess.Popen(command, cwd=folder, env=self.environment, stdout=output, stderr=output)
+            _, status, usage = os.wait4(process.pid, 0)
+            wall_s = time.monotonic() - started_s
+            process.returncode = os.waitstatus_to_exitcode(status)
+            if process.returncode not in {0, 3}:  # 3: a short campaign or comparison does not reach everything
+                output.seek(0)
+                sys.exit(f"{output.read()}\nipchain {' '.join(arguments)} in {self.tree}: exit {process.returncode}")
+            phases_file = Path(folder, PHASES_FILE)
+            phases_s = json.loads(phases_file.read_text()) if phases_file.exists() else ()
+
+        peak_bytes = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
+        return Cost(usage.ru_utime + usage.ru_stime, wall_s, peak_bytes / 1_000_000, *phases_s)
+
+
+@contextmanager
+def open_sides(against: str) -> Iterator[list[Side]]:
+    """Yield this tree and, unless `against` is "none", that commit or folder. Both are warmed up."""
+    with ExitStack() as stack:
+        trees = [ROOT] if against == "none" else [ROOT, stack.enter_context(checkout(against))]
+        bytecode = os.environ.get("PYTHONPYCACHEPREFIX")
+        if not bytecode:
+            bytecode = stack.enter_context(tempfile.TemporaryDirectory(prefix="ipchain-bench-"))
+
+        sides = [Side(tree, Path(bytecode).resolve()) for tree in trees]
+        for side in sides:
+            side.warm_up()
+        yield sides
+
+
+@contextmanager
+def checkout(against: str) -> Iterator[Path]:
+    """The folder of this name, or else a temporary one with the files of this commit."""
+    if (Path(against) / "ipchain").is_dir():
+        yield Path(against).resolve()
+        return
+    archive = subprocess.run(
+        ["git", "-C", ROOT, "archive", "--end-of-options", against], check=False, capture_output=True
+    )
+    if archive.returncode:
+        sys.exit(
+            f"{against} is neither a folder with `ipchain/` nor a commit of this clone.\n"
+            "In a shallow clone, run `git fetch --unshallow`. Or name another with --against COMMIT_OR_FOLDER."
+        )
+    with tempfile.TemporaryDirectory(prefix="ipchain-bench-") as folder:
+        subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
+        yield Path(folder).resolve()
