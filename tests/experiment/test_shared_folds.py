@@ -61,6 +61,7 @@ def test_each_entry_is_folded_once_for_limits_and_figures(played, monkeypatch, m
 
 def test_a_measured_result_keeps_no_fold_and_gives_the_same_record(played):
     result = played()
+    assert result.measurements  # a small run is measured now
     assert not list(result.folds)
     assert record_of(result) == record_of(played(measured="later"))
 
