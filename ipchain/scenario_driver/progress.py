@@ -1,7 +1,9 @@
 """Reports the progress of a run at regular intervals, and ends a run that exceeds its budget of events."""
 
 from collections.abc import Callable, Iterable
-from typing import Final, NamedTuple, Protocol
+from typing import Final, Protocol
+
+from msgspec import Struct
 
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
@@ -14,7 +16,7 @@ ReportProgress = Callable[[Micros], None]
 """Called with the time of the run. It may raise StopRun."""
 
 
-class BudgetWatchdog(NamedTuple):
+class BudgetWatchdog(Struct, frozen=True):
     """A `ReportProgress` that displays nothing and only enforces the budget of real time.
 
     The growing trace calls it often enough for that, so it is scheduled at most once in a simulated second.
