@@ -6,8 +6,8 @@
     python tests/bench/bench_speed.py --quick            # one round, and no instruction counts
 
 Timing noise hides a slow rise in cost, and instruction counts show it. Valgrind's cachegrind counts them, but is about
-50 times slower than a plain run, so whole commands are only timed. The sides take turns. Times are medians, and their
-ratio is the median of the ratios within each round. A ratio above 1 means that this tree is faster.
+50 times slower than a plain run, so whole commands are only timed. The sides take turns in short slices. Times are
+medians, and their ratio is the median of the ratios within each round. Above 1, this tree is faster.
 """
 
 import argparse
@@ -24,7 +24,7 @@ from pathlib import Path
 import bench_madrid
 import short_workloads
 from short_workloads import FUZZ, WORKLOADS
-from sides import LAST_RELEASE, Side, open_sides
+from sides import LAST_RELEASE, Side, open_sides, run_in_slices
 
 COMMANDS = {
     "cable-cut": ("`ipchain run cable-cut`", ("run", "cable-cut")),
@@ -37,55 +37,35 @@ TITLES = {name: title for name, (title, _) in (WORKLOADS | COMMANDS).items()}
 CACHEGRIND = ("valgrind", "--tool=cachegrind", "--cache-sim=no", "--quiet", "--cachegrind-out-file=%p.counts")
 
 
-def run_short_workloads(side: Side, names: Sequence[str], folder: str, *, counts: bool = False) -> list[dict]:
-    """Run those of the named workloads that are short, in one process, and return what it prints of each."""
-    if WORKLOADS.keys().isdisjoint(names):
-        return []
-    command = [sys.executable, short_workloads.__file__, *names]
-    process = subprocess.run(
-        [*CACHEGRIND, *command, "--fork"] if counts else command,
-        cwd=folder,
-        env=side.environment | {"PYTHONHASHSEED": "0"},  # the seed changes the number of collisions in dictionaries
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    if process.returncode:
-        sys.exit(f"{process.stderr}\nThe workloads failed in {side.tree}.")
-    return [json.loads(line) for line in process.stdout.splitlines()]
+def measure_round(sides: Sequence[Side], names: Sequence[str]) -> list[dict[str, float]]:
+    """Run each workload once, and return for each side the processor seconds by name."""
+    seconds_by_side = []
+    for finished in run_in_slices(sides, (short_workloads.__file__, *names)):
+        reports = map(json.loads, finished.output.splitlines())
+        seconds_by_side.append({report["name"]: report["seconds"] for report in reports})
 
-
-def measure_seconds(side: Side, names: Sequence[str]) -> dict[str, float]:
-    """Run each workload once, and return its processor time by name."""
-    with tempfile.TemporaryDirectory(prefix="ipchain-bench-") as folder:
-        seconds = {report["name"]: report["seconds"] for report in run_short_workloads(side, names, folder)}
-    for name, (_, arguments) in COMMANDS.items():
-        if name in names:
-            seconds[name] = side.measure_command(arguments).processor_s
-    return seconds
+    for name in filter(COMMANDS.__contains__, names):
+        _, arguments = COMMANDS[name]
+        for seconds, finished in zip(seconds_by_side, run_in_slices(sides, ("-m", "ipchain", *arguments)), strict=True):
+            seconds[name] = finished.processor_s
+    return seconds_by_side
 
 
 def count_instructions(side: Side, names: Sequence[str]) -> dict[str, int]:
     """Count the instructions of the short workloads, by name."""
+    command = [*CACHEGRIND, sys.executable, short_workloads.__file__, *names, "--fork"]
+    environment = side.environment | {"PYTHONHASHSEED": "0"}  # the seed changes the collisions in dictionaries
     with tempfile.TemporaryDirectory(prefix="ipchain-bench-") as folder:
+        process = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
+        if process.returncode:
+            sys.exit(f"{process.stderr}\nThe workloads failed under valgrind in {side.tree}.")
 
         def read_count(process_id: int) -> int:
             counts = Path(folder, f"{process_id}.counts").read_bytes()
             return int(re.search(rb"^summary: (\d+)", counts, re.MULTILINE)[1])
 
-        reports = run_short_workloads(side, names, folder, counts=True)
+        reports = map(json.loads, process.stdout.splitlines())
         return {report["name"]: read_count(report["after"]) - read_count(report["before"]) for report in reports}
-
-
-def measure_rounds(sides: Sequence[Side], names: Sequence[str], rounds: int) -> list[list[dict[str, float]]]:
-    """Return the times of each round, for each side."""
-    rounds_by_side = [[] for _ in sides]
-    turns = list(zip(sides, rounds_by_side, strict=True))
-    for _ in range(rounds):
-        for side, side_rounds in turns:
-            side_rounds.append(measure_seconds(side, names))
-        turns.reverse()
-    return rounds_by_side
 
 
 def format_instructions(ours: int | None, theirs: int | None) -> str:
@@ -102,7 +82,7 @@ def format_seconds(ours: Sequence[float], theirs: Sequence[float]) -> str:
 
 def print_table(sides: Sequence[Side], names: Sequence[str], rounds: int, *, counts_instructions: bool) -> None:
     # The timed rounds come first: they compile whatever bytecode is still missing, which would add to the counts.
-    our_rounds, their_rounds = measure_rounds(sides, names, rounds)
+    our_rounds, their_rounds = zip(*(measure_round(sides, names) for _ in range(rounds)), strict=True)
     our_counts, their_counts = (count_instructions(side, names) if counts_instructions else {} for side in sides)
 
     print(f"| Workload | Million instructions | then | Ratio | Processor seconds | then | Ratio |\n|{' --- |' * 7}")

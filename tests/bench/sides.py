@@ -2,6 +2,7 @@
 
 import json
 import os
+import signal
 import subprocess
 import sys
 import tempfile
@@ -17,6 +18,9 @@ LAST_RELEASE = "a5fcb29b"
 
 PHASES_FILE = "phases.json"
 """A command may leave the processor time of its phases in this file."""
+
+SLICE_S = 0.1
+"""How long one side runs before it is the other's turn."""
 
 
 class Cost(NamedTuple):
@@ -67,6 +71,54 @@ class Side(NamedTuple):
 
         peak_bytes = usage.ru_maxrss * (1 if sys.platform == "darwin" else 1024)
         return Cost(usage.ru_utime + usage.ru_stime, wall_s, peak_bytes / 1_000_000, *phases_s)
+
+
+class Finished(NamedTuple):
+    """A process that has ended, with what it printed to standard output."""
+
+    processor_s: float
+    output: str
+
+
+def run_in_slices(sides: Sequence[Side], arguments: Sequence[str]) -> list[Finished]:
+    """Run Python with these arguments on each side, in an empty folder. The program must start no workers.
+
+    On a shared computer, the processor time of equal work varies by a third within seconds. So the processes take turns
+    in short slices, and meet the same conditions.
+    """
+    with ExitStack() as stack:
+        processes = {}
+        for side in sides:
+            folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="ipchain-bench-")))
+            with (folder / "stdout").open("w") as stdout, (folder / "stderr").open("w") as stderr:
+                command = [sys.executable, *arguments]
+                process = subprocess.Popen(command, cwd=folder, env=side.environment, stdout=stdout, stderr=stderr)
+            stack.callback(process.kill)  # a stopped process would outlive an interrupt
+            os.kill(process.pid, signal.SIGSTOP)
+            processes[folder] = process
+
+        finished = {}
+        while len(finished) < len(processes):
+            for side, (folder, process) in zip(sides, processes.items(), strict=True):
+                if folder in finished or (processor_s := _run_slice(process)) is None:
+                    continue
+                finished[folder] = Finished(processor_s, (folder / "stdout").read_text())
+                if process.returncode not in {0, 3}:  # 3: a short campaign does not reach everything
+                    errors = (folder / "stderr").read_text()
+                    sys.exit(f"{finished[folder].output}{errors}\nExit {process.returncode} in {side.tree}.")
+        return [finished[folder] for folder in processes]
+
+
+def _run_slice(process: subprocess.Popen) -> float | None:
+    """Let a stopped process run for one slice. Return its processor seconds if it has ended."""
+    os.kill(process.pid, signal.SIGCONT)
+    time.sleep(SLICE_S)
+    process_id, status, usage = os.wait4(process.pid, os.WNOHANG)
+    if not process_id:
+        os.kill(process.pid, signal.SIGSTOP)
+        return None
+    process.returncode = os.waitstatus_to_exitcode(status)
+    return usage.ru_utime + usage.ru_stime
 
 
 @contextmanager
