@@ -94,6 +94,18 @@ def format_metric_value(value: Fraction, unit: Unit) -> str:
             return format_truncated_number(value)
 
 
+def truncate_metric_value(value: Fraction, unit: Unit) -> Fraction:
+    """Return the value that `format_metric_value` shows."""
+    step = Fraction(1, 1_000)
+    if unit == "share":
+        step = Fraction(1, 10_000)
+    elif unit == "bytes":
+        step *= next((unit_bytes for unit_bytes, _ in LARGE_SIZES if value >= unit_bytes), 1)
+    elif unit == "time":
+        step *= next((unit_us for unit_us in (HOUR, SECOND) if value >= unit_us), MILLISECOND)
+    return value // step * step
+
+
 def format_truncated_number(value: Fraction) -> str:
     """Format a number, truncated to three decimals: `12`, `3.125`."""
     if value < 0:

@@ -8,19 +8,18 @@ import pytest
 
 import ipchain
 from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.judge import CandidateJudge, RunsMissing
-from ipchain.experiment.comparisons.comparison import compare
-from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.experiment.advice.judge import CandidateJudge
+from ipchain.experiment.advice.register import meets_needs
 from ipchain.report.advice import wording
 from ipchain.report.advice.sheet import render_advice_page
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs.model import CandidateDesign, Trial
-from ipchain.scenario.needs.reading import load_needs, parse_needs
+from ipchain.scenario.needs.reading import load_needs
 from ipchain.scenario.needs.table import NEEDS
 from ipchain.scenario.needs.trials import build_comparison_text
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
-from drawn_needs import against_replays
+from drawn_needs import against_replays, ask
 
 FILES = {
     "witness": {
@@ -43,26 +42,8 @@ def advised(name):
     return ipchain.advise(FILES[name], jobs=1)
 
 
-def asked(text, question):
-    """The answer to one question to the adviser, with only the runs that it needs."""
-    needs, runs = parse_needs(text, "x")[0], {}
-    judge = CandidateJudge(needs, runs)
-    while True:
-        try:
-            return question(judge, needs)
-        except RunsMissing:
-            for trial, seed in judge.missing_runs:
-                (run,) = compare(
-                    load_text(build_comparison_text(needs, {trial: ()})), seeds=[seed], where=WorkerPool(1)
-                ).runs
-                runs[trial.name, seed] = run
-            judge.missing_runs.clear()
-
-
 def outcome(text, model, need, remedies=()):
-    return asked(
-        text, lambda judge, needs: judge.judge_need(needs, CandidateDesign(model), frozenset(remedies), NEEDS[need])
-    )
+    return ask(text, lambda judge: judge.judge_need(CandidateDesign(model), frozenset(remedies), NEEDS[need]))
 
 
 @pytest.mark.slow
@@ -145,14 +126,15 @@ def test_a_change_below_the_limit_of_theory_is_found():
     filings = ", ".join(f"{code}: {1600 - 100 * place}" for place, code in enumerate(codes))
     text = f"filings: {{{filings}}}\nneeds: {{down: 1, wait_in_trouble: 15 s}}"
 
-    def changes(judge, needs):
-        harder = [needs.with_need("down", count) for count in range(2, 7)]
+    def changes(judge):
+        pbft = CandidateDesign("pbft")
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(type(needs), "candidates", (CandidateDesign("pbft"),))
-            found = Adviser(judge).find_register_changes(CandidateDesign("pbft"), "down")
-        return found, next(one.count("down") for one in harder if not judge.meets_needs(one, CandidateDesign("pbft")))
+            patch.setattr(type(judge.needs), "candidates", (pbft,))
+            found = Adviser(judge.runs).find_register_changes("pbft", ["down"])
+        judges = {count: CandidateJudge(judge.needs.with_need("down", count), judge.runs) for count in range(2, 7)}
+        return found, next(count for count, harder_judge in judges.items() if not meets_needs(harder_judge, pbft))
 
-    found, first_miss = asked(text, changes)
+    found, first_miss = ask(text, changes)
 
     assert [one.value for one in found] == [first_miss]
     assert 2 < first_miss <= 5

@@ -10,8 +10,8 @@ import ipchain
 from ipchain.api.scenario_data import to_yaml_data
 from ipchain.experiment.advice.choice import Adviser
 from ipchain.experiment.advice.decisions import VotingRuleEvaluator
-from ipchain.experiment.advice.judge import CandidateJudge
 from ipchain.experiment.advice.search import advise
+from ipchain.experiment.advice.trial_runs import TrialRuns
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice.sheet import render_advice_page
@@ -50,9 +50,7 @@ def test_unanimity_is_excluded_for_lapsing_and_the_exclusion_replays(tmp_path):
 
 def decided(file):
     """Advice on the voting rule alone, which takes no run."""
-    return Adviser(
-        CandidateJudge(parse_needs(format_yaml_document(to_yaml_data(file)), "t")[0], {})
-    ).voting_rule_advice()
+    return Adviser(TrialRuns(parse_needs(format_yaml_document(to_yaml_data(file)), "t")[0], {})).voting_rule_advice()
 
 
 def figures(row):

@@ -1,6 +1,6 @@
 """Checks advice against arithmetic that shares no code with it, and times it.
 
-    python tests/campaign/drawn_needs.py drawn --seeds 1-40     drawn needs files; every exclusion is replayed
+    python tests/campaign/drawn_needs.py drawn --seeds 1-40     drawn needs files; exclusions replayed, changes written in
     python tests/campaign/drawn_needs.py quotas --seeds 1-30    drawn voting needs, against an enumeration of quotas
     python tests/campaign/drawn_needs.py steady --seeds 1-8     the shipped files under other seeds and default timers
     python tests/campaign/drawn_needs.py time [--beside FILE]   processor time, and that of `python FILE NEEDS FOLDER`
@@ -9,6 +9,7 @@ The exit code is 1 if anything is wrong, a choice changes, or a time is beyond i
 """
 
 import argparse
+import json
 import random
 import resource
 import subprocess
@@ -19,12 +20,26 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 from drawn_quotas import against_quotas, drawn_votes
+from msgspec.structs import replace
 
 import ipchain
+from ipchain.api.scenario_data import to_yaml_data
+from ipchain.experiment.advice.choice import Adviser
+from ipchain.experiment.advice.judge import CandidateJudge
+from ipchain.experiment.advice.register import choose_register
+from ipchain.experiment.advice.trial_runs import RunsMissing, TrialRuns
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.plan import parse_seeds
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.files import list_shipped_needs
+from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs import timers
+from ipchain.scenario.needs.reading import parse_needs
+from ipchain.scenario.needs.table import NEEDS
+from ipchain.scenario.needs.trials import build_comparison_text, build_trial_keys
+from ipchain.scenario.yaml.writing import format_yaml_document
+from ipchain.sentences.amounts import Amount
 
 GOALS_S = {"six-offices": 15, "twelve-offices": 30, "madrid": 120}
 SAFETY = {"same-ledger", "one-owner", "nothing-lost", "signed-by-its-office"}
@@ -120,12 +135,69 @@ def against_replays(advice):
                 yield f"{result.replay} should show '{result.reason}', and fails {sorted(failed)}"
 
 
+_RUNS_BY_SCENARIO = {}
+
+
+def parse_file(file):
+    """Load needs from the text of a file, or from a mapping with its keys."""
+    needs, problems = parse_needs(file if isinstance(file, str) else format_yaml_document(to_yaml_data(file)), "x")
+    assert needs is not None, problems
+    return needs
+
+
+def run_trial(needs, trial, seed):
+    """Run a trial. Scenarios that differ only in the bounds of their expectations share one run."""
+    keys = build_trial_keys(needs, trial)
+    checks = [expectation["id"] for expectation in keys.get("expect", ())]
+    scenario = json.dumps(keys | {"expect": checks, "seed": seed})
+    if scenario not in _RUNS_BY_SCENARIO:
+        comparison = load_text(build_comparison_text(needs, {trial: ()}))
+        (_RUNS_BY_SCENARIO[scenario],) = compare(comparison, seeds=[seed], where=WorkerPool(1), allow_large=True).runs
+    return replace(_RUNS_BY_SCENARIO[scenario], cell=trial.name)
+
+
+def ask(file, question):
+    """Return the answer to `question(judge)`, with only the runs that it needs."""
+    needs, finished_runs = parse_file(file), {}
+    runs = TrialRuns(needs, finished_runs)
+    while True:
+        try:
+            return question(CandidateJudge(needs, runs))
+        except RunsMissing:
+            finished_runs |= {(trial.name, seed): run_trial(needs, trial, seed) for trial, seed in runs.missing_runs}
+            runs.missing_runs.clear()
+
+
+def write_change(file, change):
+    """Return the file with a change written into it, with the value as the sheet prints it."""
+    dropped_needs = {change.need, *change.also_dropped}
+    needs = {name: value for name, value in file.get("needs", {}).items() if name not in dropped_needs}
+    if change.value:
+        needs[change.need] = Amount(Fraction(change.value).limit_denominator(), NEEDS[change.need].unit).in_language(
+            "en"
+        )
+    return {key: value for key, value in file.items() if key not in dropped_needs} | {"needs": needs}
+
+
+def against_changes(file, register_changes, rule_changes=()):
+    """The changes that do not come true when they are written into the file."""
+    for change in register_changes:
+        chosen = ask(write_change(file, change), choose_register)
+        if (chosen.name if chosen else "") != change.choice:
+            yield f"{change} gives {chosen}"
+    for change in rule_changes:
+        choice = Adviser(TrialRuns(parse_file(write_change(file, change)), {})).voting_rule_advice().choice
+        if choice != change.choice:
+            yield f"{change} gives {choice}"
+
+
 def check_drawn(seeds, draw):
     wrong = exclusions = 0
     for seed in seeds:
         file = draw(seed)
         advice = ipchain.advise(file, jobs=1).data
         faults = [*against_arithmetic(file, advice), *against_replays(advice)]
+        faults += against_changes(file, advice.register.changes, advice.decisions.changes)
         wrong, exclusions = wrong + bool(faults), exclusions + sum("/" in path for path in advice.replays)
         choices = (one.choice or "+".join(one.conflict) for one in (advice.register, advice.decisions))
         print(f"seed {seed}, {len(file['filings'])} offices, {advice.runs} runs:", *choices, flush=True)

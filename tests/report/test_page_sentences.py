@@ -33,7 +33,7 @@ from ipchain.rights.legal_effect import EFFECT_REASONS, Standing
 from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.data.standards import load_standards
-from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, Remedy
+from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, LinkLimit, Remedy
 from ipchain.scenario.needs.rules import COMMON_RULES, LEAD_OFFICE_RULE, OWN_RULE, parse_rule_name
 from ipchain.scenario.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed
 from ipchain.scenario.sections.faults import KeyEvent
@@ -134,6 +134,7 @@ CLOSED_LISTS = {
     "advice.reason-{}": set(get_args(Reason)) - {"", "misses"},
     "clauses.{}": [one.name for one in vars(clauses).values() if isinstance(one, clauses.Clause)],
     "advice.remedy-{}": get_args(Remedy),
+    "advice.limit-{}": set(get_args(LinkLimit)) - {""},
     "advice.title-{}": ["register", "decisions"],
     "advice.column-{}": [
         *("office", "filings", "storage", "traffic", "idle", "processor"),

@@ -9,7 +9,7 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 
 from ipchain.metrics.yearly import YearlyUsage
-from ipchain.scenario.needs.model import Remedy
+from ipchain.scenario.needs.model import LinkLimit, Remedy
 
 FORMAT: Final = "ipchain.advice/1"
 
@@ -26,6 +26,7 @@ class Result(Struct, frozen=True, kw_only=True):
     value: Annotated[int | float | None, Meta(description="the longest wait, the amount a year, or the count")] = None
     bound: Annotated[int | float | None, Meta(description="what the needs allow or ask for; null: anything")] = None
     replay: Annotated[str, Meta(description="the scenario file that fails for this reason")] = ""
+    link_limit: Annotated[LinkLimit, Meta(description="the limit of the links without which the need is met")] = ""
 
 
 class Row(Struct, frozen=True, kw_only=True):
@@ -39,17 +40,20 @@ class Row(Struct, frozen=True, kw_only=True):
     year: Annotated[dict[str, dict[str, YearlyUsage]], Meta(description="what each office pays, by metric")] = {}
     rule: Annotated[dict[str, str], Meta(description="the keys under 'governance', but for the votes")] = {}
     fewest_to_decide: Annotated[int, Meta(description="under a quota of the votes cast, if all others stay away")] = 0
+    timeouts: Annotated[dict[str, str], Meta(description="the timeouts of its trials, also if they are defaults")] = {}
+    also_tried: Annotated[tuple[Remedy, ...], Meta(description="the remedies that were tried and not kept")] = ()
 
 
 class Change(Struct, frozen=True):
     """Another value of one need, and the choice that would follow.
 
-    A `value` of 0 drops the need. `choice` is empty if nothing would fit.
+    A `value` of 0 drops the need, and with it the needs in `also_dropped`. `choice` is empty if nothing would fit.
     """
 
     need: str
     value: Value
     choice: str
+    also_dropped: tuple[str, ...] = ()
 
 
 class Close(Struct, frozen=True):

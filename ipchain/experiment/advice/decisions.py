@@ -65,6 +65,10 @@ class VotingRuleEvaluator:
         names = chain(own_rule, COMMON_RULES, family_rules, (LEAD_OFFICE_RULE,))
         return next((name for name in names if self.meets_needs(needs, name)), "")
 
+    def may_change(self, needs: Needs, choice: str, *, is_harder: bool) -> bool:
+        """Return whether these needs lead to another choice. No search is needed if the choice no longer fits."""
+        return (is_harder and not self.meets_needs(needs, choice)) or self.choose(needs) != choice
+
     def meets_needs(self, needs: Needs, name: str) -> bool:
         """Return whether the rule meets every need."""
         return not any(

@@ -9,11 +9,12 @@ from fractions import Fraction
 from math import floor
 from typing import Final
 
-from ipchain.experiment.advice.judge import CandidateJudge, NeedOutcome, Remedies, build_busy_trial, build_idle_trial
+from ipchain.experiment.advice.judge import CandidateJudge, build_busy_trial, build_idle_trial
+from ipchain.experiment.advice.trial_runs import NeedOutcome
 from ipchain.governance.tally import Ballots
 from ipchain.names import MINUTE, SECOND, YEAR
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX
-from ipchain.scenario.needs.model import CandidateDesign, Needs, ScenarioKeys, Trial
+from ipchain.scenario.needs.model import CandidateDesign, Needs, Remedies, ScenarioKeys, Trial
 from ipchain.scenario.needs.rules import MAJORITY, VotingRule, build_governance_keys, parse_rule_name
 from ipchain.scenario.needs.table import NEEDS, PowerNeed, VotingNeed, advice_sentence
 from ipchain.scenario.needs.trials import (
@@ -90,11 +91,11 @@ def build_budget_replay(judge: CandidateJudge, candidate: CandidateDesign, remed
     It is the idle run if that alone exceeds the budget. Otherwise it is the busy run, with the budget scaled to that
     run's rate of filings.
     """
-    needs = judge.stated_needs
+    needs = judge.needs
     office = needs.smallest_member
     trial = build_busy_trial(needs, candidate, remedies)
     budget = needs.get_int(need)
-    yearly_cost = judge.forecast_yearly_costs(needs, candidate, remedies)[office][need]
+    yearly_cost = judge.forecast_yearly_costs(candidate, remedies)[office][need]
 
     if yearly_cost.idle > budget:
         trial = build_idle_trial(trial)
@@ -102,7 +103,7 @@ def build_budget_replay(judge: CandidateJudge, candidate: CandidateDesign, remed
         expected_bytes = yearly_cost.idle
         reason = advice_sentence("why-idle")
     else:
-        scale = judge.compute_load_scale(trial, office)
+        scale = judge.runs.compute_load_scale(trial, office)
         allowed_bytes = yearly_cost.idle + floor((budget - yearly_cost.idle) / scale)
         expected_bytes = yearly_cost.idle + floor(yearly_cost.filings / scale)
         idle_cost = Amount(Fraction(yearly_cost.idle), "bytes")

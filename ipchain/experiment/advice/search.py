@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from ipchain.errors import ComputerError
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.choice import Adviser
-from ipchain.experiment.advice.judge import CandidateJudge, RunsMissing
+from ipchain.experiment.advice.trial_runs import RunsMissing, TrialRuns
 from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare, rebuild_comparison
 from ipchain.experiment.comparisons.finished_runs import FinishedRun, RunCache
 from ipchain.experiment.comparisons.workers import WorkerPool
@@ -65,15 +65,15 @@ def advise(
     trials: dict[Trial, tuple[int, ...]] = {}
     new_run_count = 0
     pool = where or WorkerPool()
-    judge = CandidateJudge(needs, runs)
-    adviser = Adviser(judge)
+    trial_runs = TrialRuns(needs, runs)
+    adviser = Adviser(trial_runs)
 
     while True:
         try:
             return AdviceWithRuns(adviser.build_advice(len(runs)), needs, trials, tuple(runs.values()), new_run_count)
         except RunsMissing:
-            missing_runs = list(judge.missing_runs)
-            judge.missing_runs.clear()
+            missing_runs = list(trial_runs.missing_runs)
+            trial_runs.missing_runs.clear()
         total = len(runs) + len(missing_runs)
 
         # Forked workers inherit the code that the first run has loaded. A single run is not worth starting a worker.
@@ -116,7 +116,7 @@ def derive_advice(comparison: Comparison) -> Advice | None:
         return None
     runs = {(run.cell, run.seed): run for run in comparison.runs if run.is_whole}
     try:
-        return Adviser(CandidateJudge(replace(needs, seed=comparison.seeds[0]), runs)).build_advice(len(runs))
+        return Adviser(TrialRuns(replace(needs, seed=comparison.seeds[0]), runs)).build_advice(len(runs))
     except RunsMissing:
         return None
 

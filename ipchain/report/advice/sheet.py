@@ -102,6 +102,7 @@ class _SheetBuilder:
             collapsed_sections=[
                 PageSection("costs", text(advice_sentence("title-costs")), list(self._build_costs()), is_open=True),
                 PageSection("exclusions", text(advice_sentence("title-exclusions")), list(self._build_exclusions())),
+                PageSection("timeouts", text(advice_sentence("title-timeouts")), list(self._build_timeouts())),
             ],
             footer=text(wording.describe_run_count(advice)),
             print_header=advice.name,
@@ -237,6 +238,12 @@ class _SheetBuilder:
             else:
                 yield from ([name, *cells] for name in names)
 
+    def _build_timeouts(self) -> Iterator[Block]:
+        """Yield the section on the timeouts of each candidate."""
+        if lines := [self._format(line) for line in wording.describe_timeouts(self._advice)]:
+            yield SectionFinding(self._format(advice_sentence("timeouts-searched")))
+            yield BulletList(lines)
+
     def _build_exclusions(self) -> Iterator[Block]:
         """Yield the section that lists each failed need with the scenario that reproduces the failure."""
         advice = self._advice
@@ -280,9 +287,12 @@ def render_advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
             )
 
     for title, lines in (
-        ("title-changes", wording.describe_sensitivity(advice)),
-        ("title-unknown", wording.list_caveats(advice)),
+        ("title-timeouts", list(wording.describe_timeouts(advice))),
+        ("title-changes", list(wording.describe_sensitivity(advice))),
+        ("title-unknown", list(wording.list_caveats(advice))),
     ):
+        if not lines:
+            continue
         yield BLANK
         yield Paragraph(f"  {advice_sentence(title).text(language)}", "strong")
         yield from (Paragraph(f"    {line.text(language)}") for line in lines)

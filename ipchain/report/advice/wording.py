@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Final
 
-from ipchain.experiment.advice.advice import Advice, Close, Result
+from ipchain.experiment.advice.advice import Advice, Close, Result, Row
 from ipchain.experiment.advice.replays import describe_candidate
-from ipchain.scenario.needs.model import MAX_VALIDATORS, MODELS_BY_PREFERENCE
+from ipchain.scenario.needs.model import MAX_VALIDATORS, MODELS_BY_PREFERENCE, LinkLimit
 from ipchain.scenario.needs.rules import parse_rule_name
 from ipchain.scenario.needs.table import NEEDS, PowerNeed, SimulatedNeed, VotingNeed, WitnessNeed, advice_sentence
-from ipchain.scenario.needs.trials import LONGEST_WAIT_US
+from ipchain.scenario.needs.trials import LONGEST_WAIT_US, compute_broadcast_us
 from ipchain.sentences.amounts import Amount, Unit, format_truncated_number
 from ipchain.sentences.sentence import Count, Sentence
 
@@ -47,7 +47,13 @@ def _describe_conflicts(advice: Advice) -> Sentence:
         needs = tuple(describe_need(advice, need) for need in question.conflict)
         if needs:
             clauses.append(advice_sentence("conflict" if len(needs) > 1 else "unmet", needs=needs))
+    if not advice.register.choice and any(map(_is_excluded_by_bandwidth, advice.register.rows)):
+        return advice_sentence("nothing-fits-links", conflicts=tuple(clauses))
     return advice_sentence("nothing-fits", conflicts=tuple(clauses))
+
+
+def _is_excluded_by_bandwidth(row: Row) -> bool:
+    return {result.link_limit for result in row.results if result.reason} == {"bandwidth"}
 
 
 def describe_need(advice: Advice, need: str) -> Sentence:
@@ -99,7 +105,27 @@ def list_key_facts(advice: Advice) -> list[tuple[Sentence, Sentence]]:
         key = "also-fits-central" if register.choice in {"hub", "hub-witness"} else "also-fits"
         lines.append((advice_sentence("label-also"), advice_sentence(key, names=alternatives)))
 
-    return [*lines[:_MAX_FACTS], *_describe_platforms(register.choice.partition("-")[0])]
+    link_facts = [(advice_sentence("label-links"), fact) for fact in _describe_link_limits(advice)]
+    return [*link_facts, *lines[:_MAX_FACTS], *_describe_platforms(register.choice.partition("-")[0])]
+
+
+def _describe_link_limits(advice: Advice) -> Iterator[Sentence]:
+    """Name the candidates that miss a need because of the links."""
+
+    def list_candidates(limit: LinkLimit) -> tuple[Sentence, ...]:
+        rows = (row for row in advice.register.rows if any(result.link_limit == limit for result in row.results))
+        return tuple(describe_candidate(row.name) for row in rows)
+
+    if names := list_candidates("bandwidth"):
+        broadcast_us = compute_broadcast_us(advice.entry_bytes, len(advice.filings), advice.bandwidth_bps)
+        duration = round_amount(broadcast_us, "time")
+        yield advice_sentence("links-bandwidth", names=names, speed=_format_bandwidth(advice), duration=duration)
+    if names := list_candidates("distance"):
+        yield advice_sentence("links-distance", names=names)
+
+
+def _format_bandwidth(advice: Advice) -> str:
+    return f"{format_truncated_number(Fraction(advice.bandwidth_bps, 10**6))} Mbit/s"
 
 
 def _describe_platforms(model: str) -> Iterator[tuple[Sentence, Sentence]]:
@@ -128,7 +154,7 @@ def _describe_close_call(close: Close) -> Sentence:
         "close-figure",
         name=describe_candidate(close.name),
         figure=advice_sentence(f"figure-{result.need}"),
-        value=describe_need_result(result),
+        value=_describe_value(result),
         bound=bound,
     )
 
@@ -138,6 +164,8 @@ def describe_sensitivity(advice: Advice) -> Iterator[Sentence]:
     unmeetable_needs = []
     for change in (*advice.register.changes, *advice.decisions.changes):
         need = NEEDS[change.need].describe(change.value)
+        for name in change.also_dropped:
+            need = advice_sentence("sharpened", need=need, also=NEEDS[name].describe(0))
         if change.choice:
             yield advice_sentence("change", need=need, name=describe_candidate(change.choice))
         else:
@@ -157,9 +185,7 @@ def list_caveats(advice: Advice) -> Iterator[Sentence]:
     yield advice_sentence("unknown-money")
     yield advice_sentence("unknown-size", size=f"{format_truncated_number(Fraction(advice.entry_bytes, 1000))} KB")
     if advice.bandwidth_bps and any(isinstance(NEEDS[name], SimulatedNeed) for name in advice.needs):
-        yield advice_sentence(
-            "unknown-lines", speed=f"{format_truncated_number(Fraction(advice.bandwidth_bps, 10**6))} Mbit/s"
-        )
+        yield advice_sentence("unknown-lines", speed=_format_bandwidth(advice))
 
     interval_us = advice.needs.get("rewrite_noticed")
     if isinstance(interval_us, int):
@@ -201,6 +227,20 @@ def describe_chosen_settings(advice: Advice) -> Iterator[Sentence]:
         yield advice_sentence("note-settings", settings=timers)
 
 
+def describe_timeouts(advice: Advice) -> Iterator[Sentence]:
+    """Describe each candidate's timeouts, and the other timers that were tried. Earlier releases did not store them."""
+    for row in advice.register.rows:
+        if not row.timeouts:
+            continue
+        timeouts = tuple(f"{key} {value}" for key, value in row.timeouts.items())
+        name = describe_candidate(row.name)
+        if row.also_tried:
+            remedies = tuple(advice_sentence(f"remedy-{remedy}") for remedy in row.also_tried)
+            yield advice_sentence("timeouts-also-tried", name=name, timeouts=timeouts, remedies=remedies)
+        else:
+            yield advice_sentence("timeouts", name=name, timeouts=timeouts)
+
+
 def list_omitted_candidates(advice: Advice) -> tuple[Sentence, ...]:
     """Name the candidates that were not tried because they need more offices than there are."""
     names = [row.name.removesuffix("-witness") for row in advice.register.rows]
@@ -210,7 +250,17 @@ def list_omitted_candidates(advice: Advice) -> tuple[Sentence, ...]:
 
 
 def describe_need_result(result: Result) -> Sentence:
-    """Describe a candidate's result for one need, in a word or as an amount."""
+    """Describe a candidate's result for one need, and blame the links if they make it miss the need."""
+    if not result.link_limit:
+        return _describe_value(result)
+    cause = advice_sentence(f"limit-{result.link_limit}")
+    if result.reason != "misses":
+        return cause
+    return advice_sentence("list", items=(_describe_value(result), cause))
+
+
+def _describe_value(result: Result) -> Sentence:
+    """Describe a result in a word or as an amount."""
     if result.reason not in {"", "misses"}:
         return advice_sentence(f"reason-{result.reason}")
     if isinstance(NEEDS.get(result.need), WitnessNeed):

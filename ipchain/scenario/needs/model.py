@@ -24,8 +24,14 @@ NeedValue = int | Fraction | tuple[OfficeId, ...]
 LedgerScope = Literal["", "rest", "region", "linked"]
 """The offices in a trial: all on one ledger (empty), one side of the partition, or both sides as linked ledgers."""
 
-Remedy = Literal["short", "quiet", "quick"]
-"""A tuning for a candidate that fails: shorter timeouts, fewer idle messages, or a shorter block interval."""
+Remedy = Literal["short", "quiet", "quick", "long", "longer"]
+"""A tuning for a candidate that fails: shorter timeouts, fewer idle messages, a shorter block interval, or one of two
+steps of longer timeouts."""
+
+Remedies = frozenset[Remedy]
+
+LinkLimit = Literal["", "bandwidth", "distance"]
+"""A property of the links that can make a candidate miss a need."""
 
 MODELS_BY_PREFERENCE: Final = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 """The consensus models, the simplest first. This order is a judgement."""
@@ -68,19 +74,22 @@ class Trial(Struct, frozen=True):
     """One scenario that tests a candidate. Its last filing has `patience_us` to become final.
 
     The counts are of offices. `leader` replaces the default first leader. A trial of the kind `votes` has the name of a
-    voting rule as its `model`.
+    voting rule as its `model`. `lifted_limit` is the limit of the links that the trial does without. `dropped_needs`
+    are needs of the file that it does without, if that changes its scenario.
     """
 
     model: str
     scope: LedgerScope
     kind: Literal["calm", "down", "lie", "cut", "cut-both", "join", "rewrite", "witness", "idle", "busy", "votes"]
-    remedies: frozenset[Remedy] = frozenset()
+    remedies: Remedies = frozenset()
     crashed_count: int = 0
     byzantine_count: int = 0
     byzantine_behaviour: str = ""
     has_joiners: bool = False
     patience_us: Micros = 0
     leader: str = ""
+    lifted_limit: LinkLimit = ""
+    dropped_needs: tuple[str, ...] = ()
 
     @property
     def name(self) -> str:
@@ -99,6 +108,9 @@ class Trial(Struct, frozen=True):
             words.append("joined")
         if self.leader:
             words.append(f"led-by-{self.leader.lower()}")
+        if self.lifted_limit:
+            words.append(f"no-{self.lifted_limit}-limit")
+        words += (f"without-{need.replace('_', '-')}" for need in self.dropped_needs)
         if self.patience_us:
             words.append(f"{self.patience_us // 1_000_000}s")
         return "-".join(str(word) for word in words if word)
@@ -152,7 +164,11 @@ class Needs(Struct, frozen=True, kw_only=True):
     def with_need(self, need: str, value: NeedValue) -> "Needs":
         """Return a copy with another value for one need. The value 0 removes the need."""
         values = {**self.requirements, need: value}
-        return replace(self, requirements={name: need_value for name, need_value in values.items() if need_value})
+        needs = replace(self, requirements={name: need_value for name, need_value in values.items() if need_value})
+        if need != "joining":
+            return needs
+        offices = (*self.members, *needs.offices("joining"))
+        return replace(needs, filings_per_year={office: self.filings_per_year[office] for office in offices})
 
     def list_offices(self, part: LedgerScope, *, has_joiners: bool = False) -> tuple[OfficeId, ...]:
         """List the offices in a scope. Offices that join later belong to the rest, not to the region."""

@@ -70,13 +70,13 @@ class SimulatedNeed(Need, frozen=True, kw_only=True):
     """A need that is tested by simulated trials.
 
     `is_guaranteed` says whether theory guarantees it for a candidate. `wait_limit_need` names the need that limits the
-    time to finality in its trials, and `remedies` are the tunings that may shorten that time.
+    time to finality in its trials, and each of `remedies` is a tuning that may shorten that time.
     """
 
     generate_trials: Callable[[Needs, CandidateDesign], Iterable[Trial]]
     is_guaranteed: Callable[[Needs, CandidateDesign], bool] = lambda _needs, _candidate: True
     wait_limit_need: str = "wait_in_trouble"
-    remedies: tuple[Remedy, ...] = ("short", "quick")
+    remedies: tuple[tuple[Remedy, ...], ...] = (("short",), ("short", "quick"), ("quick",))
 
 
 class WitnessNeed(SimulatedNeed, frozen=True, kw_only=True):
@@ -86,7 +86,7 @@ class WitnessNeed(SimulatedNeed, frozen=True, kw_only=True):
 class BudgetNeed(Need, frozen=True, kw_only=True):
     """A limit on the yearly cost of the smallest office. Its metric is its key followed by `_per_year`."""
 
-    remedies: tuple[Remedy, ...] = ()
+    remedies: tuple[tuple[Remedy, ...], ...] = ()
 
 
 class PowerNeed(Need, frozen=True, kw_only=True):
@@ -259,7 +259,7 @@ _ROWS: Final = (
         stricter_direction="less",
         generate_trials=lambda _, candidate: (Trial(candidate.model, part, "calm") for part in candidate.ledger_scopes),
         wait_limit_need="wait",
-        remedies=("quick",),
+        remedies=(("quick",),),
     ),
     SimulatedNeed(
         key=Key("down", Scalar("whole"), "so many offices, whichever they are, may stop at once"),
@@ -342,7 +342,7 @@ _ROWS: Final = (
         key=_make_budget_key("traffic", "what the smallest office may send and receive in a year"),
         unit="bytes",
         stricter_direction="less",
-        remedies=("quiet",),
+        remedies=(("quiet",),),
     ),
     PowerNeed(
         key=Key("fewest_to_block", Scalar("whole"), "fewer offices cannot block a decision"),

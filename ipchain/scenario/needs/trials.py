@@ -9,15 +9,17 @@ Not here: which trials a need has (`table`).
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
-from itertools import chain
+from itertools import chain, product
 from math import ceil
 from typing import Final, NamedTuple
+
+from msgspec.structs import replace
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, MINUTE, SECOND, YEAR, Micros, OfficeId
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.needs.model import MAX_VALIDATORS, LedgerScope, Needs, ScenarioKeys, Trial
+from ipchain.scenario.needs.model import MAX_VALIDATORS, LedgerScope, LinkLimit, Needs, ScenarioKeys, Trial
 from ipchain.scenario.needs.rules import build_governance_keys
 from ipchain.scenario.needs.timers import REMEDY_FACTOR, build_timer_keys
 from ipchain.scenario.reading.binding import TRIAL_AXIS
@@ -31,12 +33,13 @@ IN_TIME_CHECK_ID: Final = "in-time"
 PROMISED_CHECK_ID: Final = "promised"
 STEADY_LEADER_GUARANTEE: Final = "steady-leader"
 NEEDS_FILE_NAME: Final = "needs.yaml"
+SHAPING_NEEDS: Final = ("cut_off", "joining")
+"""The only requirements that affect what a given trial simulates. One run serves all values of the others."""
 
 START_US: Final = 3 * SECOND
 """When faults and filings begin. The time before it is warm-up, which no metric counts."""
-_SHORTEST_WAIT_US: Final = 10 * SECOND
-_LONGER_WAITS_US: Final = (30 * SECOND, 2 * MINUTE, 10 * MINUTE)
-LONGEST_WAIT_US: Final = _LONGER_WAITS_US[-1]
+_WAITS_US: Final = (10 * SECOND, 30 * SECOND, 2 * MINUTE, 10 * MINUTE)
+LONGEST_WAIT_US: Final = _WAITS_US[-1]
 
 MOTION_COUNT: Final = 200
 """The number of motions put to the vote under each constitution, at one per second."""
@@ -45,6 +48,12 @@ VOTING_PERIOD_US: Final = 20 * SECOND
 
 PEAK_LOAD_FACTOR: Final = 10
 """The load of a trial without faults (`calm`), as a multiple of the mean load."""
+_ENTRY_OVERHEAD_BYTES: Final = 500
+"""Roughly the size of an entry without a payload."""
+_PROBE_UPLINK_SHARE: Final = Fraction(1, 20)
+"""The most of an uplink that probes take, so that they measure the wait without lengthening it."""
+_SLOW_BROADCAST_US: Final = 50 * MILLISECOND
+"""Below this, a transmission is short compared with every default timeout and block interval."""
 _BUSY_FILINGS: Final = 40
 _FEW_BUSY_FILINGS: Final = 8
 """Enough above 40 offices, where the smallest never leads and so has the same cost for each filing."""
@@ -61,25 +70,34 @@ _CPU_COSTS: Final = {
 """Measured by `ipchain calibrate` on one computer."""
 
 
-def list_wait_limits(needs: Needs, trial: Trial) -> tuple[Micros, ...]:
+def list_wait_limits(trial: Trial) -> tuple[Micros, ...]:
     """List how long a trial waits for its last filing: briefly at first, and longer after each inconclusive run."""
-    allowed_us = 0 if trial.kind == "calm" else needs.get_int("wait_in_trouble") or LONGEST_WAIT_US
-    rounded_us = ceil(allowed_us / SECOND) * SECOND
-    first_wait_us = min(max(rounded_us, _SHORTEST_WAIT_US), _LONGER_WAITS_US[0])
-    return (first_wait_us, *(wait_us for wait_us in _LONGER_WAITS_US if wait_us > first_wait_us))
+    return _WAITS_US if trial.kind == "calm" else _WAITS_US[1:]
 
 
 def compute_filing_period_us(needs: Needs, trial: Trial) -> Micros:
     """Compute for how long filings arrive.
 
-    With Byzantine offices, which can hide among the filings, they outlast the allowed wait. Otherwise one rotation
+    With Byzantine offices, which can hide among the filings, they outlast the first wait limit. Otherwise one rotation
     through the validators is enough.
     """
-    first_wait_us = list_wait_limits(needs, trial)[0]
-    rotation_us = max(_SHORTEST_WAIT_US, 2 * SECOND * len(needs.list_validators(trial.scope)))
+    first_wait_us = list_wait_limits(trial)[0]
+    rotation_us = max(_WAITS_US[0], 2 * SECOND * len(needs.list_validators(trial.scope)))
     base_us = first_wait_us if trial.byzantine_count else min(rotation_us, first_wait_us)
     admissions_us = 6 * SECOND * len(needs.offices("joining")) if trial.kind == "join" else 0
     return base_us + admissions_us + 2 * SECOND
+
+
+def compute_broadcast_us(payload_bytes: int, office_count: int, bandwidth_bps: int) -> Micros:
+    """Compute how long an uplink takes to send one entry to all other offices."""
+    return (payload_bytes + _ENTRY_OVERHEAD_BYTES) * 8 * (office_count - 1) * SECOND // bandwidth_bps
+
+
+def has_slow_links(needs: Needs) -> bool:
+    """Return whether broadcasting one filing, or those of a second at peak load, takes long enough to matter."""
+    filings_per_second = Fraction(PEAK_LOAD_FACTOR * sum(needs.filings_per_year.values()) * SECOND, YEAR)
+    broadcast_us = compute_broadcast_us(needs.entry_bytes, len(needs.filings_per_year), needs.bandwidth_bps)
+    return broadcast_us * max(1, filings_per_second) >= _SLOW_BROADCAST_US
 
 
 def build_comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -> ScenarioText:
@@ -120,6 +138,8 @@ def build_office_keys(needs: Needs, offices: Iterable[OfficeId]) -> ScenarioKeys
 
 def build_trial_keys(needs: Needs, trial: Trial) -> ScenarioKeys:
     """Build the scenario keys that define the trial."""
+    for need in trial.dropped_needs:
+        needs = needs.with_need(need, 0)
     if trial.kind == "votes":
         return _build_voting_trial(needs, trial.model)
     if trial.kind in {"rewrite", "witness"}:
@@ -266,9 +286,11 @@ def build_filing_load(
     }
 
 
-def build_network_keys(needs: Needs) -> ScenarioKeys:
-    """Build a scenario's `network` section."""
-    return {"uplink": f"{needs.bandwidth_bps} bit/s"}
+def build_network_keys(needs: Needs, lifted_limit: LinkLimit = "") -> ScenarioKeys:
+    """Build a scenario's `network` section. Without the limit of distance, the bandwidth has no limit either."""
+    if lifted_limit == "distance":
+        return {"delay": "1 ms", "jitter": "0 ms"}
+    return {} if lifted_limit else {"uplink": f"{needs.bandwidth_bps} bit/s"}
 
 
 def _compute_busy_rates(needs: Needs, trial: Trial) -> Iterator[tuple[dict[OfficeId, int], int]]:
@@ -355,7 +377,7 @@ def _build_latency_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
     return {
         "duration": format_duration(end_us),
         **keys,
-        "network": build_network_keys(needs),
+        "network": build_network_keys(needs, trial.lifted_limit),
         "load": _build_latency_load(needs, trial, roles, filings_end_us),
         "faults": faults,
         "expect": expectations,
@@ -429,29 +451,30 @@ def _build_admission_steps(roles: _Roles, filing_time_us: Micros) -> list[Scenar
 
 
 def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Micros) -> list[ScenarioKeys]:
-    """Build one filing at the start, and a stream of filings on each side of the partition, if there is one."""
-    mean_rate = sum(needs.filings_per_year[office] for office in needs.list_offices(trial.scope))
-    realistic_rate = PEAK_LOAD_FACTOR * mean_rate if trial.kind == "calm" else mean_rate
-    # Filings arrive more often than in reality, so that one meets the worst moment. But the added ones fill at most a
-    # quarter of an uplink.
-    one_per_second = YEAR // SECOND
-    uplink_limit = one_per_second * needs.bandwidth_bps // (4 * 8 * (needs.entry_bytes + 500) * len(roles.members))
-    yearly_rate = max(min(one_per_second, uplink_limit), realistic_rate)
+    """Build the filings at the stated rate, one more at the worst moment, and probes.
 
-    # All entries of the first filing arrive within a millisecond.
-    first_filer = roles.filers[-1]
-    first_load = build_filing_load(
-        needs, roles.kinds[first_filer], [first_filer], YEAR // MILLISECOND, START_US + MILLISECOND
-    )
-    loads = [first_load | {"model": "evenly-spaced"}]
+    At most stated rates, a trial is too short to see a filing. So probes, which are filings without a payload, sample
+    the wait about once a second. Both streams run on each side of the partition, if there is one.
+    """
+    mean_rate = sum(needs.filings_per_year[office] for office in needs.list_offices(trial.scope))
+    filing_rate = PEAK_LOAD_FACTOR * mean_rate if trial.kind == "calm" else mean_rate
+    probe_gap_us = max(SECOND, compute_broadcast_us(0, len(roles.members), needs.bandwidth_bps) // _PROBE_UPLINK_SHARE)
+    probe_rate = max(0, YEAR // probe_gap_us - filing_rate)
+
+    # The worst moment is when the faults begin or, on a calm day, among probes that keep the block interval running.
+    due_us = (START_US + until_us) // 2 if trial.kind == "calm" else START_US
+    filer = roles.filers[-1]
+    single_filing = build_filing_load(needs, roles.kinds[filer], [filer], YEAR // MILLISECOND, due_us + MILLISECOND)
+    loads = [single_filing | {"from": format_duration(due_us), "model": "evenly-spaced"}]
 
     region_filers = [office for office in roles.filers if office in roles.cut_off]
     other_filers = [office for office in roles.filers if office not in roles.cut_off]
-    for side in (region_filers, other_filers):
-        for kind in dict.fromkeys(roles.kinds[office] for office in side):
+    streams = ((needs, filing_rate), (replace(needs, entry_bytes=0), probe_rate))
+    for (sized_needs, rate), side in product(streams, (region_filers, other_filers)):
+        for kind in dict.fromkeys(roles.kinds[office] for office in side if rate):
             offices = [office for office in side if roles.kinds[office] == kind]
             loads.append(
-                build_filing_load(needs, kind, offices, Fraction(yearly_rate * len(offices), len(side)), until_us)
+                build_filing_load(sized_needs, kind, offices, Fraction(rate * len(offices), len(side)), until_us)
             )
     return loads
 
