@@ -1,6 +1,6 @@
 """Checks advice against arithmetic that shares no code with it, and times it.
 
-    python tests/campaign/drawn_needs.py drawn --seeds 1-40     drawn needs files; exclusions replayed, changes written in
+    python tests/campaign/drawn_needs.py drawn --seeds 1-40     drawn needs files; checks all exclusions and changes
     python tests/campaign/drawn_needs.py quotas --seeds 1-30    drawn voting needs, against an enumeration of quotas
     python tests/campaign/drawn_needs.py steady --seeds 1-8     the shipped files under other seeds and default timers
     python tests/campaign/drawn_needs.py time [--beside FILE]   processor time, and that of `python FILE NEEDS FOLDER`
@@ -15,6 +15,7 @@ import resource
 import subprocess
 import sys
 from fractions import Fraction
+from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
@@ -166,6 +167,12 @@ def ask(file, question):
         except RunsMissing:
             finished_runs |= {(trial.name, seed): run_trial(needs, trial, seed) for trial, seed in runs.missing_runs}
             runs.missing_runs.clear()
+
+
+def advise(file):
+    """Return the advice on a file. Unlike `ipchain.advise`, this shares runs with other files."""
+    get_adviser = cache(Adviser)
+    return ask(file, lambda judge: get_adviser(judge.runs).build_advice(0))
 
 
 def write_change(file, change):

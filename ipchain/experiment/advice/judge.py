@@ -6,6 +6,9 @@ Not here: the search for timers (`tuning`), and which candidate is chosen (`regi
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import pairwise
+from operator import attrgetter
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -15,6 +18,9 @@ from ipchain.scenario.needs.model import CandidateDesign, LinkLimit, Needs, Reme
 from ipchain.scenario.needs.table import BudgetNeed, SimulatedNeed, WitnessNeed
 from ipchain.scenario.needs.timers import TIMEOUT_REMEDIES
 from ipchain.scenario.needs.trials import LONGEST_WAIT_US, list_wait_limits
+
+SEED_COUNTS: Final = (1, 3, 10)
+"""The steps in which a trial gets more seeds. Three often show already that a candidate needs tuning."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,13 +98,15 @@ class CandidateJudge:
 
     def _find_worst_outcome(self, trial: Trial, max_wait_us: Micros) -> NeedOutcome:
         """Find the worst outcome among the seeds of a trial: a fork, else any other failure, else the longest wait."""
-        first_seed, *other_seeds = range(self.needs.seed, self.needs.seed + self.seed_counts.get(trial, 1))
+        seeds = range(self.needs.seed, self.needs.seed + self.seed_counts.get(trial, 1))
         trial = replace(trial, patience_us=list_wait_limits(trial)[0], lifted_limit=self.lifted_limit)
-        trial, first_outcome = self._wait_for_outcome(trial, max_wait_us, first_seed)
-
-        # The other seeds start with the patience that the first one needed.
-        other_results = evaluate_all(partial(self._wait_for_outcome, trial, max_wait_us), other_seeds)
-        outcomes = (first_outcome, *(outcome for _, outcome in other_results))
+        outcomes = []
+        for start, end in pairwise((0, *SEED_COUNTS)):
+            # Later seeds start with the patience that earlier ones needed.
+            results = evaluate_all(partial(self._wait_for_outcome, trial, max_wait_us), seeds[start:end])
+            for last_trial, outcome in results:
+                trial = max(trial, last_trial, key=attrgetter("patience_us"))
+                outcomes.append(outcome)
         return max(outcomes, key=lambda outcome: (outcome.reason == "splits", bool(outcome.reason), outcome.value or 0))
 
     def _wait_for_outcome(self, trial: Trial, max_wait_us: Micros, seed: int) -> tuple[Trial, NeedOutcome]:

@@ -5,16 +5,16 @@ much for filings. None wins against a single central database that meets the nee
 """
 
 from fractions import Fraction
+from itertools import pairwise
 from typing import Final
 
-from ipchain.experiment.advice.judge import CandidateJudge, build_busy_trial
+from ipchain.experiment.advice.judge import SEED_COUNTS, CandidateJudge, build_busy_trial
 from ipchain.experiment.advice.tuning import TimerSearch
 from ipchain.scenario.needs.model import CandidateDesign, Needs, Trial
 from ipchain.scenario.needs.table import NEEDS, SimulatedNeed
 
 _TRIALS_WITH_MORE_SEEDS: Final = 2
-_NEXT_SEED_COUNT: Final = {1: 3, 3: 10}
-"""The winner's slowest trials get ten seeds in two steps, since the first step often shows that it needs tuning."""
+_NEXT_SEED_COUNT: Final = dict(pairwise(SEED_COUNTS))
 
 
 def choose_register(judge: CandidateJudge) -> CandidateDesign | None:

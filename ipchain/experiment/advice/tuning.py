@@ -78,7 +78,7 @@ class TimerSearch:
             return ""
         limits: list[LinkLimit] = ["bandwidth"] if has_slow_links(self._judge.needs) else []
         if need.name == "wait":
-            limits.append("distance")
+            limits += ("distance", "both") if limits else ("distance",)
 
         tested_needs = [need, *(other for other in self._tuned_needs if other.name in met_needs)]
         limit = next((limit for limit in limits if self._can_meet(tested_needs, limit)), None)
@@ -142,7 +142,7 @@ class TimerSearch:
         if isinstance(need, BudgetNeed):
             return
 
-        is_link_slow = has_slow_links(self._judge.needs) and not self._judge.lifted_limit
+        is_link_slow = has_slow_links(self._judge.needs) and self._judge.lifted_limit not in {"bandwidth", "both"}
         if is_link_slow or outcome.reason != "misses":
             yield from ((remedy,) for remedy in LONG_TIMEOUT_FACTORS)
         if is_link_slow:

@@ -53,7 +53,7 @@ def _describe_conflicts(advice: Advice) -> Sentence:
 
 
 def _is_excluded_by_bandwidth(row: Row) -> bool:
-    return {result.link_limit for result in row.results if result.reason} == {"bandwidth"}
+    return all(result.link_limit in {"bandwidth", "both"} for result in row.results if result.reason)
 
 
 def describe_need(advice: Advice, need: str) -> Sentence:
@@ -122,6 +122,8 @@ def _describe_link_limits(advice: Advice) -> Iterator[Sentence]:
         yield advice_sentence("links-bandwidth", names=names, speed=_format_bandwidth(advice), duration=duration)
     if names := list_candidates("distance"):
         yield advice_sentence("links-distance", names=names)
+    if names := list_candidates("both"):
+        yield advice_sentence("links-both", names=names, speed=_format_bandwidth(advice))
 
 
 def _format_bandwidth(advice: Advice) -> str:

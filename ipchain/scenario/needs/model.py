@@ -30,8 +30,8 @@ steps of longer timeouts."""
 
 Remedies = frozenset[Remedy]
 
-LinkLimit = Literal["", "bandwidth", "distance"]
-"""A property of the links that can make a candidate miss a need."""
+LinkLimit = Literal["", "bandwidth", "distance", "both"]
+"""The properties of the links that can make a candidate miss a need."""
 
 MODELS_BY_PREFERENCE: Final = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 """The consensus models, the simplest first. This order is a judgement."""
@@ -109,7 +109,7 @@ class Trial(Struct, frozen=True):
         if self.leader:
             words.append(f"led-by-{self.leader.lower()}")
         if self.lifted_limit:
-            words.append(f"no-{self.lifted_limit}-limit")
+            words.append(f"{self.lifted_limit}-lifted")
         words += (f"without-{need.replace('_', '-')}" for need in self.dropped_needs)
         if self.patience_us:
             words.append(f"{self.patience_us // 1_000_000}s")

@@ -287,10 +287,13 @@ def build_filing_load(
 
 
 def build_network_keys(needs: Needs, lifted_limit: LinkLimit = "") -> ScenarioKeys:
-    """Build a scenario's `network` section. Without the limit of distance, the bandwidth has no limit either."""
-    if lifted_limit == "distance":
-        return {"delay": "1 ms", "jitter": "0 ms"}
-    return {} if lifted_limit else {"uplink": f"{needs.bandwidth_bps} bit/s"}
+    """Build a scenario's `network` section, without the `lifted_limit` of the links."""
+    keys: ScenarioKeys = {}
+    if lifted_limit not in {"bandwidth", "both"}:
+        keys["uplink"] = f"{needs.bandwidth_bps} bit/s"
+    if lifted_limit in {"distance", "both"}:
+        keys |= {"delay": "1 ms", "jitter": "0 ms"}
+    return keys
 
 
 def _compute_busy_rates(needs: Needs, trial: Trial) -> Iterator[tuple[dict[OfficeId, int], int]]:
