@@ -69,10 +69,12 @@ def test_planted_wrong_advice_is_seen():
 
 
 def test_a_second_chance_keeps_a_default_from_excluding():
+    """Rare heartbeats save traffic, but lengthen the election timeout. With one seed, a split vote then takes 13 s."""
     advice = advised("down")
     raft = advice.data.register.rows[1]
 
-    assert (advice.register, raft.remedies, raft.settings["heartbeat"]) == ("raft", ("quiet",), "1 s")
+    assert (advice.register, raft.remedies, raft.settings["heartbeat"]) == ("raft", ("quiet", "short"), "1 s")
+    assert raft.timeouts == {"election_timeout": "[2 s, 4 s]"}
     assert any("heartbeat 1 s" in str(line) for line in render_advice_lines(advice.data, "en"))
     assert ("down", 0, "hub") in {(one.need, one.value, one.choice) for one in advice.data.register.changes}
     assert ipchain.run(ipchain.load_text(advice.data.replays["choice.yaml"])).ok
@@ -80,9 +82,10 @@ def test_a_second_chance_keeps_a_default_from_excluding():
 
 @pytest.mark.slow
 def test_the_slowest_trial_of_the_choice_has_ten_seeds():
-    runs = [row for row in advised("down").comparison.runs if row["cell"].startswith("raft-quiet-down")]
+    runs = [row for row in advised("down").comparison.runs if row["cell"].startswith("raft-quiet-short-down")]
 
     assert [row["seed"] for row in runs] == list(range(1, 11))
+    assert advised("down").comparison.left_over == 0
 
 
 @pytest.mark.slow

@@ -92,9 +92,12 @@ class TrialRuns:
 
     def require_run(self, trial: Trial, seed: int | None = None) -> FinishedRun:
         """Return a finished run, by default with the file's seed, or record it as missing and raise `RunsMissing`."""
-        seed = self.stated_needs.seed if seed is None else seed
+        first_seed = self.stated_needs.seed
+        seed = first_seed if seed is None else seed
         run = self._runs.get((trial.name, seed))
         if run is None:
+            if (trial.name, first_seed) not in self._runs:  # every cell of the stored comparison has this seed
+                self.missing_runs[trial, first_seed] = None
             self.missing_runs[trial, seed] = None
             raise RunsMissing
         return run
