@@ -132,6 +132,7 @@ def test_a_central_database_that_fails_only_by_its_place_is_said_to():
     assert "central-fails" in [fact.key for _, fact in wording.list_key_facts(advised("region").data)]
 
 
+@pytest.mark.slow
 def test_the_sheet_claims_no_lies_and_no_seeds_that_were_not_tried():
     assert [wording.describe_run_count(advised(name).data).key for name in ("down", "votes")] == [
         "foot",
@@ -188,6 +189,7 @@ def test_no_real_office_lies_however_many_there_are():
     assert [office.invented for office in load_text(build_comparison_text(needs, {trial: ()})).offices] == [True] * 20
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_the_sheet_is_written_in_both_languages_and_a_title_stays_text(name):
     advice = replace(advised(name).data, title="<b>ours</b>")

@@ -1,7 +1,7 @@
 """Run the trials that the advice needs, in rounds of comparisons.
 
-Each round runs what the earlier runs leave open: first trials, trials with tuned timers, further seeds, and varied
-needs. Together the rounds form one ordinary comparison, from which the advice can be derived again without a run.
+Each round runs what the earlier runs leave open: first trials, trials with tuned timers or better links, further seeds,
+and varied needs. Together the rounds form one ordinary comparison, from which the advice can be derived again.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
