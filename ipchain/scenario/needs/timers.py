@@ -61,7 +61,7 @@ def build_timer_keys(model: str, remedies: Remedies, offices: int = 1) -> dict[s
             timers_us[key] = max(duration_us // REMEDY_FACTOR, floor_us)
 
     for remedy in remedies.intersection(LONG_TIMEOUT_FACTORS):
-        timeouts_us = {key: timers_us[key] for key in _TIMEOUTS if key in timers_us}
+        timeouts_us: dict[str, Micros] = {key: timers_us[key] for key in _TIMEOUTS if key in timers_us}
         timeouts_us |= _collect_defaults(model, _TIMEOUTS_NEVER_SHORTENED)
         timers_us |= {key: duration_us * LONG_TIMEOUT_FACTORS[remedy] for key, duration_us in timeouts_us.items()}
 

@@ -97,7 +97,7 @@ def has_slow_links(needs: Needs) -> bool:
     """Return whether broadcasting one filing, or those of a second at peak load, takes long enough to matter."""
     filings_per_second = Fraction(PEAK_LOAD_FACTOR * sum(needs.filings_per_year.values()) * SECOND, YEAR)
     broadcast_us = compute_broadcast_us(needs.entry_bytes, len(needs.filings_per_year), needs.bandwidth_bps)
-    return broadcast_us * max(1, filings_per_second) >= _SLOW_BROADCAST_US
+    return broadcast_us * max(Fraction(1), filings_per_second) >= _SLOW_BROADCAST_US
 
 
 def build_comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -> ScenarioText:
