@@ -69,10 +69,12 @@ def test_planted_wrong_advice_is_seen():
 
 
 def test_a_second_chance_keeps_a_default_from_excluding():
+    """Rare heartbeats save traffic, but lengthen the election timeout. With one seed, a split vote then takes 13 s."""
     advice = advised("down")
     raft = advice.data.register.rows[1]
 
-    assert (advice.register, raft.remedies, raft.settings["heartbeat"]) == ("raft", ("quiet",), "1 s")
+    assert (advice.register, raft.remedies, raft.settings["heartbeat"]) == ("raft", ("quiet", "short"), "1 s")
+    assert raft.timeouts == {"election_timeout": "[2 s, 4 s]"}
     assert any("heartbeat 1 s" in str(line) for line in render_advice_lines(advice.data, "en"))
     assert ("down", 0, "hub") in {(one.need, one.value, one.choice) for one in advice.data.register.changes}
     assert ipchain.run(ipchain.load_text(advice.data.replays["choice.yaml"])).ok
@@ -80,9 +82,10 @@ def test_a_second_chance_keeps_a_default_from_excluding():
 
 @pytest.mark.slow
 def test_the_slowest_trial_of_the_choice_has_ten_seeds():
-    runs = [row for row in advised("down").comparison.runs if row["cell"].startswith("raft-quiet-down")]
+    runs = [row for row in advised("down").comparison.runs if row["cell"].startswith("raft-quiet-short-down")]
 
     assert [row["seed"] for row in runs] == list(range(1, 11))
+    assert advised("down").comparison.left_over == 0
 
 
 @pytest.mark.slow
@@ -129,6 +132,7 @@ def test_a_central_database_that_fails_only_by_its_place_is_said_to():
     assert "central-fails" in [fact.key for _, fact in wording.list_key_facts(advised("region").data)]
 
 
+@pytest.mark.slow
 def test_the_sheet_claims_no_lies_and_no_seeds_that_were_not_tried():
     assert [wording.describe_run_count(advised(name).data).key for name in ("down", "votes")] == [
         "foot",
@@ -185,6 +189,7 @@ def test_no_real_office_lies_however_many_there_are():
     assert [office.invented for office in load_text(build_comparison_text(needs, {trial: ()})).offices] == [True] * 20
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_the_sheet_is_written_in_both_languages_and_a_title_stays_text(name):
     advice = replace(advised(name).data, title="<b>ours</b>")
