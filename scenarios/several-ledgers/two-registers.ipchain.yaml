@@ -68,7 +68,7 @@ steps:
 
 faults:
   - id: silent
-    at: 20 s
+    at: 10 s
     for: 30 s
     say: One of the two relayers is silent
     relay: {link: bridge, what: silent, relayers: 1}
