@@ -205,7 +205,10 @@ class Bridge:
         if self._child is None or not self._child.is_usable:
             # The permission to run, and the run's record, are for the program that was found at loading.
             if not is_same_program(command, self.settings.plugin.description.programs):
-                raise ChildFailed("is not the one that the plugin's class had as 'command' when it was loaded")
+                raise ChildFailed(
+                    "is not the one that the plugin's class had as 'command' when it was loaded, or a file among its "
+                    "arguments has changed (if the program writes that file, end its name with '.log' or '.out')"
+                )
             self._child = children[command] = Child(command)
             self._ask({"do": "hello", "version": _VERSION})
         return self._child

@@ -8,6 +8,7 @@ Not here: what the lines mean (`ipchain.consensus.bridge`).
 import atexit
 import hashlib
 import os
+import re
 import select
 import shlex
 import shutil
@@ -15,11 +16,11 @@ import signal
 import subprocess
 import sysconfig
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from functools import lru_cache
-from itertools import count
+from itertools import count, pairwise
 from pathlib import Path
 from typing import Final
 
@@ -40,6 +41,9 @@ _CODE_SUFFIXES: Final = (
 )  # fmt: skip
 _CODE_MAGIC: Final = (b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe")
 """The first bytes of a script, and of an executable for Linux or macOS."""
+
+_OUTPUT_ENDINGS: Final = ("log", "out", "err", "trace")
+_OUTPUT_WORD: Final = re.compile(r"(std)?(log|logging|out|output|err|error|trace)s?(file|path)?", re.IGNORECASE)
 
 _WATCHDOG: Final = ("/bin/sh", "-c", "read line; kill -s KILL 0")
 """Kills its process group when its input closes, which also happens when this process is killed."""
@@ -73,20 +77,48 @@ def resolve_command(command: object) -> Command:
 
 
 def compute_checksums(command: Command) -> tuple[str, ...]:
-    """Return the SHA-256 and name of the program, and of each argument that is a file, such as a script."""
-    files = [Path(word).absolute() for word in command if os.path.isfile(word)]  # noqa: PTH113 - any length of word
-    return tuple(f"{_sha256(file, file.stat().st_ctime_ns)} {file.name}" for file in files)
+    """Return the SHA-256 and name of the program, and of each file among its arguments that is not an output file."""
+    program, *arguments = command
+    inputs = [path for option, path in _find_files(arguments) if not _is_output(option, path)]
+    return tuple(map(_compute_checksum, (program, *inputs)))
 
 
 def is_same_program(command: Command, checksums: tuple[str, ...]) -> bool:
-    """Return whether the command runs the code that had these checksums.
-
-    An argument that is not code may appear or change, because the program may write to it, as to a log.
-    """
+    """Return whether the command still has every file that had these checksums, and no further code."""
     program, *arguments = command
-    current = compute_checksums((program, *filter(_is_code, arguments)))
-    scripts = {checksum for checksum in checksums if checksum.endswith(_CODE_SUFFIXES)}
-    return current[:1] == checksums[:1] and scripts <= set(current) <= set(checksums)
+    if (_compute_checksum(program),) != checksums[:1]:
+        return False
+    if any(_compute_checksum(word) not in checksums for word in arguments if _is_code(word)):
+        return False
+
+    # An output file may be large, so only files with a pinned name are read.
+    pinned_names = {checksum.partition(" ")[2] for checksum in checksums}
+    current = {_compute_checksum(path) for _, path in _find_files(arguments) if Path(path).name in pinned_names}
+    return current.issuperset(checksums[1:])
+
+
+def _find_files(arguments: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """Yield the option (or "") and the path of each existing file, given as `path`, `-o path` or `-o=path`."""
+    for previous, word in pairwise(("", *arguments)):
+        option, _, value = word.partition("=")
+        if os.path.isfile(word):  # noqa: PTH113 - any length of word
+            follows_option = previous.startswith("-") and "=" not in previous
+            yield (previous if follows_option else ""), word
+        elif option.startswith("-") and os.path.isfile(value):  # noqa: PTH113
+            yield option, value
+
+
+def _is_output(option: str, path: str) -> bool:
+    """Guess whether the program writes this file, generously: a wrong no refuses a valid run."""
+    if _is_code(path):
+        return False
+    file = Path(path)
+    return file.stat().st_size == 0 or _suggests_output(file.name) or _suggests_output(option)
+
+
+def _suggests_output(name: str) -> bool:
+    words = re.findall(r"[A-Z]?[a-z]+|[A-Z]+", name)
+    return name.lower().endswith(_OUTPUT_ENDINGS) or any(map(_OUTPUT_WORD.fullmatch, words))
 
 
 def _is_code(word: str) -> bool:
@@ -97,6 +129,11 @@ def _is_code(word: str) -> bool:
     with suppress(OSError), Path(word).open("rb") as stream:
         return stream.read(4).startswith(_CODE_MAGIC)
     return False
+
+
+def _compute_checksum(path: str) -> str:
+    file = Path(path).absolute()
+    return f"{_sha256(file, file.stat().st_ctime_ns)} {file.name}"
 
 
 @lru_cache(maxsize=16)

@@ -64,7 +64,7 @@ class Description(Struct, frozen=True, omit_defaults=True):
     - `variant_of`: the built-in protocol that a protocol derives from. `confirms`: it has a `confirm` method.
     - `takes_turns`: a governance rule has a `turn` parameter.
     - `chambers`: what a governance rule has returned so far in each turn, by the weights that it was given.
-    - `programs`: the SHA-256 and name of each file in the command of a protocol that runs in another process.
+    - `programs`: the SHA-256 and name of each input file in the command of a protocol that runs in another process.
     """
 
     meaning: str = ""

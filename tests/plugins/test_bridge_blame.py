@@ -74,7 +74,54 @@ def test_a_log_among_the_arguments_is_no_part_of_the_program(tmp_path, exists):
     assert len((tmp_path / "groups").read_text().split()) >= 2
 
 
-@pytest.mark.parametrize(("name", "text"), [("raft.js", "start()"), ("raft.mts", "start()"), ("raft", "#!/bin/sh")])
+@pytest.mark.slow
+def test_the_refusal_of_a_changed_file_says_how_to_keep_an_output_file(tmp_path):
+    (tmp_path / "groups").write_text("\n")  # the program appends to this file as it starts
+    story(tmp_path, f"{plugin()}\n    command = {(sys.executable, '-S', str(CHILD), '', 'groups')!r}")
+    code, output = command(f"{RUN} --seeds 1-2 --jobs 1", tmp_path)
+
+    assert code == 2
+    assert "end its name with '.log'" in " ".join(output.split())
+
+
+@pytest.mark.parametrize(
+    ("arguments", "is_pinned"),
+    [
+        ("raft", True),
+        ("--config raft.toml", True),
+        ("--config=raft.toml", True),
+        ("catalog.json", True),
+        ("out/raft", True),
+        ("--log=none raft", True),
+        ("--log trace.py", True),
+        ("child.log", False),
+        ("child.log.1", False),
+        ("raftlog", False),
+        ("raftTrace.json", False),
+        ("STDERR.txt", False),
+        ("errors-1.txt", False),
+        ("--log-file events.txt", False),
+        ("-logfile events.txt", False),
+        ("--output=events.txt", False),
+    ],
+)
+def test_every_file_among_the_arguments_is_pinned_except_output(tmp_path, monkeypatch, arguments, is_pinned):
+    monkeypatch.chdir(tmp_path)
+    words = ("/bin/sh", *arguments.split())
+    file = tmp_path / words[-1].rpartition("=")[2]
+    file.parent.mkdir(exist_ok=True)
+    file.write_text("first")
+    checksums = compute_checksums(words)
+    assert is_same_program(words, checksums)
+
+    file.write_text("second")
+    assert is_same_program(words, checksums) is not is_pinned
+
+    file.unlink()
+    assert is_same_program(words, checksums) is not is_pinned
+
+
+@pytest.mark.parametrize(("name", "text"), [("raft.js", "start()"), ("raft.mts", ""), ("a.out", "#!/bin/sh")])
 def test_code_among_the_arguments_may_not_change_or_appear(tmp_path, name, text):
     script = tmp_path / name
     script.write_text(text)
