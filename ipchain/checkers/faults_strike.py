@@ -4,7 +4,7 @@ A fault that can miss reports its number of hits when it ends. A fault also miss
 such as the minority of two offices, or if it affects only messages to an office that is down throughout.
 
 The other kinds of fault nearly always hit, and report only a miss (`FaultMissed`). Random and overlapping faults are
-often redundant, so such a miss leaves the run untested only if no fault hit anything.
+often redundant, so such a miss leaves the run untested only if no fault hit anything, on any ledger.
 """
 
 from typing import Final
@@ -39,6 +39,7 @@ class FaultImpactGuarantee:
         "_stopped_offices",
         "_targets_down",
         "_uncounted_misses",
+        "has_hit_elsewhere",
         "tally",
     )
     name: Final = "faults-strike"
@@ -53,6 +54,8 @@ class FaultImpactGuarantee:
 
     def __init__(self, *, is_requested: bool = False) -> None:
         self.tally = CheckTally()
+        self.has_hit_elsewhere = False
+        """Whether a fault hit on another ledger of the run, or between the ledgers. Set it before `close`."""
         self._is_requested = is_requested
         self._begun_faults: set[str] = set()
         self._uncounted_misses: set[str] = set()
@@ -61,6 +64,11 @@ class FaultImpactGuarantee:
         self._stopped_offices: set[OfficeId] = set()
         self._targets_down: dict[str, frozenset[OfficeId]] = {}
         """Faults whose targets have all been down since the fault began."""
+
+    @property
+    def has_hit(self) -> bool:
+        """Whether any fault hit on this ledger. Valid once the run has ended."""
+        return bool(self._begun_faults.difference(self._missed_faults))
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Handle the start of a fault, its count of hits, or an office that stops or restarts."""
@@ -103,7 +111,7 @@ class FaultImpactGuarantee:
             return
 
         faults = tuple(self._missed_faults)
-        has_any_hit = bool(self._begun_faults.difference(faults))
+        has_any_hit = self.has_hit or self.has_hit_elsewhere
         self.tally.is_gap_excused = has_any_hit and self._uncounted_misses.issuperset(faults)
         if all(fault in self._byzantine_by_fault for fault in faults):
             offices = tuple(dict.fromkeys(self._byzantine_by_fault[fault] for fault in faults))

@@ -91,6 +91,11 @@ class HonestEventFilter:
         self.watches = guarantee.watches
 
     @property
+    def guarantee(self) -> Guarantee:
+        """The wrapped guarantee."""
+        return self._guarantee
+
+    @property
     def tally(self) -> CheckTally:
         """The wrapped guarantee's number of checks and first violation."""
         return self._guarantee.tally

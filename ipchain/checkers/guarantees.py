@@ -79,6 +79,11 @@ class GuaranteeChecker:
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
     @property
+    def guarantee(self) -> Guarantee:
+        """The guarantee that this checker wraps."""
+        return self._guarantee
+
+    @property
     def tally(self) -> CheckTally:
         """The guarantee's number of checks and first violation so far."""
         return self._guarantee.tally

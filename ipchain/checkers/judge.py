@@ -31,6 +31,7 @@ from ipchain.checkers.expectations.power import PowerChecker
 from ipchain.checkers.faults_strike import FaultImpactGuarantee, requests_fault_check
 from ipchain.checkers.guarantee_catalogue import (
     GUARANTEES,
+    HonestEventFilter,
     build_for_each_ledger,
     build_guarantee,
     find_forged_steps,
@@ -145,6 +146,21 @@ def build_standby_checkers(scenario: Scenario, checkers: Sequence[Checker]) -> t
     if is_checked or not (scenario.built_in and scenario.faults):
         return ()
     return (GuaranteeChecker(FaultImpactGuarantee()),)
+
+
+def share_fault_hits(checkers: Iterable[Checker], *, has_relay_hit: bool) -> None:
+    """Tell `faults-strike` on each ledger whether any fault of the whole run hit. Call it before any verdict."""
+    guarantees: list[FaultImpactGuarantee] = []
+    for checker in checkers:
+        guarantee = checker.guarantee if isinstance(checker, GuaranteeChecker) else None
+        if isinstance(guarantee, HonestEventFilter):
+            guarantee = guarantee.guarantee
+        if isinstance(guarantee, FaultImpactGuarantee):
+            guarantees.append(guarantee)
+
+    has_any_hit = has_relay_hit or any(guarantee.has_hit for guarantee in guarantees)
+    for guarantee in guarantees:
+        guarantee.has_hit_elsewhere = has_any_hit
 
 
 def _build_tracker_guarantees(names: set[str], scenario: Scenario, verifier: Verifier) -> dict[str, Guarantee]:

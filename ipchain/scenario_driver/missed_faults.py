@@ -7,7 +7,7 @@
 
 Where the trace cannot tell, such as whether a message was overtaken, the fault counts as a hit.
 
-Not here: faults of relayers (`ipchain.experiment.facts.missed_faults`).
+Not here: faults of relayers (`ipchain.experiment.relay_hits`).
 """
 
 from collections.abc import Sequence

@@ -27,7 +27,23 @@ consensus: {model: hub, first_leader: EM}
 steps:
   - {id: file, at: 2 s, register: {right: mark, kind: trade-mark, at_office: EM, owner: ann, nice_classes: [9]}}
 """
+TWO_HUBS = """
+ipchain: 1
+title: Two hubs
+offices: [EM, JP, KR, US, AU, CA]
+parties: {ann: {name: Ann (invented), home: EM}}
+duration: 15 s
+ledgers:
+  west: {offices: [EM, JP, KR], consensus: {model: hub, first_leader: EM}}
+  east: {offices: [US, AU, CA], consensus: {model: hub, first_leader: US}}
+links: [{id: bridge, between: [west, east], relayers: 2}]
+steps:
+  - {id: file, at: 2 s, register: {right: mark, kind: trade-mark, at_office: EM, owner: ann, nice_classes: [9]}}
+  - {id: extend, extend: {right: mark, at_office: EM, to: [US]}}
+  - {id: design, at: 2 s, register: {right: shape, kind: design, at_office: US, owner: ann}}
+"""
 DURING = "at: 1 s, for: 4 s"
+UNUSED_LINK_IS_CUT = f"{{id: cut, {DURING}, partition: {{from: KR, to: [JP]}}}}"
 JP_IS_DOWN = "{at: 500 ms, for: 6 s, crash: JP}"
 
 
@@ -147,9 +163,46 @@ def test_a_live_run_reports_the_miss():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("start", "missed"), [("5 s", ()), ("100 s", ("silent",))])
-def test_a_silent_relayer_misses_while_nothing_crosses(start, missed):
-    scenario = load("two-registers", overrides=[f"faults.silent.at={start}"])
+@pytest.mark.parametrize(
+    ("other", "missed", "finding"),
+    [
+        (f"{DURING}, crash: AU", ("cut",), Finding.HOLDS),
+        (f"{DURING}, clog: {{link: [US, AU]}}", ("cut",), Finding.HOLDS),
+        (f"{DURING}, relay: {{link: bridge, what: silent, relayers: 1}}", ("cut",), Finding.HOLDS),
+        (f"{DURING}, partition: {{from: AU, to: [CA]}}", ("cut", "other"), Finding.NOT_TESTED),
+        ("at: 0 s, for: 1 s, relay: {link: bridge, what: silent}", ("cut", "other"), Finding.NOT_TESTED),
+    ],
+)
+def test_a_miss_is_a_note_if_a_fault_hit_anywhere_in_a_run_of_several_ledgers(other, missed, finding):
+    result = run_faults(UNUSED_LINK_IS_CUT, f"{{id: other, {other}}}", text=TWO_HUBS)
+    (verdict,) = (verdict for verdict in result.verdicts if verdict.id == "faults-strike")
+
+    assert (list_missed(result), result.finding, result.parts["west"].finding) == (missed, finding, finding)
+    assert verdict.finding is Finding.NOT_TESTED
+    assert "cut hit nothing" in verdict.observed
+
+
+@pytest.mark.slow
+def test_a_lie_on_another_ledger_counts_as_a_hit():
+    offices = "{EM: {}, JP: {}, KR: {}, US: {}, AU: {}, CA: {}, QM: {name: Meridia, near: US}}"
+    text = TWO_HUBS.replace("[EM, JP, KR, US, AU, CA]", offices)
+    text = text.replace("CA]", "CA, QM]").replace("hub, first_leader: US", "pbft, first_leader: QM")
+    result = run_faults(
+        UNUSED_LINK_IS_CUT, f"{{{DURING}, byzantine: {{office: QM, behaviour: equivocate}}}}", text=text
+    )
+    assert (list_missed(result), result.finding) == (("cut",), Finding.HOLDS)
+
+
+@pytest.mark.slow
+def test_a_hit_on_another_ledger_does_not_excuse_a_miss_if_the_scenario_names_the_guarantee():
+    faults = (UNUSED_LINK_IS_CUT, f"{{{DURING}, crash: AU}}")
+    assert run_faults(*faults, text=TWO_HUBS, extra="expect: [{always: faults-strike}]").finding is Finding.NOT_TESTED
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("overrides", "missed"), [([], ()), (["faults.silent.at=100 s"], ("silent",))])
+def test_a_silent_relayer_misses_while_nothing_crosses(overrides, missed):
+    scenario = load("two-registers", overrides=overrides)
     assert list_missed(run(scenario, measured=False, keep_messages=False)) == missed
 
 

@@ -97,10 +97,10 @@ def _pick_worst(verdicts: Sequence[tuple[str, Verdict]]) -> Verdict:
 def _rank(verdict: Verdict) -> tuple[bool, bool, bool, bool, bool]:
     """Return a sort key that puts the worst verdict first.
 
-    A built-in guarantee that had nothing to check comes last, unless that is because it had to skip a right.
+    A built-in guarantee that had nothing to check comes last, unless it had to skip a right or a fault missed.
     """
     holds = verdict.finding is Finding.HOLDS
     is_untested = verdict.finding is Finding.NOT_TESTED
     is_idle = verdict.built_in and is_untested and not verdict.checks
-    has_skipped_right = getattr(verdict.observed, "key", "").startswith("left")
-    return is_idle and not has_skipped_right, holds, verdict.severity != "must", is_untested, is_idle
+    has_coverage_gap = getattr(verdict.observed, "key", "").startswith(("left", "strikes"))
+    return is_idle and not has_coverage_gap, holds, verdict.severity != "must", is_untested, is_idle

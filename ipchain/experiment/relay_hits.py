@@ -1,0 +1,41 @@
+"""Finds the faults of relayers that hit something, from the packets and proofs in the trace between the ledgers."""
+
+from ipchain.metrics.packets import PacketJourneys
+from ipchain.names import Micros
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.faults import RelayFault
+from ipchain.trace import FaultBegan, FaultEnded, MembersListed, OnLedger, ProofCarried, Trace
+
+
+def find_relay_hits(scenario: Scenario, trace: Trace) -> set[str]:
+    """Find the ids of the `relay` faults that hit something."""
+    links = {fault.id: fault.what.link for fault in scenario.faults if isinstance(fault.what, RelayFault)}
+    if not links:
+        return set()
+
+    end_us, _ = trace.compact[-1]
+    began_us = {event.fault: at_us for at_us, event in trace.only(FaultBegan) if type(event) is FaultBegan}
+    ended_us = {event.fault: at_us for at_us, event in trace.only(FaultEnded) if type(event) is FaultEnded}
+    return {
+        fault_id
+        for fault_id, link in links.items()
+        if fault_id in began_us and _has_hit(trace, link, began_us[fault_id], ended_us.get(fault_id, end_us + 1))
+    }
+
+
+def _has_hit(trace: Trace, link: str, from_us: Micros, until_us: Micros) -> bool:
+    """Return whether the relayers submitted a false or repeated proof, or had anything to carry during the fault."""
+    for at_us, event in trace.only(ProofCarried, OnLedger):
+        match event:
+            case ProofCarried() if event.link == link and at_us >= from_us:
+                if at_us < until_us or event.how != "true":
+                    return True
+            # A handover of signers has no journey, and may wait for a relayer for any length of time.
+            case OnLedger(seen=MembersListed() as handover) if handover.link == link and at_us < until_us:
+                return True
+
+    for journey in PacketJourneys(trace.compact):
+        is_settled_before = journey.settled_at is not None and journey.settled_at <= from_us
+        if journey.sent.link == link and journey.sent_at < until_us and not is_settled_before:
+            return True
+    return False
