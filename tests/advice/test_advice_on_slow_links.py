@@ -90,6 +90,18 @@ def test_every_model_has_longer_timeouts_that_a_scenario_accepts(model_name):
     assert timeouts_us[1:] == [[factor * default_us for default_us in timeouts_us[0]] for factor in (4, 16)]
 
 
+def test_trials_with_many_remedies_have_distinct_names_that_a_scenario_accepts():
+    remedies = frozenset({"longer", "quick", "quiet"})
+    attack = {"byzantine_count": 1, "byzantine_behaviour": "equivocate"}
+    trials = [
+        Trial("tendermint", "", "lie", remedies, **attack, lifted_limit="bandwidth", patience_us=seconds * SECOND)
+        for seconds in (30, 120)
+    ]
+    scenario = load_text(build_comparison_text(load_needs(THIN_LINES), dict.fromkeys(trials, ())))
+
+    assert [cell.name for cell in scenario.compare.cells] == [trial.name for trial in trials]
+
+
 @pytest.mark.slow
 def test_nothing_fits_because_of_the_links_and_only_after_longer_timeouts():
     advice = advise_among(("hub", "hotstuff"), MODEMS + "needs: {wait: 1 s}")

@@ -4,6 +4,7 @@ A needs file states the requirements ("needs"). A trial is a simulated scenario 
 The "region" is the group of offices that the need `cut_off` separates from the rest.
 """
 
+import hashlib
 from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any, Final, Literal
@@ -14,6 +15,7 @@ from msgspec.structs import replace
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.constitution import Constitution
 from ipchain.names import DAY, Micros, OfficeId
+from ipchain.scenario.yaml.values import MAX_NAME_LENGTH
 
 ScenarioKeys = dict[str, Any]
 """The keys of a scenario file, with every scalar as text."""
@@ -113,7 +115,15 @@ class Trial(Struct, frozen=True):
         words += (f"without-{need.replace('_', '-')}" for need in self.dropped_needs)
         if self.patience_us:
             words.append(f"{self.patience_us // 1_000_000}s")
-        return "-".join(str(word) for word in words if word)
+        return _shorten_name("-".join(str(word) for word in words if word))
+
+
+def _shorten_name(name: str) -> str:
+    """Fit a name to the length that a scenario accepts. A hash replaces its end, so that names stay distinct."""
+    if len(name) <= MAX_NAME_LENGTH:
+        return name
+    suffix = "-" + hashlib.sha256(name.encode()).hexdigest()[:8]
+    return name[: MAX_NAME_LENGTH - len(suffix)].rstrip("-") + suffix
 
 
 class VotingAssumptions(Struct, frozen=True):
