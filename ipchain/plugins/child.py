@@ -98,14 +98,11 @@ def is_same_program(command: Command, checksums: tuple[str, ...]) -> bool:
 
 
 def _find_files(arguments: Sequence[str]) -> Iterator[tuple[str, str]]:
-    """Yield the option (or "") and the path of each existing file, given as `path`, `-o path` or `-o=path`."""
+    """Yield the option (or "") and the path of each existing file, given as `path` or `-o path`."""
     for previous, word in pairwise(("", *arguments)):
-        option, _, value = word.partition("=")
         if os.path.isfile(word):  # noqa: PTH113 - any length of word
             follows_option = previous.startswith("-") and "=" not in previous
             yield (previous if follows_option else ""), word
-        elif option.startswith("-") and os.path.isfile(value):  # noqa: PTH113
-            yield option, value
 
 
 def _is_output(option: str, path: str) -> bool:

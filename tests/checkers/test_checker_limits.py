@@ -29,7 +29,7 @@ class Fixed:
     def observe(self, now, event):
         self.seen.append((now, event.waiting))
 
-    def compute_statistic(self, stat, windows, *, end, verb=None, office=None, whole=False):
+    def compute_statistic(self, stat, windows, *, end, verb=None, office=None, whole=False, except_hit_by=None):
         self.asked.append((stat, tuple(windows), verb, office, whole))
         values = [value for now, value in self.seen if any(first <= now < last for first, last in windows)]
         return (Fraction(sum(values)), len(values)) if values else (None, 0)

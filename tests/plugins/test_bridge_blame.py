@@ -89,7 +89,7 @@ def test_the_refusal_of_a_changed_file_says_how_to_keep_an_output_file(tmp_path)
     [
         ("raft", True),
         ("--config raft.toml", True),
-        ("--config=raft.toml", True),
+        ("--state=raft.toml", False),
         ("catalog.json", True),
         ("out/raft", True),
         ("--log=none raft", True),

@@ -219,7 +219,8 @@ def test_every_key_is_asked_for_by_a_test_page_or_a_closed_list_or_the_code(monk
 
 
 def test_a_misspelt_key_would_be_found():
-    source = 'say("titel" if a else b or "says"); say.table("t", c, rows, head_offise=f, attributes=g); k = "page.skp"'
+    source = 'say("titel" if a else b or "says"); '
+    source += 'say.build_table("t", c, rows, head_offise=f, attributes=g); k = "page.skp"'
     assert set(keys_spelt_in(source, "legal")) - PAGE_KEYS == {"legal.titel", "legal.head-offise", "page.skp"}
 
 
