@@ -125,7 +125,7 @@ class _SourceWriter:
             )
             self.bind(bound_name, value)
             return bound_name
-        raise SourceUnavailableError(f"'{name}' holds a {kind.__name__}, which is no plain value")
+        raise SourceUnavailableError(f"'{name}' holds an object of type {kind.__name__}, which is no plain value")
 
 
 def _format_alias(original_name: str, name: str) -> str:

@@ -269,8 +269,7 @@ class ArchiveReproduction:
         if self._changed_trace_count:
             yield (
                 f"The trace has changed since that release in {self._changed_trace_count} of {total}, so times "
-                f"and metrics "
-                "are not confirmed; to confirm them, run the archive with that release."
+                "and metrics are not confirmed; to confirm them, run the archive with that release."
             )
         verdict = "Reproduced" if reproduced == total else "NOT reproduced"
         yield f"{verdict} {self._name}: same {self._criterion} in {reproduced} of {total}."

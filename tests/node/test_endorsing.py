@@ -22,11 +22,11 @@ async def signatures(network, client, reference, request, office="EM"):
     there = network.running[office].office
 
     async def is_final():
-        return there.outcome(reference) is not None
+        return there.find_refusal_reason(reference) is not None
 
     assert (await client.hand_in(TODAY, reference, request)).is_in
     await until(is_final)
-    assert there.outcome(reference) == ""
+    assert there.find_refusal_reason(reference) == ""
     blocks = (there.decisions.decision(height)[0] for height in range(1, there.height + 1))
     (entry,) = (one.content for batch in blocks for one in batch.entries if one.content.reference == reference)
     return 1 + len(get_endorsements(entry))

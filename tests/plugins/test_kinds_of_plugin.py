@@ -288,7 +288,7 @@ def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(t
     assert is_placeholder_source((tmp_path / "runs/latest/beside/handed/uses_an_object.py").read_bytes())
     sys.modules["ipchain.plugins.plugin"]._PROVIDED_DEFINITIONS.clear()
     code, said = command("run runs/latest --allow-code", tmp_path)
-    assert (code, "'kept' holds a SameLedger" in said) == (2, True)
+    assert (code, "'kept' holds an object of type AgreementGuarantee" in said) == (2, True)
 
 
 @pytest.mark.parametrize(

@@ -167,8 +167,10 @@ def compare(
     scenario = redact_secrets(scenario, allow_large=allow_large)
     all_cells = load_all_cells(scenario, allow_large=allow_large)
     selected_cells = _select_cells(all_cells, plan, cells)
-    # Decided by all cells, so that the metrics of a cell do not depend on the selection.
-    compares_models = len({ledger.consensus.name for cell in all_cells for ledger in split_by_ledger(cell)}) > 1
+    # Decided by all cells, so that the metrics of a cell do not depend on the selection. Advice runs its trials in
+    # batches of varying models, and must get the same metrics when they are repeated together.
+    models = {ledger.consensus.name for cell in all_cells for ledger in split_by_ledger(cell)}
+    compares_models = len(models) > 1 and not plan.needs
     if (signatures, transport) != ("ideal", "simulated"):
         for cell in selected_cells.values():
             refuse_signature_sizes(cell)
