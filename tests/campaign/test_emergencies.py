@@ -16,7 +16,7 @@ def test_every_report_of_a_second_ledger_agrees_with_the_chains(model):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "wrong"),
-    [("fork", property(lambda _: None, lambda *_: None)), ("lost", lambda *_: [])],
+    [("fork", property(lambda _: None, lambda *_: None)), ("list_lost_entries", lambda *_: [])],
     ids=["a second ledger", "a lost entry"],
 )
 def test_the_oracle_notices_what_a_report_leaves_out(monkeypatch, name, wrong):

@@ -72,9 +72,9 @@ def test_with_several_ledgers_each_office_speaks_from_its_own():
 
     said = {step: [(row.office, row.has_effect) for row in rows] for step, rows in facts.legal_effects.items()}
     assert (said["licence-in-russia"], said["second-in-russia"]) == ([("RU", "yes")], [("RU", "no")])
-    # Russia's ledger also knows the dealings of the other, and says that they have no effect without its entry.
+    # Russia's ledger also knows the other ledger's licences. Each has the effect of its recognition there.
     assert {step: said[step] for step in said if "russia" not in step} == {
         "extend-mark": [("RU", "yes")],
-        "licence": [("RU", "no")],
+        "licence": [("RU", "yes")],
         "second-licence": [("RU", "no")],
     }
