@@ -48,7 +48,7 @@ def the_sender_concludes_too_late(patch):
 
     def wrong(self, entry, end, reply, proof):
         packet = end.unsettled.get(reply.answers)
-        is_over = packet is not None and entry.at >= packet.expires_at
+        is_over = packet is not None and entry.ledger_time >= packet.expires_at
         return settle(self, entry, end, replace(reply, reason="too-late") if is_over else reply, proof)
 
     patch.setattr(Border, "_settle", wrong)
