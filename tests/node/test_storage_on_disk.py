@@ -425,7 +425,7 @@ WRITER = """
     from ipchain.recovery.record_chain import StoreIdentity
     from ipchain.recovery.record_kinds import StoredRecord
 
-    limits = ReserveLimits(reserve_bytes=1 << 16, low_bytes=0, checkpoint_pages=50)
+    limits = ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=0, checkpoint_pages=50)
     one = open_store(Path(sys.argv[1]), StoreIdentity("test", "EM", b"k" * 32), limits=limits)
     print(one.diagnosis.state, len(one.records), flush=True)
     number = len(one.records)
