@@ -17,13 +17,16 @@ from ipchain.consensus.core import Message
 from ipchain.consensus.raft.messages import Heartbeat
 from ipchain.encoding import size_bytes
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Micros, OfficeId
+from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.office.mempool import BATCH_BYTES
 from ipchain.office.messages import Relay
 from ipchain.office.send_queue import TARGET_DELAY_US, Outgoing, SendQueue, Traffic, may_overtake, prepare_outgoing
 from ipchain.office.timer_holding import HOLD_AFTER_TRANSFER_US, TimerHolder
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.network import Network
+
+_RELAY_DURATION_US: Final[Micros] = 10 * MILLISECOND
+"""The longest that a relay of several entries occupies a link. Under overload, every vote waits for one relay."""
 
 Transmit = Callable[[Micros, OfficeId, Message], bool]
 """Puts a message for one receiver on the network. Returns whether it arrives, which the acknowledgement would tell."""
@@ -175,7 +178,9 @@ class PacedSender:
             self._send_queued(now)
 
     def _find_ready_time(self, peer: _SlowPeer) -> Micros:
-        return self._network.find_free_time(self._office, peer.office) - TARGET_DELAY_US
+        """Find when the link can take the peer's next message. Relayed entries use only an idle link."""
+        free_at = self._network.find_free_time(self._office, peer.office)
+        return free_at - TARGET_DELAY_US if peer.queue.has_waiting(Traffic.SYNC) else free_at
 
     def _choose_peer(self, now: Micros) -> _SlowPeer | None:
         """Choose the peer with the most urgent message among those whose link has room; None if there is none."""
@@ -188,8 +193,7 @@ class PacedSender:
 
     def _send_next(self, now: Micros, peer: _SlowPeer) -> None:
         batch_us = self._network.compute_transmission_us(self._office, peer.office, BATCH_BYTES)
-        # A relay should take at most the target delay, because a block that is queued meanwhile waits for it.
-        outgoing = peer.queue.take(BATCH_BYTES * TARGET_DELAY_US // max(batch_us, TARGET_DELAY_US))
+        outgoing = peer.queue.take(BATCH_BYTES * _RELAY_DURATION_US // max(batch_us, _RELAY_DURATION_US))
         if outgoing is None:
             return
         self._turn_count += 1
