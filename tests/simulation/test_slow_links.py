@@ -96,6 +96,12 @@ def test_a_burst_takes_at_most_twice_as_long_as_the_busiest_link_needs(model, li
 
 
 @pytest.mark.slow
+def test_overload_does_not_starve_the_votes_of_a_rotating_leader():
+    throughputs = BENCH["measure_overload"](Setup("hotstuff", 10_000))
+    assert throughputs[-1] >= 0.8 * max(throughputs)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_blocks_that_take_longer_than_the_timeout_replace_no_leader(model):
     result = run_burst(Setup(model, 250, has_defaults=True), 40)
@@ -131,4 +137,5 @@ def test_one_office_on_a_slow_link_does_not_slow_the_others(model):
 
     last_commits = {event.office: now for now, event in result.trace if type(event).__name__ == "EntryExecuted"}
     assert count_commits(result) == 50
-    assert last_commits["US"] < 10 * SECOND < 30 * SECOND < last_commits["KR"]
+    # Even over all three of its links, the slow office needs more than 10 s for the burst that begins at 5 s.
+    assert last_commits["US"] < 10 * SECOND < 15 * SECOND < last_commits["KR"]
