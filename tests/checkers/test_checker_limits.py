@@ -129,18 +129,19 @@ def test_a_step_can_be_the_window():
 @pytest.mark.parametrize(
     ("limit", "words"),
     [
-        (Limit("availability", "mean", low=Fraction(2, 3)), "200 %, at least 66.66 % required"),
-        (Limit("office_lag", "max", low=Fraction(1), low_included=False), "2 entries, above 1 entry required"),
+        (Limit("availability", "mean", low=Fraction(2, 3)), "200 %, required to be at least 66.66 %"),
+        (Limit("office_lag", "max", low=Fraction(1), low_included=False), "2 entries, required to be above 1 entry"),
         (
             Limit("throughput", "mean", low=Fraction(1), high=Fraction(9, 4)),
-            "2 / s, between 1 / s and 2.25 / s required",
+            "2 / s, required to be between 1 / s and 2.25 / s",
         ),
-        (Limit("bytes_per_final", "mean", high=Fraction(2)), "2 B, at most 2 B required"),
-        (Limit("leader_changes", "total", low=Fraction(2), high=Fraction(2)), "2, exactly 2 required"),
+        (Limit("bytes_per_final", "mean", high=Fraction(2)), "2 B, required to be at most 2 B"),
+        (Limit("bytes_per_final", "mean", high=Fraction(1), high_included=False), "2 B, required to be below 1 B"),
+        (Limit("leader_changes", "total", low=Fraction(2), high=Fraction(2)), "2, required to be exactly 2"),
     ],
 )  # fmt: skip
 def test_figures_are_told_in_the_unit_of_their_metric(limit, words):
-    assert judged([seen(5, 2)], limit).observed == f"{words} (samples: 1)"
+    assert judged([seen(5, 2)], limit).observed == f"measured {words} (samples: 1)"
 
 
 @pytest.mark.slow

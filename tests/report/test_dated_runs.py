@@ -94,7 +94,7 @@ def test_a_check_gives_moments_as_dates_and_waits_in_days():
     late = run(ipchain.load_text(STORY, overrides=[expect]).value).verdicts[0]
     never = run(ipchain.load_text(STORY.replace(", until: 2026-07-16", ""), overrides=[expect]).value).verdicts[0]
 
-    assert late.observed == "final after 2 days 12 h, 1 min allowed"
+    assert late.observed == "confirmed after 2 days 12 h, required within 1 min"
     assert never.observed == "not decided by 13 July 2026, 12:01"
 
 
