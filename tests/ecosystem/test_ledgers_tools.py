@@ -127,19 +127,20 @@ def test_an_existing_right_crosses_once_it_is_entered(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("holdings", "country", "codes"),
+    ("holdings", "country", "codes", "words"),
     [
-        ("{EE: marks.csv}", "MT", ["E413"]),
-        ("{EE: {files: marks.csv, ledger: west}}", "MT", []),
-        ("{EM: {files: marks.csv, ledger: east}}", "EE", ["E413"]),
-        ("{EM: {files: marks.csv, ledger: north}}", "MT", ["E412"]),
-        ("{EM: marks.csv}", "JP", ["W630"]),
+        ("{EE: marks.csv}", "MT", ["E413"], "EE is a member of several ledgers"),
+        ("{EE: {files: marks.csv, ledger: west}}", "MT", [], ""),
+        ("{EM: {files: marks.csv, ledger: east}}", "EE", ["E413"], "EM is not a member of the ledger 'east'"),
+        ("{EM: {files: marks.csv, ledger: north}}", "MT", ["E412"], "north"),
+        ("{EM: marks.csv}", "JP", ["W630"], "also designate JP, outside the ledger 'west'"),
     ],
 )
-def test_holdings_belong_to_one_ledger(holdings, country, codes, tmp_path):
+def test_holdings_belong_to_one_ledger(holdings, country, codes, words, tmp_path):
     _, problems = with_marks(tmp_path, SHARED, f"holdings: {holdings}", marks=MARKS.replace("MT", country))
 
     assert [one.code for one in problems] == codes
+    assert all(words in problem.message for problem in problems)
 
 
 @pytest.mark.slow

@@ -93,7 +93,7 @@ def with_holdings(
     spellings = _resolve_references(references, records, registers, list(filings), report) if is_complete else {}
     for name in filings.keys() & records.keys():
         _, record = records[RightId(name)]
-        message = f"the right '{name}' is filed, and stands in {record.file} too"
+        message = f"the right '{name}' is both filed by a step and imported from {record.file}"
         report.add("E408", filings[name].position, message, "give the filing another name")
 
     resolve_party = build_party_resolver(scenario.parties)
@@ -147,8 +147,9 @@ def _warn_of_parts_on_other_ledgers(
     if not covered_offices:
         return
     offices = format_short_list(sorted(covered_offices))
-    message = f"rights of {source.office} also stand at {offices}, which '{source.ledger}' does not seat"
-    report.add("W630", section.locate_key(source.office), message, "", "These parts are left out; 'extend' makes one.")
+    message = f"rights of {source.office} also designate {offices}, outside the ledger '{source.ledger}'"
+    advice = "These designations are not imported; an 'extend' step can add one."
+    report.add("W630", section.locate_key(source.office), message, "", advice)
 
 
 def _convert_records(
@@ -198,14 +199,14 @@ def _choose_ledger(
             check_ledger_or_link_name(stated_ledger, "ledger", offices_by_ledger, report)
             and stated_ledger.text not in own_ledgers
         ):
-            message = f"{source.office} does not sit on '{stated_ledger.text}'"
+            message = f"{source.office} is not a member of the ledger '{stated_ledger.text}'"
             report.add("E413", stated_ledger.position, message, "remove 'ledger'")
         return stated_ledger.text
 
     candidates = [name for name in own_ledgers if name not in list_registries(top)] or own_ledgers
     if len(candidates) > 1:
         ledgers = format_short_list(candidates)
-        message = f"{source.office} sits on {ledgers}, and its holdings do not say which ledger is meant"
+        message = f"{source.office} is a member of several ledgers ({ledgers}), and its holdings name none"
         report.add("E413", section.locate_key(source.office), message, f"add 'ledger: {candidates[0]}'")
     return candidates[0] if candidates else ""
 
@@ -393,7 +394,7 @@ def _report_refusals(
     if len(refusals) * 10 > record_count:
         report.add("W630", position, f"{message}, and are left out", "", *details[:3])
     if assumptions := [note for note in register.notes if note != EQUAL_SHARES_NOTE]:
-        message = f"the files of {source.office} leave something open"
+        message = f"the import of the files of {source.office} rests on assumptions"
         report.add("W630", position, message, "", *(f"{note}." for note in assumptions))
 
 
@@ -544,7 +545,7 @@ def _check_numbers_and_owners(
         act = step.act
         position = positions_by_line.get(step.line, default_position)
         if isinstance(act, Register) and act.at_office == office and (act.kind.value, act.number) in reserved_numbers:
-            message = f"the number '{truncate(act.number)}' stands in the holdings of {office}, which come later"
+            message = f"the number '{truncate(act.number)}' belongs to a right that {office} imports later"
             report.add("E408", position, message, "give the filing another number")
 
         # After the first dealing, the owners are no longer those of the register file.
@@ -554,6 +555,4 @@ def _check_numbers_and_owners(
             if grantor not in holding.owners:
                 owners = format_short_list(map(truncate, holding.owners))
                 message = f"'{grantor}' does not own '{act.right}'; the file names {owners}"
-                report.add(
-                    "W631", position, message, "", "A party is an owner of the file if it has that owner's name."
-                )
+                report.add("W631", position, message, "", "Parties are matched to the owners in the file by name.")
