@@ -27,8 +27,8 @@ def certify(
     its certificates are only demonstrations.
 
     Args:
-        source: A `Result`, anything that `run` accepts as a scenario, the folder of a saved run, or the folder of a
-            running office.
+        source: A `Result`, anything that `run` accepts as a scenario, a saved run such as `"latest"`, or the folder
+            of a running office.
         right: The right whose newest entry is certified, at the end of the run. If empty, the certificates are those
             that the scenario's `certify` steps issued. A running office needs a right.
         office: The code of the office that certifies `right`, such as `"EM"`. If empty, the office of origin is asked
@@ -54,9 +54,12 @@ def certify(
     from ipchain.api.play import asked_of  # noqa: PLC0415 - `verify` needs no simulator
     from ipchain.api.result import Result  # noqa: PLC0415
     from ipchain.report.certificate_files import write_certificates  # noqa: PLC0415
+    from ipchain.report.run_lookup import resolve_run_name  # noqa: PLC0415
 
     if isinstance(source, Result):
         source = source.scenario
+    elif isinstance(source, str | Path):
+        source = resolve_run_name(str(source))
     is_folder = isinstance(source, str | Path) and os.path.isdir(source)  # noqa: PTH112 - a text may be too long for a path
     folder_or_scenario = Path(str(source)) if is_folder else asked_of(source).value
     return write_certificates(folder_or_scenario, Path(out), right=right, office=office, goods=goods, force=force)

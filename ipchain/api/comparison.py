@@ -3,7 +3,7 @@
     comparison = ipchain.compare(scenario, jobs=8, progress=True)
     comparison.summary("time_to_final.p95")
     comparison.difference("time_to_final.p95", baseline={"consensus": "raft"})
-    ipchain.compare("runs/raft-and-pbft")  # opens a stored comparison, and runs nothing
+    ipchain.compare("latest")  # opens a stored comparison, and runs nothing
 
 A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `time_to_final.p95`.
 Each run is one sample. Cells share their seeds, so differences are paired.
@@ -46,6 +46,7 @@ from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.comparison.summary import ComparisonAnswer
 from ipchain.report.comparison.tables import build_expectations_table, build_runs_table
 from ipchain.report.comparison.wording import format_verdict_label
+from ipchain.report.run_lookup import resolve_run_name
 from ipchain.scenario.files import find_scenario
 
 if TYPE_CHECKING:
@@ -86,7 +87,7 @@ def compare(
 
     Args:
         scenario: A scenario with the key `compare`, in any form that `run` accepts, or the result of `Scenario.sweep`.
-            The folder of a saved comparison is opened instead, and nothing is run.
+            A saved comparison, such as `"latest"`, is opened instead, and nothing is run.
         jobs: The number of worker processes. `None` starts one for each processor.
         scheduler: The address of a Dask scheduler, such as `"tcp://host:8786"`, to use its cluster instead. It excludes
             `jobs`.
@@ -154,13 +155,14 @@ def _find_result_folder(scenario: ScenarioInput) -> Path | None:
     """Return the folder of results that the argument names. A scenario of the same name takes precedence."""
     if not isinstance(scenario, str | os.PathLike):
         return None
-    is_folder = os.path.isdir(scenario)  # noqa: PTH112 - `Path.is_dir` fails on YAML text that is too long for a path
-    if not is_folder or not is_stored_run(Path(scenario)):
+    path = resolve_run_name(os.fspath(scenario))
+    is_folder = os.path.isdir(path)  # noqa: PTH112 - `Path.is_dir` fails on YAML text that is too long for a path
+    if not is_folder or not is_stored_run(Path(path)):
         return None
     try:
         find_scenario(scenario)
     except UsageError:
-        return Path(scenario)
+        return Path(path)
     return None
 
 

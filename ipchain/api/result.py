@@ -72,6 +72,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.provenance import Invocation, Provenance, encode_provenance, format_command_for_summary
 from ipchain.report.run_files import write_run_folder
+from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.summary import (
     CHECK_VERDICT_BY_FINDING,
     CheckVerdictName,
@@ -732,7 +733,7 @@ def what_changed(before: Result | str | Path, after: Result | str | Path) -> Wha
     repeated.
 
     Args:
-        before: The first run, as a `Result` or the folder of a saved run.
+        before: The first run, as a `Result`, or the folder or name of a saved run, such as `"latest"`.
         after: The second run, in either form.
 
     Raises:
@@ -747,14 +748,14 @@ def what_changed(before: Result | str | Path, after: Result | str | Path) -> Wha
 def _read_facts(run: Result | str | Path) -> tuple[RunFacts, Rerun | None]:
     if not isinstance(run, str | Path):
         return facts_of(run), None
-    stored = StoredRunLoader(Path(run))
+    stored = StoredRunLoader(find_run_folder(run))
     return stored.load_facts(), stored.rerun
 
 
 def facts_of(run: object) -> RunFacts:
     """Return the facts derived from the trace of a result or a stored run. Raises UsageError."""
     if isinstance(run, str | Path):
-        return StoredRunLoader(Path(run)).load_facts()
+        return StoredRunLoader(find_run_folder(run)).load_facts()
     if not isinstance(run, Result):
         raise UsageError(f"name the result of ipchain.run, or the folder of a run; a {type(run).__name__} is neither")
     facts = run._facts  # noqa: SLF001 - beside its class

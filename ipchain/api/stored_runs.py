@@ -16,6 +16,7 @@ from ipchain.report.comparison.folder import is_comparison, read_comparison
 from ipchain.report.folder import PROVENANCE
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_summary
+from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.files import names_a_folder
 
@@ -33,8 +34,8 @@ def load_runs(runs: str | Path = "runs") -> Table:
     """Read saved runs and comparisons into one table. Nothing is run.
 
     Args:
-        runs: A folder whose subfolders hold runs and comparisons, or the folder of a single one. Other subfolders are
-            skipped.
+        runs: A folder whose subfolders hold runs and comparisons, or a single one, such as `"latest"`. Other subfolders
+            are skipped.
 
     Returns:
         One row for each run, in the order of the folders' names, with its seed, verdict, trace hash and metrics.
@@ -43,7 +44,7 @@ def load_runs(runs: str | Path = "runs") -> Table:
         UsageError: There is no such folder.
         DamagedRun: A run's files are missing or damaged.
     """
-    root = Path(runs)
+    root = find_run_folder(runs)
     if not names_a_folder(root):
         raise UsageError(f"there is no folder {root}; 'ipchain run' and r.save() make one")
     folders = [root.resolve()] if is_stored_run(root) else _list_folders(root)

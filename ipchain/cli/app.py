@@ -330,10 +330,6 @@ def _dispatch(arguments: tuple[str, ...]) -> Exit:
     _check_verb(verb_name)
     if any(verb.name == verb_name and verb.group == "Real offices" for verb in VERBS):
         require_linux(f"'ipchain {verb_name}'")
-    if any("latest" in argument for argument in arguments):
-        from ipchain.report.folder import resolve_latest  # noqa: PLC0415 - few commands name a run
-
-        arguments = tuple(map(resolve_latest, arguments))
 
     command = _parse_command(arguments)
     return Exit(command() or Exit.SUCCESS)

@@ -6,23 +6,26 @@ from typing import Annotated
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import Force, Quiet, flag
+from ipchain.cli.options import Force, Quiet, RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.archive.citation import format_bibtex
 from ipchain.report.archive.writing import build_citation, find_run_folders, write_archive
+from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.sentences.visible_text import escape_controls
 
 
 def archive(
-    *runs: Annotated[Path, Parameter(help="Folders of runs or comparisons, or their parent folders. Default: runs/.")],
+    *runs: Annotated[Path, Parameter(help="Runs or comparisons, by folder or name, or their parent. Default: all.")],
     out: Annotated[Path | None, flag("--out", help="The file to write. Default: NAME.ipchain.zip.")] = None,
     title: Annotated[str, flag("--title", help="The title in the citation. Default: the scenarios'.")] = "",
     authors: Annotated[tuple[str, ...], flag("--author", help="An author. Default: the scenarios'. Repeatable.")] = (),
     force: Force = False,
+    runs_folder: RunsFolder = DEFAULT_RUNS,
     quiet: Quiet = False,
 ) -> Exit:
     """Pack runs with their scenarios, inputs, versions and a citation into one file."""
-    folders = find_run_folders(runs or [Path("runs")])
+    paths = [find_run_folder(run, runs_folder) for run in runs]
+    folders = find_run_folders(paths or [runs_folder])
     stem = next(iter(folders)) if len(folders) == 1 else "runs"
     path = _choose_path(out, default_name=f"{stem}.ipchain.zip")
     if path.exists() and not path.is_file():

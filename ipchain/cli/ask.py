@@ -28,7 +28,7 @@ from ipchain.errors import UsageError
 from ipchain.report.data.stored import StoredRunLoader
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
-from ipchain.report.folder import resolve_latest
+from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.report.terminal_answer import format_explained_question
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
@@ -36,15 +36,13 @@ from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
-from ipchain.suggestions import format_short_list
 
-_RUNS: Final = Path("runs")
 _MAX_QUESTIONS_PER_KIND: Final = 4
 _say: Final = Section("asking")
 
 
 def ask(
-    run: Annotated[Path, Parameter(help="The folder of a run, or its name below the folder of all runs: latest.")],
+    run: Annotated[Path, Parameter(help="The folder of a run, or its name, such as latest.")],
     kind: Annotated[str, Parameter(help=f"{', '.join(QUESTION_SLOTS)}. Without it, the questions are listed.")] = "",
     value: Annotated[
         str, Parameter(help="The right, step, party, invariant or metric. Without it, those of this kind are listed.")
@@ -68,7 +66,7 @@ def ask(
     ] = (),
     why: Annotated[bool, flag("--why", help="Search for the steps, faults and settings that decide.")] = False,
     lang: Annotated[str, flag("--lang", help="The language of the answer: en or zh.")] = "",
-    runs: RunsFolder = _RUNS,
+    runs: RunsFolder = DEFAULT_RUNS,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Put a question to a stored run, or list the questions that it can answer."""
@@ -84,7 +82,7 @@ def ask(
     }
     slots = {slot: text for slot, text in slot_options.items() if text}
 
-    folder = _find_run_folder(run, runs)
+    folder = find_run_folder(run, runs)
     folder_argument = f"./{folder}" if str(folder).startswith("-") else str(folder)
     command = ("ipchain", "ask", folder_argument)
     list_command = (*command, question_kind) if question_kind else command
@@ -149,23 +147,6 @@ def _describe_rerun(rerun: Rerun | None, language: Language) -> Iterator[Paragra
     if rerun is not None:
         yield from map(Paragraph, rerun.lines(language))
         yield BLANK
-
-
-def _find_run_folder(run: Path, runs: Path) -> Path:
-    """Find the folder with this path, or with this name below `runs`. Return `run` unchanged if there is none.
-
-    The bare name of a scenario raises a UsageError that lists the folders of its runs.
-    """
-    if run.exists():
-        return run
-    below_runs = Path(resolve_latest(str(runs / run)))
-    if below_runs.is_dir():
-        return below_runs
-
-    candidates = [str(path) for path in sorted(runs.glob("*-*")) if path.name.startswith(f"{run.name}-")]
-    if candidates:
-        raise UsageError(f"there is no run folder {run}; name one with its seed: {format_short_list(candidates)}")
-    return run
 
 
 def _format_flag(slot: str) -> str:

@@ -8,9 +8,10 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import Force, Json, flag
+from ipchain.cli.options import Force, Json, RunsFolder, flag
 from ipchain.cli.verify import EXITS, Lang
 from ipchain.report.certificate_files import write_certificates
+from ipchain.report.run_lookup import DEFAULT_RUNS, resolve_run_name
 from ipchain.report.verification import say
 from ipchain.sentences.catalogue import ENGLISH, parse_language
 from ipchain.sentences.visible_text import encode_json_file, escape_controls
@@ -19,7 +20,7 @@ _CURRENT_FOLDER: Final = Path()
 
 
 def certify(
-    source: Annotated[str, Parameter(help="A scenario, the folder of a run, or the folder of a running office.")],
+    source: Annotated[str, Parameter(help="A scenario, a run such as latest, or the folder of a running office.")],
     /,
     *,
     right: Annotated[str, flag("--right", help="Certify its newest entry; else what the 'certify' steps issued.")] = "",
@@ -27,11 +28,13 @@ def certify(
     goods: Annotated[str, flag("--goods", help="Certify this batch of goods under the right.")] = "",
     out: Annotated[Path, flag("--out", "-o", help="The folder for the files.")] = _CURRENT_FOLDER,
     force: Force = False,
+    runs: RunsFolder = DEFAULT_RUNS,
     lang: Lang = ENGLISH,
     json: Json = False,
 ) -> Exit:
     """Write certificates with Ed25519 signatures. A run is repeated for that."""
     language = parse_language(lang)
+    source = resolve_run_name(source, runs)
     certificates = write_certificates(source, out, right=right, office=office, goods=goods, force=force)
 
     if json:

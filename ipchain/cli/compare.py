@@ -13,7 +13,7 @@ from ipchain.answers.what_changed import WhatChanged, what_changed
 from ipchain.cli.comparisons import find_comparison_exit_code
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
 from ipchain.problems import InvalidValue
@@ -31,6 +31,7 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK, TerminalRenderer
 from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run, read_summary
+from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
@@ -44,11 +45,12 @@ _say: Final = Section("what-changed")
 
 
 def compare(
-    *runs: Annotated[Path, Parameter(help="Folders of runs, or the folder of one comparison.")],
+    *runs: Annotated[Path, Parameter(help="Runs, or one comparison, by folder or name.")],
     baseline: Annotated[str, flag("--baseline", help="The cell the others are compared with.")] = "",
     metrics: Annotated[str, flag("--metrics", help="The metrics to compare: time_to_final.p95,throughput.")] = "",
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
     lang: Annotated[str, flag("--lang", help="The language of what changed between two runs: en or zh.")] = "",
+    runs_folder: RunsFolder = DEFAULT_RUNS,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Compare stored runs with confidence intervals, or analyse a stored comparison again.
@@ -58,6 +60,7 @@ def compare(
     language = parse_language(lang) if lang else None
     if not runs:
         raise UsageError(f"say what to compare: {_ARGUMENTS_HINT}\nMore: ipchain compare --help")
+    runs = tuple(find_run_folder(run, runs_folder) for run in runs)
     if len(runs) == 1 and is_comparison(runs[0]):
         return _reanalyse_comparison(runs[0], baseline, metrics, out, output)
     if any(is_comparison(run) for run in runs):

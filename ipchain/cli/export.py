@@ -6,13 +6,14 @@ from typing import Annotated
 from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, flag
+from ipchain.cli.options import DEFAULT_OUTPUT, Force, OutputOptions, RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.comparison.folder import is_comparison, read_comparison
 from ipchain.report.comparison.tables import build_comparison_tables
 from ipchain.report.data.stored import restore_facts
 from ipchain.report.export import Export, ExportFormat, build_run_export, build_table_export
 from ipchain.report.run_folder import read_run
+from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.visible_text import escape_controls
 
@@ -22,15 +23,17 @@ ExportFormatOption = Annotated[
 
 
 def export(
-    run: Annotated[Path, Parameter(help="The folder of a run or of a comparison.")],
+    run: Annotated[Path, Parameter(help="The folder of a run or comparison, or its name, such as latest.")],
     /,
     *,
     to: ExportFormatOption = "csv",
     out: Annotated[Path | None, flag("--out", help="The folder to write into. Default: the run's data folder.")] = None,
     force: Force = False,
+    runs: RunsFolder = DEFAULT_RUNS,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
     """Write the tables of a run or of a comparison as CSV, JSON lines or Parquet, or a run's registers as ST.96."""
+    run = find_run_folder(run, runs)
     if not is_comparison(run):
         with gc_paused():
             saved_run = read_run(run, reads_holdings=to != "st96")

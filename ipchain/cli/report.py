@@ -3,7 +3,7 @@
 import sys
 import webbrowser
 from pathlib import Path
-from typing import Annotated, Final
+from typing import Annotated
 
 from cyclopts import Parameter
 
@@ -12,28 +12,27 @@ from ipchain.cli.options import RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.page.sections import Reader
 from ipchain.report.rewrite import DEFAULT_READER, regenerate_report
+from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import escape_controls
-
-_RUNS: Final = Path("runs")
 
 Lang = Annotated[str, flag("--lang", help="Report language: en or zh.")]
 Open = Annotated[bool, flag("--open", help="Open the HTML report in a browser.")]
 
 
 def report(
-    run: Annotated[Path, Parameter(help="The folder of a run, or its name below the folder of all runs.")],
+    run: Annotated[Path, Parameter(help="The folder of a run, or its name, such as latest.")],
     /,
     *,
     lang: Lang = "",
     reader: Annotated[Reader, flag("--for", help="The audience: member, researcher or engineer.")] = DEFAULT_READER,
     output: Annotated[Path | None, flag("--output", "-o", help="Write the HTML report to this file.")] = None,
     open_it: Open = False,
-    runs: RunsFolder = _RUNS,
+    runs: RunsFolder = DEFAULT_RUNS,
 ) -> Exit:
     """Regenerate a run's HTML report for another language or audience."""
     language = parse_language(lang) if lang else None
-    path = regenerate_report(_find_run_folder(run, runs), language, reader, output)
+    path = regenerate_report(find_run_folder(run, runs), language, reader, output)
     print(escape_controls(str(path)))
     if open_it:
         open_in_browser(path)
@@ -52,9 +51,3 @@ def try_open_in_browser(path: Path) -> None:
         open_in_browser(path)
     except UsageError as error:
         print(escape_controls(str(error)), file=sys.stderr)
-
-
-def _find_run_folder(run: Path, runs: Path) -> Path:
-    """Return `run` if that path exists, else the folder of that name under `runs`, if there is one."""
-    candidate = runs / run
-    return candidate if not run.exists() and candidate.is_dir() else run

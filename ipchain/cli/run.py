@@ -35,6 +35,7 @@ from ipchain.experiment.plan import (
 )
 from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
+from ipchain.report.run_lookup import resolve_run_name
 from ipchain.report.summary import combine_summaries
 from ipchain.scenario.checking.estimate import RunCostEstimate, estimate_run_cost, sum_sequential_costs
 from ipchain.scenario.loader import load_all_cells
@@ -177,8 +178,8 @@ def run(
     *scenarios: Annotated[
         str,
         Parameter(
-            help="Scenario files, folders, or names from 'ipchain list examples'; or a run folder or archive to "
-            "repeat.",
+            help="Scenario files, folders, or names from 'ipchain list examples'; or an archive or a run, such as "
+            "latest, to repeat.",
             group=SCENARIO,
         ),
     ],
@@ -227,8 +228,9 @@ def _run(
         flags.searches_causes,
     )
 
-    archives = {name: _open_archive(name, choice, settings, exit_stack) for name in scenarios if is_archive(Path(name))}
-    other_names = [name for name in scenarios if name not in archives]
+    names = [resolve_run_name(name, files.runs_folder) for name in scenarios]
+    archives = {name: _open_archive(name, choice, settings, exit_stack) for name in names if is_archive(Path(name))}
+    other_names = [name for name in names if name not in archives]
     with _only_json_on_stdout(output):
         batches = list(_plan_batches(other_names, choice, settings)) if other_names or not archives else []
     batches += [batch for archive in archives.values() for batch in archive.batches]
