@@ -4,6 +4,7 @@ import os
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.report.verification import Verification, read_limited_bytes, verify_certificate
 
 if TYPE_CHECKING:
@@ -12,6 +13,7 @@ if TYPE_CHECKING:
     from ipchain.report.certificate_files import WrittenCertificate
 
 
+@reword_flag_advice
 def certify(
     source: "Result | ScenarioInput",
     *,
