@@ -98,6 +98,7 @@ def test_an_overloaded_cell_has_a_cross_although_its_checks_hold():
     first = replace(first, overload=OverloadTold(runs=4, offered=400, finished=151, queued=900))
     grid = grid_of(replace(data, summary=replace(data.summary, cells=(first, *others))))
     assert [row[wording("comparison.head-register")].is_ok for row in grid.values()] == [False, True, True, True]
+    assert list(grid.values())[-1][wording("comparison.head-register")].text == "no invariant violated"
 
 
 def test_a_metric_that_the_page_does_not_know_is_shown():
