@@ -37,11 +37,7 @@ def describe_table(table: LocalizedTable, language: Language, *, with_cells: boo
         legend_rows += (("", "", line) for line in other_lines)
     yield from (*map(Paragraph, align_columns(legend_rows)), BLANK)
 
-    kind_headings = [kind if dealing == table.dealings[0] else "" for kind in table.kinds for dealing in table.dealings]
-    headings = [("", *kind_headings), ("", *table.dealings * len(table.kinds))]
-    rows = [(row.territory, *(cell.label if cell else "\N{EN DASH}" for cell in row.cells)) for row in table.rows]
-    for index, line in enumerate(align_columns([*headings, *rows])):
-        yield Paragraph(line, "faint" if index < len(headings) else "")
+    yield from _format_grid(table)
     yield from (Paragraph(f"{INDENT}{table.key}", "faint"), Paragraph(f"{INDENT}{table.method}", "faint"), BLANK)
 
     for note in (table.madrid, table.risks, table.unverified):
@@ -55,6 +51,25 @@ def describe_table(table: LocalizedTable, language: Language, *, with_cells: boo
             yield from _describe_cell(cell)
     else:
         yield Paragraph(words.say("harmonisation.more"), "faint")
+
+
+def _format_grid(table: LocalizedTable) -> Iterator[Paragraph]:
+    """Yield a row for each territory, below two heading rows: the kinds of right, and the dealings of each kind."""
+    kind_headings = [""]
+    dealing_headings = [""]
+    for kind in table.kinds:
+        for dealing in table.dealings:
+            kind_headings.append(kind if dealing == table.dealings[0] else "")
+            dealing_headings.append(dealing)
+    headings = [tuple(kind_headings), tuple(dealing_headings)]
+
+    rows = []
+    for row in table.rows:
+        labels = [cell.label if cell else "\N{EN DASH}" for cell in row.cells]
+        rows.append((row.territory, *labels))
+
+    for index, line in enumerate(align_columns([*headings, *rows])):
+        yield Paragraph(line, "faint" if index < len(headings) else "")
 
 
 def _list_cells(table: LocalizedTable) -> list[LocalizedCell]:

@@ -127,17 +127,21 @@ def _build_comparison_row(comparison: PlannedComparison) -> dict[str, object]:
 
 
 def _build_run_row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
+    office_codes = [office.code for office in scenario.offices]
+    step_ids = [step.id for step in scenario.steps]
+    fault_ids = [fault.id for fault in scenario.faults]
+    expectation_ids = [expectation.id for expectation in scenario.expect]
     return {
         "scenario": run.scenario,
         "name": scenario.name,
         "seed": run.seed,
         "overrides": list(run.overrides),
         "model": format_consensus_models(scenario),
-        "offices": [office.code for office in scenario.offices],
+        "offices": office_codes,
         "duration_us": scenario.duration_us,
-        "steps": [step.id for step in scenario.steps],
-        "faults": [fault.id for fault in scenario.faults],
-        "expect": [expectation.id for expectation in scenario.expect],
+        "steps": step_ids,
+        "faults": fault_ids,
+        "expect": expectation_ids,
         "estimate": estimate_run_cost(scenario)._asdict(),
     }
 
@@ -391,7 +395,9 @@ def _decide_exit_code(
     flags: RunFlags,
     archive_codes: Sequence[Exit],
 ) -> Exit:
-    codes = [*(done.exit_code for done in finished), *(done.exit_code for done in compared), *archive_codes]
+    codes = [run_result.exit_code for run_result in finished]
+    codes += [comparison.exit_code for comparison in compared]
+    codes += archive_codes
     if len(finished) < run_count or len(compared) < comparison_count:
         # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)
@@ -408,7 +414,9 @@ def _find_problems(
     if len(reports.comparisons) < comparison_count:
         not_started = comparison_count - len(reports.comparisons)
         yield f"Not started: {not_started} of {format_count(comparison_count, 'comparison')}."
-    if Exit.INTERRUPTED in [done.exit_code for done in reports.runs] + [done.exit_code for done in reports.comparisons]:
+    exit_codes = [run_result.exit_code for run_result in reports.runs]
+    exit_codes += [comparison.exit_code for comparison in reports.comparisons]
+    if Exit.INTERRUPTED in exit_codes:
         yield "The command was interrupted."
     for archive in archives:
         if archive.exit_code is not Exit.SUCCESS:

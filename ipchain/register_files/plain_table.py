@@ -35,14 +35,13 @@ def format_plain_table(reading: ImportResult) -> bytes:
 
 def count_left_out(reading: ImportResult) -> dict[str, int]:
     """Count what a plain table has no row or column for."""
-    rights = reading.imported
-    return {
-        "refused_records": len(reading.refused),
-        "licences": sum(len(right.licences) for right in rights),
-        "pledges": sum(len(right.pledges) for right in rights),
-        "priorities": sum(len(right.priorities) for right in rights),
-        "basic_marks": sum(len(right.basic_marks) for right in rights),
-    }
+    counts = {"refused_records": len(reading.refused), "licences": 0, "pledges": 0, "priorities": 0, "basic_marks": 0}
+    for right in reading.imported:
+        counts["licences"] += len(right.licences)
+        counts["pledges"] += len(right.pledges)
+        counts["priorities"] += len(right.priorities)
+        counts["basic_marks"] += len(right.basic_marks)
+    return counts
 
 
 def _build_cells(right: ParsedRight, *, is_state_assumed: bool) -> dict[str, str]:

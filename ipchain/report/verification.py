@@ -278,24 +278,21 @@ def _describe_extract(extract: CertificateExtract) -> Iterator[Sentence]:
     if extract.words:
         yield say("words", words=_quote(extract.words))
 
-    owners = (
-        _quote(party)
-        if numerator == denominator
-        else say("owner-share", party=_quote(party), part=numerator, all=denominator)
-        for party, numerator, denominator in extract.owners
-    )
+    owners = [_describe_owner(party, numerator, denominator) for party, numerator, denominator in extract.owners]
     changed_names = extract.changed_names if isinstance(extract, ExtractWithNames) else ()
+    new_names = [
+        say("new-name", party=_quote(party), name=_quote(name), office=_sanitize(office))
+        for office, party, name in changed_names
+    ]
+    statuses = [say("status", office=_sanitize(office), state=_sanitize(state)) for office, state in extract.statuses]
+    interests = [say("interest", kind=_sanitize(kind), party=_quote(party)) for kind, party in extract.interests]
+
     lists: dict[str, Iterable[object]] = {
         "owners": owners,
-        "new-names": (
-            say("new-name", party=_quote(party), name=_quote(name), office=_sanitize(office))
-            for office, party, name in changed_names
-        ),
-        "statuses": (
-            say("status", office=_sanitize(office), state=_sanitize(state)) for office, state in extract.statuses
-        ),
+        "new-names": new_names,
+        "statuses": statuses,
         "licensees": map(_quote, extract.licensees),
-        "interests": (say("interest", kind=_sanitize(kind), party=_quote(party)) for kind, party in extract.interests),
+        "interests": interests,
         "frozen": map(_sanitize, extract.frozen_at),
     }
     for key, items in lists.items():
@@ -303,6 +300,13 @@ def _describe_extract(extract: CertificateExtract) -> Iterator[Sentence]:
             yield say(key, items=listed_items)
     if not extract.is_title_here:
         yield say("title-elsewhere")
+
+
+def _describe_owner(party: str, numerator: int, denominator: int) -> Sentence:
+    """Name an owner, with its share unless it owns the whole right."""
+    if numerator == denominator:
+        return _quote(party)
+    return say("owner-share", party=_quote(party), part=numerator, all=denominator)
 
 
 def _describe_limits(file: CertificateFile, keys: ConsortiumKeys) -> Iterator[Sentence]:

@@ -119,6 +119,38 @@ _TRANSITION_PARSERS: Final[Mapping[str, Parse[Any]]] = {
     **{f"duties.{name}.due": _DUTY_PARSERS["due"] for name in FEES},
 }
 _DATE_PLACEHOLDER: Final = "DAY"
+_CHALLENGE_PARSERS: Final[Mapping[str, Parse[Any]]] = {
+    "within": _parse_limit,
+    "decider": _DECIDER,
+    "counts_from": make_choice_parser(_RESULT_DAYS),
+}
+
+_CHALLENGE_FACTS: Final = {
+    f"registers.KIND.challenges.{ground}.{key}": parse
+    for ground in ("invalidity", "title")
+    for key, parse in _CHALLENGE_PARSERS.items()
+}
+_CONSENT_FACTS: Final = {
+    f"registers.KIND.consent.{act}.{consenting_group}": parse_bool
+    for act in ("assign", "license", "exclusive_license", "pledge", "surrender")
+    for consenting_group in ("co_owners", "pledgees", "licensees")
+}
+_DUTY_FACTS: Final = {
+    f"registers.KIND.duties.{name}.{key}": parse for name in FEES for key, parse in _DUTY_PARSERS.items()
+}
+_LICENCE_FACTS: Final = {
+    f"licence.{key}_by_kind.KIND": parse_bool
+    for key in ("recordable", "exclusivity_blocks", "partial_territory", "partial_goods", "sublicence")
+}
+_TRANSITION_FACTS: Final = {
+    f"registers.KIND.{key}.{_DATE_PLACEHOLDER}.{path}": parse
+    for key in _TRANSITION_KEYS
+    for path, parse in _TRANSITION_PARSERS.items()
+}
+_RECORDAL_CUTOFF_FACTS: Final = {
+    f"registers.KIND.records_until.{act}": make_choice_parser(("grant", "opposition-end"))
+    for act in ("assign", "license", "pledge", "seize")
+}
 
 FACTS: Final[Mapping[str, Parse[Any]]] = {
     "calendar.weekend": _parse_weekend,
@@ -145,40 +177,21 @@ FACTS: Final[Mapping[str, Parse[Any]]] = {
     "registers.KIND.challenges.invalidity.after_end": parse_bool,
     "registers.KIND.challenges.invalidity.absolute_within": _parse_limit,
     "registers.KIND.challenges.opposition.counts_from": make_choice_parser(_RESULT_DAYS),
-    **{
-        f"registers.KIND.challenges.{ground}.{key}": parse
-        for ground in ("invalidity", "title")
-        for key, parse in (
-            ("within", _parse_limit),
-            ("decider", _DECIDER),
-            ("counts_from", make_choice_parser(_RESULT_DAYS)),
-        )
-    },
-    **{
-        f"registers.KIND.consent.{act}.{consenting_group}": parse_bool
-        for act in ("assign", "license", "exclusive_license", "pledge", "surrender")
-        for consenting_group in ("co_owners", "pledgees", "licensees")
-    },
+    **_CHALLENGE_FACTS,
+    **_CONSENT_FACTS,
     "registers.KIND.rank.knowledge_counts": parse_bool,
     "registers.KIND.rank.unrecordable_binds": parse_bool,
     "registers.KIND.rank.pledge_effect": make_enum_parser(Effect),
     "registers.trade-mark.rank.move_together": parse_bool,
     "fees.currency": parse_currency,
-    **{f"registers.KIND.duties.{name}.{key}": parse for name in FEES for key, parse in _DUTY_PARSERS.items()},
-    **{
-        f"licence.{key}_by_kind.KIND": parse_bool
-        for key in ("recordable", "exclusivity_blocks", "partial_territory", "partial_goods", "sublicence")
-    },
+    **_DUTY_FACTS,
+    **_LICENCE_FACTS,
     "transfer.partial_goods_by_kind.KIND": parse_bool,
     "transfer.record_within_by_kind.KIND": parse_legal_term,
     "registers.KIND.royalties.shared": parse_bool,
     "registers.KIND.royalties.after_end": parse_bool,
     "registers.KIND.protection.at_least": parse_legal_term,
-    **{
-        f"registers.KIND.{key}.{_DATE_PLACEHOLDER}.{path}": parse
-        for key in _TRANSITION_KEYS
-        for path, parse in _TRANSITION_PARSERS.items()
-    },
+    **_TRANSITION_FACTS,
     "registers.KIND.restoration.within": _parse_window,
     "registers.KIND.restoration.runs_from": make_choice_parser(("due", "anniversary", "last-day")),
     "registers.KIND.restoration.falls_on": make_choice_parser(("month-end",)),
@@ -188,16 +201,14 @@ FACTS: Final[Mapping[str, Parse[Any]]] = {
     "registers.KIND.rank.succession_effect": make_enum_parser(Effect),
     "registers.KIND.rank.sublicence_survives": parse_bool,
     "registers.KIND.priority.co_owners": make_choice_parser(("all", "presumed")),
-    **{
-        f"registers.KIND.records_until.{act}": make_choice_parser(("grant", "opposition-end"))
-        for act in ("assign", "license", "pledge", "seize")
-    },
+    **_RECORDAL_CUTOFF_FACTS,
     "registers.KIND.unitary": parse_bool,
     "madrid.opposition_opens": _parse_opening,
     "madrid.early_opposition": make_choice_parser(("held", "refused")),
     "madrid.opposition_window": parse_legal_term,
     "territory.states": _parse_states,
-    **{f"{route}.non_members": _parse_states for route in ("madrid", "hague")},
+    "madrid.non_members": _parse_states,
+    "hague.non_members": _parse_states,
 }
 """The facts of the editions since 2027-01, each with the parser of its value. All are optional.
 
@@ -218,12 +229,17 @@ def _replace_date_with_placeholder(path: str) -> str:
 
 
 _KINDS: Final = tuple(kind.value for kind in Kind)
+_REGISTER_GROUPS: Final = {f"registers.{kind}": ("opposition", "protection") for kind in _KINDS}
+_OPPOSITION_GROUPS: Final = {f"registers.{kind}.opposition": ("mode", "window") for kind in _KINDS}
+_PROTECTION_GROUPS: Final = {
+    f"registers.{kind}.protection": ("term", "term_from", "renewable", "grace", "most") for kind in _KINDS
+}
 _GROUPS: Final[Mapping[str, tuple[str, ...]]] = {
     "": ("registers", "licence", "transfer", "madrid", "representation"),
     "registers": _KINDS,
-    **{f"registers.{kind}": ("opposition", "protection") for kind in _KINDS},
-    **{f"registers.{kind}.opposition": ("mode", "window") for kind in _KINDS},
-    **{f"registers.{kind}.protection": ("term", "term_from", "renewable", "grace", "most") for kind in _KINDS},
+    **_REGISTER_GROUPS,
+    **_OPPOSITION_GROUPS,
+    **_PROTECTION_GROUPS,
     "registers.trade-mark": ("opposition", "protection", "examination"),
     "registers.trade-mark.examination": ("earlier_marks",),
     "licence": (

@@ -238,15 +238,16 @@ def play_alone(scenario: Scenario) -> Played:
         checker.close(0)
 
     entries = [event for _, event in records if isinstance(event, EntryExecuted)]
+    judged_count = sum(checker.judged_entry_count for checker in checkers if isinstance(checker, RegisterRules))
+    rights = {entry.right for entry in entries if entry.kind}
+    untested_rights = {right for checker in checkers for right in checker.untested_rights}
     counts = (
         ("entries", len(entries)),
-        (
-            "entries_judged",
-            sum(checker.judged_entry_count for checker in checkers if isinstance(checker, RegisterRules)),
-        ),
-        ("rights", len({entry.right for entry in entries if entry.kind})),
-        ("rights_not_tested", len({right for checker in checkers for right in checker.untested_rights})),
+        ("entries_judged", judged_count),
+        ("rights", len(rights)),
+        ("rights_not_tested", len(untested_rights)),
     )
+
     violations = (
         (checker.name, checker.tally.first_violation.observed) for checker in checkers if checker.tally.first_violation
     )
