@@ -90,7 +90,7 @@ def test_during_and_after_and_outside_choose_the_part_of_the_run():
     limit = Limit("final_entries", "total", high=Fraction(99))
 
     def figure(**when):
-        return judged(records, limit, **when).observed.split(" ")[0]
+        return judged(records, limit, **when).observed.removeprefix("measured ").split(" ")[0]
 
     assert figure() == "7"
     assert figure(during="cut") == "2"
