@@ -29,6 +29,7 @@ from ipchain.answers.what_changed import WhatChanged
 from ipchain.answers.what_changed import what_changed as compare_answers
 from ipchain.api.arguments import require_matplotlib, require_one_of
 from ipchain.api.errors import DoesNotHold
+from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.api.governance import Governance
 from ipchain.api.ledger import Ledger
 from ipchain.api.metrics import Metrics
@@ -72,6 +73,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.provenance import Invocation, Provenance, encode_provenance, format_command_for_summary
 from ipchain.report.run_files import write_run_folder
+from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.summary import (
     CHECK_VERDICT_BY_FINDING,
     CheckVerdictName,
@@ -294,6 +296,7 @@ class Result:
         **slots: str | date | None,
     ) -> Asked: ...
 
+    @reword_flag_advice
     def ask(
         self,
         kind: str = "",
@@ -632,6 +635,7 @@ class Result:
         """The folder of the run, once it is saved."""
         return self._path
 
+    @reword_flag_advice
     def save(self, runs: str | Path = "runs", *, lang: str = "") -> Path:
         """Save the run with its trace and HTML report, as `ipchain run` does.
 
@@ -725,6 +729,7 @@ def explain(result: Result, check: str = "") -> Diagram | None:
     return explain_violation(result._played, check)  # noqa: SLF001 - beside its class
 
 
+@reword_flag_advice
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:
     """List the answers that differ between two runs, the most important first.
 
@@ -732,7 +737,7 @@ def what_changed(before: Result | str | Path, after: Result | str | Path) -> Wha
     repeated.
 
     Args:
-        before: The first run, as a `Result` or the folder of a saved run.
+        before: The first run, as a `Result`, or the folder or name of a saved run, such as `"latest"`.
         after: The second run, in either form.
 
     Raises:
@@ -747,14 +752,14 @@ def what_changed(before: Result | str | Path, after: Result | str | Path) -> Wha
 def _read_facts(run: Result | str | Path) -> tuple[RunFacts, Rerun | None]:
     if not isinstance(run, str | Path):
         return facts_of(run), None
-    stored = StoredRunLoader(Path(run))
+    stored = StoredRunLoader(find_run_folder(run))
     return stored.load_facts(), stored.rerun
 
 
 def facts_of(run: object) -> RunFacts:
     """Return the facts derived from the trace of a result or a stored run. Raises UsageError."""
     if isinstance(run, str | Path):
-        return StoredRunLoader(Path(run)).load_facts()
+        return StoredRunLoader(find_run_folder(run)).load_facts()
     if not isinstance(run, Result):
         raise UsageError(f"name the result of ipchain.run, or the folder of a run; a {type(run).__name__} is neither")
     facts = run._facts  # noqa: SLF001 - beside its class

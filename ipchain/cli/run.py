@@ -35,6 +35,7 @@ from ipchain.experiment.plan import (
 )
 from ipchain.experiment.transports import PROCESS_TRANSPORTS, Speed, Transport
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
+from ipchain.report.run_lookup import resolve_run_name
 from ipchain.report.summary import combine_summaries
 from ipchain.scenario.checking.estimate import RunCostEstimate, estimate_run_cost, sum_sequential_costs
 from ipchain.scenario.loader import load_all_cells
@@ -126,17 +127,21 @@ def _build_comparison_row(comparison: PlannedComparison) -> dict[str, object]:
 
 
 def _build_run_row(run: PlannedRun, scenario: Scenario) -> dict[str, object]:
+    office_codes = [office.code for office in scenario.offices]
+    step_ids = [step.id for step in scenario.steps]
+    fault_ids = [fault.id for fault in scenario.faults]
+    expectation_ids = [expectation.id for expectation in scenario.expect]
     return {
         "scenario": run.scenario,
         "name": scenario.name,
         "seed": run.seed,
         "overrides": list(run.overrides),
         "model": format_consensus_models(scenario),
-        "offices": [office.code for office in scenario.offices],
+        "offices": office_codes,
         "duration_us": scenario.duration_us,
-        "steps": [step.id for step in scenario.steps],
-        "faults": [fault.id for fault in scenario.faults],
-        "expect": [expectation.id for expectation in scenario.expect],
+        "steps": step_ids,
+        "faults": fault_ids,
+        "expect": expectation_ids,
         "estimate": estimate_run_cost(scenario)._asdict(),
     }
 
@@ -177,8 +182,8 @@ def run(
     *scenarios: Annotated[
         str,
         Parameter(
-            help="Scenario files, folders, or names from 'ipchain list examples'; or a run folder or archive to "
-            "repeat.",
+            help="Scenario files, folders, or names from 'ipchain list examples'; or an archive or a run, such as "
+            "latest, to repeat.",
             group=SCENARIO,
         ),
     ],
@@ -227,8 +232,9 @@ def _run(
         flags.searches_causes,
     )
 
-    archives = {name: _open_archive(name, choice, settings, exit_stack) for name in scenarios if is_archive(Path(name))}
-    other_names = [name for name in scenarios if name not in archives]
+    names = [resolve_run_name(name, files.runs_folder) for name in scenarios]
+    archives = {name: _open_archive(name, choice, settings, exit_stack) for name in names if is_archive(Path(name))}
+    other_names = [name for name in names if name not in archives]
     with _only_json_on_stdout(output):
         batches = list(_plan_batches(other_names, choice, settings)) if other_names or not archives else []
     batches += [batch for archive in archives.values() for batch in archive.batches]
@@ -389,7 +395,9 @@ def _decide_exit_code(
     flags: RunFlags,
     archive_codes: Sequence[Exit],
 ) -> Exit:
-    codes = [*(done.exit_code for done in finished), *(done.exit_code for done in compared), *archive_codes]
+    codes = [run_result.exit_code for run_result in finished]
+    codes += [comparison.exit_code for comparison in compared]
+    codes += archive_codes
     if len(finished) < run_count or len(compared) < comparison_count:
         # Runs that never started count as not tested.
         codes.append(Exit.NOT_TESTED)
@@ -406,7 +414,9 @@ def _find_problems(
     if len(reports.comparisons) < comparison_count:
         not_started = comparison_count - len(reports.comparisons)
         yield f"Not started: {not_started} of {format_count(comparison_count, 'comparison')}."
-    if Exit.INTERRUPTED in [done.exit_code for done in reports.runs] + [done.exit_code for done in reports.comparisons]:
+    exit_codes = [run_result.exit_code for run_result in reports.runs]
+    exit_codes += [comparison.exit_code for comparison in reports.comparisons]
+    if Exit.INTERRUPTED in exit_codes:
         yield "The command was interrupted."
     for archive in archives:
         if archive.exit_code is not Exit.SUCCESS:
