@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from ipchain.api.arguments import require_int, require_one_of
 from ipchain.api.comparison import Comparison, ComparisonProgress, progress_display, worker_pool
-from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.api.scenario import Scenario
 from ipchain.api.scenario_data import to_yaml_data
 from ipchain.api.table import Table
@@ -75,7 +74,6 @@ def tolerance(model: str, offices: int) -> Tolerance:
     return Tolerance(protocol.quorum(member_count), protocol.spare(member_count), protocol.liars(member_count))
 
 
-@reword_flag_advice
 def advise(
     needs: str | Path | Mapping[str, object],
     *,
@@ -190,7 +188,6 @@ class Advice:
         comparison = self._advised.build_comparison()
         return Comparison(comparison, Scenario(comparison.scenario, allow_large=True))
 
-    @reword_flag_advice
     def save(self, runs: str | Path = "runs", *, language: str = "") -> Path:
         """Write the advice as an HTML report, with scenarios that show why candidates were excluded.
 

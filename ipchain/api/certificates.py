@@ -4,7 +4,6 @@ import os
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.report.verification import Verification, read_limited_bytes, verify_certificate
 
 if TYPE_CHECKING:
@@ -13,7 +12,6 @@ if TYPE_CHECKING:
     from ipchain.report.certificate_files import WrittenCertificate
 
 
-@reword_flag_advice
 def certify(
     source: "Result | ScenarioInput",
     *,

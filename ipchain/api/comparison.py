@@ -21,7 +21,6 @@ from markupsafe import Markup
 
 from ipchain.api.arguments import require_int, require_matplotlib, require_one_of
 from ipchain.api.comparison_tables import BaselineSelector, build_difference_table, build_summary_table
-from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.api.handover import PluginArguments, PluginSources, is_placeholder_source
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.play import ScenarioInput, asked_of
@@ -62,7 +61,6 @@ _PUBLIC_NAMES: Final = (
 )  # fmt: skip
 
 
-@reword_flag_advice
 def compare(
     scenario: ScenarioInput,
     *,

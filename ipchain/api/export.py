@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Literal, NamedTuple, get_args
 
 from ipchain.api.arguments import require_one_of
-from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.api.result import Result, reading_of
 from ipchain.api.table import Table
 from ipchain.report import tables
@@ -29,7 +28,6 @@ class ExportResult(NamedTuple):
     """Notes on what the files leave out, and on assumed law."""
 
 
-@reword_flag_advice
 def export(result: Result, out: str | Path, *, to: ExportFormat = "csv", force: bool = False) -> ExportResult:
     """Write the tables or the registers of a run to files.
 

@@ -13,7 +13,6 @@ from threading import Event
 from typing import Literal, get_args
 
 from ipchain.api.arguments import parse_speed, require_int, require_one_of
-from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.api.handover import NO_PLUGINS, PluginArguments, PluginSources
 from ipchain.api.result import Result
 from ipchain.api.scenario import Scenario, load, with_handed
@@ -39,7 +38,6 @@ class _Abandoned(Exception):
     """The awaiting task was cancelled."""
 
 
-@reword_flag_advice
 def run(
     scenario: ScenarioInput,
     *,

@@ -29,7 +29,6 @@ from ipchain.answers.what_changed import WhatChanged
 from ipchain.answers.what_changed import what_changed as compare_answers
 from ipchain.api.arguments import require_matplotlib, require_one_of
 from ipchain.api.errors import DoesNotHold
-from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.api.governance import Governance
 from ipchain.api.ledger import Ledger
 from ipchain.api.metrics import Metrics
@@ -296,7 +295,6 @@ class Result:
         **slots: str | date | None,
     ) -> Asked: ...
 
-    @reword_flag_advice
     def ask(
         self,
         kind: str = "",
@@ -635,7 +633,6 @@ class Result:
         """The folder of the run, once it is saved."""
         return self._path
 
-    @reword_flag_advice
     def save(self, runs: str | Path = "runs", *, lang: str = "") -> Path:
         """Save the run with its trace and HTML report, as `ipchain run` does.
 
@@ -729,7 +726,6 @@ def explain(result: Result, check: str = "") -> Diagram | None:
     return explain_violation(result._played, check)  # noqa: SLF001 - beside its class
 
 
-@reword_flag_advice
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:
     """List the answers that differ between two runs, the most important first.
 

@@ -17,7 +17,6 @@ from textwrap import dedent
 from markupsafe import Markup
 
 from ipchain.api.arguments import require_int, to_python_value
-from ipchain.api.flag_advice import reword_flag_advice
 from ipchain.api.handover import PluginArguments, PluginSources, SuppliedPlugins
 from ipchain.api.notebook_html import render_notebook_html
 from ipchain.api.scenario_data import format_scenario_yaml, to_yaml_data
@@ -169,7 +168,6 @@ class Scenario:
 
     # ---- modified copies ---------------------------------------------------------------------------
 
-    @reword_flag_advice
     def set(self, path: str, value: Scalar | Sequence[Scalar]) -> "Scenario":
         """Return a copy with one key changed, as `--set path=value` would change it.
 
@@ -200,7 +198,6 @@ class Scenario:
             changed = replace(changed, seed=self._value.seed)
         return Scenario(changed, allow_large=self._allow_large, seeds=self._seeds)
 
-    @reword_flag_advice
     def sweep(
         self,
         values: Mapping[str, Iterable[object]] | None = None,
@@ -250,7 +247,6 @@ class Scenario:
         changed = _reload(replace(text, overrides=(*text.overrides, *overrides)))
         return Scenario(replace(changed, seed=self._value.seed), allow_large=self._allow_large)
 
-    @reword_flag_advice
     def with_seeds(self, seeds: Iterable[int]) -> "Scenario":
         """Return a copy of the comparison that runs every cell with these seeds.
 
@@ -280,7 +276,6 @@ class Scenario:
         return list(_PUBLIC_NAMES)
 
 
-@reword_flag_advice
 def load(
     name_or_path: str | Path | Mapping[str, object],
     *,

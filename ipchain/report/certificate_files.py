@@ -141,7 +141,8 @@ def _write(
 
     for path, content in files.items():
         if not force and os.path.lexists(path) and read_limited_bytes(path) != content:
-            raise UsageError(f"{path} is already there; choose another folder, or --force to replace it")
+            remedy = "choose another folder, or replace it with --force (in Python, force=True)"
+            raise UsageError(f"{path} already exists; {remedy}")
 
     for path, content in files.items():
         try:

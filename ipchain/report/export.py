@@ -42,7 +42,8 @@ class Export(NamedTuple):
         paths = [folder / file.name for file in self.files]
         for path, file in zip(paths, self.files, strict=True):
             if not force and path.is_file() and path.read_bytes() != file.content:
-                raise UsageError(f"{path} is there already and differs; write --force to replace it, or --out DIR")
+                remedy = "choose another folder, or replace it with --force (in Python, force=True)"
+                raise UsageError(f"{path} already exists and differs; {remedy}")
         for path, file in zip(paths, self.files, strict=True):
             write_atomically(path, file.content, "another folder with --out DIR")
         return paths
