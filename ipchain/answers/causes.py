@@ -24,7 +24,7 @@ from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import as_sentence, join_clauses, make_literal_clause
+from ipchain.sentences.clauses import as_sentence, join_clauses, make_literal_clause, question_clause
 from ipchain.sentences.localized import in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -138,6 +138,8 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
         clause = _describe_difference(change_name, reply, new_reply)
         main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
         event = describe_deciding_event(run, change, (reply.question, reply.answer, *main_grounds))
+    elif key == "same":
+        clause = _describe_same_answer(change_name, reply)
     else:
         clause = _say(key, change=change_name, answer=parenthesise_reason(new_reply.answer) if new_reply else "")
     return Cause(
@@ -158,6 +160,13 @@ def _find_unmistakable_steps(run: RunFacts, question: Question, change: Counterf
         return run.steps.keys() - set(change.named_ids)
     refused_ids = {step_id for step_id in run.steps if run.get_step_outcome(step_id) == "refused"}
     return refused_ids if refused_ids.isdisjoint(change.named_ids) else set()
+
+
+def _describe_same_answer(change_name: Sentence, reply: QuestionReply) -> Sentence:
+    """Say which answer a change leaves as it is, because the line may follow others with a different answer."""
+    if reply.value in ("yes", "no"):
+        return _say("same-verdict", change=change_name, answer=question_clause(reply.value))
+    return _say("same-as-run", change=change_name)
 
 
 def _describe_difference(change_name: Sentence, reply: QuestionReply, new_reply: QuestionReply) -> Sentence:

@@ -240,6 +240,15 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
             yield _describe_missing_effect(run, group, len(rows))
 
 
+def describe_ineffective_licence(run: RunFacts, step: Step) -> Iterator[Sentence]:
+    """Say where a licence on the ledger lacks effect, and which effect it lacks."""
+    rows = run.legal_effects.get(step.id, ())
+    ineffective_rows = [row for row in rows if classify_effect(row) == "no-effect"]
+    for group in _group_by_standing(ineffective_rows).values():
+        key = "became-line-not-created" if name_verdict(group[0]) == "not-created" else "became"
+        yield question_clause(key, act=run.names.act(step), line=_describe_missing_effect(run, group, len(rows)))
+
+
 def describe_validity_without_recordal(run: RunFacts, step: Step) -> Sentence | None:
     """Name the offices at which an entered dealing is valid although no recordal counts there, if there are any."""
     if run.get_step_outcome(step.id) in ("", "refused"):

@@ -15,6 +15,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.split import ForkBranch, LedgerFork
 from ipchain.experiment.facts.stalls import STALL_US, has_stalled, has_stopped, list_undecided_requests
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.names import SECOND
 from ipchain.office.endorsements import REFOUND
 from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.scenario.sections.expectations import Always
@@ -54,7 +55,9 @@ def find_violated_guarantees(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
 
 def describe_split(run: RunFacts, split: LedgerFork) -> TopicStatement:
     """Say when the ledger split, which offices hold each branch, and which entries they lack."""
-    split_at = round_moment(split.at_us, run.clock)
+    # Rounded, 405.627 ms would read as exactly 410 ms, and contradict the time that the violated invariant gives.
+    is_in_first_second = split.at_us < SECOND and not run.clock.is_dated
+    split_at = split.at_us if is_in_first_second else round_moment(split.at_us, run.clock)
     source = f"BlockCommitted of {' and '.join(split.offices)} at height {split.height}; LedgerShown"
     if len(split.branches) < 2:
         offices = run.names.offices(split.offices)

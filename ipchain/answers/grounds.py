@@ -1,6 +1,7 @@
 """Finds the legal grounds on which an office decided a step, and words them: the rule, its sources and its dates."""
 
 import re
+from calendar import day_name
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
@@ -13,7 +14,7 @@ from ipchain.names import OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_effect import build_ground
-from ipchain.rights.legal_profile import Confidence, Fact, Kind, Term
+from ipchain.rights.legal_profile import Confidence, Fact, Kind, Term, UnrecordableLicence
 from ipchain.rights.reasons import CLAUSE_BY_REASON
 from ipchain.scenario.completing.law_points import state_facts
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
@@ -141,14 +142,23 @@ def add_law(run: RunFacts, clause: Sentence, grounds: Grounds) -> Sentence:
     return ground_clause("under", laws=law, rule=clause)
 
 
+def add_unverified_rules(clause: Sentence, grounds: Grounds) -> Sentence:
+    """Add to a clause the unverified rules among other grounds, which an answer relies on but does not cite."""
+    values_by_path = {
+        path: _format_value(path, fact)
+        for path, fact in grounds.facts
+        if fact is not None and fact.confidence is Confidence.UNVERIFIED
+    }
+    rules = tuple(state_facts(values_by_path))
+    return ground_clause("unverified-rules", clause=clause, rules=rules, count=len(rules)) if rules else clause
+
+
 def _state_rule(grounds: Grounds) -> Sentence:
     """State the facts of the office's law that decide. Without any, give the general rule of the clause."""
     # The facts behind an entitlement say who belongs to a treaty, which does not explain the rule.
     facts = () if grounds.clause == clauses.ENTITLEMENT else grounds.facts
     values_by_path = {
-        path: build_ground(path, fact).value or "none"
-        for path, fact in facts
-        if fact is not None and _can_be_stated(path, fact)
+        path: _format_value(path, fact) for path, fact in facts if fact is not None and _can_be_stated(path, fact)
     }
     if any(path.endswith(".protection.grace") for path in values_by_path):  # the term has a ground of its own
         values_by_path = {path: value for path, value in values_by_path.items() if not path.endswith(".term")}
@@ -156,11 +166,20 @@ def _state_rule(grounds: Grounds) -> Sentence:
     return ground_clause("rules", rules=tuple(statements)) if statements else _CLAUSE_TEXTS(grounds.clause.name)
 
 
+def _format_value(path: str, fact: Fact[object]) -> str:
+    """Format the value of a fact as an office file writes it."""
+    if isinstance(fact.value, UnrecordableLicence):
+        return "exclusive" if fact.value.exclusive else "non-exclusive"
+    if path == "calendar.weekend" and isinstance(fact.value, frozenset):
+        return " and ".join(day_name[weekday].lower() for weekday in sorted(fact.value)) or "none"
+    return build_ground(path, fact).value or "none"
+
+
 def _can_be_stated(path: str, fact: Fact[object]) -> bool:
     """Return whether a fact is a rule in itself, unlike an amount or a schedule of due dates."""
     if path.endswith(_PATHS_BEHIND_DATES):
         return False
-    return isinstance(fact.value, bool | Enum | Term | str) or path.endswith(".refusal_months")
+    return isinstance(fact.value, bool | Enum | Term | UnrecordableLicence | str) or path.endswith(".refusal_months")
 
 
 def _add_dates(rule: Sentence, grounds: Grounds, *, is_time_limit_of_act: bool) -> Sentence:

@@ -106,7 +106,11 @@ def _describe_missing_facts(run: RunFacts, items: ItemsShown) -> Iterator[Senten
     for (office, fact_path), step_ids in list(steps_by_fact.items())[:MAX_LISTED]:
         point = name_point_of_law(fact_path)
         acts = dict.fromkeys(name_act(run, step_id) for step_id in step_ids)
-        yield ground_clause("fact-missing", laws=name_law(run, office), point=point, acts=join_with_and(acts))
+        facts = {"laws": name_law(run, office), "acts": join_with_and(acts)}
+        if point.key == "point-counts_from":  # it dates the decision, and does not affect its result
+            yield ground_clause("effective-date-missing", count=len(acts), **facts)
+        else:
+            yield ground_clause("fact-missing", point=point, **facts)
 
 
 def _describe_owners_in_law(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:

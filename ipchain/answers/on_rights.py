@@ -28,7 +28,7 @@ from ipchain.answers import (
     states,
     window,
 )
-from ipchain.answers.grounds import cite_sources, describe_grounds, find_grounds_by_office
+from ipchain.answers.grounds import add_unverified_rules, cite_sources, describe_grounds, find_grounds_by_office
 from ipchain.answers.legal_names import (
     describe_place,
     ground_clause,
@@ -498,7 +498,8 @@ def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence 
         return describe_grounds(run, periods.find_opposition_period(right.kind, part, law), is_of_act=True)
     if part.state is State.IN_GRACE:
         return describe_grounds(run, periods.find_renewal_period(right.kind, part, law), is_of_act=True)
-    return describe_grounds(run, periods.cite_paid_term(right.kind, part, law), is_of_act=False)
+    term = describe_grounds(run, periods.cite_paid_term(right.kind, part, law), is_of_act=False)
+    return add_unverified_rules(term, periods.find_opposition_period(right.kind, part, law))
 
 
 def _explain_dependency(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:

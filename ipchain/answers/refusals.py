@@ -18,7 +18,7 @@ from ipchain.experiment.facts.run_law import RightChange
 from ipchain.metrics.flaws import find_grantor_and_grantee
 from ipchain.names import OfficeId, PartyId
 from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT
+from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, UnrecordableLicence
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.receipt import Receipt
 from ipchain.scenario.reading.figures import format_legal_term
@@ -60,6 +60,8 @@ def describe_refusal_reason(run: RunFacts, step: Step, code: str, office: Office
         variants.insert(0, "deferred")
     elif code == "not-transferable" and grounds is not None and grounds.kind is not None:
         variants.append(grounds.kind.value)
+    elif code == "licence-not-recordable" and grounds is not None:
+        variants += _classify_unrecordable_licence(grounds)
     elif grounds is not None:
         variants.append(grounds.clause.name)
 
@@ -211,6 +213,13 @@ def _classify_lack_of_title(run: RunFacts, step: Step, entry: _RefusedEntry) -> 
     is_competing_claim = items is not None and any(deal[1] == step.id for deal in items.rival_deals)
     if loss.verb == "assign" and loss.reference not in run.step_flaws and not is_competing_claim:
         yield "former"
+
+
+def _classify_unrecordable_licence(grounds: Grounds) -> Iterator[str]:
+    """Yield the type of licence that the office does not record. Yield nothing if it records no licence at all."""
+    for fact in grounds.stated_facts:
+        if isinstance(fact.value, UnrecordableLicence):
+            yield "exclusive" if fact.value.exclusive else "non-exclusive"
 
 
 def _classify_state(entry: _RefusedEntry) -> Iterator[str]:

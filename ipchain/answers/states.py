@@ -7,6 +7,7 @@ from collections.abc import Collection
 from datetime import date
 from typing import NamedTuple
 
+from ipchain.answers.effects import describe_ineffective_licence
 from ipchain.answers.unverified import state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.rights.clauses import DEPENDENCY, SURRENDER
@@ -14,7 +15,7 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.status import find_status
-from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.sections.steps import License, Step
 from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence
 
@@ -110,7 +111,7 @@ def qualify_uncertain_end(clause: Sentence, *, is_known: bool) -> Sentence:
 
 
 def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
-    """Say who holds a licence that is in force, in the right or in a division that was split off it."""
+    """Say who holds a licence that is in force, in the right or in a division of it, and where it lacks effect."""
     family = run.list_with_divisions(right_id)
     parties = dict.fromkeys(party for right in family for party in run.legal_state.list_licensees(right.id))
     licensees = [run.names.party(party) for party in parties]
@@ -120,12 +121,16 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
     else:
         clause = legal_clause("licensees-none", right=right_name)
 
-    doubts = [
-        answer_clause("survival-unknown", act=run.names.act(step))
-        for step in run.list_steps_on(right_id)
-        if any(effect.reason == "survival-not-stated" for effect in run.legal_effects.get(step.id, ()))
-    ]
-    return join_clauses((clause, *doubts)) if doubts else clause
+    caveats: list[Sentence] = []
+    for right in family:
+        for step in run.list_steps_on(right.id):
+            is_listed = isinstance(step.act, License) and step.act.licensee in parties
+            if is_listed and run.get_step_or_entry_outcome(step.id) == "final":
+                caveats += describe_ineffective_licence(run, step)
+    for step in run.list_steps_on(right_id):
+        if any(effect.reason == "survival-not-stated" for effect in run.legal_effects.get(step.id, ())):
+            caveats.append(answer_clause("survival-unknown", act=run.names.act(step)))
+    return join_clauses((clause, *dict.fromkeys(caveats))) if caveats else clause
 
 
 def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:

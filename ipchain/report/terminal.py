@@ -30,6 +30,7 @@ from ipchain.report.measures import MeasureLine, get_topic_label
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Judged, RunVerdictName, Summary, shows_violation
 from ipchain.report.terminal_answer import (
     compute_id_width,
+    drop_repeated_rules,
     format_answers,
     format_grounds,
     format_labelled_text,
@@ -227,6 +228,8 @@ def _format_timeline_and_grounds(summary: Summary, language: Language, *, verbos
     timeline = summary.timeline
     if timeline is not None and not verbose:
         timeline = condense_timeline(timeline, _MAX_TIMELINE_ROWS)
+        if summary.answer is not None:
+            timeline = drop_repeated_rules(timeline, summary.answer)
     if timeline:
         yield from format_for_terminal(timeline, language, more="" if verbose else english("more-rows"))
     yield from format_grounds(summary.answer, timeline, language, verbose=verbose)

@@ -1,6 +1,7 @@
 """Format the answer of a run for the terminal: each question with its answer, grounds and causes, and the steps."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import filterfalse
 from typing import Final
 
 from msgspec.structs import replace
@@ -11,7 +12,7 @@ from ipchain.report.document.blocks import Block, Content, HangingLine, Paragrap
 from ipchain.report.document.terminal import count_columns
 from ipchain.report.timeline.layout import STEP_TONES, list_footnotes
 from ipchain.report.timeline.model import Timeline
-from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.clauses import answer_clause, as_sentence, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.visible_text import escape_controls
@@ -38,6 +39,19 @@ def format_answers(answer: Answer | None, language: Language, *, verbose: int = 
         yield from _format_question(explanation, language)
         if len(layout.questions) > 1:
             yield from _format_reasons(question, explanation, language, verbose=verbose)
+
+
+def drop_repeated_rules(timeline: Timeline, answer: Answer) -> Timeline:
+    """Remove each footnote whose rule the first screen gives as a ground of the answer."""
+    grounds = [ground.en.lower() for question in lay_out_answer(answer).questions for ground in question.main_grounds]
+    label, _, _ = get_template(ENGLISH, answer_clause.name, "rule").partition("{")
+
+    def is_repeated(footnote: LocalizedText) -> bool:
+        rule = footnote.en.lower().removeprefix(label)
+        return any(ground.endswith(rule) for ground in grounds)
+
+    rows = (replace(row, notes=tuple(filterfalse(is_repeated, row.notes))) for row in timeline.rows)
+    return replace(timeline, rows=tuple(rows))
 
 
 def format_grounds(

@@ -89,7 +89,8 @@ class Reader:
         self.parties = {one.id: one.name.removesuffix(" (invented)") for one in model.result.scenario.parties}
 
     def text(self, clause):
-        return re.sub(r" \((unverified|law unknown)\)|（(未经核实|法律不明)）", "", clause.text(self.language))
+        caveat = r" \((legal basis unverified|law unknown)\)|（(法律依据未经核实|法律不明)）"
+        return re.sub(caveat, "", clause.text(self.language))
 
     def begins(self, clause, word):
         return bool(re.match(WORDS[word][self.index], self.text(clause)))

@@ -105,8 +105,8 @@ def test_a_last_day_is_unverified_if_any_fact_that_it_read_is(key, confidence):
     text = text_of("GB", steps, law=f"2027-02 {json.dumps({'GB': fact})}")
     answer = ipchain.run(ipchain.load_text(text), keep_messages=False).answer
     ground = next(one.en for one in answer.questions[0].because if "14 July 2036" in one.en and "grace" in one.en)
-    assert ("UK law (unverified)" in ground) == (confidence == "unverified"), ground
-    assert ("UKIPO (unverified)" in with_grounds(answer)) == (confidence == "unverified")
+    assert ("UK law (legal basis unverified)" in ground) == (confidence == "unverified"), ground
+    assert ("UKIPO (legal basis unverified)" in with_grounds(answer)) == (confidence == "unverified")
     assert wording("law-refusals.life-cycle-renew", right="ALPHA", last="14 July 2036") in with_grounds(answer)
 
 

@@ -217,14 +217,21 @@ def test_every_kind_of_right_is_kept_by_a_shipped_office():
     assert kept == set(Kind)
 
 
-def test_a_territory_is_called_by_the_name_of_its_office():
+@pytest.mark.parametrize(
+    ("code", "office", "territory"),
+    [
+        ("AU", "IP Australia", "Australia"),
+        ("EM", "EUIPO", "the EU"),
+        ("IB", "WIPO", "WIPO"),
+        ("QX", "Examplia", "Examplia"),
+    ],
+)
+def test_a_territory_is_called_by_the_name_of_its_country(code, office, territory):
     act = replace(
         next(step.act for step in load(DATA / "cable-cut.ipchain.yaml").steps if isinstance(step.act, License)),
-        territory=(OfficeId("AU"),),
+        territory=(OfficeId(code),),
     )
-    assert format_step_caption("license", act, DisplayNames(offices={"AU": "IP Australia"})).endswith(
-        " for IP Australia"
-    )
+    assert format_step_caption("license", act, DisplayNames(offices={code: office})).endswith(f" for {territory}")
 
 
 @pytest.mark.parametrize("word", ["invariant", "guarantee"])

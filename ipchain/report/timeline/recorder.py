@@ -184,9 +184,18 @@ class TimelineRecorder:
         if has_failed and event.reason:
             outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
         if step.id in self._legal_dates:
-            outcome = say("legal-date", day=format_date(self._legal_dates[step.id]))
-        clause = say("step", step=self.caption(step), outcome=outcome)
+            clause = self._describe_jump(step)
+        else:
+            clause = say("step", step=self.caption(step), outcome=outcome)
         self._note("step", clause, "refused" if has_failed else "done", step.id)
+
+    def _describe_jump(self, step: Step) -> Sentence:
+        """Give the caption of a calendar jump, and the new legal date unless the caption ends with it."""
+        caption = self.caption(step)
+        day = format_date(self._legal_dates[step.id])
+        if caption.endswith(f" {day}"):
+            return caption
+        return say("step", step=caption, outcome=say("legal-date", day=day))
 
     def _note_fault(self, event: FaultBegan) -> None:
         fault = self._faults.get(event.fault)

@@ -21,6 +21,7 @@ from ipchain.governance.motions import (
 from ipchain.governance.settings import parse_settings_change
 from ipchain.governance.tally import CHOICES
 from ipchain.names import OfficeId
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.country_names import find_country_name
 from ipchain.scenario.completing.display_names import DisplayNames
@@ -208,8 +209,12 @@ def _name_right(right: str, names: DisplayNames) -> Sentence:
 
 
 def _name_territory(codes: Sequence[str], names: DisplayNames) -> tuple[str, ...]:
-    """Name the offices of a territory. A member state whose office takes no part is named as a country."""
-    return tuple(names.offices.get(code) or find_country_name(code) or code for code in codes)
+    """Name the countries and regions of a territory. An office that has none, such as WIPO, stands for itself."""
+    places = []
+    for code in codes:
+        country = None if code == INTERNATIONAL_BUREAU else find_country_name(code)
+        places.append(country or names.office(code))
+    return tuple(places)
 
 
 def _name_step(step_id: str, names: DisplayNames) -> Sentence:
@@ -257,7 +262,7 @@ def _describe_vote(vote: Vote, names: DisplayNames) -> Sentence:
 
 
 def _describe_assignment_scope(act: Assign, names: DisplayNames) -> str:
-    """Describe the classes and offices to which an assignment is limited. Empty if it is not limited."""
+    """Describe the classes and territories to which an assignment is limited. Empty if it is not limited."""
     goods = _say("for-classes", classes=tuple(act.part_of)) if act.part_of else ""
     return _say("at-offices", goods=goods, offices=_name_territory(act.territory, names)) if act.territory else goods
 

@@ -1,0 +1,133 @@
+"""Lines that a new reader could misread say what they refer to: which licence, date, answer or rule."""
+
+import io
+from pathlib import Path
+
+import pytest
+from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
+
+import ipchain
+from ipchain.answers.compose import build_answer
+from ipchain.answers.replies import reply_to
+from ipchain.answers.statements import state_counterfactual
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.runner import run
+from ipchain.report.document.terminal import TerminalRenderer
+from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.report.terminal import PrintableRun, format_single_run
+from ipchain.scenario.loader import build_question
+
+CASES = Path(__file__).parents[2] / "cases"
+FORK = """\
+ipchain: 1
+title: A fork in the first second
+offices: {EM: {}, GB: {}, JP: {}, QX: {name: Examplia, near: SG}}
+consensus: {model: raft, first_leader: QX}
+duration: 5 s
+parties: [Ann]
+steps:
+  - {at: 1 s, register: {right: nova, kind: trade-mark, at_office: JP, owner: Ann}}
+faults:
+  - {at: 0 s, for: 4 s, byzantine: {office: QX, behaviour: equivocate}}
+"""
+
+
+def license_to_bob(office, territory):
+    terms = {"right": "nova", "at_office": office, "from": "ann", "to": "bob", "territory": territory}
+    return {"id": "licence", "license": terms}
+
+
+def print_case(name):
+    result = run(CASES / f"{name}.ipchain.yaml", measured=False)
+    summary = summarise(result, collect_run_inputs(result, b""), None)
+    stream = io.StringIO()
+    blocks = format_single_run(PrintableRun(summary, Path("runs/it"), "new", "", 1, "en"), verbose=0)
+    TerminalRenderer(stream, colour=False).print_blocks(blocks)
+    return stream.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("territory", "caveat"),
+    [
+        (["DE"], ""),
+        (
+            ["DE", "GB"],
+            "; the licence of NOVA to Bob is valid, but not effective against third parties in the United Kingdom",
+        ),
+    ],
+)
+def test_an_answer_on_the_owner_says_where_a_listed_licence_lacks_effect(territory, caveat):
+    facts = run_steps(FILING, EXTENSION, {"jump": "1 year"}, license_to_bob("DE", territory))
+    assert ask(facts, owner="nova").because[-1].en == f"Bob holds a licence of NOVA{caveat}."
+
+
+def test_a_refusal_names_the_type_of_licence_that_the_office_does_not_record():
+    filing = {"register": {"right": "nova", "kind": "patent", "at_office": "JP", "owner": "ann"}}
+    answered = ask(run_steps(filing, license_to_bob("JP", ["JP"])), outcome="licence")
+    assert 'does not record a non-exclusive licence of the patent "nova"' in answered.answer.en
+    assert any(
+        "Japanese law, the office does not record non-exclusive licences" in text.en for text in answered.because
+    )
+
+
+def test_the_rule_against_assigning_a_work_speaks_of_its_copyright():
+    deposit = {"deposit": {"right": "nova", "at_office": "DE", "by": "ann", "kind": "work", "text": "A novel."}}
+    ground = ask(run_steps(deposit, ASSIGNMENT), outcome="sale").because[0]
+    assert ground.en.startswith("Under German law, the copyright in a work cannot be assigned")
+    assert "作品的著作权" in ground.zh
+
+
+@pytest.mark.slow
+def test_a_first_screen_gives_the_date_of_a_jump_and_the_rule_of_a_refusal_once():
+    screen = print_case("restoration/em-mark-restored")
+    assert "Time passes until 15 January 2037.\n" in screen
+    assert screen.count("EUTMR Art. 104(2)") == 1
+    assert "[1]" not in screen
+
+
+@pytest.mark.slow
+def test_an_unverified_answer_names_its_rule_and_a_footnote_that_is_no_ground_stays():
+    screen = print_case("challenges/br-invalidity-five-years")
+    assert "until 17 March 2036 (legal basis unverified)." in screen
+    assert "an unverified rule: a time limit is extended if it ends on a Saturday or Sunday." in screen
+    assert "Time advances by 1879 days: now 7 March 2031." in screen
+    assert "Rule: a challenge for invalidity is possible within 5 years" in screen
+
+
+def test_the_date_of_a_note_on_an_ended_term_belongs_to_the_status():
+    answer = build_answer(run_steps(FILING, {"jump": "11 years"}))
+    assert any(
+        note.en.startswith("As of 2 March 2037, NOVA is no longer in force at DPMA: ") for note in answer.remarks
+    )
+
+
+@pytest.mark.parametrize(
+    ("question", "ending"), [({"outcome": "sale"}, "still be yes."), ({"owner": "nova"}, "be the same as in this run.")]
+)
+def test_a_change_without_effect_says_which_answer_stays(question, ending):
+    other = {"id": "other", "register": MARK | {"right": "orbit", "words": "ORBIT"}}
+    answer = build_answer(run_steps(FILING, other, ASSIGNMENT, ask=question | {"but_for": ["other"]}))
+    assert answer.questions[0].but_for[0].said.en.endswith(f"the answer would {ending}")
+
+
+def test_a_counterfactual_effect_begins_from_a_date():
+    facts = run_steps(FILING, ASSIGNMENT)
+    question = build_question({"legal_effect": {"of": "sale", "at_office": "DE"}}, facts.scenario)
+    assert "would be effective against third parties in Germany from 2 March 2026" in state_counterfactual(
+        reply_to(facts, question)
+    )
+
+
+@pytest.mark.slow
+def test_a_note_on_an_unknown_date_of_effect_names_the_decision_once():
+    notes = [note.en for note in build_answer(RunFacts(run("holders-key", measured=False))).remarks]
+    assert "The simulator does not know from which date the decision on AURORA takes effect under German law." in notes
+
+
+@pytest.mark.slow
+def test_a_fork_in_the_first_second_has_the_time_of_the_violated_invariant():
+    result = run(ipchain.load(FORK).value, measured=False)
+    time = build_answer(RunFacts(result)).sentences[0].en.removeprefix("The ledger forked ").partition(" into")[0]
+    (verdict,) = (verdict for verdict in result.verdicts if verdict.id == "same-ledger")
+    assert time.endswith(" ms")
+    assert time in verdict.observed
