@@ -1,7 +1,7 @@
 """Builds the answer that opens every report of a run.
 
 It gives a failure of the register first, if there was one, and then each question of the scenario with its reply.
-The outcome of each step and the general remarks follow. A `AnswerDraft` holds these as clauses that can still be
+The outcome of each step and the general remarks follow. An `AnswerDraft` holds these as clauses that can still be
 inspected; an `Answer` holds them as finished sentences in every language.
 """
 
@@ -92,11 +92,9 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
 
     selector = NoteSelector(run, questions, draft)
     omissions = [part for limit in model_limits for part in selector.split_simplification(limit)]
-    minor_notes = (
-        *(cause.said for answered in answered_questions for cause in answered.but_for if is_minor_cause(run, cause)),
-        *(as_sentence(omission) for omission, is_relevant in omissions if not is_relevant),
-        *(as_sentence(remark) for remark in remarks if not selector.is_relevant(remark)),
-    )
+    minor_causes = _list_minor_causes(run, answered_questions)
+    minor_omissions = [as_sentence(omission) for omission, is_relevant in omissions if not is_relevant]
+    minor_remarks = [as_sentence(remark) for remark in remarks if not selector.is_relevant(remark)]
 
     return Answer(
         sentences=_list_opening_sentences(draft, answered_questions),
@@ -111,7 +109,7 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
         at_us=subject.at_us,
         source=subject.source,
         left_out=tuple(as_sentence(omission) for omission, _ in omissions),
-        minor_notes=minor_notes,
+        minor_notes=(*minor_causes, *minor_omissions, *minor_remarks),
     )
 
 
@@ -148,6 +146,12 @@ def build_draft(run: RunFacts) -> AnswerDraft:
         remarks=remarks,
         step_outcomes=step_outcomes,
     )
+
+
+def _list_minor_causes(run: RunFacts, answered_questions: Sequence[Asked]) -> list[LocalizedText]:
+    """List the results of the but-for test that a first screen leaves out."""
+    causes = (cause for answered in answered_questions for cause in answered.but_for)
+    return [cause.said for cause in causes if is_minor_cause(run, cause)]
 
 
 def _repeats_an_answer(remark: Sentence, questions: Sequence[Question], replies: Sequence[QuestionReply]) -> bool:
