@@ -48,7 +48,7 @@ def test_another_check_is_still_run_with_the_central_database(tmp_path, monkeypa
     assert main() == 0
 
     output = capsys.readouterr()
-    assert "With a central database at DPMA, the answer would be the same as in this run." in output.out
+    assert "With a central database at DPMA, the answer would still be no." in output.out
     assert "W621  the change 'step-9' is not run" in output.err
 
 
