@@ -177,7 +177,7 @@ def test_a_note_on_an_expired_term_covers_a_designation_that_was_sold():
     sale = {"right": "nova", "at_office": "IB", "from": "ann", "to": "bob", "territory": ["JP"]}
     remarks = build_answer(RunFacts(play({"assign": sale}, {"jump": "2036-05-01"}))).remarks
 
-    note = '"nova/2" is no longer in force at JPO: its term ended on 2 March 2036'
+    note = '"nova/2" is in its grace period at JPO: its term ended on 2 March 2036'
     assert any(note in remark.en for remark in remarks)
 
 
