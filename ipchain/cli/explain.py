@@ -68,7 +68,8 @@ def _describe_office(topic: str) -> str:
     if not code:
         return ""
     introduction = f"{list_real_offices()[OfficeId(code)]}. Scenario files write its WIPO ST.3 code, {code}."
-    return "\n  ".join((f"{code}  (office)", introduction, *format_cited_facts(OfficeId(code))))
+    hint = "'ipchain explain licence.effect' explains one legal fact, and 'ipchain explain assume' how to change it."
+    return "\n  ".join((f"{code}  (office)", introduction, *format_cited_facts(OfficeId(code)), hint))
 
 
 def _print_text(text: str) -> Exit:

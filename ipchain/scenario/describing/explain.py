@@ -2,12 +2,13 @@
 
     explain_scenario(load("cable-cut"))    who takes part, what happens when, what is checked
     explain_word("assign")                 what a word of the format means, and what it needs
+    explain_word("licence.effect")         what a legal fact and each of its values mean
     explain_code("E202")                   what an error means, with a bad and a good example
 
 The text is generated from the scenario and the vocabulary, and is never stored or translated.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from fractions import Fraction
 from typing import Final
@@ -21,6 +22,7 @@ from ipchain.scenario.checking.step_dates import find_earliest_step_times
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.scenario.describing.fit_forecast import describe_fits
+from ipchain.scenario.describing.legal_facts import ALL_FACTS_TOPIC, describe_fact, describe_facts, list_fact_patterns
 from ipchain.scenario.describing.lexicon import LexiconEntry as WordEntry
 from ipchain.scenario.describing.lexicon import build_lexicon, collect_reason_texts, load_alarm_entries
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, is_governed
@@ -34,6 +36,7 @@ from ipchain.scenario.reading.figures import (
     join_with_and,
     spell_count,
 )
+from ipchain.scenario.sections.assume import ASSUME
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
@@ -48,6 +51,8 @@ from ipchain.sentences.sentence import Count
 from ipchain.suggestions import did_you_mean
 
 _KEYS_AFFECTING_VOTES: Final = frozenset({"governance", "offices", "steps", "duration"})
+
+_EXAMPLE_FACT: Final = "licence.effect"
 
 _WAITING_INDENT: Final = " " * 7
 """Indentation in the timeline for what waits for a step."""
@@ -164,9 +169,12 @@ def explain_code(code: str) -> str:
 
 
 def explain_word(word: str) -> str:
-    """Explain a word as a keyword, an alarm, a reason for refusal and a glossary term. Raises UsageError if unknown."""
+    """Explain a word as a keyword, an alarm, a reason for refusal and a glossary term, or else as a legal fact.
+
+    Raises UsageError if it is unknown.
+    """
     keyword = word.strip()
-    entries = build_lexicon().get(keyword, ())
+    entries = _drop_repetitions(build_lexicon().get(keyword, ()))
     glossary_senses = find_meanings(word)
     if alarm := load_alarm_entries().get(keyword):
         entries = (*entries, alarm)
@@ -174,11 +182,14 @@ def explain_word(word: str) -> str:
     refusals = [meaning for meaning in collect_reason_texts().get(keyword, ()) if meaning not in explained_meanings]
 
     if not entries and not glossary_senses and not refusals:
+        if facts := describe_facts(keyword):
+            return _format_entry(*facts) + "\n"
         known_words = (
             *build_lexicon(),
             *collect_reason_texts(),
             *load_alarm_entries(),
             *(sense.term for sense in load_glossary()),
+            *(list_fact_patterns() if "." in keyword else ()),
         )
         note = did_you_mean(word, known_words) or "'ipchain list' shows what there is"
         raise UsageError(f"the format has no word '{truncate(word)}' and the glossary neither; {note}")
@@ -186,7 +197,20 @@ def explain_word(word: str) -> str:
     paragraphs = [_format_entry(keyword, entry) for entry in entries]
     paragraphs += [_format_entry(keyword, WordEntry("reason", meaning)) for meaning in refusals]
     paragraphs += map(_format_glossary_sense, glossary_senses)
+    if keyword == ASSUME.name:
+        paragraphs.append(f"'ipchain explain \"{ALL_FACTS_TOPIC}\"' lists the facts that can be assumed. For example:")
+        paragraphs.append(_format_entry(_EXAMPLE_FACT, describe_fact(_EXAMPLE_FACT)))
     return "\n\n".join(paragraphs) + "\n"
+
+
+def _drop_repetitions(entries: Iterable[WordEntry]) -> tuple[WordEntry, ...]:
+    """Leave out each entry that has nothing but the meaning of an earlier one."""
+    distinct_entries: list[WordEntry] = []
+    for entry in entries:
+        has_details = entry != WordEntry(entry.location, entry.meaning)
+        if has_details or all(entry.meaning != earlier.meaning for earlier in distinct_entries):
+            distinct_entries.append(entry)
+    return tuple(distinct_entries)
 
 
 def _format_glossary_sense(sense: GlossaryEntry) -> str:
@@ -203,6 +227,7 @@ def _format_entry(word: str, entry: WordEntry) -> str:
         lines.append("  Not available yet.")
     width = max((len(key) for key, _ in entry.children), default=0)
     lines += [f"    {key:<{width}}  {meaning}" for key, meaning in entry.children]
+    lines += [f"  {note}" for note in entry.notes]
     return "\n".join(lines)
 
 

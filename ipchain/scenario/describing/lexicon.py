@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import cache
 from importlib.resources import files
 from types import MappingProxyType
-from typing import assert_never
+from typing import Final, NamedTuple, assert_never
 
 from msgspec import Struct, toml
 
@@ -32,13 +32,16 @@ from ipchain.sentences.reasons import REGISTER_REASONS, REQUEST_REASONS, UNREAD_
 from ipchain.sentences.sentence import Section
 from ipchain.structs import replaceable
 
+_MAIN_SECTIONS: Final = frozenset({"steps", "faults", "expect", "ask"})
+"""The sections of a scenario that users write most."""
+
 
 @replaceable
 class LexiconEntry(Struct, frozen=True):
     """One use of a keyword in the format.
 
     `location` says where it may be written, and `write` what form its value has. `children` are the keys or keywords
-    that may appear below it, each with its meaning.
+    that may appear below it, each with its meaning. `notes` are sentences that follow them.
     """
 
     location: str
@@ -47,6 +50,15 @@ class LexiconEntry(Struct, frozen=True):
     default: str = ""
     is_unavailable: bool = False
     children: tuple[tuple[str, str], ...] = ()
+    notes: tuple[str, ...] = ()
+
+
+class _Use(NamedTuple):
+    """A word at one place in the format, below `depth` keys."""
+
+    word: str
+    entry: LexiconEntry
+    depth: int
 
 
 def describe_shape(shape: Shape) -> str:
@@ -94,51 +106,49 @@ def is_unavailable(field: Key) -> bool:
     return field.is_unavailable or (bool(field.models) and MODEL_KEYWORDS.unavailable_keywords.issuperset(field.models))
 
 
-def _collect_entries(shape: Shape, place: str) -> Iterator[tuple[str, LexiconEntry]]:
-    """Yield (word, entry) for every key and word in this shape and below it."""
+def _collect_entries(shape: Shape, place: str, depth: int) -> Iterator[_Use]:
+    """Yield the use of every key and word in this shape and below it. `depth` counts the keys above the shape."""
     match shape:
         case KeyGroup():
             for field in shape.fields:
-                yield from _collect_key_entries(field, place)
+                yield from _collect_key_entries(field, place, depth)
         case TaggedGroup():
             for field in shape.keywords:
                 place = shape.noun if shape.noun == shape.name else f"{shape.noun} of {_add_article(shape.name)}"
-                yield from _collect_key_entries(field, place)
+                yield from _collect_key_entries(field, place, depth)
             for field in shape.common_keys:
-                yield from _collect_key_entries(field, f"key of {_add_article(shape.name)}")
+                yield from _collect_key_entries(field, f"key of {_add_article(shape.name)}", depth)
         case OneOf():
             if len(shape.keywords) > MAX_LISTED_KEYWORDS:
-                yield shape.noun, _build_keyword_list_entry(shape)
+                yield _Use(shape.noun, _build_keyword_list_entry(shape), depth)
             for word, meaning in shape.keywords.items():
-                yield word, LexiconEntry(shape.noun, meaning, is_unavailable=word in shape.unavailable_keywords)
+                entry = LexiconEntry(shape.noun, meaning, is_unavailable=word in shape.unavailable_keywords)
+                yield _Use(word, entry, depth)
         case ListOf() | RangeOf():
-            yield from _collect_entries(shape.item_shape, place)
+            yield from _collect_entries(shape.item_shape, place, depth)
         case MappingOf():
-            yield from _collect_entries(shape.key, place)
-            yield from _collect_entries(shape.value, place)
+            yield from _collect_entries(shape.key, place, depth)
+            yield from _collect_entries(shape.value, place, depth)
         case ShapeByYamlForm():
             for form in (shape.scalar_shape, shape.list_shape, shape.mapping_shape):
                 if form is not None:
-                    yield from _collect_entries(form, place)
+                    yield from _collect_entries(form, place, depth)
         case Scalar() | Variants():
             return
         case _:
             assert_never(shape)
 
 
-def _collect_key_entries(field: Key, place: str) -> Iterator[tuple[str, LexiconEntry]]:
+def _collect_key_entries(field: Key, place: str, depth: int) -> Iterator[_Use]:
     parts = []
     for subkey in _list_subkeys(field.shape):
         suffix = " (not available yet)" if is_unavailable(subkey) else ""
         parts.append((subkey.name, f"{subkey.meaning}{suffix}"))
 
-    yield (
-        field.name,
-        LexiconEntry(
-            place, field.meaning, describe_shape(field.shape), field.default, is_unavailable(field), tuple(parts)
-        ),
-    )
-    yield from _collect_entries(field.shape, f"key of '{field.name}'")
+    write = describe_shape(field.shape)
+    entry = LexiconEntry(place, field.meaning, write, field.default, is_unavailable(field), tuple(parts))
+    yield _Use(field.name, entry, depth)
+    yield from _collect_entries(field.shape, f"key of '{field.name}'", depth + 1)
 
 
 def _list_subkeys(shape: Shape) -> tuple[Key, ...]:
@@ -163,12 +173,12 @@ def _add_article(noun: str) -> str:
 
 @cache
 def build_lexicon() -> Mapping[str, tuple[LexiconEntry, ...]]:
-    """Map each word, in alphabetical order, to its uses. Places where it has the same meaning share one entry."""
+    """Map each word, in alphabetical order, to its uses, the most likely first.
+
+    Places where it has the same meaning share one entry.
+    """
     uses_by_word: dict[str, dict[LexiconEntry, list[str]]] = {}
-    for word, entry in (
-        *_collect_entries(TOP_LEVEL_KEYS, "key at the top of a scenario"),
-        *_collect_guarantee_entries(),
-    ):
+    for word, entry in (*_list_entries_by_likelihood(), *_collect_guarantee_entries()):
         places_by_entry = uses_by_word.setdefault(word, {})
         places = places_by_entry.setdefault(replace(entry, location=""), [])
         if entry.location not in places:
@@ -179,6 +189,20 @@ def build_lexicon() -> Mapping[str, tuple[LexiconEntry, ...]]:
         uses = uses_by_word[word].items()
         entries_by_word[word] = tuple(replace(entry, location=_join_places(places)) for entry, places in uses)
     return MappingProxyType(entries_by_word)
+
+
+def _list_entries_by_likelihood() -> list[tuple[str, LexiconEntry]]:
+    """List the top-level keys, then the words of the main sections, then the rest. In each, outer words come first."""
+    main_uses: list[_Use] = []
+    other_uses: list[_Use] = []
+    for field in TOP_LEVEL_KEYS.fields:
+        for use in _collect_key_entries(field, "key at the top of a scenario", 0):
+            is_main = use.depth == 0 or field.name in _MAIN_SECTIONS
+            (main_uses if is_main else other_uses).append(use)
+
+    main_uses.sort(key=lambda use: use.depth)
+    other_uses.sort(key=lambda use: use.depth)
+    return [(use.word, use.entry) for use in (*main_uses, *other_uses)]
 
 
 def _collect_guarantee_entries() -> Iterator[tuple[str, LexiconEntry]]:
