@@ -193,6 +193,31 @@ def test_words_of_every_kind_are_known(word):
         assert explain(word).startswith(f"{word}  (")
 
 
+@pytest.mark.parametrize(
+    ("word", "place"),
+    [
+        ("license", "action of a step"),
+        ("verify", "action of a step"),
+        ("disk", "fault"),
+        ("load", "key at the top of a scenario"),
+        ("owner", "kind of a question"),
+        ("at", "key of a step"),
+        ("patent", "kind of right"),
+    ],
+)
+def test_the_most_likely_meaning_of_a_word_comes_first(word, place):
+    assert explain(word).startswith(f"{word}  ({place})")
+
+
+def test_a_meaning_is_not_repeated():
+    assert explain("license").count("The owner licenses the right to a party.") == 1
+
+
+def test_record_and_license_say_how_a_licence_is_recorded_at_a_second_office():
+    assert "for a licence, repeat 'license'" in explain("record")
+    assert "at a second office, repeat the step there" in explain("license")
+
+
 @pytest.mark.slow
 def test_every_word_of_the_format_can_be_explained():
     for word in build_lexicon():

@@ -63,7 +63,10 @@ def _read_endorse(block: ParsedMapping, context: ReadContext) -> EndorsementPoli
 
 ENDORSE: Final = Key(
     "endorse",
-    MappingOf(OneOf("act to endorse", {act: f"every '{act}'" for act in ENDORSABLE_ACTS}), Scalar("whole")),
+    MappingOf(
+        OneOf("act to endorse", {act: f"how many offices must sign each '{act}'" for act in ENDORSABLE_ACTS}),
+        Scalar("whole"),
+    ),
     "how many offices must sign each of these acts, the one that enters it included",
     default="one",
     read=_read_endorse,

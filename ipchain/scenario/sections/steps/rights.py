@@ -4,6 +4,7 @@ For each verb, this module declares its keys, the struct that they are parsed in
 becomes. The legal rules for these actions are in `ipchain.rights.acts`.
 """
 
+from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 from typing import Final
@@ -255,6 +256,10 @@ _ROUTES: Final = OneOf(
     },
 )
 _DOCUMENTS: Final = Key("documents", ListOf(Scalar("text")), "attached documents", default="none")
+_LICENCE_AT_OFFICE: Final = replace(
+    AT_OFFICE,
+    meaning="the office that records it; for recordal at a second office, repeat the step there",
+)
 _DEAL: Final = Key("deal", Scalar("name"), "the deal it is a part of: all its steps, or none", default="none")
 _BY: Final = Key("by", Scalar("party"), "the party that asks for it", default="the owners of record")
 _SIMPLE_KEYS: Final = (RIGHT, AT_OFFICE, GROUNDS, _BY)
@@ -361,7 +366,7 @@ FILING_AND_DEALING_VERBS: Final = (
             License,
             "the owner licenses the right to a party",
             RIGHT,
-            AT_OFFICE,
+            _LICENCE_AT_OFFICE,
             Key("from", Scalar("party"), "the licensor", is_required=True, attribute="licensor"),
             Key("to", Scalar("party"), "the licensee", is_required=True, attribute="licensee"),
             Key(
@@ -390,7 +395,7 @@ MAINTENANCE_VERBS: Final = (
         make_dataclass_key(
             "record",
             Simple,
-            "an office records an assignment that another office submitted, or a change of name",
+            "an office records an assignment or a change of name; for a licence, repeat 'license'",
             RIGHT,
             AT_OFFICE,
             Key(
