@@ -187,7 +187,7 @@ def test_a_word_is_explained_wherever_it_stands():
 )
 def test_words_of_every_kind_are_known(word):
     if word == "leader-crash":
-        with pytest.raises(UsageError, match="the format has no word"):
+        with pytest.raises(UsageError, match="is not a key, code, legal fact or glossary term"):
             explain(word)
     else:
         assert explain(word).startswith(f"{word}  (")
@@ -227,7 +227,7 @@ def test_every_word_of_the_format_can_be_explained():
 def test_an_unknown_word_or_code_is_answered_with_the_nearest():
     with pytest.raises(UsageError, match="did you mean 'assign'"):
         explain("asign")
-    with pytest.raises(UsageError, match="the format has no word 'E999'"):
+    with pytest.raises(UsageError, match="'E999' is not a key"):
         explain("E999")
 
 

@@ -192,7 +192,7 @@ def explain_word(word: str) -> str:
             *(list_fact_patterns() if "." in keyword else ()),
         )
         note = did_you_mean(word, known_words) or "'ipchain list' shows what there is"
-        raise UsageError(f"the format has no word '{truncate(word)}' and the glossary neither; {note}")
+        raise UsageError(f"'{truncate(word)}' is not a key, code, legal fact or glossary term; {note}")
 
     paragraphs = [_format_entry(keyword, entry) for entry in entries]
     paragraphs += [_format_entry(keyword, WordEntry("reason", meaning)) for meaning in refusals]
