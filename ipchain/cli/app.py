@@ -361,14 +361,26 @@ def build_app() -> "App":
 @gc_paused()  # this imports the verb, and imports leave no garbage worth collecting
 def _parse_command(arguments: tuple[str, ...]) -> Callable[[], Exit | None]:
     """Parse the command line, and return the verb's function with its arguments bound. Raises UsageError."""
-    from cyclopts import CycloptsError  # noqa: PLC0415 - `--version` does not need it
+    from cyclopts import CycloptsError, UnusedCliTokensError  # noqa: PLC0415 - `--version` does not need it
 
     try:
         command, bound, _ = build_app().parse_args(arguments, exit_on_error=False, print_error=False)
     except CycloptsError as error:
-        verb_help = " ".join(("ipchain", *(error.command_chain or ()), "--help"))
-        raise UsageError(f"{' '.join(str(error).split())}{HINT_SEPARATOR}{verb_help}") from error
+        command_name = " ".join(("ipchain", *(error.command_chain or ())))
+        if isinstance(error, UnusedCliTokensError) and error.unused_tokens:
+            message = _describe_surplus_arguments(command_name, error.unused_tokens)
+        else:
+            message = " ".join(str(error).split())
+        raise UsageError(f"{message}{HINT_SEPARATOR}{command_name} --help") from error
     return partial(command, *bound.args, **bound.kwargs)
+
+
+def _describe_surplus_arguments(command_name: str, surplus: Sequence[str]) -> str:
+    others = f" and {len(surplus) - 1} more" if len(surplus) > 1 else ""
+    return (
+        f"too many arguments: '{command_name}' does not expect '{truncate(surplus[0])}'{others}. "
+        "Run one command for each, or put a value with spaces in quotes."
+    )
 
 
 def _move_verb_first(arguments: tuple[str, ...]) -> tuple[str, ...]:

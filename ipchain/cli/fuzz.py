@@ -9,7 +9,7 @@ import re
 import shlex
 import sys
 import traceback
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import nullcontext, redirect_stdout, suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -40,6 +40,7 @@ from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.cells import CellCoordinates
+from ipchain.scenario.sections.expectations import Always
 from ipchain.search.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
 from ipchain.search.fuzz.guidance import Corpus, Lineage
 from ipchain.search.fuzz.hash_seeds import (
@@ -51,9 +52,10 @@ from ipchain.search.fuzz.hash_seeds import (
 )
 from ipchain.search.fuzz.law import LAW_TARGET, shrink_story
 from ipchain.search.fuzz.ledgers import LEDGERS_TARGET
-from ipchain.search.fuzz.overlay import count_dropped_expectations
+from ipchain.search.fuzz.overlay import list_dropped_expectations
 from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH
+from ipchain.sentences.visible_text import escape_controls
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
 _SHARD: Final = re.compile(r"(\d{1,6})/(\d{1,6})", re.ASCII)
@@ -77,7 +79,7 @@ class FuzzOptions:
 
     seeds: Annotated[
         str | None,
-        flag("--seeds", help="Which schedules: 0-9999, or one. By default 0-999, or as many as the time allows."),
+        flag("--seeds", help="One seed (7) or a range (1-10). By default 0-999, or as many as the time allows."),
     ] = None
     cell_filters: Annotated[
         tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
@@ -162,6 +164,9 @@ def fuzz(
     checks_hash_seeds = first_schedule.has_code or is_long_campaign
     prints_progress = not (output.quiet or output.json)
 
+    if prints_progress:
+        print(f"Fuzzing {escape_controls(target)}", flush=True)
+
     digest_lines: list[str] = []
     findings: dict[tuple[str, tuple[str, ...]], Lineage] = {}  # the first schedule for each check and kind of violation
     novel_runs: list[tuple[Lineage, str]] = []  # passing schedules that added coverage, with their trace hashes
@@ -217,15 +222,14 @@ def fuzz(
     if output.json:
         print(json.dumps(record, indent=1))
     elif not output.quiet:
-        _print_summary(campaign, record, planned_count)
-        skipped = 0 if is_model(target) else count_dropped_expectations(load(target))
-        if skipped:
-            print(
-                f"{skipped} of the file's own expectations were not checked: random faults may delay any single step."
-            )
+        _print_coverage(campaign, _label_checks(target, first_schedule))
+        if not is_model(target):
+            _print_dropped_expectations(load(target))
+        _print_totals(campaign, record, planned_count, search.shard)
+        _print_single_seed_hint(search.seeds)
 
     if is_interrupted:
-        print(f"interrupted after {len(campaign.seeds):,} of {len(seeds):,} schedules", file=sys.stderr)
+        print(f"interrupted after {_format_progress(campaign, len(seeds))}", file=sys.stderr)
         return Exit.INTERRUPTED
     if campaign.broken[CRASH]:
         return Exit.INTERNAL_ERROR
@@ -247,8 +251,20 @@ def _check_byzantine_target(target: str, schedule: Scenario) -> None:
 
 
 def _print_progress(campaign: Campaign, planned_count: int | None) -> None:
-    total = "" if planned_count is None else f" of {planned_count:,}"
-    print(f"  {len(campaign.seeds):,}{total} schedules, {len(campaign.violating)} broke", flush=True)
+    print(f"  {_format_progress(campaign, planned_count)}, {len(campaign.violating)} with violations", flush=True)
+
+
+def _format_progress(campaign: Campaign, planned_count: int | None) -> str:
+    """Format `25 of 100 schedules`, or `25 schedules` if no more were planned."""
+    run_count = len(campaign.seeds)
+    if planned_count is None or run_count == planned_count:
+        return _format_schedule_count(campaign, run_count)
+    return f"{run_count:,} of {_format_schedule_count(campaign, planned_count)}"
+
+
+def _format_schedule_count(campaign: Campaign, count: int) -> str:
+    noun = "scenario" if campaign.target == LAW_TARGET else "schedule"
+    return f"1 {noun}" if count == 1 else f"{count:,} {noun}s"
 
 
 def _write_results(search: FuzzOptions, campaign: Campaign, record: dict[str, object], digest_lines: list[str]) -> None:
@@ -271,7 +287,7 @@ def _describe_gaps(campaign: Campaign, planned_count: int | None) -> list[str]:
     if campaign.seeds and not campaign.tested:
         gaps.append("no check was exercised")
     if planned_count is not None and len(campaign.seeds) < planned_count:
-        gaps.append(f"the time budget ran out after {len(campaign.seeds):,} of {planned_count:,} schedules")
+        gaps.append(f"the time budget ran out after {_format_progress(campaign, planned_count)}")
     return gaps
 
 
@@ -483,34 +499,72 @@ def _shrink_findings(
             print(describe_shrunk_scenario(*save_shrunk_scenario(shrunk, REGRESSIONS, search.signatures)), flush=True)
 
 
-def _print_summary(campaign: Campaign, record: dict[str, object], planned_count: int | None) -> None:
+def _label_checks(target: str, schedule: Scenario) -> dict[str, str]:
+    """Label each check of a scenario whose id, such as `check-4`, hides the name of its invariant."""
+    if is_model(target):
+        return {}
+    return {
+        expectation.id: f"{expectation.id} ({expectation.check.guarantee})"
+        for expectation in schedule.expect
+        if isinstance(expectation.check, Always) and expectation.id != expectation.check.guarantee
+    }
+
+
+def _print_coverage(campaign: Campaign, check_labels: Mapping[str, str]) -> None:
     for name, count in campaign.tested.items():
         failures = f", violated in {campaign.broken[name]:,}" if campaign.broken[name] else ""
         if campaign.uncounted[name]:
             failures += f", violated in {campaign.uncounted[name]:,} (not guaranteed)"
-        print(f"  {name:<32} tested in {count:,}{failures}")
+        print(f"  {check_labels.get(name, name):<32} tested in {count:,}{failures}")
         for reason, times in campaign.excuses.get(name, {}).items():
             print(f"    no alarm in {times:,}: {reason}")
 
     for name, count in campaign.reached.items():
-        print(f"  reached in {count:>7,}  {name}")
+        print(f"  reached in {_format_schedule_count(campaign, count)}: {name}")
     for name in campaign.unreached:
-        print(f"  never reached       {name}")
-    print(f"  {len(campaign.pairs):,} pairs of state and event; the last new one in schedule {campaign.last_new:,}")
+        print(f"  never reached: {name}")
+    print(
+        f"  coverage: {len(campaign.pairs):,} combinations of state and event; "
+        f"the last new one in schedule {campaign.last_new:,}"
+    )
     for label, names in (("never sent", campaign.never_sent), ("never refused as", campaign.never_refused)):
         if names:
-            print(f"  {label:<19} {', '.join(names)}")
+            print(f"  {label}: {', '.join(names)}")
 
-    run_count = len(campaign.seeds)
-    total = "" if planned_count is None or run_count == planned_count else f" of {planned_count:,}"
+
+def _print_dropped_expectations(scenario: Scenario) -> None:
+    if dropped := list_dropped_expectations(scenario):
+        ids = ", ".join(expectation.id for expectation in dropped)
+        print(f"Not checked: {ids}. Under random faults, only an 'always' without 'within' is kept.")
+
+
+def _print_totals(campaign: Campaign, record: dict[str, object], planned_count: int | None, shard: str) -> None:
+    subject = escape_controls(campaign.target)
+    if campaign.seeds:
+        subject += f", {_format_seed_range(campaign.seeds)}"
+    if shard:
+        subject += f", shard {shard}"
+
     if campaign.target == LAW_TARGET:
-        noun = "scenarios"
         workload = ", ".join(f"{count:,} {name.replace('_', ' ')}" for name, count in campaign.counts.items())
     else:
-        noun = "schedules"
         workload = f"{campaign.messages:,} messages, {record['simulated_s']:,} s simulated"
-    violations = f"{len(campaign.violating)} with violations"
-    print(f"{campaign.target}: {run_count:,}{total} {noun}, {violations}; {workload} in {record['wall_s']:,} s")
+    outcome = f"{_format_progress(campaign, planned_count)}, {len(campaign.violating)} with violations"
+    print(f"{subject}: {outcome}; {workload} in {record['wall_s']:,} s")
+
+
+def _format_seed_range(seeds: Sequence[int]) -> str:
+    first, last = min(seeds), max(seeds)
+    return f"seed {first}" if first == last else f"seeds {first}-{last}"
+
+
+def _print_single_seed_hint(seeds_text: str | None) -> None:
+    """Explain `--seeds 10`, which is easily meant as a count and would then pass after one schedule."""
+    if seeds_text is None or not seeds_text.isdigit():
+        return
+    seed = int(seeds_text)
+    if 1 < seed <= _MAX_SEEDS:
+        print(f"--seeds {seed} runs only the seed {seed}. For {seed} seeds, write --seeds 1-{seed}.")
 
 
 def _parse_seeds(text: str, shard: str, target: str) -> list[int]:

@@ -3,8 +3,9 @@
 A check that must hold in only some runs (`runs: at least 1`) needs all runs in one process. Such a file gets an extra
 test, `together`, which runs the whole comparison.
 
-A failure message has at most 25 lines and ends with the command that reproduces it. The messages that led to
-a violation follow in a section of their own.
+A failure message has at most 25 lines. It begins with what failed, because pytest's short summary and build servers
+show only that line, and ends with the command that repeats the run. The messages that led to a violation follow in a
+section of their own.
 """
 
 import os
@@ -33,10 +34,11 @@ from ipchain.scenario.files import SUFFIX, CodeAccess
 from ipchain.scenario.loader import load, load_cell, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.testing.answers import build_answer_properties
-from ipchain.testing.lock import describe_difference
+from ipchain.testing.lock import describe_difference, format_update_command
 from ipchain.testing.unmet import MustCheckFailed, WishUnmet
 from ipchain.version import VERSION
 
@@ -70,7 +72,8 @@ def find_shrunk_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
 
 def describe_comparison_failure(name: str, verdict: RunVerdictName, unmet: Sequence[Check], command: str) -> str:
     """Explain why a comparison failed as a whole: in how many runs each of these checks held."""
-    lines = [escape_controls(f"{name}, all runs together: {_VERDICT_LABELS[verdict]}")]
+    worst_check = next(check for check in unmet if check.verdict == verdict)
+    lines = [escape_controls(f"{worst_check.id} {_FAILURE_PHRASES[verdict]} over all runs of {name}")]
     for check in unmet[:_MAX_COMPARISON_CHECKS]:
         held_count = sum(len(cell.passed_seeds) for cell in check.cells)
         tested_count = sum(cell.tested_count for cell in check.cells)
@@ -91,6 +94,7 @@ def describe_unmet_should_checks(summary: Summary) -> Iterator[str]:
 
 
 _VERDICT_LABELS: Final = {verdict: label.lower() for verdict, label in VERDICT_LABELS.items()}
+_FAILURE_PHRASES: Final = {"does-not-hold": "does not hold", "not-tested": "was not tested"}
 
 
 def _write_failure_lines(
@@ -98,17 +102,15 @@ def _write_failure_lines(
 ) -> Iterator[str]:
     origin = summary.made_from
     cell = f", {'+'.join(origin.cell.values())}" if origin.cell else ""
-    if summary.answer is not None:
-        # pytest's short summary shows only this line.
-        yield escape_controls(summary.answer.text())
+    unmet = [check for check in summary.checks if check.needs_attention]
+    unmet.sort(key=lambda check: (not _is_required(check, summary), check.verdict != "does-not-hold"))
+
+    yield escape_controls(_describe_main_cause(summary, unmet))
     ended = f". {EARLY_END_MESSAGES[summary.ended]}" if summary.ended in EARLY_END_MESSAGES else ""
     yield escape_controls(
         f"{origin.scenario}{cell}, seed {origin.seed}: "
         f"{_VERDICT_LABELS[verdict]}, {describe_check_counts(summary)}{ended}"
     )
-    unmet = [check for check in summary.checks if check.needs_attention]
-    # Failed `must` checks come first, `should` checks last.
-    unmet.sort(key=lambda check: (check.severity == "should", check.verdict != "does-not-hold"))
     for check in unmet[:_MAX_CHECKS]:
         yield from _write_check_lines(check, path, lines)
     if len(unmet) > _MAX_CHECKS:
@@ -116,6 +118,19 @@ def _write_failure_lines(
     shrunk_note = f"; smallest case: {shrunk_case}" if shrunk_case else ""
     yield escape_controls(f"ipchain {origin.ipchain}, {origin.transport}, trace {summary.trace_sha256}{shrunk_note}")
     yield escape_controls(f"Reproduce: {command}")
+
+
+def _is_required(check: Judged, summary: Summary) -> bool:
+    return decides_verdict(check.severity, strict=summary.strict)
+
+
+def _describe_main_cause(summary: Summary, unmet: Sequence[Judged]) -> str:
+    """Name the first required check that is unmet, or else say why the run as a whole proves nothing."""
+    for check in unmet:
+        if _is_required(check, summary):
+            return f"{check.id} {_FAILURE_PHRASES[check.verdict]}: {check.observed}"
+    errors = (alert.message for alert in find_run_alerts(summary) if alert.is_error)
+    return next(errors, "The run is incomplete.")
 
 
 def _write_check_lines(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
@@ -148,9 +163,8 @@ class ScenarioFile(pytest.File):
         except NothingToRun:
             return
         except IpchainError as error:
-            raise self.CollectError(
-                _truncate_message(str(error).replace("--allow-code", "--ipchain-allow-code"))
-            ) from None
+            message = str(error).replace("--allow-code", "--ipchain-allow-code").replace("--where", "--ipchain-where")
+            raise self.CollectError(_truncate_message(message)) from None
 
     def _items(self, scenario: Scenario) -> Iterator[pytest.Item]:
         where: list[str] = self.config.getoption("ipchain_where")
@@ -243,9 +257,10 @@ class RunItem(_ScenarioItem):
             if diagram := explain_violation(result):
                 self.add_report_section("call", "messages", diagram.text())
             self.fail(verdict, describe_failure(summary, verdict, self.scenario.path, lines, command, smallest))
-        locked = self.config.getoption("ipchain_lock")
-        if locked and (mismatch := describe_difference(self.config.rootpath, self.nodeid, summary.trace_sha256)):
-            raise MustCheckFailed(f"{mismatch}\nReproduce: {command}")
+        if self.config.getoption("ipchain_lock"):
+            update_command = format_update_command(self.config)
+            if mismatch := describe_difference(self.config.rootpath, self.nodeid, summary.trace_sha256, update_command):
+                raise MustCheckFailed(f"{mismatch}\nTo inspect this run: {command}")
         for wish in describe_unmet_should_checks(summary):
             self.warn(WishUnmet(f"{wish}\nReproduce: {command}"))
 

@@ -53,15 +53,15 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     """Validate the options before collection."""
     config.pluginmanager.register(AnswerReporter(), "ipchain-answers")
-    if config.getoption("ipchain_update_lock") and not hasattr(config, "workerinput"):
-        from ipchain.testing.lock import LockFileWriter, check_writable  # noqa: PLC0415 - see above
-
-        check_writable(config.rootpath)
-        config.pluginmanager.register(LockFileWriter(config.rootpath), "ipchain-lock-writer")
-    if config.getoption("ipchain_lock"):
-        from ipchain.testing.lock import read_lock_file  # noqa: PLC0415 - see above
+    updates_lock = config.getoption("ipchain_update_lock")
+    is_xdist_worker = hasattr(config, "workerinput")
+    if (updates_lock or config.getoption("ipchain_lock")) and not is_xdist_worker:
+        from ipchain.testing.lock import LockFileKeeper, check_writable, read_lock_file  # noqa: PLC0415 - see above
 
         read_lock_file(config.rootpath)
+        if updates_lock:
+            check_writable(config.rootpath)
+        config.pluginmanager.register(LockFileKeeper(config), "ipchain-lock-keeper")
     if not config.getoption("ipchain_seeds"):
         return
     from ipchain.errors import UsageError  # noqa: PLC0415 - see above
@@ -92,6 +92,24 @@ def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> pytest.Col
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Run regressions first, and keep the order otherwise."""
     items.sort(key=lambda item: not getattr(item, "is_regression", False))
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int, config: pytest.Config) -> None:
+    """Explain `--ipchain-where` if no scenario ran with it, also where other tests make the session pass."""
+    if not config.getoption("ipchain_where"):
+        return
+    if exitstatus == pytest.ExitCode.OK and not config.getoption("collectonly"):
+        reports = [*terminalreporter.getreports("passed"), *terminalreporter.getreports("skipped")]
+        is_empty = not any("ipchain" in dict(getattr(report, "user_properties", ())) for report in reports)
+    else:
+        is_empty = exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED
+
+    if is_empty:
+        terminalreporter.line(
+            "No scenario was selected. --ipchain-where keeps only the matching cells of comparisons, and leaves out "
+            "every file without 'compare'. Select such a file by its path, its name or a tag.",
+            yellow=True,
+        )
 
 
 @pytest.fixture

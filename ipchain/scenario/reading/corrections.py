@@ -61,7 +61,7 @@ _SYNONYMS: Final = {
     "copyright": "work", "著作权": "work", "版权": "work", "tradesecret": "secret", "商业秘密": "secret",
     "plantvarietyright": "variety", "plantbreedersright": "variety", "plantbreedersrights": "variety",
     "植物新品种": "variety", "maintenancefee": "annual-fee", "annuity": "annual-fee", "royalties": "royalty",
-    "average": "mean", "avg": "mean", "abstention": "abstain",
+    "average": "mean", "avg": "mean", "abstention": "abstain", "confirmed": "final", "committed": "final",
     "english": "en", "chinese": "zh", "french": "fr", "spanish": "es", "russian": "ru", "arabic": "ar",
     "true": "yes", "false": "no", "yes": "on", "no": "off",
     **ALIASES,

@@ -19,7 +19,7 @@ from typing import Final, NamedTuple
 from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar, ShapeByYamlForm, TaggedGroup
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
-from ipchain.scenario.reading.reader import NOTE_PREFIX, list_allowed_keywords
+from ipchain.scenario.reading.reader import NOTE_PREFIX, lacks_space_after_colon, list_allowed_keywords
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
 from ipchain.suggestions import did_you_mean, find_nearest_word, find_synonym
 
@@ -56,6 +56,8 @@ def find_subkey_group(key: Key) -> KeyGroup | None:
 
 def guess_layout(node: MapNode, shape: TaggedGroup) -> GuessedLayout | None:
     """Guess the layout of an entry. None if its keys are on the right levels, or nothing can be guessed."""
+    if any(lacks_space_after_colon(entry, shape) for entry in node.entries):
+        return None
     unknown_entries = [entry for entry in node.entries if _is_unknown(entry, shape)]
     common_keys = [key.name for key in shape.common_keys]
     type_entries = [

@@ -41,7 +41,7 @@ from ipchain.scenario.reading.edits import (
 )
 from ipchain.scenario.reading.entry_layout import find_subkey_group, guess_key, guess_layout, looks_like_time
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.scenario.reading.reader import NOTE_PREFIX, describe_wrong_form, find_cut_text
+from ipchain.scenario.reading.reader import NOTE_PREFIX, describe_wrong_form, find_cut_text, lacks_space_after_colon
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.steps import STEP
@@ -420,10 +420,12 @@ def _insert_faults(top: MapNode, lines: Sequence[str]) -> tuple[Edit, ...]:
 
 
 def _find_unknown_entries(node: MapNode, shape: KeyGroup | TaggedGroup) -> list[Entry]:
-    """Find the unknown keys, except those the reader explains better: text cut by a comma, and typographic damage."""
+    """Find the unknown keys, except those the reader explains better: a missing space, a comma in text, typography."""
     unknown_entries = []
     for previous_entry, entry in zip((None, *node.entries), node.entries, strict=False):
         if shape.find_key(entry.key.text) is not None or entry.key.text.startswith(NOTE_PREFIX):
+            continue
+        if lacks_space_after_colon(entry, shape):
             continue
         if not find_cut_text(previous_entry, entry, shape) and not values.check_typography(entry.key.text):
             unknown_entries.append(entry)

@@ -312,7 +312,9 @@ class TreeReader:
 
             declaration = shape.find_key(key)
             if declaration is None:
-                if full_text := find_cut_text(previous_entry, entry, shape):
+                if lacks_space_after_colon(entry, shape):
+                    self._report_missing_space(entry.key, shape)
+                elif full_text := find_cut_text(previous_entry, entry, shape):
                     message = f"a comma ends the text, so '{truncate(key)}' is read as a key"
                     note = f'put the text in quotes: "{truncate(full_text)}"'
                     self._report.add("E201", entry.key.spot, message, note)
@@ -361,6 +363,11 @@ class TreeReader:
         return ParsedMapping(position, key_positions, fields)
 
     # ---- reporting -------------------------------------------------------------------------------
+
+    def _report_missing_space(self, key: ScalarNode, shape: KeyGroup | TaggedGroup) -> None:
+        name, _, value = key.text.partition(":")
+        code = "E202" if isinstance(shape, TaggedGroup) else "E201"
+        self._report.add(code, key.spot, f"a space is missing after '{name}:'", f"write '{name}: {truncate(value)}'")
 
     def _report_unknown_key(self, key: ScalarNode, shape: KeyGroup | TaggedGroup, label: str) -> None:
         if damage := check_typography(key.text):
@@ -473,6 +480,13 @@ def _is_empty(node: Node) -> bool:
 
 
 # ---- corrections for common mistakes ------------------------------------------------------------
+
+
+def lacks_space_after_colon(entry: Entry, shape: KeyGroup | TaggedGroup) -> bool:
+    """Return whether this is a known key joined to its value. YAML reads `{crash:leader}` as a key without a value."""
+    name, _, value = entry.key.text.partition(":")
+    has_no_value = isinstance(entry.value, ScalarNode) and not entry.value.text
+    return bool(value) and has_no_value and shape.find_key(name) is not None
 
 
 def find_cut_text(previous_entry: Entry | None, entry: Entry, shape: KeyGroup | TaggedGroup) -> str:

@@ -7,7 +7,7 @@ documentation.
 Not here: injecting faults (`ipchain.scenario_driver`), and their captions (`ipchain.scenario.completing.captions`).
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from types import MappingProxyType
@@ -19,6 +19,7 @@ from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.problems import SPELLING_CODE
 from ipchain.run_clock import RunClock
 from ipchain.scenario.data.offices import INVENTED_CODES, is_real_office
 from ipchain.scenario.reading.binding import (
@@ -430,10 +431,31 @@ def _read_groups(parsed: ParsedList, context: ReadContext) -> tuple[tuple[Office
     ungrouped_offices = [office for office in context.offices if office not in grouped_offices]
     names_only_known_offices = grouped_offices <= set(context.offices)
     if ungrouped_offices and names_only_known_offices:
-        office = ungrouped_offices[0]
-        note = f"add it to a group, or write another: [{office}]"
-        context.report.add("E409", parsed.position, f"{office} is in no group", note)
+        _report_ungrouped_offices(parsed, ungrouped_offices, context)
     return tuple(tuple(OfficeId(member.text) for member in iter_scalars(group)) for group in parsed.items)
+
+
+def _report_ungrouped_offices(groups: ParsedList, offices: Sequence[str], context: ReadContext) -> None:
+    """Report the offices that a partition leaves out. A flat list such as `[EP, GB]` is probably one side of it."""
+    report = context.report
+    verb = "is" if len(offices) == 1 else "are"
+    message = f"{format_short_list(offices)} {verb} in no group"
+    missing_group = f"[{format_short_list(offices)}]"
+    note = f"list every office, for example with another group: {missing_group}"
+
+    members = list(iter_scalars(groups))
+    member_positions = {member.position for member in members}
+    is_flat = all(group.position in member_positions for group in groups.items)
+    if members and is_flat:
+        # The advice to put each office in brackets of its own would separate them from each other.
+        report.problems[:] = [
+            problem
+            for problem in report.problems
+            if problem.code != SPELLING_CODE or problem.spot not in member_positions
+        ]
+        written_group = f"[{format_short_list(member.text for member in members)}]"
+        note = f"to cut these offices off from the others, write two groups: [{written_group}, {missing_group}]"
+    report.add("E409", groups.position, message, note)
 
 
 def _check_partition(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:

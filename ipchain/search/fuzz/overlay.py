@@ -61,9 +61,9 @@ def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
     )
 
 
-def count_dropped_expectations(scenario: Scenario) -> int:
-    """Count the scenario's expectations that are dropped under random faults."""
-    return sum(not _is_invariant(expectation) for expectation in scenario.expect)
+def list_dropped_expectations(scenario: Scenario) -> list[Expectation]:
+    """List the scenario's expectations that are dropped under random faults."""
+    return [expectation for expectation in scenario.expect if not _is_invariant(expectation)]
 
 
 def _is_invariant(expectation: Expectation) -> bool:
