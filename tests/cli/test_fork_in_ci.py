@@ -86,6 +86,12 @@ def test_strict_fails_the_fork_as_the_hint_says(tmp_path, scenario):
 
 
 @pytest.mark.slow
+def test_the_job_summary_of_a_failed_run_begins_with_the_check(tmp_path):
+    build = Build(tmp_path, late=HEALTHY + "  - {id: quick, limit: {metric: time_to_final, stat: max, below: 1 ms}}\n")
+    assert build.job_summary.startswith("**quick does not hold: ")
+
+
+@pytest.mark.slow
 def test_an_expected_fork_stays_quiet(tmp_path):
     build = Build(tmp_path, fork=EXPECTED_FORK)
     assert (build.code, build.terminal, build.messages("register")) == (0, "", [])

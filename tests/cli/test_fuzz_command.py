@@ -27,7 +27,7 @@ def _own_folder(tmp_path, monkeypatch):
 def test_schedules_that_hold_exit_with_0_and_are_counted(capsys, tmp_path):
     assert main(["fuzz", "hub", "--seeds", "0-9", "--jobs", "1", "--record", "hub.json"]) == 0
     said = capsys.readouterr().out
-    assert "hub: 10 schedules, 0 with violations" in said
+    assert "hub, seeds 0-9: 10 schedules, 0 with violations" in said
     assert json.loads((tmp_path / "hub.json").read_bytes())["seeds"] == [0, 9]
 
 
@@ -59,6 +59,31 @@ def test_each_kind_of_finding_leaves_its_smallest_case_once(monkeypatch, capsys,
 def test_a_scenario_is_played_with_drawn_faults_on_top(capsys):
     assert main(["fuzz", "healthy", "--seeds", "1-2", "--jobs", "1"]) == 0
     assert "registers-agree-after-faults     tested in 2" in capsys.readouterr().out
+
+
+def test_one_seed_is_not_mistaken_for_a_count(capsys):
+    assert main(["fuzz", "hub", "--seeds", "10", "--jobs", "1"]) == 0
+    *_, totals, hint = capsys.readouterr().out.splitlines()
+    assert totals.startswith("hub, seed 10: 1 schedule, 0 with violations")
+    assert hint.endswith("For 10 seeds, write --seeds 1-10.")
+
+    assert main(["fuzz", "hub", "--seeds", "10-10", "--jobs", "1"]) == 0
+    assert "--seeds" not in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_the_summary_names_the_dropped_expectations_and_the_invariant_behind_an_id(tmp_path, capsys):
+    (tmp_path / "limits.ipchain.yaml").write_text(
+        "ipchain: 1\ntitle: Limits\nduration: 5 s\noffices: 3\n"
+        "load: [{register: {kind: patent}, rate: 1 / s, until: 3 s}]\n"
+        "expect:\n- always: same-ledger\n- {id: elected, eventually: {leader: any}, within: 3 s}\n"
+        "- {id: quick, always: registers-agree-after-faults, within: 2 s}\n",
+        encoding="utf-8",
+    )
+    assert main(["fuzz", "limits.ipchain.yaml", "--seeds", "1", "--jobs", "1"]) == 0
+    output = capsys.readouterr().out
+    assert "Not checked: elected, quick." in output
+    assert "check-1 (same-ledger)" in output
 
 
 LIES = """\
@@ -133,7 +158,7 @@ def test_what_was_not_played_or_never_reached_is_not_tested(monkeypatch, capsys)
     assert main(["fuzz", "hub", "--seeds", "0-99", "--jobs", "1", "--time-budget", "1us", "-q"]) == 3
     assert re.fullmatch(r"NOT TESTED .*time.* 25 of 100 schedules\n", capsys.readouterr().out)
     assert main(["fuzz", "hub", "--jobs", "1", "--time-budget", "1us"]) == 0, "no seeds were asked for"
-    assert "hub: 25 schedules, 0 with violations" in capsys.readouterr().out
+    assert "hub, seeds 0-24: 25 schedules, 0 with violations" in capsys.readouterr().out
     monkeypatch.setattr(campaign, "FULL_CAMPAIGN_SCHEDULES", 1)
     assert main(["fuzz", "raft", "--seeds", "0", "--jobs", "1"]) == 3
     assert "never reached" in capsys.readouterr().out

@@ -97,6 +97,10 @@ def without_remarks(scenario):
             ("A", "M"),
             ("a", "m"),
         ),
+        *(
+            (f"steps: [{{id: a, {FILED}}}]\nexpect: [outcome: {{step: a, is: %s}}]", word, "final")
+            for word in ("confirmed", "committed")
+        ),
         (f"steps:\n  - %s: 2026-03-01  # kept\n    {FILED}", "on", "jump: 2026-03-01\n  - x-date"),
     ],
 )

@@ -5,6 +5,7 @@ from small_scenario import whole
 
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.repair import rewrite_with_fixes
+from ipchain.sentences.translation import translate_message
 
 FILE = """\
 ipchain: 1
@@ -72,6 +73,30 @@ def test_a_bullet_hides_no_other_mistake():
 )
 def test_a_first_attempt_is_told_what_to_write(written, note):
     assert any(note in problem.note for problem in parse(whole(written), "x")[1])
+
+
+@pytest.mark.parametrize(
+    ("written", "code", "note"),
+    [
+        ("faults: [{at: 1 s, crash:leader}]", "E202", "write 'crash: leader'"),
+        ("consensus: {model:raft}", "E201", "write 'model: raft'"),
+        ("parties: {aurora: {name: Acme, home:EM}}", "E201", "write 'home: EM'"),
+        ("faults: [{at: 1 s, partition: [EM, RU]}]", "E409", "write two groups: [[EM, RU], [AU]]"),
+        ("faults: [{at: 1 s, partition: [[EM], [RU]]}]", "E409", "another group: [AU]"),
+    ],
+)
+def test_a_missing_space_or_group_gets_one_error_with_its_correction(written, code, note):
+    (problem,) = parse(whole(written), "x")[1]
+
+    assert problem.code == code
+    assert problem.note.endswith(note)
+    assert translate_message(problem.message, "zh")
+    assert translate_message(problem.note, "zh")
+
+
+def test_a_partition_names_every_office_that_it_leaves_out():
+    (problem,) = parse(whole("offices: [EM, RU, JP, US]\nfaults: [{at: 1 s, partition: [EM, RU]}]"), "x")[1]
+    assert problem.message == "JP, US are in no group"
 
 
 def test_an_action_that_resembles_none_gets_the_list_of_all():

@@ -70,7 +70,7 @@ def tests(pytester, monkeypatch):
 
 def test_what_holds_passes_and_what_does_not_or_was_not_tested_fails(tests, pytester):
     files = {"broken": BROKEN, "healthy": HEALTHY, "untested": UNTESTED, "wish": WISH, "regressions__old": HEALTHY}
-    ran = tests("-v", "--junitxml=junit.xml", **files)
+    ran = tests("-vv", "--junitxml=junit.xml", **files)
     said = ran.stdout.str()
 
     ran.assert_outcomes(passed=3, failed=2, warnings=1)
@@ -84,6 +84,9 @@ def test_what_holds_passes_and_what_does_not_or_was_not_tested_fails(tests, pyte
     cases = {case.get("name"): case for case in ET.parse(pytester.path / "junit.xml").iter("testcase")}
     broken = cases["broken[seed=5]"].find("failure").text.splitlines()
     assert 20 <= len(broken) <= 25
+    assert broken[0].startswith("too-fast-1 does not hold: measured ")
+    assert cases["broken[seed=5]"].find("failure").get("message").startswith("too-fast-1 does not hold")
+    assert "FAILED untested.ipchain.yaml::untested[seed=5] - no-sale was not tested" in said
     assert broken[2].strip() == "does not hold  too-fast-1"
     assert "broken.ipchain.yaml:15 > - {id: too-fast-1" in "\n".join(broken)
     assert broken[-1] == "Reproduce: ipchain run broken.ipchain.yaml --seed 5"
@@ -145,12 +148,67 @@ def test_a_run_that_is_not_the_one_of_the_lock_fails(tests, pytester):
 
     ran = tests("--ipchain-lock", other=HEALTHY.replace("at: 5 s", "at: 4 s"), third=HEALTHY)
     ran.assert_outcomes(passed=1, failed=2)
-    assert "another run than the one in ipchain.lock" in ran.stdout.str()
-    assert "ipchain.lock has no line for this run" in ran.stdout.str()
+    ran.stdout.re_match_lines(
+        [
+            "trace hash differs from ipchain.lock",
+            f"  expected: {written[2].split()[0]}",
+            "  actual:   [0-9a-f]{64}",
+            "The version of ipchain is the same",
+            "To accept the new run: pytest .*--ipchain-update-lock$",
+            "ipchain.lock has no trace hash for this test",
+        ]
+    )
     tests("--ipchain-update-lock", "other.ipchain.yaml")
     now = lock.read_text(encoding="utf-8").splitlines()
     assert (now[1], len(now)) == (written[1], 3)
     assert now[2] != written[2]
+
+
+@pytest.mark.slow
+def test_a_locked_file_that_is_gone_is_reported_and_dropped_on_update(tests, pytester):
+    pytester.makeini("[pytest]\nfilterwarnings = error\naddopts = -p no:cacheprovider\n")
+    tests("--ipchain-update-lock", all__kept=HEALTHY, all__gone=HEALTHY, other__kept=HEALTHY)
+    (pytester.path / "all" / "gone.ipchain.yaml").rename(pytester.path / "all" / "gone.ipchain.yml")
+    warning = "warning: ipchain.lock lists all/gone.ipchain.yaml, which no longer exists"
+
+    for selection in ((), ("all",)):
+        ran = tests("-q", "--ipchain-lock", *selection)
+        assert (ran.ret, warning in ran.stdout.str()) == (0, True)
+    for selection in (("other",), ("all/kept.ipchain.yaml",), ("-k", "kept")):
+        ran = tests("-q", "--ipchain-lock", *selection)
+        assert (ran.ret, "gone" in ran.stdout.str()) == (0, False)
+
+    assert "removed all/gone.ipchain.yaml" in tests("--ipchain-update-lock", "all").stdout.str()
+    lock = (pytester.path / "ipchain.lock").read_text(encoding="utf-8")
+    assert re.findall(r"  (\S+)::", lock) == ["all/kept.ipchain.yaml", "other/kept.ipchain.yaml"]
+
+
+def test_a_missing_lock_file_is_named_with_its_folder(tests, pytester):
+    tests("--ipchain-update-lock", below__healthy=HEALTHY)
+    ran = tests("below", "--rootdir=below", "--ipchain-lock", "--ipchain-strict")
+
+    ran.assert_outcomes(failed=1)
+    ran.stdout.fnmatch_lines(
+        [
+            f"no ipchain.lock in {pytester.path / 'below'}, *",
+            f"There is one in {pytester.path}. *",
+            "To create one here: pytest below --rootdir=below --ipchain-strict *--ipchain-update-lock",
+        ]
+    )
+
+
+@pytest.mark.slow
+def test_a_cell_filter_that_selects_no_scenario_says_why(tests, pytester):
+    reason = "leaves out every file without 'compare'"
+    ran = tests("-q", "--ipchain-where", "consensus=raft", healthy=HEALTHY)
+    assert (ran.ret, reason in ran.stdout.str()) == (pytest.ExitCode.NO_TESTS_COLLECTED, True)
+
+    pytester.makepyfile(test_own="def test_nothing(): pass")
+    ran = tests("-q", "--ipchain-where", "consensus=raft")
+    assert (ran.ret, reason in ran.stdout.str()) == (0, True)
+
+    ran = tests("--ipchain-where", "consensus=raft", "-k", "raft and 1", compared=COMPARED)
+    assert (ran.ret, reason in ran.stdout.str()) == (0, False)
 
 
 def test_lines_of_another_version_keep_its_name_until_they_are_played_again(tests, pytester):
@@ -185,6 +243,7 @@ def test_a_comparison_is_a_test_for_each_cell_and_seed_and_one_for_what_holds_in
     assert re.findall(r"::(\S+) (\w+)", said)[:3] == [
         ("hub[seed=1]", "PASSED"), ("hub[seed=2]", "PASSED"), ("together", "FAILED"),
     ]  # fmt: skip
+    assert "\nsome does not hold over all runs of compared\n" in said
     assert "some: held in 0 of 2 runs that tested it" in said
     assert "Reproduce: ipchain run compared.ipchain.yaml --where consensus=hub" in said
 
@@ -239,34 +298,56 @@ def test_pytest_is_told_of_the_plugin_and_comes_with_an_extra():
     assert [word[:6] for word in project["optional-dependencies"]["test"]] == ["pytest"]
 
 
-def commands_of_examples():
-    """Every command of the two build servers' files on the page."""
+def read_example_pipelines():
     examples = re.findall(r"```yaml\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
-    github, gitlab = (YAML(typ="safe").load(text) for text in examples)
-    steps = github["jobs"]["scenarios"]["steps"]
-    return [step["run"] for step in steps if "run" in step], gitlab["scenarios"]["script"]
+    return [YAML(typ="safe").load(text) for text in examples]
+
+
+def run_script(script, folder, **variables):
+    """Run a step of a pipeline, with the programs of this environment."""
+    programs = folder / "bin"
+    programs.mkdir(exist_ok=True)
+    for name in ("ipchain", "pytest"):
+        (programs / name).write_text(f'#!/bin/sh\nexec "{sys.executable}" -m {name} "$@"\n', encoding="utf-8")
+        (programs / name).chmod(0o755)
+
+    environment = {key: value for key, value in os.environ.items() if not key.startswith(("PYTEST", "GITHUB", "COV"))}
+    environment |= {
+        "PATH": f"{programs}{os.pathsep}{os.environ['PATH']}",
+        "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
+        "PYTEST_ADDOPTS": f"-p xdist -p {plugin.__name__}",
+        **variables,
+    }
+    return subprocess.run(
+        ["bash", "-e", "-c", script], cwd=folder, env=environment, capture_output=True, text=True, check=False
+    )
 
 
 @pytest.mark.slow
-def test_the_commands_of_the_examples_work(tmp_path):
-    (tmp_path / "scenarios").mkdir()
-    (tmp_path / "scenarios" / "healthy.ipchain.yaml").write_text(HEALTHY, encoding="utf-8")
-    ours = {name: value for name, value in os.environ.items() if not name.startswith(("PYTEST", "GITHUB", "COV"))}
-    ours |= {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTEST_ADDOPTS": f"-p xdist -p {plugin.__name__}"}
-    github, gitlab = commands_of_examples()
-
-    # The same two in both files; what the first installs is checked above.
-    assert github == gitlab
-    install, folder, test = github
+def test_the_pytest_pipeline_of_the_guide_works(tests, pytester):
+    tests("--ipchain-update-lock", scenarios__healthy=HEALTHY, scenarios__gone=HEALTHY)
+    (pytester.path / "scenarios" / "gone.ipchain.yaml").unlink()
+    install, test = read_example_pipelines()[0]["scenarios"]["script"]
     assert install == "pip install vendor/ipchain-*.whl pytest pytest-xdist"
-    assert test.startswith("pytest ")
-    subprocess.run(folder.split(), cwd=tmp_path, check=True)
-    ran = subprocess.run(
-        [sys.executable, "-m", *test.split()], cwd=tmp_path, env=ours, capture_output=True, text=True, check=False
-    )
+
+    ran = run_script(test, pytester.path)
     assert ran.returncode == 0, ran.stdout + ran.stderr
     assert "1 passed" in ran.stdout
-    assert (tmp_path / "scenarios.xml").is_file()
+    assert ran.stdout.count("which no longer exists") == 1
+    assert (pytester.path / "scenarios.xml").is_file()
+
+
+@pytest.mark.slow
+def test_the_nightly_job_of_the_guide_rotates_its_seeds_and_goes_on_after_a_failure(tmp_path):
+    (tmp_path / "scenarios").mkdir()
+    (tmp_path / "scenarios" / "a.ipchain.yaml").write_text(HEALTHY.replace("10 s", "10"), encoding="utf-8")
+    (tmp_path / "scenarios" / "b.ipchain.yaml").write_text(HEALTHY, encoding="utf-8")
+    *_, fuzz, upload = read_example_pipelines()[1]["jobs"]["fuzz"]["steps"]
+
+    ran = run_script(fuzz["run"].replace("+ 99", "+ 1"), tmp_path, GITHUB_RUN_NUMBER="3", IPCHAIN_JOBS="1")
+    assert ran.returncode != 0
+    assert "scenarios/b.ipchain.yaml, seeds 300-301: 2 schedules, 0 with violations" in ran.stdout
+    assert upload["with"]["path"] == "found/"
 
 
 FORK = """\
@@ -293,6 +374,7 @@ def test_an_unexpected_fork_names_the_option_that_fails_it(tests, pytester):
 
     strict = tests("--ipchain-strict")
     strict.assert_outcomes(failed=1)
+    assert re.search(r"_\n[a-z-]+ does not hold: ", strict.stdout.str())
     assert "Reproduce: ipchain run fork.ipchain.yaml --seed 1 --strict" in strict.stdout.str()
 
 
