@@ -76,7 +76,7 @@ def test_the_summary_names_the_dropped_expectations_and_the_invariant_behind_an_
     (tmp_path / "limits.ipchain.yaml").write_text(
         "ipchain: 1\ntitle: Limits\nduration: 5 s\noffices: 3\n"
         "load: [{register: {kind: patent}, rate: 1 / s, until: 3 s}]\n"
-        "expect:\n- always: same-ledger\n- {id: elected, eventually: {leader: any}, within: 3 s}\n"
+        "expect:\n- always: same-ledger\n- {id: elected, eventually: {leader: any}}\n"
         "- {id: quick, always: registers-agree-after-faults, within: 2 s}\n",
         encoding="utf-8",
     )
