@@ -309,7 +309,7 @@ BAD = [
     ("E209", faults("{at: 5 s, ⟦reaches⟧: sent, crash: JP}"), "without 'after'"),
     ("E203", "links: [{between: [west, east], proof: ⟦notaries⟧}]", "write 'notaries: ["),
     ("E209", "links: [{between: [west, east], ⟦notaries⟧: [EM, JP]}]", "write 'proof: notaries'"),
-    ("E609", "links: [{between: [west, east], proof: notaries, notaries: ⟦[EM]⟧}]", "no notary sits on 'east'"),
+    ("E609", "links: [{between: [west, east], proof: notaries, notaries: ⟦[EM]⟧}]", "no notary is a member of 'east'"),
     ("E609", "links: [{between: [west, east], proof: notaries, notaries: [EM, JP], signatures: ⟦2⟧}]", "1 notaries"),
     ("E609", "links: [{between: [west, east], heard_within: ⟦3 s⟧}]", "write at least"),
     ("E203", faults("{at: 5 s, relay: {link: bridge, what: ⟦lying⟧}}"), "nobody signs"),

@@ -11,6 +11,7 @@ from xml.etree import ElementTree as ET
 import pytest
 from ruamel.yaml import YAML
 
+import ipchain
 from ipchain.testing import items, plugin  # noqa: F401 - `items` now: else every inner run would import it anew
 from ipchain.version import VERSION
 
@@ -298,7 +299,7 @@ def test_pytest_is_told_of_the_plugin_and_comes_with_an_extra():
     assert [word[:6] for word in project["optional-dependencies"]["test"]] == ["pytest"]
 
 
-def read_example_pipelines():
+def read_yaml_examples():
     examples = re.findall(r"```yaml\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
     return [YAML(typ="safe").load(text) for text in examples]
 
@@ -324,10 +325,19 @@ def run_script(script, folder, **variables):
 
 
 @pytest.mark.slow
+def test_the_scenario_of_the_guide_holds_until_its_election_is_slow():
+    scenario = ipchain.load(read_yaml_examples()[0])
+    assert ipchain.run(scenario).verdict == "holds"
+
+    slow_election = scenario.set("consensus.election_timeout", ["5 s", "6 s"])
+    assert ipchain.run(slow_election).verdict == "does-not-hold"
+
+
+@pytest.mark.slow
 def test_the_pytest_pipeline_of_the_guide_works(tests, pytester):
     tests("--ipchain-update-lock", scenarios__healthy=HEALTHY, scenarios__gone=HEALTHY)
     (pytester.path / "scenarios" / "gone.ipchain.yaml").unlink()
-    install, test = read_example_pipelines()[0]["scenarios"]["script"]
+    install, test = read_yaml_examples()[1]["scenarios"]["script"]
     assert install == "pip install vendor/ipchain-*.whl pytest pytest-xdist"
 
     ran = run_script(test, pytester.path)
@@ -342,7 +352,7 @@ def test_the_nightly_job_of_the_guide_rotates_its_seeds_and_goes_on_after_a_fail
     (tmp_path / "scenarios").mkdir()
     (tmp_path / "scenarios" / "a.ipchain.yaml").write_text(HEALTHY.replace("10 s", "10"), encoding="utf-8")
     (tmp_path / "scenarios" / "b.ipchain.yaml").write_text(HEALTHY, encoding="utf-8")
-    *_, fuzz, upload = read_example_pipelines()[1]["jobs"]["fuzz"]["steps"]
+    *_, fuzz, upload = read_yaml_examples()[2]["jobs"]["fuzz"]["steps"]
 
     ran = run_script(fuzz["run"].replace("+ 99", "+ 1"), tmp_path, GITHUB_RUN_NUMBER="3", IPCHAIN_JOBS="1")
     assert ran.returncode != 0

@@ -282,7 +282,7 @@ class LedgerAssignment:
         position = next((position for _, position, _ in references), block.position)
         message = f"this {noun} does not say which ledger is meant"
         if first_name:
-            message = f"{first_name} sits on {_quote_names(candidates)}, and {message}"
+            message = f"{first_name} is a member of {_quote_names(candidates)}, and {message}"
         choices = " or ".join(f"'ledger: {ledger}'" for ledger in candidates[:3])
         report.add("E413", position, message, f"add {choices}")
         return None
@@ -363,7 +363,7 @@ class LedgerAssignment:
                 for code, position in self._find_offices([settings]):
                     if code not in offices:
                         note = f"give '{ledger}' a '{key}' that names only {format_short_list(offices)}"
-                        self._report.add("E413", position, f"{code} does not sit on '{ledger}'", note)
+                        self._report.add("E413", position, f"{code} is not a member of '{ledger}'", note)
 
             ledger_blocks = map(self._get_ledger_block, self._offices_by_ledger)
             if key in self._top.fields and all(key in block.fields for block in ledger_blocks):
@@ -421,8 +421,8 @@ class LedgerAssignment:
             if receiver is None:
                 return
             if receiver.text in own_offices:
-                message = f"{receiver.text} sits on '{ledger}', which has the title already"
-                self._report.add("E413", receiver.position, message, "name an office that sits only on other ledgers")
+                message = f"{receiver.text} is a member of '{ledger}', which has the title already"
+                self._report.add("E413", receiver.position, message, "name an office outside that ledger")
             else:
                 self._check_route(receiver, ledger)
 
@@ -457,9 +457,9 @@ class LedgerAssignment:
             self._report_missing_link(office.position, ledger, receivers[0])
         elif len(linked_receivers) > 1:
             message = (
-                f"{office.text} sits on {_quote_names(linked_receivers)}, and a link leads from '{ledger}' to each"
+                f"{office.text} is a member of {_quote_names(linked_receivers)}, and '{ledger}' has a link to each"
             )
-            note = f"remove one of the links, or seat {office.text} on '{ledger}'"
+            note = f"remove one of the links, or add {office.text} to '{ledger}'"
             self._report.add("E413", office.position, message, note)
 
     def _report_missing_link(self, position: Position, ledger: str, peer: str) -> None:
@@ -526,7 +526,7 @@ class LedgerAssignment:
 
         for signer in details.items("signers"):
             if isinstance(signer, ParsedScalar) and set(link.between).isdisjoint(self._list_ledgers_of(signer.text)):
-                message = f"{signer.text} sits on neither ledger of '{link.id}'"
+                message = f"{signer.text} is a member of neither ledger of '{link.id}'"
                 self._report.add("E413", signer.position, message, f"name an office of {_quote_names(link.between)}")
 
         key_faults = (other_fault.get_mapping("key") for other_fault in self.entries["faults"])

@@ -132,7 +132,7 @@ def _check_right(leaf: ParsedScalar, scenario: Scenario, report: ProblemReport) 
     remedy = "file it with a step 'register'"
     if scenario.holdings:
         # The run tracks only the named rights of a register, and a question must not change the run.
-        remedy = "if it stands in the holdings, list it there: '{files: [...], named: [...]}'"
+        remedy = "if it is imported under holdings, list it there: '{files: [...], named: [...]}'"
     check_name_exists(leaf, "E403", "right", rights, report, remedy)
 
 

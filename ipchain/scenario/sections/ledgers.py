@@ -255,8 +255,8 @@ def parse_ledger_offices(
     assigned_offices = {office for ledger_offices in offices_by_ledger.values() for office in ledger_offices}
     unassigned_offices = [office for office in offices if office not in assigned_offices]
     if unassigned_offices and len(offices_by_ledger) > 1 and not has_errors(report.problems):
-        verb = "sits" if len(unassigned_offices) == 1 else "sit"
-        message = f"{format_short_list(unassigned_offices)} {verb} on no ledger"
+        verb = "belongs" if len(unassigned_offices) == 1 else "belong"
+        message = f"{format_short_list(unassigned_offices)} {verb} to no ledger"
         note = f"add {unassigned_offices[0]} to the 'offices' of a ledger, or remove it"
         report.add("E409", ledgers_block.position, message, note)
     return offices_by_ledger
@@ -343,11 +343,11 @@ def _check_notaries(
 
     for leaf in block.items("notaries"):
         if isinstance(leaf, ParsedScalar) and not any(leaf.text in end.offices for end in ends):
-            message = f"{leaf.text} sits on neither ledger of the link, so it cannot see what leaves"
+            message = f"{leaf.text} is a member of neither ledger of the link, so it cannot see their packets"
             report.add("E413", leaf.position, message, f"name an office of '{ends[0].name}' or '{ends[1].name}'")
     for end in ends:
         if not link.list_signers(end):
-            message = f"no notary sits on '{end.name}', so nobody can sign its packets and answers"
+            message = f"no notary is a member of '{end.name}', so nobody can sign its packets and answers"
             report.add("E609", block.fields["notaries"].position, message, f"add {end.offices[0]}")
 
 
