@@ -4,7 +4,7 @@ A cell is one combination of the compared settings. A figure is one statistic of
 The statistics are computed in `ipchain.metrics` and `ipchain.experiment.comparisons.estimates`.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -65,6 +65,7 @@ class BaselineSelector:
 
         Raises NoSuchName for an unknown cell, axis or variant.
         """
+        self._comparison = comparison
         self._variants_by_cell = {name: dict(cell.cell) for name, cell in comparison.cells.items()}
         if isinstance(selector, str):
             name = selector or comparison.baseline
@@ -89,14 +90,9 @@ class BaselineSelector:
             raise UsageError(f"{len(matches)} cells are meant; the cells are {', '.join(cells)}")
         return matches[0]
 
-    def list_pairs(self) -> Iterator[tuple[str, str]]:
-        """Yield the name of each cell that has a baseline other than itself, with the name of that baseline."""
-        cells = self._variants_by_cell
-        for name, variants in cells.items():
-            wanted_variants = variants | self._baseline_variants
-            baseline = next((candidate for candidate in cells if cells[candidate] == wanted_variants), None)
-            if baseline is not None and baseline != name:
-                yield name, baseline
+    def list_pairs(self) -> tuple[tuple[str, str], ...]:
+        """List the name of each cell that has a baseline other than itself, with the name of that baseline."""
+        return tuple(self._comparison.find_baselines(self._baseline_variants).items())
 
 
 def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
@@ -122,7 +118,7 @@ def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
 def build_difference_table(comparison: Comparison, figure_name: str, baseline: BaselineSelector) -> Table:
     """Build a table with one row per cell and its baseline. Raises UsageError if there is nothing to compare."""
     figure = _find_figure(comparison, figure_name)
-    pairs = tuple(baseline.list_pairs())
+    pairs = baseline.list_pairs()
     if not pairs:
         raise UsageError("no two cells of this comparison differ in that alone; name another baseline")
 

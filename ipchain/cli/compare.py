@@ -15,6 +15,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
 from ipchain.errors import UsageError
+from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.estimates import describe_how_to_measure, list_metric_names, parse_metric
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import summarize_comparison
@@ -46,7 +47,9 @@ _say: Final = Section("what-changed")
 
 def compare(
     *runs: Annotated[Path, Parameter(help="Runs, or one comparison, by folder or name.")],
-    baseline: Annotated[str, flag("--baseline", help="The cell the others are compared with.")] = "",
+    baseline: Annotated[
+        str, flag("--baseline", help="The cell the others are compared with, or a comparison's variant: offices=four.")
+    ] = "",
     metrics: Annotated[str, flag("--metrics", help="The metrics to compare: time_to_final.p95,throughput.")] = "",
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
     lang: Annotated[str, flag("--lang", help="The language of what changed between two runs: en or zh.")] = "",
@@ -113,11 +116,9 @@ def _find_changes(
 
 def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path | None, output: OutputOptions) -> Exit:
     comparison = read_comparison(folder)
-    if baseline and baseline not in comparison.cells:
-        hint = did_you_mean(baseline, comparison.cells) or f"cells: {', '.join(comparison.cells)}"
-        raise UsageError(f"--baseline {baseline}: there is no such cell; {hint}")
+    selected_baseline = _parse_baseline(baseline, comparison) if baseline else None
     selected_metrics = _parse_metrics(metrics, list_metric_names(comparison.runs)) or None
-    summary = summarize_comparison(comparison, figures=selected_metrics, baseline=baseline or None)
+    summary = summarize_comparison(comparison, figures=selected_metrics, baseline=selected_baseline)
 
     terminal = TerminalRenderer(sys.stderr if output.json else sys.stdout, colour=False)
     if not output.quiet:
@@ -137,6 +138,37 @@ def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path |
     if output.json:
         print_json(encode_json_file(summary))
     return find_comparison_exit_code(summary)
+
+
+def _parse_baseline(baseline: str, comparison: Comparison) -> str | dict[str, str]:
+    """Parse `--baseline`: the name of a cell, or variants by axis such as `offices=four,network=lan`."""
+    if baseline in comparison.cells:
+        return baseline
+    if "=" not in baseline:
+        hint = _suggest_name(baseline, list(comparison.cells), "cells")
+        raise UsageError(f"--baseline {baseline}: there is no such cell; {hint}")
+
+    axes = [axis.key for axis in comparison.plan.axes]
+    variants = {}
+    for choice in baseline.split(","):
+        axis, _, variant = map(str.strip, choice.partition("="))
+        if axis not in axes:
+            raise UsageError(f"--baseline {baseline}: there is no axis '{axis}'; {_suggest_name(axis, axes, 'axes')}")
+        if axis in variants:
+            raise UsageError(f"--baseline {baseline}: name one variant of '{axis}'")
+        known_variants = list(dict.fromkeys(dict(cell.cell)[axis] for cell in comparison.cells.values()))
+        if variant not in known_variants:
+            hint = _suggest_name(variant, known_variants, "variants")
+            raise UsageError(f"--baseline {baseline}: no cell has '{variant}'; {hint}")
+        variants[axis] = variant
+
+    if not comparison.find_baselines(variants):
+        raise UsageError(f"--baseline {baseline}: no two cells differ in that alone; name another baseline")
+    return variants
+
+
+def _suggest_name(name: str, known_names: Sequence[str], label: str) -> str:
+    return did_you_mean(name, known_names) or f"{label}: {', '.join(known_names)}"
 
 
 def _parse_metrics(metrics: str, available: Sequence[str]) -> tuple[Compared, ...]:

@@ -46,10 +46,12 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import MAX_NAME_LENGTH, slugify
 from ipchain.report.github import is_github_actions
+from ipchain.report.markdown import describe_differences
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.summary import ASSUMED_LAW_NOTE
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.sentences.catalogue import Language, language_or_english
+from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import VERSION, code_sha256
 
@@ -58,6 +60,8 @@ CACHE_FOLDER: Final = ".finished"
 
 MAX_SAVED_FAILURES: Final = 3
 """How many failing runs per cell get a full folder by default."""
+
+_say: Final = Section("terminal")
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,8 +106,9 @@ def run_comparison(
         )
         if saved.outcome == "identical":
             printer.print_lines([f"  Identical to the comparison that was in {saved.folder}."])
-        elif summary.beside:
-            printer.print_lines([f"  Beside {summary.beside}, which has other inputs."])
+        elif saved.outcome == "beside":
+            difference = describe_differences(saved.differences)
+            printer.print_lines(["  " + _say("beside-comparison", folder=summary.beside, what=difference)])
     if not quiet or exit_code is not Exit.SUCCESS:
         draw(format_comparison_conclusion(summary, saved.folder, rerun_command, exit_code.value))
     if is_github_actions(os.environ):

@@ -14,6 +14,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from itertools import repeat
+from math import ceil
 from typing import Final
 
 from ipchain.errors import invariant
@@ -189,3 +190,17 @@ def adjust_by_holm(p_values: Mapping[str, Fraction]) -> dict[str, Fraction]:
         running_max = max(running_max, min(Fraction(1), (len(p_values) - rank) * p_values[name]))
         adjusted[name] = running_max
     return {name: adjusted[name] for name in p_values}
+
+
+def compute_min_adjusted_p(pair_count: int, test_count: int) -> Fraction:
+    """Compute the smallest p-value that Holm's method can give in a family of exact sign-flip tests.
+
+    At best all pairs differ in the same direction, and only two of the sign patterns are as extreme.
+    """
+    return min(Fraction(1), Fraction(2 * test_count, 1 << pair_count))
+
+
+def count_pairs_needed(test_count: int, significance_level: Fraction) -> int:
+    """Count the fewest pairs with which an exact sign-flip test can be significant after Holm's adjustment."""
+    patterns_needed = ceil(2 * test_count / significance_level)
+    return (patterns_needed - 1).bit_length()

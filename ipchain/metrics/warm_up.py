@@ -27,6 +27,9 @@ BATCH_SIZE: Final = 5
 MIN_BATCHES: Final = 10
 """A run with fewer batches is too short to find a warm-up."""
 
+MIN_LOAD_SECONDS: Final = MIN_BATCHES * BATCH_SIZE
+"""The time under load, before the first fault, that a run needs for the test. Each second is one observation."""
+
 MIN_REMAINING_BATCHES: Final = 5
 """Every cut keeps this many batches, because fewer can have a small variance by accident."""
 
@@ -90,11 +93,12 @@ class WarmUpPeriod(Struct, frozen=True):
     """The warm-up of a run: metrics exclude everything before `warm_up_us`.
 
     `is_steady` is True if the run reached a steady state there. It is False if none was found, and then nothing is
-    excluded. It is None for a run without load.
+    excluded. It is None for a run without load. `is_too_short` means that the run was too short for the test.
     """
 
     warm_up_us: Micros
     is_steady: bool | None
+    is_too_short: bool = False
 
 
 NO_WARM_UP: Final = WarmUpPeriod(0, None)
@@ -112,8 +116,6 @@ def find_warm_up_period(scenario: Scenario, trace: Trace, folds: Folds | None = 
     first_fault_us = next((now for now, event in trace.compact if type(event) is FaultBegan), scenario.duration_us)
     until = min(scenario.duration_us, first_fault_us, max(load.until_us for load in scenario.load))
     result = _find_best_cut(count_per_second(entries.get_final_times(None), (0, until)), until // SECOND)
-    return (
-        WarmUpPeriod(result.discarded_count * SECOND, is_steady=True)
-        if isinstance(result, SteadyState)
-        else WarmUpPeriod(0, is_steady=False)
-    )
+    if isinstance(result, SteadyState):
+        return WarmUpPeriod(result.discarded_count * SECOND, is_steady=True)
+    return WarmUpPeriod(0, is_steady=False, is_too_short=result.is_too_short)

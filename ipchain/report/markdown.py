@@ -80,9 +80,13 @@ DIFFERENCES: Final = {
     "trace": "the trace, although everything else is the same: a bug in ipchain",
     "live": "its timing: a live run is never the same twice",
     "inputs": "a file that the scenario names, such as its delay table",
+    "cells": "its cells",
+    "seeds": "its seeds",
+    "left_over": "having unfinished runs",
+    "runs_sha256": "the results of its runs",
     "unreadable": "everything: this version cannot read that folder",
 }
-"""A description of each thing that may differ from an earlier run of the same name and seed."""
+"""A description of each thing that may differ from an earlier run of the same name and seed, or comparison."""
 
 
 def format_run_markdown(summary: Summary, file: str, language: Language = ENGLISH) -> str:

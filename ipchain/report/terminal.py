@@ -344,8 +344,8 @@ def _format_closing_notes(run: PrintableRun) -> Iterator[Block]:
             yield Paragraph("  " + english("identical-run", folder=run.folder), "faint")
         case "replaced":
             yield Paragraph("  " + english("replaced-run", folder=run.folder), "faint")
+        case "beside" if summary.differs is not None:
+            difference = describe_differences(summary.differs.what)
+            yield Paragraph("  " + english("beside-run", folder=summary.differs.folder, what=difference), "faint")
         case "new" | "beside":
             pass
-    if summary.differs is not None:
-        difference = describe_differences(summary.differs.what)
-        yield Paragraph("  " + english("beside-run", folder=summary.differs.folder, what=difference), "faint")

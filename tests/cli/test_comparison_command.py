@@ -18,6 +18,7 @@ import pytest
 from commands import HEALTHY, environment, ipchain, write
 from wording import wording
 
+from ipchain import compare
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.sentences.models import describe_fault_tolerance
 
@@ -126,8 +127,13 @@ def test_the_second_time_nothing_is_played(here):
 def test_what_was_made_from_something_else_lies_beside(here):
     run(here, "compared.ipchain.yaml", "-q")
     said = run(here, "compared.ipchain.yaml", "--seeds", "1-2")
-    assert "Beside compared," in said.out
+    assert "Saved in a new folder, because this comparison differs from compared in its seeds." in said.out
     assert (here / "runs/compared-2/summary.json").is_file()
+    assert "new folder" not in run(here, "compared.ipchain.yaml", "--seeds", "1-2").out
+
+    write(here, compared=COMPARED.replace("Near and far", "Far and near"))
+    edited = run(here, "compared.ipchain.yaml", "--seeds", "1-2")
+    assert wording("terminal.beside-comparison", folder="compared-2", what="the scenario file") in edited.out
 
 
 @pytest.mark.slow
@@ -333,6 +339,42 @@ def test_a_comparison_is_weighed_again_with_another_baseline_and_other_figures(h
     assert json.loads(plain.out) == json.loads((here / "runs/compared/summary.json").read_text())
     ipchain("compare", "runs/compared", "--out", "weighed", cwd=here)
     assert json.loads((here / "weighed/summary.json").read_text()) == json.loads(plain.out)
+
+
+@pytest.mark.slow
+def test_a_variant_as_baseline_pairs_the_cells_as_python_does(here):
+    two_axes = COMPARED.replace("variants:\n", "variants:\n  offices: {three: [EM, RU, AU], four: [EM, RU, AU, KR]}\n")
+    two_axes = two_axes.replace("\noffices: [EM, RU, AU]", "").replace("axes: {", "axes: {offices: [three, four], ")
+    write(here, grid=two_axes)
+    assert run(here, "grid.ipchain.yaml", "-q", "--seeds", "1-2").code == 0
+    command = ("compare", "runs/grid", "--metrics", "time_to_final.p95", "--baseline")
+
+    said = ipchain(*command, "network=far", "--json", "--out", "again", cwd=here)
+    differences = json.loads(said.out)["figures"][0]["differences"]
+    table = compare(here / "runs/grid").difference("time_to_final.p95", baseline={"network": "far"})
+    assert [(row["cell"], row["baseline"]) for row in differences] == [
+        ("three+near", "three+far"),
+        ("four+near", "four+far"),
+    ]
+    assert [row["mean"]["value"] for row in differences] == list(table["estimate"])
+    assert [row["adjusted_p"] for row in differences] == list(table["adjusted_p"])
+    assert "minus network=far" in said.err
+    assert re.findall(r"(\S+) +2 of 2 runs hold +baseline", said.err) == ["three+far", "four+far"]
+    assert "Minus network=far" in (here / "again/summary.md").read_text()
+    assert "minus its counterpart with network=far" in (here / "again/report.html").read_text()
+
+    for baseline, message in (
+        ("networks=far", "did you mean 'network'?"),
+        ("network=wide", "no cell has 'wide'; variants: near, far"),
+        ("network=far,network=near", "name one variant of 'network'"),
+        ("network=far,", "there is no axis ''"),
+    ):
+        refused = ipchain(*command, baseline, cwd=here)
+        assert refused.code == 2
+        assert message in refused.err
+
+    run(here, "grid.ipchain.yaml", "-q", "--seeds", "1", "--where", "network=far")
+    assert "no two cells differ" in ipchain("compare", "latest", "--baseline", "network=far", cwd=here).err
 
 
 @pytest.mark.slow

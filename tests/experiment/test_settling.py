@@ -68,12 +68,12 @@ def test_what_comes_after_the_load_is_not_looked_at():
 @pytest.mark.parametrize("fault_at", [10, 49])
 def test_less_than_fifty_seconds_before_the_fault_tell_nothing(fault_at):
     found = find_warm_up_period(loaded(), trace_of(EMPTY_START, fault_at=fault_at))
-    assert (found.warm_up_us, found.is_steady) == (0, False)
+    assert (found.warm_up_us, found.is_steady, found.is_too_short) == (0, False, True)
 
 
 def test_a_run_that_only_grows_has_not_settled():
     found = find_warm_up_period(loaded(), trace_of([second // 10 for second in range(200)]))
-    assert (found.warm_up_us, found.is_steady) == (0, False)
+    assert (found.warm_up_us, found.is_steady, found.is_too_short) == (0, False, False)
 
 
 def test_without_background_load_there_is_nothing_to_settle():

@@ -144,7 +144,7 @@ def test_it_says_what_it_rests_on():
     text = text_of(html())
     for said in ("The unit is the run", "BCa bootstrap", "sign-flip", "Clopper and Pearson", "Not modelled"):
         assert said in text
-    assert wording("comparison.warm-up-unsettled", count=16, total=16) in text
+    assert wording("comparison.warm-up-too-short", count=16, total=16, seconds=50) in text
 
 
 @pytest.mark.slow

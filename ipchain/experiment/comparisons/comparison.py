@@ -124,6 +124,20 @@ class Comparison:
         """List the runs of a cell, in the order of their seeds."""
         return tuple(run for run in self.runs if run.cell == cell)
 
+    def find_baselines(self, variants: Mapping[str, str]) -> dict[str, str]:
+        """Map each cell to its baseline, which has these variants and is otherwise the same.
+
+        A cell is left out if it has these variants itself, or if its baseline is not among the cells.
+        """
+        choices = {name: dict(cell.cell) for name, cell in self.cells.items()}
+        baselines = {}
+        for name, choice in choices.items():
+            baseline_choice = {**choice, **variants}
+            baseline = next((candidate for candidate in choices if choices[candidate] == baseline_choice), None)
+            if baseline is not None and baseline != name:
+                baselines[name] = baseline
+        return baselines
+
     def get_run_verdict(self, run: FinishedRun) -> Word:
         """Return the verdict of one run on everything that must hold in every run."""
         return judge_run(run, list_expectations(self.cells[run.cell], strict=self.strict), strict=self.strict)

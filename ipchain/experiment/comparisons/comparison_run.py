@@ -157,6 +157,7 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         figures={name: str(value) for name, value in metrics.items()},
         warm_up_us=warm_up_us,
         settled=settling.is_steady,
+        too_short_to_settle=settling.is_too_short,
         stalled=any(map(_has_stalled, ledgers)),
         overload=next(filter(None, map(_find_overload, ledgers)), None),
         bottleneck=next(iter(list_bottlenecks(facts)), None),

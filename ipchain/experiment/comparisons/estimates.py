@@ -82,13 +82,22 @@ class Estimates:
 
 
 def estimate_metrics(
-    runs: Mapping[str, Sequence[FinishedRun]], figures: Sequence[Compared], baseline: str, bootstrap: BootstrapSettings
+    runs: Mapping[str, Sequence[FinishedRun]],
+    figures: Sequence[Compared],
+    baseline: str,
+    bootstrap: BootstrapSettings,
+    baseline_by_cell: Mapping[str, str] | None = None,
 ) -> Estimates:
-    """Estimate each metric in each cell, and its difference from the baseline. `runs` are keyed by cell name."""
+    """Estimate each metric in each cell, and its difference from the baseline. `runs` are keyed by cell name.
+
+    If `baseline_by_cell` is given, only its cells get a difference, each from its own baseline.
+    """
     by_cell = _estimate_cells(runs, figures, bootstrap)
     values = {(entry.metric, entry.cell): entry.values for entry in by_cell}
 
-    contrasts = [(figure, cell, baseline) for figure in figures for cell in runs if cell != baseline]
+    if baseline_by_cell is None:
+        baseline_by_cell = {cell: baseline for cell in runs if cell != baseline}
+    contrasts = [(figure, *cell_and_baseline) for figure in figures for cell_and_baseline in baseline_by_cell.items()]
     unadjusted = compute_differences(values, contrasts, bootstrap)
     p_values = {
         _format_key(difference): difference.paired.test.p

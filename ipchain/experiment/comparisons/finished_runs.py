@@ -65,6 +65,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `warm_up_us` is the start of the run that the metrics exclude.
     - `settled` is True if the warm-up was detected, False if no steady state was found, and None if the scenario states
       the warm-up or has no load.
+    - `too_short_to_settle` is True if `settled` is False because the run was too short for the test.
     - `stalled` is True if a ledger no longer decided at the end.
     - `overload` is that of the first overloaded ledger.
     - `replies` answer the questions of the file. A record of a release before 0.3.0 has none.
@@ -89,6 +90,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     missed_faults: tuple[str, ...] = ()
     opening_election_us: Micros = 0
     omits_opening_election: bool = False
+    too_short_to_settle: bool = False
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

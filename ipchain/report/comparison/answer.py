@@ -15,7 +15,13 @@ from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.names import SECOND
-from ipchain.report.comparison.contrasts import MetricShift, VariantContrast, find_contrasts, find_differing_outcomes
+from ipchain.report.comparison.contrasts import (
+    MetricShift,
+    VariantContrast,
+    find_contrasts,
+    find_differing_outcomes,
+    find_seed_shortfall,
+)
 from ipchain.report.comparison.overview import build_answer_table, select_column_metrics
 from ipchain.report.comparison.questions import answer_question_over_runs
 from ipchain.report.comparison.summary import CellTold, CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
@@ -233,6 +239,7 @@ class _AnswerWriter:
         self._summary = summary
         self._violations = violations
         self._contrasts = contrasts
+        self._split_contrasts = [part for contrast in contrasts for part in contrast.split_by_significance()]
         self._words = words
         self._say = words.say
         self._variants = VariantNamer(summary, words)
@@ -271,8 +278,8 @@ class _AnswerWriter:
         return (self._say("compared.no-difference" if self._summary.figures else "compared.no-figures"),)
 
     def write_differences(self) -> tuple[str, ...]:
-        """Write one sentence for each pair of variants, each step whose outcome differs, and each bottleneck."""
-        sentences = list(map(self._describe_contrast, self._contrasts))
+        """Describe each pair of variants, each step whose outcome differs, and each bottleneck."""
+        sentences = list(map(self._describe_contrast, self._split_contrasts))
         is_omitted = any(cell.omits_opening_election for cell in self._summary.cells)
         if is_omitted and any(figure.metric == "time_without_leader" for figure in self._summary.figures):
             sentences.append(self._say("compared.opening-left-out"))
@@ -280,7 +287,7 @@ class _AnswerWriter:
 
     def write_tentative_differences(self) -> Iterator[str]:
         """Yield those differences that are not statistically significant."""
-        return map(self._describe_contrast, filter(_is_tentative, self._contrasts))
+        return map(self._describe_contrast, filter(_is_tentative, self._split_contrasts))
 
     def write_caveats(self) -> Iterator[str]:
         """Yield sentences on what these runs cannot show, other than that differences may be due to chance."""
@@ -301,6 +308,8 @@ class _AnswerWriter:
                 yield self._say("compared.rare-once")
             else:
                 yield self._say("compared.rare", runs=runs, share=self._words.format_percentage(max_share))
+
+        yield from self._describe_seed_shortfall()
 
     def write_chance_caveat(self) -> Iterator[str]:
         """Yield at most one sentence, which says why differences may be due to chance."""
@@ -336,6 +345,14 @@ class _AnswerWriter:
         for metric_names, pairs in pairs_by_metrics.items():
             pair_names = self._variants.join_with_or(pairs, "compared.or-else")
             yield self._say("compared.open", pairs=pair_names, figures=metric_names)
+
+    def _describe_seed_shortfall(self) -> Iterator[str]:
+        """Say if the seeds are too few for any significant difference. With one seed, the caveat says enough."""
+        shortfall = find_seed_shortfall(self._summary)
+        has_differences = any(contrast.shifts or contrast.open for contrast in self._contrasts)
+        if shortfall and shortfall.seeds > 1 and has_differences:
+            min_p = f"{float(shortfall.min_p):.3f}"
+            yield self._say("compared.too-few-seeds", seeds=shortfall.seeds, p=min_p, needed=shortfall.seeds_needed)
 
     def _describe_opening_election(self) -> Iterator[str]:
         """Warn if requests waited for the first leader under some models, and a compared metric includes that wait."""

@@ -71,20 +71,28 @@ INTERVAL_METHOD = "BCa bootstrap over runs, widened for few runs, {resamples:,} 
 
 
 def summarize_comparison(
-    comparison: Comparison, *, figures: Sequence[Compared] | None = None, baseline: str | None = None, beside: str = ""
+    comparison: Comparison,
+    *,
+    figures: Sequence[Compared] | None = None,
+    baseline: str | Mapping[str, str] | None = None,
+    beside: str = "",
 ) -> ComparisonSummary:
     """Summarize a comparison, optionally with other metrics (`figures`) or another baseline than its own.
 
+    `baseline` is a cell, or variants by axis as for `Comparison.find_baselines`, which must give some cell a baseline.
     The result is deterministic. `beside` names the folder of an earlier, different comparison of the same name.
     """
     scenario = comparison.scenario
     settings = comparison.plan
     bootstrap = BootstrapSettings(scenario.seed, settings.confidence, settings.resamples)
+    baseline_variants = dict(baseline) if isinstance(baseline, Mapping) else {}
+    baseline_by_cell = comparison.find_baselines(baseline_variants)
     estimates = estimate_metrics(
         {name: comparison.list_runs(name) for name in comparison.cells},
         settings.figures if figures is None else figures,
-        comparison.baseline if baseline is None else baseline,
+        baseline if isinstance(baseline, str) else _choose_main_baseline(comparison, baseline_by_cell),
         bootstrap,
+        baseline_by_cell or None,
     )
 
     expectations = {
@@ -114,8 +122,17 @@ def summarize_comparison(
         runs_sha256=_hash_runs(comparison.runs),
         beside=beside,
         questions=tuple(_summarize_questions(comparison)),
+        baseline_variants=baseline_variants,
     )
     return replace(summary, answer=build_comparison_answer(summary))
+
+
+def _choose_main_baseline(comparison: Comparison, baseline_by_cell: Mapping[str, str]) -> str:
+    """Choose one of several baseline cells, preferably the comparison's own or its counterpart."""
+    baselines = list(baseline_by_cell.values())
+    if not baselines or comparison.baseline in baselines:
+        return comparison.baseline
+    return baseline_by_cell.get(comparison.baseline, baselines[0])
 
 
 def collect_comparison_inputs(comparison: Comparison) -> ComparedFrom:
@@ -413,15 +430,15 @@ def _list_single_axis_effects(
         for before, after in _pair_cells_along_axis(choices, axis.key, baseline_choice[axis.key])
     ]
 
-    # The differences from the baseline cell are already known; compute only the others.
+    # The differences from the baseline are already known; compute only the others.
     known_differences = {
         (difference.metric, difference.cell, difference.baseline): difference for difference in estimates.differences
     }
     missing_keys = [
         (metric, after, before)
         for _, before, after in cell_pairs
-        if before != estimates.baseline
         for metric in estimates.metrics
+        if (metric, after, before) not in known_differences
     ]
     values = {(estimate.metric, estimate.cell): estimate.values for estimate in estimates.by_cell}
     known_differences.update(zip(missing_keys, compute_differences(values, missing_keys, bootstrap), strict=True))
@@ -459,6 +476,7 @@ def _summarize_warm_up(comparison: Comparison) -> WarmUp:
         greatest_us=max(lengths_us),
         settled=sum(run.settled is True for run in comparison.runs),
         unsettled=sum(run.settled is False for run in comparison.runs),
+        too_short=sum(run.too_short_to_settle for run in comparison.runs),
     )
 
 

@@ -8,11 +8,11 @@ apart (for shares: one percentage point). Any other difference is inconclusive (
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final, Literal
 
-from ipchain.metrics.paired_difference import adjust_by_holm
+from ipchain.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
 from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold
 from ipchain.scenario.sections.metric_words import WIRE_METRIC_BY_PAYLOAD_METRIC
 
@@ -67,6 +67,26 @@ class VariantContrast:
     equal_metrics: tuple[FigureTold, ...]
     open: tuple[FigureTold, ...]
 
+    def split_by_significance(self) -> tuple["VariantContrast", ...]:
+        """Separate the significant shifts from the others, so that no sentence mixes them."""
+        significant_shifts = tuple(shift for shift in self.shifts if shift.is_significant)
+        tentative_shifts = tuple(shift for shift in self.shifts if not shift.is_significant)
+        if not significant_shifts or not tentative_shifts:
+            return (self,)
+        return (
+            replace(self, shifts=significant_shifts),
+            replace(self, shifts=tentative_shifts, equal_metrics=(), open=()),
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class SeedShortfall:
+    """With so few `seeds`, no adjusted p-value can be below `min_p`, which is not significant."""
+
+    seeds: int
+    min_p: Fraction
+    seeds_needed: int
+
 
 _ContrastKey = tuple[str, str, str]
 """The axis, the variant before, and the variant after."""
@@ -86,7 +106,7 @@ def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
         if difference.p is not None
     }
     adjusted_p_values = adjust_by_holm(p_values)
-    significance_level = 1 - Fraction(str(summary.confidence))
+    significance_level = _compute_significance_level(summary)
 
     groups: dict[_ContrastKey, dict[str, list[_TestedDifference]]] = {}
     for index, (key, metric_name, difference) in enumerate(differences):
@@ -95,6 +115,32 @@ def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
 
     metrics = select_reported_metrics(summary)
     return tuple(_build_contrast(key, by_metric, metrics) for key, by_metric in groups.items())
+
+
+def find_seed_shortfall(summary: ComparisonSummary) -> SeedShortfall | None:
+    """Find whether the seeds are too few for any difference to be significant. None if they suffice, or without tests.
+
+    Holm's method adjusts two families: the differences from the baseline in the tables, and the contrasts in the
+    sentences. There is a shortfall if neither can be significant, and `seeds_needed` is enough for both.
+    """
+    table_tests = [
+        difference for metric in summary.figures for difference in metric.differences if difference.p is not None
+    ]
+    contrast_tests = [difference for _, _, difference in _list_differences(summary) if difference.p is not None]
+    family_sizes = [len(family) for family in (table_tests, contrast_tests) if family]
+    if not family_sizes:
+        return None
+
+    significance_level = _compute_significance_level(summary)
+    seeds = max(difference.pairs for difference in (*table_tests, *contrast_tests))
+    min_p = compute_min_adjusted_p(seeds, min(family_sizes))
+    if min_p <= significance_level:
+        return None
+    return SeedShortfall(seeds, min_p, count_pairs_needed(max(family_sizes), significance_level))
+
+
+def _compute_significance_level(summary: ComparisonSummary) -> Fraction:
+    return 1 - Fraction(str(summary.confidence))
 
 
 def select_reported_metrics(summary: ComparisonSummary) -> list[FigureTold]:

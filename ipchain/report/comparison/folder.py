@@ -70,12 +70,13 @@ COMPARISON_PAGE_DATA_FILE: Final = "data/comparison.json"
 
 @dataclass(frozen=True, slots=True)
 class SavedComparison:
-    """A saved comparison."""
+    """A saved comparison. `differences` names what kept it from replacing the one in `summary.beside`."""
 
     folder: Path
     outcome: WriteOutcome
     summary: ComparisonSummary
     advice: Advice | None = None
+    differences: tuple[str, ...] = ()
 
 
 def save_comparison(
@@ -106,13 +107,14 @@ def save_comparison(
     while True:
         target = choose_folder(runs_folder, comparison.scenario.name, None, partial(_may_replace, base_summary))
         earlier_folder_name = target.skipped_folders[-1].name if target.skipped_folders else ""
+        differences = _list_differences(base_summary, target.skipped_folders[-1]) if target.skipped_folders else ()
         summary = msgspec.structs.replace(base_summary, beside=earlier_folder_name)
         staged_runs = _find_staged_runs(comparison, staging_folder)
         page_data = gather_comparison(comparison, summary, reproduce, staged_runs, language)
         files = _list_all_files(comparison, page_data, staging_folder, advice)
         contents = append_provenance(files, invocation, comparison.scenario, summary.runs_sha256)
         try:
-            return SavedComparison(target.folder, write_folder(target, contents), summary, advice)
+            return SavedComparison(target.folder, write_folder(target, contents), summary, advice, differences)
         except FolderNameTaken:
             continue
 
@@ -188,24 +190,40 @@ class _StoredSummary(msgspec.Struct):
 
 def _may_replace(new_summary: ComparisonSummary, folder: Path) -> bool:
     """Return whether the folder holds the same comparison, or a subset of it, and may therefore be overwritten."""
+    return not _list_differences(new_summary, folder)
+
+
+def _list_differences(new_summary: ComparisonSummary, folder: Path) -> tuple[str, ...]:
+    """Name what keeps a comparison from replacing the one in the folder, by the keys of `markdown.DIFFERENCES`."""
     old_summary = read_unverified_json(folder, SUMMARY, _StoredSummary)
     if old_summary is None:
-        return False
+        return ("unreadable",)
 
     new_inputs, old_inputs = new_summary.made_from, old_summary.made_from
-    if msgspec.structs.replace(new_inputs, cells=old_inputs.cells, seeds=old_inputs.seeds) != old_inputs:
-        return False
-    new_cells, old_cells = set(new_inputs.cells), set(old_inputs.cells)
-    new_seeds, old_seeds = set(new_inputs.seeds), set(old_inputs.seeds)
-    if not (old_cells <= new_cells and old_seeds <= new_seeds):
-        return False
+    if changed_inputs := _list_changed_inputs(new_inputs, old_inputs):
+        return changed_inputs
+    if old_summary.left_over:
+        return ()
+    if new_summary.left_over:  # an unfinished comparison never replaces a finished one
+        return ("left_over",)
 
-    if old_summary.left_over > 0:
-        return True
-    if new_summary.left_over != 0:  # an unfinished comparison never replaces a finished one
-        return False
-    has_more_runs = old_cells < new_cells or old_seeds < new_seeds
-    return has_more_runs or old_summary.runs_sha256 == new_summary.runs_sha256
+    has_more_runs = set(old_inputs.cells) < set(new_inputs.cells) or set(old_inputs.seeds) < set(new_inputs.seeds)
+    if has_more_runs or old_summary.runs_sha256 == new_summary.runs_sha256:
+        return ()
+    return ("runs_sha256",)
+
+
+def _list_changed_inputs(new_inputs: ComparedFrom, old_inputs: ComparedFrom) -> tuple[str, ...]:
+    """Name the inputs that differ. Added cells and seeds are no difference."""
+    old_values = msgspec.structs.asdict(old_inputs)
+    new_values = msgspec.structs.asdict(new_inputs)
+    selections = ("cells", "seeds")
+    names = [name for name in new_values if name not in selections and new_values[name] != old_values[name]]
+    # Most other changes also change the resolved scenario, so it is named only when it differs alone.
+    if names != ["resolved_sha256"]:
+        names = [name for name in names if name != "resolved_sha256"]
+    names += (name for name in selections if not set(old_values[name]) <= set(new_values[name]))
+    return tuple(names)
 
 
 def _find_staged_runs(comparison: Comparison, staging_folder: Path | None) -> set[tuple[str, int]]:

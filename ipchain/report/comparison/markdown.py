@@ -59,10 +59,9 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     if summary.figures:
         yield Heading(f"Means with {100 * summary.confidence:g} % intervals", level=2)
         yield _build_interval_table(summary)
-    firm_differences = [difference for difference in answer.differences if difference not in answer.tentative]
     for title, sentences in (
-        ("Differences", firm_differences),
-        ("Differences that are not statistically significant", answer.tentative),
+        (say("differences"), answer.list_firm_differences()),
+        (say("tentative-differences"), answer.tentative),
         ("Limits of these runs", answer.list_further_caveats()),
     ):
         if sentences:
@@ -161,7 +160,7 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
         )
 
         if metric.differences:
-            headings = (f"Minus {summary.baseline}", "Pairs", "Difference", interval_heading, "p, adjusted")
+            headings = (f"Minus {summary.name_baseline()}", "Pairs", "Difference", interval_heading, "p, adjusted")
             yield Table(headings, [format_difference_row(metric, difference) for difference in metric.differences])
 
         effect_rows = [

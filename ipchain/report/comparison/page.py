@@ -13,6 +13,7 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.answers.layout import QuestionLayout
+from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
 from ipchain.names import SECOND
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison import page_checks, page_figures
@@ -180,7 +181,7 @@ def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGr
 
     rows = []
     for cell, display_name in page_figures.build_cell_display_names(summary, words).items():
-        is_baseline = cell == summary.baseline and len(summary.cells) > 1
+        is_baseline = summary.is_baseline(cell) and len(summary.cells) > 1
         remark = words.say("comparison.baseline") if is_baseline else ""
         rows.append(GridRow(display_name, [results[cell] for _, results in columns], remark))
 
@@ -246,8 +247,12 @@ def _describe_warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[
         shortest = words.number(warm_up.least_us // SECOND)
         longest = words.number(warm_up.greatest_us // SECOND)
         yield words.say("comparison.warm-up-found", least=shortest, greatest=longest)
-    if warm_up.unsettled:
-        yield words.say("comparison.warm-up-unsettled", count=warm_up.unsettled, total=examined_runs)
+    if warm_up.too_short:
+        yield words.say(
+            "comparison.warm-up-too-short", count=warm_up.too_short, total=examined_runs, seconds=MIN_LOAD_SECONDS
+        )
+    if unsteady_runs := warm_up.unsettled - warm_up.too_short:
+        yield words.say("comparison.warm-up-unsettled", count=unsteady_runs, total=examined_runs)
 
 
 def _build_setting_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:

@@ -186,7 +186,10 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
 
     notes = []
     if len(display_names) > 1:
-        notes.append(words.say("comparison.figures-lead", baseline=display_names[summary.baseline]))
+        baseline = display_names[summary.baseline]
+        if summary.baseline_variants:
+            baseline = words.say("comparison.baseline-variants", variants=summary.name_baseline())
+        notes.append(words.say("comparison.figures-lead", baseline=baseline))
     if "comparison.head-more" in column_keys:
         notes.append(words.say("comparison.more-runs"))
     yield Paragraph(words.sentences(*notes, _explain_missing_intervals(metrics, words)), "note")

@@ -199,6 +199,7 @@ class WarmUp(Struct, frozen=True, kw_only=True):
     greatest_us: int
     settled: Annotated[int, Meta(description="runs that were seen to settle")]
     unsettled: Annotated[int, Meta(description="runs in which no steady state was seen; nothing was left out")]
+    too_short: Annotated[int, Meta(description="those 'unsettled' runs that were too short to test")] = 0
 
 
 class ReplyInCell(Struct, frozen=True, kw_only=True):
@@ -255,8 +256,8 @@ class ComparisonAnswer(Struct, frozen=True, kw_only=True):
     """A failure of the ledger, if there was one; then each question and its answer, or the main difference."""
     register: Annotated[RegisterState, Meta(description="the worst that was seen in any run, whatever the verdict")]
     """The worst `Answer.register` of any run, whatever the verdict."""
-    differences: Annotated[tuple[LocalizedText, ...], Meta(description="one sentence for each pair of variants")]
-    """One sentence for each pair of variants."""
+    differences: Annotated[tuple[LocalizedText, ...], Meta(description="what differs between each pair of variants")]
+    """What differs between each pair of variants. Significant differences have a sentence of their own."""
     unknown: Annotated[tuple[LocalizedText, ...], Meta(description="what these runs leave open")]
     """What these runs leave open."""
     table: Annotated[AnswerTable | None, Meta(description="null if there is nothing to tabulate")] = None
@@ -291,6 +292,10 @@ class ComparisonAnswer(Struct, frozen=True, kw_only=True):
         """List the sentences below the table: how to read it, and the caveat."""
         notes = (self.table.note if self.table else None, self.caveat)
         return tuple(note for note in notes if note)
+
+    def list_firm_differences(self) -> tuple[LocalizedText, ...]:
+        """List the `differences` that are not `tentative`."""
+        return tuple(difference for difference in self.differences if difference not in self.tentative)
 
     def list_further_caveats(self) -> tuple[LocalizedText, ...]:
         """List what is `unknown`, without the `caveat` that is shown with the table."""
@@ -329,6 +334,20 @@ class ComparisonSummary(Struct, frozen=True, kw_only=True):
     runs_sha256: Annotated[Hash, Meta(description="over cell, seed and trace of every run")]
     beside: Annotated[str, Meta(description="folder of an earlier comparison of this name that differs; or empty")] = ""
     questions: Annotated[tuple[QuestionTold, ...], Meta(description="empty if the file asks nothing")] = ()
+    baseline_variants: Annotated[
+        dict[str, str],
+        Meta(description="if not empty, each cell is compared with the one that differs only in having these variants"),
+    ] = {}
+
+    def name_baseline(self) -> str:
+        """Name what the cells are compared with, as `--baseline` does: a cell, or variants such as `offices=four`."""
+        return ",".join(f"{axis}={variant}" for axis, variant in self.baseline_variants.items()) or self.baseline
+
+    def is_baseline(self, cell: str) -> bool:
+        """Return whether other cells are compared with this one."""
+        if not self.baseline_variants:
+            return cell == self.baseline
+        return any(difference.baseline == cell for metric in self.figures for difference in metric.differences)
 
     def list_violated_guarantees(self, cell: CellTold) -> tuple[str, ...]:
         """List the guarantees that a run of this cell violated without failing the cell.

@@ -3,7 +3,7 @@
 A cell is one combination of the variants that are compared.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -27,6 +27,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.sentences.amounts import format_count
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_wall_time
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
@@ -88,7 +89,7 @@ def format_comparison_results(
 
     shows_tables = tables or verbose
     if shows_tables:
-        yield from format_metric_tables(summary.figures, summary.baseline, summary.confidence)
+        yield from format_metric_tables(summary.figures, summary.name_baseline(), summary.confidence)
     notes = list_assumptions(summary) if shows_tables else dict.fromkeys(cell.caution for cell in summary.cells)
     for note in notes:
         yield Paragraph(f"  {note}", "faint")
@@ -105,15 +106,19 @@ def format_comparison_results(
 
 def _format_differences_and_caveats(summary: ComparisonSummary, *, shows_differences: bool) -> Iterator[Block]:
     answer = build_comparison_answer(summary)
-    for difference in answer.differences:
-        if shows_differences and difference not in answer.sentences:
-            yield Paragraph(f"  {difference.en}")
+    if shows_differences:
+        # A tentative difference is listed even if the answer states it, because only this heading marks it as such.
+        further_differences = [text for text in answer.list_firm_differences() if text not in answer.sentences]
+        yield from _format_titled_list(f"{say('differences')}:", "", further_differences)
+        yield from _format_titled_list(f"{say('tentative-differences')}:", "doubt", answer.tentative)
+    yield from _format_titled_list(say("not-known"), "doubt", answer.list_further_caveats())
 
-    caveats = answer.list_further_caveats()
-    if caveats:
-        yield Paragraph("  " + say("not-known"), "doubt")
-    for caveat in caveats:
-        yield Paragraph(f"    {caveat.en}")
+
+def _format_titled_list(title: str, tone: Tone, sentences: Sequence[LocalizedText]) -> Iterator[Block]:
+    if sentences:
+        yield Paragraph(f"  {title}", tone)
+    for sentence in sentences:
+        yield Paragraph(f"    {sentence.en}")
 
 
 def format_metric_tables(metrics: Iterable[FigureTold], baseline: str, confidence: float) -> Iterator[Block]:
@@ -165,7 +170,7 @@ def _format_cells(summary: ComparisonSummary) -> Iterator[Block]:
         register = registers[cell.name]
         label, tone = _choose_label_and_tone(cell.verdict, register)
         text = f"  {escape_controls(cell.name):<{width}}  {_describe_cell_runs(summary, cell, register)}"
-        baseline_mark = "  baseline" if cell.name == summary.baseline else ""
+        baseline_mark = "  baseline" if summary.is_baseline(cell.name) else ""
         yield build_labelled_line(f"  {label:<14}", tone, text, baseline_mark)
 
 
@@ -193,26 +198,60 @@ def _describe_cell_runs(summary: ComparisonSummary, cell: CellTold, register: Re
 
 def _format_checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Block]:
     """Yield the checks that failed or were not tested, cell by cell. The others are only counted, unless `verbose`."""
-    passed_count = 0
+    listed_ids = set()
     unfinished_count = 0
     for check in summary.checks:
         if not verbose and _only_lacks_runs(check):
             unfinished_count += 1
+            listed_ids.add(check.id)
             continue
         results = [result for result in check.cells if verbose or _needs_attention(check, result)]
         if results:
             yield from _format_check(check, results)
-        elif check.verdict == "holds":
-            passed_count += 1
+            listed_ids.add(check.id)
 
     if unfinished_count:
         text = f"  {format_count(unfinished_count, 'check')}: nothing failed, but runs are missing"
         yield build_labelled_line("  NOT TESTED    ", "doubt", "", text)
-    if passed_count:
-        qualifier = "other " if any(map(summary.list_violated_guarantees, summary.cells)) else ""
-        text = f"  {format_count(passed_count, qualifier + 'check')} in every cell"
-        yield build_labelled_line("  HOLDS         ", "good", "", text)
+    yield from _format_check_counts(summary, [check for check in summary.checks if check.id not in listed_ids])
     yield BLANK
+
+
+def _format_check_counts(summary: ComparisonSummary, checks: Sequence[CheckTold]) -> Iterator[Block]:
+    """Count these checks by where they hold, and name the built-in invariants that no run tested.
+
+    An invariant that is required in some cells and optional in others is two checks with one id, and counts once.
+    """
+    passing_cells: dict[str, set[str]] = {check.id: set() for check in checks}
+    for check in checks:
+        passing_cells[check.id].update(result.cell for result in check.cells if result.verdict == "holds")
+    ids_with_run_quota = {check.id for check in checks if check.runs != "all"}
+
+    untested_ids = []
+    everywhere_count = partial_count = quota_count = 0
+    for check_id, cells in passing_cells.items():
+        if not cells:
+            untested_ids.append(check_id)
+        elif check_id in ids_with_run_quota:
+            quota_count += 1
+        elif len(cells) < len(summary.cells):
+            partial_count += 1
+        else:
+            everywhere_count += 1
+
+    noun = "other check" if any(map(summary.list_violated_guarantees, summary.cells)) else "check"
+    clauses = []
+    if everywhere_count:
+        clauses.append(say("checks-everywhere", checks=format_count(everywhere_count, noun)))
+    if partial_count:
+        clauses.append(say("checks-where-tested", checks=format_count(partial_count, noun), count=partial_count))
+    if quota_count:
+        clauses.append(say("checks-often-enough", checks=format_count(quota_count, noun)))
+    if clauses:
+        yield build_labelled_line("  HOLDS         ", "good", "", "  " + "; ".join(clauses))
+    if untested_ids:
+        text = say("checks-idle", count=len(untested_ids), checks=", ".join(untested_ids))
+        yield build_labelled_line("  NOT TESTED    ", "faint", "", f"  {text}")
 
 
 def _only_lacks_runs(check: CheckTold) -> bool:

@@ -10,6 +10,7 @@ from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.metrics.binomial import format_share_as_percent
+from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
 from ipchain.names import HOUR, MINUTE, SECOND
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.comparison.summary import (
@@ -271,6 +272,8 @@ def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
     if has_intervals and seed_count < MIN_RELIABLE_SEEDS:
         yield say("few-seeds", count=seed_count)
     yield say("same-seeds")
+    if summary.baseline_variants:
+        yield say("baseline-variants", variants=summary.name_baseline())
     yield say("p-values")
     yield from describe_warm_up(summary)
     yield from dict.fromkeys(cell.caution for cell in summary.cells)
@@ -279,7 +282,7 @@ def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
 
 
 def describe_warm_up(summary: ComparisonSummary) -> Iterator[str]:
-    """Describe the excluded warm-up, and the runs that reached no steady state."""
+    """Describe the excluded warm-up, and the runs in which no steady state was found."""
     warm_up = summary.warm_up
     if warm_up.stated_us is not None:
         yield f"The metrics exclude the first {warm_up.stated_us / SECOND:g} s of every run, as the scenario specifies."
@@ -294,5 +297,7 @@ def describe_warm_up(summary: ComparisonSummary) -> Iterator[str]:
         shortest_s, longest_s = warm_up.least_us // SECOND, warm_up.greatest_us // SECOND
         lengths = f"{shortest_s} s" if shortest_s == longest_s else f"{shortest_s} s to {longest_s} s"
         yield say("warm-up-found", lengths=lengths)
-    if warm_up.unsettled:
-        yield say("warm-up-unsettled", count=warm_up.unsettled, total=examined_runs)
+    if warm_up.too_short:
+        yield say("warm-up-too-short", count=warm_up.too_short, total=examined_runs, seconds=MIN_LOAD_SECONDS)
+    if unsteady_runs := warm_up.unsettled - warm_up.too_short:
+        yield say("warm-up-unsettled", count=unsteady_runs, total=examined_runs)
