@@ -27,6 +27,7 @@ from ipchain.sentences.reasons import REGISTER_REASONS
 BOTH = ("en", "zh")
 LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")
 DAY = date(2026, 5, 4)
+EFFECT_LEAF = re.compile(r"\b(licence|transfer)\.effect|exclusive_licence_effect")
 
 
 @cache
@@ -175,7 +176,8 @@ def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
     assert len(table.rows) == len(rows)
     for row, drawn in zip(rows, table.row_elements, strict=True):
         assert drawn[-1].text.strip()
-        assert len(texts(drawn[-1], "span")) == bool(row.effect) + max(1, len(row.grounds))
+        lacks_rule = bool(row.effect) and not any(EFFECT_LEAF.search(ground.leaf) for ground in row.grounds)
+        assert len(texts(drawn[-1], "span")) == lacks_rule + max(1, len(row.grounds))
 
 
 @pytest.mark.slow

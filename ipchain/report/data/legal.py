@@ -4,7 +4,7 @@ The data are codes, dates and integers, so a page can word them in any language.
 denominator. `ipchain.rights.legal_effect` has the rules.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import Annotated
 
@@ -84,6 +84,9 @@ class ActData(Struct, frozen=True, kw_only=True):
     contestable: Annotated[bool, Meta(description="signed with the office's key after that was stolen")]
     stopped_at: Annotated[tuple[str, ...], Meta(description="offices where an order stops dealings with the right")]
     rows: tuple[EffectRow, ...]
+    recordals: Annotated[
+        tuple[tuple[date, str], ...], Meta(description="day and office of each recordal; empty in older runs")
+    ] = ()
 
     @property
     def effective_offices(self) -> tuple[str, ...]:
@@ -213,7 +216,18 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActData]:
             contestable=step_id in contested_steps,
             stopped_at=_list_freezing_offices(run, first_effect.right),
             rows=tuple(_build_effect_row(office_effect, run) for office_effect in office_effects),
+            recordals=_list_recordals(office_effect.report for office_effect in office_effects),
         )
+
+
+def _list_recordals(effects: Iterable[EffectShown]) -> tuple[tuple[date, str], ...]:
+    """List the day and office of each entry by which a dealing counts somewhere, in order of time."""
+    recordals = {
+        (date.fromisoformat(effect.entered_on), effect.recorded_at)
+        for effect in effects
+        if effect.entered_on and effect.verb != "extend"
+    }
+    return tuple(sorted(recordals))
 
 
 def _list_freezing_offices(run: RunFacts, right: str) -> tuple[str, ...]:

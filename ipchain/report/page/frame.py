@@ -88,11 +88,13 @@ def render_framed_page(
     styles: tuple[str, ...] = (),
     scripts: tuple[str, ...] = (),
     with_glossary: bool = True,
+    concerns_voting: bool = True,
 ) -> bytes:
     """Render a whole page in UTF-8.
 
     `first` is the rest of the first screen, below the header. `sheet_head` identifies the page's origin on every
-    printed sheet. `styles` and `scripts` are paths below `report/`.
+    printed sheet. `styles` and `scripts` are paths below `report/`. The glossary has the terms of governance only if
+    the page `concerns_voting`.
     """
     section_blocks = [(section, list(section.blocks)) for section in sections]
     non_empty_sections = [(section, blocks) for section, blocks in section_blocks if blocks]
@@ -110,7 +112,7 @@ def render_framed_page(
         plain_text = re.sub(r"<[^>]*>", " ", " ".join((first, *bodies)))
         blocks: list[Block] = [
             SectionFinding(words.say("glossary.lead")),
-            glossary.build_glossary(plain_text, words.language),
+            glossary.build_glossary(plain_text, words.language, concerns_voting=concerns_voting),
         ]
         glossary_section = PageSection("glossary", words.say("glossary.title"), blocks, on_paper=False)
         rendered_sections.append(render_section(glossary_section, blocks))

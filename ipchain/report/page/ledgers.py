@@ -31,6 +31,7 @@ from ipchain.report.page.scenes import PictureSource
 from ipchain.report.page.sections import Reader
 from ipchain.report.page.verdict import (
     add_check_warning,
+    add_law_warning,
     build_answer_header,
     choose_banner,
     render_story,
@@ -62,6 +63,8 @@ def render_ledgers_page(
         choose_banner(summary.note, say),
     )
     header = add_check_warning(header, data.must_hold, say)
+    if data.steps:
+        header = add_law_warning(header, say)
     first_screen = render_story(header, data.first_sheet, say, data.authors_language)
     if data.picture and data.named and data.story:
         first_screen = (

@@ -11,6 +11,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.names import HOUR
 from ipchain.report.data.legal import ActData, EffectRow, LegalData, LegalGroundData, LifecycleRow
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
@@ -29,7 +30,7 @@ from ipchain.report.page.legal_names import replace_ids_with_names
 from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.legal_effect import END_REASONS, FLAWS, classify_standing
-from ipchain.rights.legal_profile import UNCITED, Confidence, Term
+from ipchain.rights.legal_profile import UNCITED, Confidence, Effect, Term
 from ipchain.scenario.completing.assumption_names import state_fact
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.yaml.values import parse_legal_term
@@ -57,6 +58,21 @@ _EXTENSION_REASONS: Final = frozenset(
 )
 """The reasons that lie in the office's own answer to an extension, so that the route does not matter."""
 
+_REASONS_STATING_RULE: Final = frozenset(
+    {
+        "made-by-entry",
+        "against-others-from-entry",
+        "by-contract",
+        "by-succession",
+        "note-only",
+        "not-made-without-entry",
+        "not-against-others-without-entry",
+    }
+)
+"""The reasons whose sentence already says what effect a recordal has, so that only the rule's source remains to add."""
+
+_EFFECT_CLASSES: Final = frozenset(effect.value for effect in Effect)
+
 
 def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if the run has no act, deal, claim, coexisting marks or opposition."""
@@ -74,6 +90,8 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     narrowest_act = min(recorded_acts or acts, key=lambda act: (_compute_reach(act), -len(act.rows)), default=None)
     yield SectionFinding(_summarise(legal, narrowest_act, say))
     yield Paragraph(say("says"), "note")
+    if any(_arrived_late(row) for act in acts for row in act.rows):
+        yield Paragraph(say("legal-notes.dating"), "note")
 
     for number, act in enumerate(acts, 1):
         yield _build_act_details(act, f"legal-act-{number}", say, is_open=act is narrowest_act)
@@ -95,6 +113,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         yield from _wrap_table(table, _summarise_conflicts(legal, say), say("conflicts-note"), say)
     if legal.day is not None:
         yield Paragraph(say("as-of", day=say.format_date(legal.day)), "note")
+    yield Paragraph(say("legal-notes.legend", verified=say("verified")), "note")
     yield Paragraph(say("not-advice"), "note")
 
 
@@ -152,11 +171,7 @@ def _build_act_details(act: ActData, anchor: str, say: SectionLocalizer, *, is_o
         head_effect=lambda row: (build_badge(*describe_effect(act, row, say)), say.doubt(find_weakest_confidence(row))),
         head_since=lambda row: say("no-day") if row.since is None else say.format_date(row.since),
         head_gap=lambda row: _format_gap(row, say),
-        head_why=lambda row: add_notes(
-            _explain_effect(row, say),
-            row.effect and say("class-is", kind=_format_legal_value(row.effect, say)),
-            *_describe_grounds(row, say),
-        ),
+        head_why=lambda row: add_notes(_explain_effect(row, say), *_describe_grounds(row, say)),
     )
     facts = Paragraph(say.sentences(*_list_act_facts(act, say)), "note")
     return Details(add_notes(act.say, reach_summary), (facts, table), "inner on-paper", is_open, summary_id=anchor)
@@ -168,8 +183,7 @@ def _list_act_facts(act: ActData, say: SectionLocalizer) -> Iterator[str]:
         yield say("asked-for", office=office, day=say.format_date(act.contract_on))
         return
     yield say("contract-of", day=say.format_date(act.contract_on))
-    if act.entered_on is not None:
-        yield say("entered-at", office=office, day=say.format_date(act.entered_on))
+    yield from _describe_recordals(act, say)
     if act.contestable:
         yield say("stolen")
     if act.stopped_at:
@@ -180,6 +194,16 @@ def _list_act_facts(act: ActData, say: SectionLocalizer) -> Iterator[str]:
         yield say("exclusive")
     if act.conflicts:
         yield say("collides", steps=say.join_list(act.conflicts))
+
+
+def _describe_recordals(act: ActData, say: SectionLocalizer) -> Iterator[str]:
+    """Say at which offices a dealing was recorded, in one sentence for each day."""
+    recordals = act.recordals
+    if not recordals and act.entered_on is not None:  # older runs stored only one recordal
+        recordals = ((act.entered_on, act.recorded_at),)
+    for day in dict.fromkeys(day for day, _ in recordals):
+        offices = say.offices(office for recorded_on, office in recordals if recorded_on == day)
+        yield say("entered-at", office=offices, day=say.format_date(day))
 
 
 def find_weakest_confidence(row: EffectRow) -> str:
@@ -201,15 +225,22 @@ def describe_effect(act: ActData, row: EffectRow, say: SectionLocalizer) -> tupl
         tone = "stop" if standing == "ended" else "wait"
         return tone, say(f"legal.{standing}-effect")
     key, tone = EFFECT_STYLES[row.has_effect]
-    if row.validity:
+    # "Effective without recordal" would deny a recordal that this office did make.
+    is_recorded_here = row.has_effect == "yes" and row.route == "own" and act.refused is None
+    if row.validity and not is_recorded_here:
         key = "not-created" if row.validity == "not-passed" and act.verb != "assign" else row.validity
     return tone, say(f"legal.{key}")
+
+
+def _arrived_late(row: EffectRow) -> bool:
+    """Return whether an effective act took so long to reach this office's copy that a lawyer should know."""
+    return row.gap_days is not None and row.held_us is not None and row.held_us >= HOUR
 
 
 def _format_gap(row: EffectRow, say: SectionLocalizer) -> str:
     if row.gap_days is None:
         return say("no-day")
-    if row.held_us is None:
+    if row.held_us is None or not _arrived_late(row):
         return say.number(row.gap_days)
     return say("days-and-time", days=row.gap_days, time=say.length(row.held_us))
 
@@ -238,11 +269,28 @@ def _explain_effect(row: EffectRow, say: SectionLocalizer) -> str:
     return reason
 
 
-def _describe_grounds(row: EffectRow, say: SectionLocalizer) -> list[str]:
-    """Describe the facts in the office's data file on which the effect rests. A forged or ended entry needs none."""
+def _describe_grounds(row: EffectRow, say: SectionLocalizer) -> Iterator[str]:
+    """Describe the facts in the office's data file on which the effect rests. A forged or ended entry needs none.
+
+    The rule on the effect of recordal is stated once: by the row's reason, else by its fact, else by its class.
+    """
+    rule = next(filter(_states_effect_of_recordal, row.grounds), None)
+    grounds = list(row.grounds)
+    if rule is None and row.effect:
+        yield say("class-is", kind=_format_legal_value(row.effect, say))
+    if rule is not None and row.reason in _REASONS_STATING_RULE and rule.confidence != Confidence.ASSUMED.value:
+        grounds.remove(rule)
+        day = say.format_date(rule.as_of)
+        yield say("legal-notes.source", source=_cite_ground(rule, say), day=day, confidence=say(rule.confidence))
+
     if not row.grounds and row.reason not in {*END_REASONS, *FLAWS}:
-        return [say("no-leaf")]
-    return [_describe_ground(ground, say) for ground in row.grounds]
+        yield say("no-leaf")
+    for ground in grounds:
+        yield _describe_ground(ground, say)
+
+
+def _states_effect_of_recordal(ground: LegalGroundData) -> bool:
+    return "effect" in ground.leaf and ground.value in _EFFECT_CLASSES
 
 
 def _describe_ground(ground: LegalGroundData, say: SectionLocalizer) -> str:

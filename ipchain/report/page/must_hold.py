@@ -54,11 +54,13 @@ def build_blocks(held: ChecksData, answer: Answer | None, say: SectionLocalizer)
 
 
 def _summarise_guarantees(guarantees: Sequence[CheckData], say: SectionLocalizer) -> str:
-    """Say how many guarantees hold, how many broke, and how many had nothing to check."""
-    verdicts = [check.verdict for check in guarantees]
+    """Count the guarantees by verdict. As in the run's answer, the total omits those that had nothing to check."""
+    verdicts = [check.verdict for check in guarantees if not check.idle]
     sentences = [say("guarantees", total=len(verdicts), holding=verdicts.count("holds"))]
     if broken_count := verdicts.count("does-not-hold"):
         sentences.append(say("guarantees-broken", count=broken_count))
+    if untested_count := verdicts.count("not-tested"):
+        sentences.append(say("verdict.some-untested", count=untested_count))
     if idle_count := sum(check.idle for check in guarantees):
         sentences.append(say("guarantees-idle", count=idle_count))
     return say.sentences(*sentences)

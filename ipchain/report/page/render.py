@@ -42,6 +42,7 @@ def render_run_page(run: RunData, language: Language, reader: Reader = "member")
         styles=picture.STYLES,
         scripts=tuple(scripts),
         with_glossary=reader != "engineer",
+        concerns_voting="governance" in choose_sections(run, reader),
     )
 
 

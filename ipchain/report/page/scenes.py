@@ -18,6 +18,7 @@ from ipchain.report.data.rights import Owners
 from ipchain.report.data.story import StepData, Story
 from ipchain.report.data.subjects import QuestionOverlay, format_short_day
 from ipchain.report.data.tracks import DatedTime, TrackChange, find_change_at
+from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page.story import classify_outcome, find_unverified_refusals
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.lifecycle import PHASE, Phase, State
@@ -111,6 +112,7 @@ class SceneDescriber:
         self.offices = [place.office for place in picture.places]
         self.say = self._say = SectionLocalizer(language, "picture", source.head)
 
+        self._html = HtmlRenderer(language, source.head.language)
         self._unverified_refusals = find_unverified_refusals(source.answer)
         answer_lines = source.answer.steps if source.answer else ()
         self._answer_lines = {line.step: line for line in answer_lines}
@@ -252,10 +254,12 @@ class SceneDescriber:
                 return SceneCaption(
                     say=step.say, tone="wait", result=self._describe_wait(step, scene.when), row_id=step.id
                 )
-            case "fault" | "fault-ends":
+            case "fault":
                 fault = story.faults[scene.index]
-                lead = say("over") if scene.kind == "fault-ends" else ""
-                return SceneCaption(lead, fault.say, row_id=fault.id)
+                return SceneCaption(say=fault.say, row_id=fault.id)
+            case "fault-ends":
+                fault = story.faults[scene.index]
+                return SceneCaption(say("over", fault=self._html.render(fault.say)), row_id=fault.id)
             case "key":
                 return SceneCaption(say=story.keys[scene.index].say)
             case "leader":

@@ -19,6 +19,7 @@ from ipchain.report.data.must_hold import CheckData, ChecksData
 from ipchain.report.data.run import RunData
 from ipchain.report.page.failure_summary import list_broken_guarantees
 from ipchain.report.page.frame import HeaderQuestion, PageHeader, render_template
+from ipchain.report.page.legal_caveats import describe_skipped_examination, states_law
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.summary import ASSUMED_LAW_NOTE, TERRITORIAL_NOTE, CheckVerdictName
@@ -30,7 +31,22 @@ _MAX_CITED_STEPS: Final = 5
 
 
 def build_header(run: RunData, say: SectionLocalizer) -> PageHeader:
-    """Build the header of a run's page from its answer, or from its verdict if it has no stored answer."""
+    """Build the header of a run's page, with the caveats on the law if the page states any."""
+    header = _build_result_header(run, say)
+    if states_law(run):
+        header = add_law_warning(header, say)
+    if examination_note := describe_skipped_examination(run, say):
+        header = replace(header, side_lines=[*header.side_lines, (say("note"), examination_note)])
+    return header
+
+
+def add_law_warning(header: PageHeader, say: SectionLocalizer) -> PageHeader:
+    """Add below the answers that no lawyer has checked the law."""
+    return replace(header, lines=[*header.lines, (say("verdict.note"), say("legal-notes.unchecked"))])
+
+
+def _build_result_header(run: RunData, say: SectionLocalizer) -> PageHeader:
+    """Build the header from the run's answer, or from its verdict if it has no stored answer."""
     head = run.head
     banner = choose_banner(run.note, say, is_live=bool(head.live))
     notes = (*_list_notices(run, say), *translate_territorial_note(run.note, say))

@@ -1,0 +1,41 @@
+"""The caveats on the law that the first screen of a run's report shows, so that no reader must unfold them."""
+
+from typing import Final
+
+from ipchain.report.data.rights import Life
+from ipchain.report.data.run import RunData
+from ipchain.report.page.writer import SectionLocalizer
+from ipchain.rights.legal_profile import Kind
+from ipchain.rights.lifecycle import PHASE, Phase
+
+_UNREGISTERED_KINDS: Final = frozenset({Kind.WORK.value, Kind.SECRET.value})
+"""The kinds of right that arise without registration, so that there is no examination to leave out."""
+
+_PROTECTED_STATES: Final = frozenset(state.value for state, phase in PHASE.items() if phase is Phase.PROTECTED)
+
+
+def states_law(run: RunData) -> bool:
+    """Return whether the report states law, as it does if the run has any right."""
+    has_register_parts = run.legal is not None and bool(run.legal.lives)
+    return bool(run.rights.lives or run.rights.others) or has_register_parts
+
+
+def describe_skipped_examination(run: RunData, say: SectionLocalizer) -> str:
+    """Name the offices at which a right of the story was protected on the day of its filing. Empty if none."""
+    lives = run.legal.lives if run.legal else ()
+    same_day_parts = {(life.right, life.office) for life in lives if life.protected_on == life.filed_on}
+    offices = dict.fromkeys(
+        office
+        for right in run.rights.lives
+        for office in _list_offices_protecting_on_filing(right)
+        if (right.id, office) in same_day_parts
+    )
+    return say("legal-notes.no-examination", offices=say.offices(offices)) if offices else ""
+
+
+def _list_offices_protecting_on_filing(right: Life) -> list[str]:
+    """List the offices that protected the right by the very entry that took its application, without a later grant."""
+    if right.kind in _UNREGISTERED_KINDS:
+        return []
+    filings = (entry for entry in right.entries if entry.verb in {"register", "answer"} and entry.outcome != "refused")
+    return [entry.office for entry in filings if entry.after in _PROTECTED_STATES]
