@@ -6,12 +6,13 @@ This module chooses the changes and words the results. `ipchain.answers.replays`
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from msgspec.structs import replace
 
 from ipchain.answers.deciding_events import describe_deciding_event
 from ipchain.answers.first_screen import choose_main_grounds
+from ipchain.answers.later_assignees import BINDING_BY_KEY, list_assignee_clauses
 from ipchain.answers.model import Cause, QuestionReply
 from ipchain.answers.replays import ButForTester, ReplayResult, can_replay, compute_replay_deadline
 from ipchain.answers.replies import reply_to
@@ -26,7 +27,7 @@ from ipchain.scenario_driver.random_faults import expand_random_faults
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import as_sentence, join_clauses, make_literal_clause, question_clause
 from ipchain.sentences.localized import in_every_language
-from ipchain.sentences.sentence import Section, Sentence
+from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
 Causes = tuple[tuple[Cause, ...], ...]
 """The causes for each question of a run, in the order of the questions."""
@@ -134,12 +135,13 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
     change_name = describe_change(change, expand_random_faults(run.scenario), run.names, unmistakable_ids)
 
     event = None
+    details = describe_changed_details(change_name, reply, new_reply) if new_reply and key == "same" else None
     if new_reply and finding == "decides":
         clause = _describe_difference(change_name, reply, new_reply)
         main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
         event = describe_deciding_event(run, change, (reply.question, reply.answer, *main_grounds))
     elif key == "same":
-        clause = _describe_same_answer(change_name, reply)
+        clause = details or _describe_same_answer(change_name, reply)
     else:
         clause = _say(key, change=change_name, answer=parenthesise_reason(new_reply.answer) if new_reply else "")
     return Cause(
@@ -148,6 +150,7 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
         value=new_reply.value if new_reply else None,
         said=as_sentence(clause),
         event=as_sentence(event) if event else None,
+        changes_details=details is not None,
     )
 
 
@@ -167,6 +170,41 @@ def _describe_same_answer(change_name: Sentence, reply: QuestionReply) -> Senten
     if reply.value in ("yes", "no"):
         return _say("same-verdict", change=change_name, answer=question_clause(reply.value))
     return _say("same-as-run", change=change_name)
+
+
+def describe_changed_details(change_name: Sentence, reply: QuestionReply, new_reply: QuestionReply) -> Sentence | None:
+    """Say what differs between two answers of equal value: a date, a dealing's validity, or whom it binds.
+
+    Return None if none of these does.
+    """
+    if reply.validity != new_reply.validity:
+        return _describe_difference(change_name, reply, new_reply)
+
+    old_dates = _list_printed_dates(reply.answer)
+    new_dates = _list_printed_dates(new_reply.answer)
+    if old_dates != new_dates:
+        clause = _describe_difference(change_name, reply, new_reply)
+        has_one_date = len(old_dates) == len(new_dates) == 1
+        return _say("other-date", clause=clause, day=old_dates[0]) if has_one_date else clause
+
+    old_bindings = {binding for clause in list_assignee_clauses(reply.grounds) for binding in _list_bindings(clause)}
+    changes = [
+        _say(f"would-be-{BINDING_BY_KEY[clause.key]}", **clause.arguments)
+        for clause in list_assignee_clauses(new_reply.grounds)
+        if not old_bindings.issuperset(_list_bindings(clause))
+    ]
+    return _say("other-assignees", change=change_name, clauses=join_clauses(changes)) if changes else None
+
+
+def _list_printed_dates(answer: Sentence) -> list[Sentence]:
+    """List the dates in an answer. Its clauses may carry others, which their templates do not print."""
+    return [clause for clause in iter_clauses(answer) if clause.key == "date" and clause in answer]
+
+
+def _list_bindings(clause: Sentence) -> list[tuple[object, ...]]:
+    """List what a clause on an assignee says, by office and without its reason."""
+    offices = cast("tuple[str, ...]", clause.arguments["offices"])
+    return [(office, clause.arguments["party"], BINDING_BY_KEY[clause.key]) for office in offices]
 
 
 def _describe_difference(change_name: Sentence, reply: QuestionReply, new_reply: QuestionReply) -> Sentence:

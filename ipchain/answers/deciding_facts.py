@@ -6,7 +6,7 @@ from typing import Final
 
 from ipchain.answers.grounds import add_law, cite_sources, describe_grounds, find_grounds_by_office
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import PartyId
+from ipchain.names import OfficeId, PartyId
 from ipchain.rights import clauses
 from ipchain.rights.dealing_law import find_effect_rule
 from ipchain.rights.grounds import Grounds
@@ -33,7 +33,7 @@ def describe_decisive_notices(run: RunFacts, notices: Iterable[Notice], at_offic
         if not notice.is_decisive or at_office not in {"", notice.office}:
             continue
         earlier_step = run.steps[notice.earlier]
-        grounds = _find_notice_grounds(run, notice, earlier_step)
+        grounds = find_notice_grounds(run, notice.office, earlier_step)
         clause = question_clause(
             "had-notice" if notice.had_notice else "had-no-notice",
             party=run.names.party(notice.acquirer),
@@ -42,9 +42,9 @@ def describe_decisive_notices(run: RunFacts, notices: Iterable[Notice], at_offic
         yield _add_law_and_sources(run, clause, grounds)
 
 
-def _find_notice_grounds(run: RunFacts, notice: Notice, earlier_step: Step) -> Grounds:
+def find_notice_grounds(run: RunFacts, office: OfficeId, earlier_step: Step) -> Grounds:
     """Find the office's rule on notice. Under a race-notice rule, that is the rule on the effect of a recordal."""
-    profile = run.all_profiles[notice.office].legal
+    profile = run.all_profiles[office].legal
     kind = run.legal_state.rights[earlier_step.right].kind
     path = _KNOWLEDGE_COUNTS
     if profile.fact(path, kind) is None and earlier_step.verb != "pledge":

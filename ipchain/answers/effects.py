@@ -3,10 +3,9 @@
 The effect is decided by `ipchain.rights.legal_effect`. Each `EffectShown` row holds its result for one act and office.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
-from itertools import chain, islice
 from typing import Final
 
 from ipchain.answers.grounds import find_traced_facts
@@ -16,12 +15,14 @@ from ipchain.answers.legal_names import (
     ground_clause,
     name_act,
     name_acts,
+    name_all,
     name_law,
     name_place,
     name_with_caveat,
 )
 from ipchain.answers.unverified import effect_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.names import OfficeId
 from ipchain.rights.calendar import add_term, day_before
 from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing
 from ipchain.rights.legal_profile import Term
@@ -108,7 +109,7 @@ def explain_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iter
         clause = _describe_reason(
             run,
             group[0],
-            act=run.names.act(step) if step else _name_act_briefly(run, group[0]),
+            act=run.names.act(step) if step else name_act_briefly(run, group[0]),
             offices=run.names.offices(row.office for row in group),
             places=_name_jurisdictions(run, name_place, group),
             laws=_name_jurisdictions(run, name_law, group),
@@ -119,14 +120,27 @@ def explain_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iter
         is_decided_by_missing_fact = group[0].missing_facts and group[0].reason != "national-law-decides"
         if len(group) == 1:
             clause = _add_timely_recordal(run, clause, group[0])
-        citations = [tuple(_cite_deciding_fact(run, row)) for row in group]
-        has_too_many_sources = len(group) > _MAX_NAMED_OFFICES and len(set(citations)) > 1
-        if has_too_many_sources or is_decided_by_missing_fact:
-            yield clause
-            continue
+        citations = {row.office: _cite_deciding_fact(run, row) for row in group}
+        yield clause if is_decided_by_missing_fact else add_sources(run, clause, citations)
 
-        sources = dict.fromkeys(chain(*citations))
-        yield answer_clause("by-sources", clause=clause, sources=join_clauses(sources)) if sources else clause
+
+def add_sources(run: RunFacts, clause: Sentence, citations: Mapping[OfficeId, Sentence | None]) -> Sentence:
+    """Add each office's citation to a clause that they share. If the citations differ, each names its country."""
+    offices_by_citation: dict[Sentence | None, list[OfficeId]] = {}
+    for office, citation in citations.items():
+        offices_by_citation.setdefault(citation, []).append(office)
+    is_shared = len(offices_by_citation) == 1
+    if not any(offices_by_citation) or (not is_shared and len(citations) > _MAX_NAMED_OFFICES):
+        return clause
+
+    sources = (
+        citation
+        if is_shared
+        else ground_clause("source-for", source=citation, places=name_all(run, name_place, offices))
+        for citation, offices in offices_by_citation.items()
+        if citation
+    )
+    return answer_clause("by-sources", clause=clause, sources=join_clauses(sources))
 
 
 def _describe_reason(run: RunFacts, row: EffectShown, **facts: object) -> Sentence:
@@ -182,7 +196,7 @@ def limit_to_licensed_states(run: RunFacts, name: Sentence, row: EffectShown) ->
     return ground_clause("licensed-states-only", what=name, states=states)
 
 
-def _name_act_briefly(run: RunFacts, row: EffectShown) -> Sentence:
+def name_act_briefly(run: RunFacts, row: EffectShown) -> Sentence:
     """Name the act as "the licence", for a ground under a question that has named it in full."""
     step = run.steps.get(row.act)
     if step is not None and isinstance(step.act, Assign) and step.act.inherited:
@@ -207,9 +221,9 @@ def _format_fact(run: RunFacts, name: str, text: str) -> Sentence | LocalizedTex
     return in_every_language(partial(translate_units, english_text))
 
 
-def _cite_deciding_fact(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:
-    """Cite the row's first ground."""
-    return map(cite_fact, islice(find_traced_facts(run, row), 1))
+def _cite_deciding_fact(run: RunFacts, row: EffectShown) -> Sentence | None:
+    """Cite the row's first ground, if it has one."""
+    return next(map(cite_fact, find_traced_facts(run, row)), None)
 
 
 def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Final, cast
 
+from ipchain.answers.later_assignees import list_assignee_clauses
 from ipchain.answers.model import AnswerDraft, Cause, QuestionReply
 from ipchain.answers.suspects import find_cutoff_us, find_related_steps
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -57,7 +58,10 @@ _ON_OWNERSHIP: Final = _LEGAL_OWNERS | {"in-place-of-wipo"}
 
 
 def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, ...]:
-    """Choose the positions of the grounds that are shown first. A refused rival dealing is among them for an owner."""
+    """Choose the positions of the grounds that are shown first.
+
+    A refused rival dealing is among them for an owner, and so is whether a licence or pledge binds a later assignee.
+    """
     positions = [
         position
         for position, ground in enumerate(reply.grounds[:_MAX_MAIN_GROUNDS])
@@ -66,6 +70,8 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     if question.kind == "owner":
         refusals = (position for position, ground in enumerate(reply.grounds) if _is_refused_assignment(ground))
         positions += islice(refusals, 1)
+    on_assignees = (position for position, ground in enumerate(reply.grounds) if list_assignee_clauses((ground,)))
+    positions += islice(on_assignees, _MAX_MAIN_GROUNDS)
     return tuple(sorted(set(positions)))
 
 

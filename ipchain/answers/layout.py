@@ -101,11 +101,12 @@ def lay_out_question(answered: Asked, caveat: Texts = (), minor_notes: Texts = (
     """Arrange one answered question for display."""
     main_grounds = [ground for position, ground in enumerate(answered.because) if position in answered.main_grounds]
     events = (cause.event for cause in answered.but_for if cause.event)
+    immaterial = [cause for cause in answered.but_for if cause.finding == "same" and not cause.changes_details]
     return QuestionLayout(
         question=answered.question,
         answer=(answered.answer, *caveat),
         main_grounds=tuple(dict.fromkeys((*main_grounds, *events))),
         further=_exclude(answered.because, main_grounds),
-        but_for_results=tuple(cause.said for cause in answered.but_for if cause.finding != "same"),
-        immaterial_changes=_exclude((cause.said for cause in answered.but_for if cause.finding == "same"), minor_notes),
+        but_for_results=tuple(cause.said for cause in answered.but_for if cause not in immaterial),
+        immaterial_changes=_exclude((cause.said for cause in immaterial), minor_notes),
     )

@@ -100,6 +100,10 @@ class Cause(Struct, frozen=True, kw_only=True):
         LocalizedText | None, Meta(description="what a decisive change takes away, unless a main ground states it")
     ] = None
     """The event that a decisive change takes away, in words; `None` if there is none, or a main ground states it."""
+    changes_details: Annotated[
+        bool, Meta(description="the value is the same, but a date, the validity or whom a dealing binds is not")
+    ] = False
+    """Whether a change with the finding `same` alters a date, the validity of a dealing, or whom it binds."""
 
 
 class OutcomeDifference(Struct, frozen=True):

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from ipchain.answers import on_rights, on_run, rewrites
 from ipchain.answers.assumed import add_assumptions
 from ipchain.answers.first_screen import choose_main_grounds
+from ipchain.answers.late_recordals import add_late_recordals
 from ipchain.answers.law_questions import format_assume_yaml, list_law_questions
 from ipchain.answers.member_states import answer_with_regional_right
 from ipchain.answers.missing_rights import explain_missing_right
@@ -41,6 +42,7 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
     reply = answer_with_regional_right(run_on_day, question, _READERS[question.kind])
     if reply.answer.key == "no-such-right":
         reply = replace(reply, answer=explain_missing_right(run_on_day, question.right))
+    reply = add_late_recordals(run, question, reply)
     if run.scenario.is_law_assumed:
         reply = add_assumptions(run, question, reply)
     if law_questions := tuple(list_law_questions(run, reply.missing_facts)):

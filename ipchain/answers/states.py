@@ -114,12 +114,13 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
     """Say who holds a licence that is in force, in the right or in a division of it, and where it lacks effect."""
     family = run.list_with_divisions(right_id)
     parties = dict.fromkeys(party for right in family for party in run.legal_state.list_licensees(right.id))
-    licensees = [run.names.party(party) for party in parties]
-    right_name = run.names.right(right_id)
-    if licensees:
-        clause = legal_clause("licensees", parties=join_with_and(licensees), number=len(licensees), right=right_name)
-    else:
-        clause = legal_clause("licensees-none", right=right_name)
+    exclusive_parties = {
+        licence.licensee
+        for right in family
+        for licence in right.licences
+        if licence.exclusive and right.is_in_force(licence, run.end_date)
+    }
+    clause = _name_licensees(run, right_id, parties, [party for party in parties if party in exclusive_parties])
 
     caveats: list[Sentence] = []
     for right in family:
@@ -131,6 +132,20 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
         if any(effect.reason == "survival-not-stated" for effect in run.legal_effects.get(step.id, ())):
             caveats.append(answer_clause("survival-unknown", act=run.names.act(step)))
     return join_clauses((clause, *dict.fromkeys(caveats))) if caveats else clause
+
+
+def _name_licensees(run: RunFacts, right_id: str, parties: Collection[str], exclusive: Collection[str]) -> Sentence:
+    """Say that these parties hold a licence, and which of them an exclusive one."""
+    right_name = run.names.right(right_id)
+    if not parties:
+        return legal_clause("licensees-none", right=right_name)
+
+    facts = {"parties": join_with_and(map(run.names.party, parties)), "number": len(parties), "right": right_name}
+    if not exclusive:
+        return legal_clause("licensees", **facts)
+    if len(exclusive) == len(parties):
+        return legal_clause("licensees-exclusive", **facts)
+    return legal_clause("licensees-partly-exclusive", holders=join_with_and(map(run.names.party, exclusive)), **facts)
 
 
 def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:

@@ -20,6 +20,8 @@ _CITATION: Final = re.compile(
     rf"(?P<statute>.+) (?!Rules \d{{4}}\b)(?P<marker>{_MARKERS}) (?P<provisions>(?:[A-Z]\. ?)?\d.*)"
 )
 """A statute with its provisions. `Trade Marks Rules 2008` is only a title."""
+_FIRST_MARKER: Final = re.compile(rf" (?!Rules \d{{4}}\b)(?=(?:{_MARKERS}) (?:[A-Z]\. ?)?\d)")
+"""What separates the title of a statute from its provisions."""
 _BARE_PROVISION: Final = re.compile(
     r"[§第제]|(ss?|secs?|sections?|art\w*|rr?|regs?|rules?|paras?|schedule)(\.|\s|\d)|\d[^ ]*($|(?<=,))",
     re.IGNORECASE,
@@ -53,13 +55,19 @@ def cite_facts(facts: Iterable[Fact[object]], treaty_article: str = "") -> Itera
         if lender is None:
             articles.insert(0, treaty_article)
 
-        citations = [_say("statute", text=text) for text in merge_citations(articles)]
+        citations = [_format_citation(text) for text in merge_citations(articles)]
         has_provision = bool(citations)
         citations += dict.fromkeys(_describe_source(fact, has_provision=has_provision) for fact in uncited_facts)
         if lender is None:
             yield from citations
         else:
             yield _say("of-other-kind", source=_say("all", citations=tuple(citations)), kind=lender.value)
+
+
+def _format_citation(text: str) -> Sentence:
+    """Keep title and provisions apart, because Chinese puts only the title between title marks."""
+    title, *provisions = _FIRST_MARKER.split(text, maxsplit=1)
+    return _say("provision", title=title, provision=provisions[0]) if provisions else _say("statute", text=text)
 
 
 def _describe_source(fact: Fact[object], *, has_provision: bool) -> Sentence:

@@ -622,15 +622,64 @@ def in_state(claim):
 def licensees(claim):
     """By the terms of the licences, and not by what offices list."""
     model, holding, maybe = claim.model, set(), set()
+    exclusive_holders = set(claim.names("parties" if claim.key == "licensees-exclusive" else "holders"))
+    entered = [step for step in model.steps.values() if step.verb == "license" and model.is_entered(step.id)]
+    if not exclusive_holders <= {step.act.licensee for step in entered if step.act.exclusive}:
+        return False
     for step in model.taken("license", claim.right):
         offices = [office for office in step.act.territory if model.state(claim.right, office) in LIVE]
         if offices and not (model.time_limits(step) and len(model.days[step.id]) == 1):
             is_sure = not (model.time_limits(step) or model.goods(step))
             (holding if is_sure else maybe).add(step.act.licensee)
+            if is_sure and step.act.exclusive and step.act.licensee not in exclusive_holders:
+                return False
     if model.is_divided(claim.right):  # a licence may live on in a division, of which the trace shows too little
         licences = (step for step in model.steps.values() if step.verb == "license" and model.is_entered(step.id))
         maybe |= {step.act.licensee for step in licences if step.right.partition("/")[0] == claim.right}
     return holding <= set(claim.names("parties")) <= holding | maybe
+
+
+def binds_assignee(claim):
+    """By the office's rules on recordal and on notice, and by what the assignment says of the assignee."""
+    model, step, (party,) = claim.model, claim.model.steps[claim.facts["step"]], claim.names("party")
+    root = step.right.partition("/")[0]
+    sales = [one for one in model.steps.values() if one.verb == "assign" and one.right.partition("/")[0] == root]
+    sales = [sale for sale in sales if sale.act.assignee == party and sale.id in model.entries]
+    same_contract = {name for name, other in model.steps.items() if parties(other) == parties(step)}
+    is_dated = any(one.act.signed or one.received_on for one in (step, *sales))
+
+    def at(office, sale):
+        rule, standings = model._rule(step, office), model.standings(step.id, office)
+        fact = model.fact(office, f"registers.{model.entries[step.id].kind}.rank.knowledge_counts")
+        notice_counts = rule == "race_notice" or (fact and fact.value)
+        notice_may_count = rule in {"third_party", "race_notice"} and notice_counts is not False
+        is_heir = model.is_corrected and sale.act.inherited
+        is_resale = sale.act.assignor != parties(step)[0]
+        had_notice = sale.act.knew_of == step.id
+        may_be_unrecorded = standings != {"yes"} or is_dated
+        is_settled_by_notice = notice_counts and (had_notice or rule == "third_party") and not is_dated
+        return {
+            "assignee-bound": "yes" in standings and not is_heir,
+            "assignee-heir": is_heir and ("yes" in standings or rule in {"third_party", "race_notice"}),
+            "assignee-knew": notice_may_count and sale.act.knew_of in same_contract,
+            "assignee-unaware": notice_may_count and may_be_unrecorded and not had_notice and not is_heir,
+            "assignee-free": may_be_unrecorded and (notice_counts is False or rule == "constitutive"),
+            "assignee-not-created": rule == "constitutive" and "no" in standings,
+            "assignee-after-free": is_resale and may_be_unrecorded,
+            "assignee-unknown": may_be_unrecorded and (is_resale or rule == "none" or not is_settled_by_notice),
+        }[claim.key]
+
+    return claim.everywhere(lambda office: any(at(office, sale) for sale in sales))
+
+
+def is_backdated(claim):
+    """The office got the dealing, or a request to record it, on one day, and its entry was executed on a later one."""
+    model, received = claim.model, day_of(claim.facts["received"])
+    requests = (step for step in (claim.step, *model.taken("record", claim.right)) if [step.office] == claim.offices)
+    return received < claim.day and any(
+        received in {step.received_on, *model.days[step.id]} and model.entered_on[step.id] == claim.day.isoformat()
+        for step in requests
+    )
 
 
 def owner_in_law(claim):
@@ -1050,7 +1099,10 @@ CHECKS = {
     "line-right-ended": ended("right", "goods", gives_last_day=True),
     **keys("signed-by-thief key-stolen title-contested entry-revoked crossed ledgers-differ", has_flaw),
     **keys("state-is state-since state-fell state-ceased", in_state),
-    **keys("licensees licensees-none", licensees),
+    **keys("licensees licensees-exclusive licensees-partly-exclusive licensees-none", licensees),
+    **keys("assignee-bound assignee-heir assignee-knew assignee-unaware assignee-free", binds_assignee),
+    **keys("assignee-not-created assignee-after-free assignee-unknown", binds_assignee),
+    "recordal-backdated": is_backdated,
     **keys("in-law in-law-unknown", owner_in_law),
     **keys(
         "challenge-pending challenge-upheld challenge-partly-upheld challenge-dismissed challenge-lapsed", challenged

@@ -31,6 +31,7 @@ from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.clauses import join_clauses
 
 FILES = {name.rpartition("/")[2]: Path(str(file)) for name, file in list_shipped_scenarios()}
+DAY = re.compile(r"\d+ [A-Z][a-z]+ \d{4}")
 WAIT = re.compile(r"\d[\d.]* ?(ms|min|s|h|毫秒|分钟|分|秒|小时)(?![a-z])")
 
 
@@ -54,6 +55,9 @@ def wrong_in(cause, before, after):
         return f"the file gives {after.value}, not {cause.value}"
     if cause.finding != "unknown" and (cause.finding == "same") != is_alike(before.value, after.value):
         return f"the answer goes from {before.value} to {after.value}"
+    if cause.finding == "same" and DAY.findall(before.answer) != DAY.findall(after.answer):
+        is_told = cause.changes_details and all(day in cause.said.en for day in DAY.findall(after.answer))
+        return "" if is_told else f"the dates change: {after.answer}"
     if cause.finding != "decides":
         return ""
 

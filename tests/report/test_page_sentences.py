@@ -89,7 +89,7 @@ CLOSED_LISTS = {
         "not-created",
         *filter(None, get_args(Validity)),
     ],
-    "citation.{}": [*values(Confidence), "all", "assumed-citing", "statute", "file-is-silent"],
+    "citation.{}": [*values(Confidence), "all", "assumed-citing", "statute", "provision", "file-is-silent"],
     "citation.partly-{}": [Confidence.INFERRED.value, Confidence.UNVERIFIED.value],
     "legal.{}-effect": ["ended", "contested"],
     "legal.while-{}": ["pending", "protected"],

@@ -118,7 +118,20 @@ def test_each_sort_of_source_is_named_once_after_the_provisions():
     facts = [make_fact(name, confidence=Confidence.SECONDARY) for name in ("A firm on Act s. 5", "Another firm")]
     citations = list(cite_facts([*facts, make_fact("A copy", "PCT Art. 22(1)")], "PCT Art. 22"))
     assert citations == ["PCT Art. 22(1)", "secondary source"]
-    assert [citation.text("zh") for citation in citations] == ["《PCT Art. 22(1)》", "二手来源"]
+    assert [citation.text("zh") for citation in citations] == ["《PCT》Art. 22(1)", "二手来源"]
+
+
+@pytest.mark.parametrize(
+    ("article", "chinese"),
+    [
+        ("Trademark Act Art. 35", "《Trademark Act》Art. 35"),
+        ("Patents Rules 2007 r. 40", "《Patents Rules 2007》r. 40"),
+        ("Kimble v. Marvel, 576 U.S. 446 (2015)", "《Kimble v. Marvel, 576 U.S. 446 (2015)》"),
+    ],
+)
+def test_chinese_title_marks_enclose_only_the_title(article, chinese):
+    citation = cite_fact(make_fact("A copy", article))
+    assert (citation, citation.text("zh")) == (article, chinese)
 
 
 def test_an_inferred_fact_beside_a_provision_does_not_deny_that_provision():

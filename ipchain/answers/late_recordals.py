@@ -1,0 +1,93 @@
+"""Points out a recordal that counts from its day of receipt, but reached the ledger on a later day.
+
+An answer for a day in between ignores that entry, and would otherwise seem to contradict the answer for a later day.
+"""
+
+from collections.abc import Iterator
+from datetime import date
+
+from msgspec.structs import replace
+
+from ipchain.answers.legal_names import ground_clause
+from ipchain.answers.model import QuestionReply
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.scenario.sections.questions import Question
+from ipchain.scenario.sections.steps import Step
+from ipchain.sentences.clauses import format_date, legal_clause
+from ipchain.sentences.sentence import Sentence
+from ipchain.trace import EffectShown
+
+
+def add_late_recordals(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
+    """Add a ground for each late recordal that bears on an owner or a legal effect. `run` is the whole run."""
+    day = question.as_of or run.end_date
+    ignored: list[Sentence] = []
+    backdated: list[Sentence] = []
+    for row in _list_effects(run, question):
+        received_on = date.fromisoformat(row.entered_on)
+        request = _find_request(run, row, received_on)
+        if request is None:
+            continue
+        confirmed_on = _find_day_of_entry(run, request)
+        if confirmed_on <= received_on or day < received_on:
+            continue
+
+        facts = {
+            "office": run.names.office(request.office),
+            "act": run.names.act(run.steps[row.act]),
+            "received": format_date(received_on),
+            "day": format_date(confirmed_on),
+        }
+        if day < confirmed_on:
+            ignored.append(ground_clause("recordal-ignored", **facts))
+        elif row.since == row.entered_on and row.validity != "without-recordal":
+            backdated.append(legal_clause("recordal-backdated", **facts))
+
+    # Only an answer on the effect at one office prints the day of receipt.
+    if question.kind == "legal_effect" and question.at_office:
+        grounds = (*reply.grounds[:1], *ignored, *backdated, *reply.grounds[1:])
+    else:
+        grounds = (*reply.grounds[:1], *ignored, *reply.grounds[1:], *backdated)
+    return replace(reply, grounds=grounds)
+
+
+def _list_effects(run: RunFacts, question: Question) -> Iterator[EffectShown]:
+    """Yield the effects of the entered dealings in question, at the offices of their own ledger."""
+    steps: list[Step] = []
+    if question.kind == "legal_effect" and run.steps[question.of].verb != "extend":
+        steps = [run.steps[question.of]]
+    elif question.kind == "owner":
+        steps = [step for step in run.list_steps_on(question.right) if step.verb == "assign"]
+
+    for step in steps:
+        for row in run.legal_effects.get(step.id, ()):
+            is_in_question = question.at_office in {"", row.office, *row.states}
+            if is_in_question and row.entered_on and row.office in run.find_ledger(step).profiles:
+                yield row
+
+
+def _find_request(run: RunFacts, row: EffectShown, received_on: date) -> Step | None:
+    """Find the step whose entry counts for this effect. None unless that entry is dated by its receipt."""
+    dealing = run.steps[row.act]
+    candidates = [dealing]
+    if dealing.office != row.recorded_at:
+        recordals = (step for step in run.list_steps_on(dealing.right) if step.verb == "record")
+        candidates = [step for step in recordals if not getattr(step.act, "new_name", "")]
+
+    for step in candidates:
+        request = run.requests.get(step.id)
+        if step.office != row.recorded_at or request is None or request.entry is None:
+            continue
+        own_day = step.received_on or run.calendar.date_at(request.due_us)
+        if request.entry.outcome == "final" and own_day == received_on:
+            return step
+    return None
+
+
+def _find_day_of_entry(run: RunFacts, step: Step) -> date:
+    """Find the day on which an office first executed the step's entry."""
+    entry = run.requests[step.id].entry
+    assert entry is not None, step
+    first_day = run.calendar.date_at(run.entries[entry.entry][0])
+    # A jump has the same timestamp as the step before it, which only `decided_on` tells apart.
+    return min(first_day, run.step_results[step.id].decided_on or first_day)

@@ -1,0 +1,142 @@
+"""The effect of a licence or pledge says whether it binds a later assignee. The oracle checks each claim too."""
+
+from collections import Counter
+from unittest.mock import patch
+
+import pytest
+from legal_model import Model
+from legal_properties import wrong_in
+from test_statements import MARK, ask, run_steps
+
+from ipchain.answers import later_assignees
+from ipchain.answers.compose import build_answer
+from ipchain.answers.layout import lay_out_answer
+from ipchain.answers.replies import reply_to
+from ipchain.scenario.loader import build_question
+
+PARTIES = ["Ann", "Bob", "Cleo", "Dan"]
+MONTH = {"jump": "1 month"}
+UK_RULE = "(Trade Marks Act 1994 s. 25(3))"
+
+
+def license_to_cleo(office="DE", name="licence", **details):
+    terms = {"right": "nova", "at_office": office, "from": "ann", "to": "cleo", "territory": ["DE", "GB", "JP"]}
+    return {"id": name, "license": terms | details}
+
+
+def assign(assignor="ann", assignee="bob", office="GB", **details):
+    terms = {"right": "nova", "at_office": office, "from": assignor, "to": assignee}
+    return {"id": f"to-{assignee}", "assign": terms | details}
+
+
+def run_dealings(*steps, **settings):
+    filing = {"register": MARK | {"nice_classes": [9, 25]}}
+    extension = {"extend": {"right": "nova", "at_office": "DE", "to": ["GB", "JP"], "route": "direct"}}
+    return run_steps(filing, extension, {"jump": "1 year"}, *steps, parties=PARTIES, **settings)
+
+
+def find_falsehoods(facts, **slots):
+    question = build_question(slots, facts.scenario)
+    return wrong_in(Model(facts.result), question, reply_to(facts, question), Counter())
+
+
+def list_main_grounds_on_assignees(facts, office, step="licence"):
+    slots = {"of": step, "at_office": office} if office else step
+    assert find_falsehoods(facts, legal_effect=slots) == []
+    answered = ask(facts, legal_effect=slots)
+    grounds = (answered.because[position].en for position in answered.main_grounds)
+    return [ground for ground in grounds if "Bob" in ground or "Dan" in ground]
+
+
+def test_each_country_says_whether_the_licence_binds_the_assignee():
+    facts = run_dealings(license_to_cleo("JP"), MONTH, assign(office="JP"))
+    assert list_main_grounds_on_assignees(facts, "") == [
+        (
+            "In the United Kingdom, the licence does not bind the later assignee Bob, because the scenario does not "
+            f"state that Bob knew of it {UK_RULE}."
+        ),
+        "In Germany and Japan, the licence binds the later assignee Bob.",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("steps", "office", "fragments"),
+    [
+        ([assign(knew_of="licence")], "GB", [f"binds the later assignee Bob, because Bob knew of it {UK_RULE}"]),
+        ([assign(inherited=True)], "GB", ["binds the heir Bob"]),
+        ([assign(office="JP", knew_of="licence")], "JP", ["has not taken effect, so it does not bind the later owner"]),
+        ([assign(knew_of="licence"), assign("bob", "dan")], "GB", ["Bob knew of it", "not state that Dan knew"]),
+        ([assign(), assign("bob", "dan", knew_of="licence")], "GB", ["not state", "an owner whom it did not bind"]),
+        ([assign()], "JP", []),  # the title has not passed there
+        ([assign(part_of=[25])], "GB", []),
+        ([license_to_cleo("GB", "again", territory=["GB"]), assign()], "GB", []),
+    ],
+)
+def test_an_unrecorded_licence_binds_by_the_law_of_the_office(steps, office, fragments):
+    is_exclusive = office == "JP"
+    facts = run_dealings(license_to_cleo(exclusive=is_exclusive, part_of=[9]), MONTH, *steps)
+    grounds = list_main_grounds_on_assignees(facts, office)
+    assert len(grounds) == len(fragments), grounds
+    assert all(fragment in ground for fragment, ground in zip(fragments, grounds, strict=True)), grounds
+
+
+@pytest.mark.parametrize(
+    ("assumption", "ending"),
+    [
+        ({"registers.trade-mark.rank.knowledge_counts": False}, "Bob, whether or not Bob knew of it (assumed)."),
+        ({"licence.effect": "none"}, "binds the later owner Bob in the United Kingdom is not known."),
+    ],
+)
+def test_knowledge_counts_only_where_the_law_says_so(assumption, ending):
+    facts = run_dealings(license_to_cleo(), MONTH, assign(knew_of="licence"), assume={"GB": assumption})
+    (ground,) = list_main_grounds_on_assignees(facts, "GB")
+    assert ground.endswith(ending)
+
+
+def test_a_recorded_pledge_binds_the_assignee_and_an_earlier_assignee_is_not_named():
+    pledge = {"id": "pledge", "pledge": {"right": "nova", "at_office": "GB", "from": "bob", "to": "cleo"}}
+    facts = run_dealings(assign(), MONTH, pledge, MONTH, assign("bob", "dan", consent=["cleo"]))
+    assert list_main_grounds_on_assignees(facts, "GB", "pledge") == [
+        "In the United Kingdom, the pledge binds the later assignee Dan."
+    ]
+
+
+@pytest.mark.parametrize("key", [key for key in later_assignees.BINDING_BY_KEY if key != "assignee-unaware"])
+def test_the_oracle_finds_any_other_claim_on_an_assignee_without_knowledge(key):
+    facts = run_dealings(license_to_cleo(), MONTH, assign())
+    with patch.object(later_assignees, "_choose_key", lambda *_: key):
+        assert find_falsehoods(facts, legal_effect={"of": "licence", "at_office": "GB"})
+
+
+def test_a_what_if_on_knowledge_says_that_the_assignee_would_be_bound():
+    question = {"legal_effect": "licence", "but_for": ["to-bob.knew_of=licence"]}
+    answer = build_answer(run_dealings(license_to_cleo(), MONTH, assign(), ask=question))
+    (result,) = lay_out_answer(answer).questions[0].but_for_results
+    assert result.en.endswith("would be the same, but the licence would bind Bob in the United Kingdom.")
+
+
+@pytest.mark.parametrize(
+    ("others", "expected"),
+    [
+        ([], "Cleo holds an exclusive licence of NOVA"),
+        (
+            [license_to_cleo("GB", "other", to="dan", territory=["GB"])],
+            "Cleo and Dan hold licences of NOVA, which are exclusive for Cleo",
+        ),
+    ],
+)
+def test_an_answer_on_the_owner_says_which_licence_is_exclusive(others, expected):
+    facts = run_dealings(license_to_cleo(territory=["DE"], exclusive=True), *others)
+    assert find_falsehoods(facts, owner="nova") == []
+    assert ask(facts, owner="nova").because[-1].en == f"{expected}."
+
+
+def test_a_ground_for_two_countries_says_whose_source_each_is():
+    facts = run_dealings(license_to_cleo(territory=["DE", "GB"]), assume={"GB": {"licence.effect": "declaratory"}})
+    ground = ask(facts, legal_effect="licence").because[0]
+    assert ground.en.endswith("(for Germany: MarkenG § 30(5); for the United Kingdom: assumed).")
+
+
+def test_a_request_to_record_a_licence_is_told_that_record_is_for_changes_of_ownership():
+    facts = run_dealings(license_to_cleo(), {"id": "record", "record": {"right": "nova", "at_office": "GB"}})
+    assert '"record" does not record licences' in ask(facts, outcome="record").answer.en
