@@ -644,9 +644,9 @@ def binds_assignee(claim):
     model, step, (party,) = claim.model, claim.model.steps[claim.facts["step"]], claim.names("party")
     root = step.right.partition("/")[0]
     sales = [one for one in model.steps.values() if one.verb == "assign" and one.right.partition("/")[0] == root]
+    is_dated = any(one.act.signed or one.received_on for one in (step, *sales))
     sales = [sale for sale in sales if sale.act.assignee == party and sale.id in model.entries]
     same_contract = {name for name, other in model.steps.items() if parties(other) == parties(step)}
-    is_dated = any(one.act.signed or one.received_on for one in (step, *sales))
 
     def at(office, sale):
         rule, standings = model._rule(step, office), model.standings(step.id, office)

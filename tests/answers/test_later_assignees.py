@@ -1,5 +1,6 @@
 """The effect of a licence or pledge says whether it binds a later assignee. The oracle checks each claim too."""
 
+import random
 from collections import Counter
 from unittest.mock import patch
 
@@ -106,6 +107,28 @@ def test_the_oracle_finds_any_other_claim_on_an_assignee_without_knowledge(key):
     facts = run_dealings(license_to_cleo(), MONTH, assign())
     with patch.object(later_assignees, "_choose_key", lambda *_: key):
         assert find_falsehoods(facts, legal_effect={"of": "licence", "at_office": "GB"})
+
+
+def draw_dealings(seed):
+    """Draw a licence or a pledge in three countries, and assignments after it. Other drawn stories seldom have both."""
+    rng = random.Random(seed)
+    offices = ["DE", *rng.sample(["GB", "JP", "EM", "US", "KR", "CN", "CH", "IT", "RU", "BR"], 2)]
+    dealing = license_to_cleo(rng.choice(offices), territory=offices, exclusive=rng.random() < 0.5)
+    if rng.random() < 0.2:
+        dealing = {"id": "licence", "pledge": {"right": "nova", "at_office": offices[1], "from": "ann", "to": "cleo"}}
+    steps = [{"register": MARK}, {"extend": {"right": "nova", "at_office": "DE", "to": offices[1:]}}]
+    steps += [{"jump": "2 years"}, dealing]
+    for assignor, assignee in [("ann", "bob"), ("bob", "dan")][: rng.randint(1, 2)]:
+        details = rng.choice([{}, {}, {"knew_of": "licence"}, {"inherited": True}, {"signed": "2028-03-02"}])
+        steps += [MONTH, assign(assignor, assignee, rng.choice(offices), consent=["cleo"], **details)]
+        steps += [{"record": {"right": "nova", "at_office": office}} for office in offices if rng.random() < 0.6]
+    return run_steps(*steps, rng.choice([MONTH, {"jump": "1 year"}]), offices=offices, parties=PARTIES)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(1, 21))
+def test_the_oracle_contradicts_no_claim_on_drawn_assignments(seed):
+    assert find_falsehoods(draw_dealings(seed), legal_effect="licence") == []
 
 
 def test_a_what_if_on_knowledge_says_that_the_assignee_would_be_bound():
