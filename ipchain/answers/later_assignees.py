@@ -22,7 +22,7 @@ from ipchain.names import PartyId
 from ipchain.rights import clauses
 from ipchain.rights.deal_history import Deal
 from ipchain.rights.dealing_law import DealingVerb, MissingFacts, merge_missing_facts
-from ipchain.rights.ranking import _RankingLaw
+from ipchain.rights.ranking import RankingLaw
 from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
 from ipchain.sentences.clauses import join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence, iter_clauses
@@ -112,7 +112,7 @@ def _can_be_ranked(run: RunFacts, step: Step, row: EffectShown) -> bool:
 
 def _judge_assignees(run: RunFacts, row: EffectShown, dealing: Deal, assignments: Sequence[Deal]) -> Iterator[_Ruling]:
     """Follow the title from the grantor through the later assignments, and judge each assignee."""
-    law = _RankingLaw(run.all_profiles[row.office].legal, run.legal_state.rights[row.right].kind, run.end_date)
+    law = RankingLaw(run.all_profiles[row.office].legal, run.legal_state.rights[row.right].kind, run.end_date)
     repetitions = _list_effects_at(run, _list_repetitions(run, run.steps[row.act]), row.office)
     is_effective_by_repetition = row.has_effect != "yes" and any(other.has_effect == "yes" for other in repetitions)
     if is_effective_by_repetition:
@@ -133,7 +133,7 @@ def _judge_assignees(run: RunFacts, row: EffectShown, dealing: Deal, assignments
         yield _Ruling(key, assignment.grantee, row, missing_facts)
 
 
-def _choose_key(law: _RankingLaw, row: EffectShown, dealing: Deal, assignment: Deal, assignor: Binding) -> str:
+def _choose_key(law: RankingLaw, row: EffectShown, dealing: Deal, assignment: Deal, assignor: Binding) -> str:
     """Choose the sentence on an assignee. Notice is named only where the rank depends on it."""
     if row.validity == "not-passed":
         return "assignee-not-created"

@@ -140,7 +140,7 @@ def rank_deals(right: Right, acts: Sequence[RecordedAct], profile: LegalProfile,
 
     `acts` are the right's in ledger order. Those of a division begin with the sales and recordals of its parent.
     """
-    law = _RankingLaw(profile, right.kind, on)
+    law = RankingLaw(profile, right.kind, on)
     consents = judge_consents(right, acts, profile)
     limits = defaultdict(list, {reference: [limit] for reference, limit in consents.items()})
     owners_of_record = right.title.list_owners()
@@ -219,7 +219,7 @@ def rank_interests(
     interests: Sequence[Interest], kind: Kind, profile: LegalProfile, on: date
 ) -> list[tuple[Interest, int | None]]:
     """Sort one register's pledges and seizures, each with its rank from 1, or None where the law does not decide it."""
-    law = _RankingLaw(profile, kind, on)
+    law = RankingLaw(profile, kind, on)
     deals = [_build_pledge(interest, index) for index, interest in enumerate(interests)]
     defeat_counts = []
     is_undecided = []
@@ -257,7 +257,7 @@ def _get_contract_order(deal: Deal) -> tuple[date, int]:
     return deal.contract_on, deal.position
 
 
-class _RankingLaw(Struct, frozen=True):
+class RankingLaw(Struct, frozen=True):
     """One office's law on rival deals in one kind of right, as of the day `on`."""
 
     profile: LegalProfile
@@ -380,7 +380,7 @@ class _LicenceRanker:
     """Ranks pairs of colliding licences. `limits` has what each pair leaves of a licence, with its reference."""
 
     def __init__(
-        self, law: _RankingLaw, ranked_deals: Sequence[RankedDeal], limits: Mapping[str, Sequence[LegalEffect]]
+        self, law: RankingLaw, ranked_deals: Sequence[RankedDeal], limits: Mapping[str, Sequence[LegalEffect]]
     ) -> None:
         self._law = law
         self._other_limits = defaultdict(list, {reference: list(known) for reference, known in limits.items()})
@@ -451,7 +451,7 @@ class _LicenceRanker:
         return LegalEffect(None, "no", None, "licence-outranked", rival, grounds)
 
 
-def _build_ranked_deal(deal: Deal, result: str, rival: Deal | None, law: _RankingLaw) -> RankedDeal:
+def _build_ranked_deal(deal: Deal, result: str, rival: Deal | None, law: RankingLaw) -> RankedDeal:
     earlier_deal = rival if rival and rival.contract_on < deal.contract_on else deal
     return RankedDeal(
         office=law.profile.office,
@@ -474,7 +474,7 @@ class _TitleTracer:
     The results are `owners`, and by reference the `ranked_deals` that have a rival and the `limits` by title.
     """
 
-    def __init__(self, segment: HistorySegment, consents: Mapping[str, LegalEffect], law: _RankingLaw) -> None:
+    def __init__(self, segment: HistorySegment, consents: Mapping[str, LegalEffect], law: RankingLaw) -> None:
         owners_before = segment.owners_before
         deals = segment.deals
         self._law = law

@@ -12,7 +12,12 @@ from typing import Any, Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.answers.causes import describe_counterfactual, find_listed_causes, parenthesise_reason
+from ipchain.answers.causes import (
+    describe_changed_details,
+    describe_counterfactual,
+    find_listed_causes,
+    parenthesise_reason,
+)
 from ipchain.answers.model import QuestionReply
 from ipchain.answers.replays import ButForTester, can_replay, values_differ
 from ipchain.answers.replies import reply_to
@@ -127,8 +132,13 @@ class HintBuilder:
         is_metric = isinstance(after.value, float)
 
         if before.answer == after.answer or not values_differ([before.value], [after.value]):
+            change_name = self._name_toggle(row)
+            if not is_metric and (details := describe_changed_details(change_name, before, after)):
+                heading = format_heading(after.answer)
+                return self._build_hint(row, "differs", details, heading, serialise_value(after.value))
+
             is_near = is_metric and before.answer != after.answer
-            clause = _say("same-figure" if is_near else "same", change=self._name_toggle(row))
+            clause = _say("same-figure" if is_near else "same", change=change_name)
             return self._build_hint(row, "same", clause, short, serialise_value(after.value))
 
         finding: Finding = "differs"

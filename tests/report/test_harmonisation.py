@@ -74,7 +74,7 @@ def test_the_headline_the_legend_and_the_file_count_the_same_cells(language):
 
 @pytest.mark.slow
 def test_a_planted_change_of_the_law_changes_the_table(monkeypatch):
-    monkeypatch.setattr(ranking._RankingLaw, "_decide_by_time_limit", lambda _law, _earlier, later: later)
+    monkeypatch.setattr(ranking.RankingLaw, "_decide_by_time_limit", lambda _law, _earlier, later: later)
 
     assert index_cells(compute_table(["US"]))["us-patent-assign"].label == "A"
 

@@ -203,3 +203,31 @@ def test_a_comparison_has_rows_and_hints_for_what_does_not_vary():
 
     assert page.answer()["switches"] == ["dated_by", "filing", "pledge", "sale", "other"]
     assert page.findings("sale", "other") == ["differs", "same"]
+
+
+LATE_RECORDAL = """\
+ipchain: 1
+title: A recordal during an outage
+offices: [DE, GB, JP]
+parties: [Ann, Bob]
+dated_by: order
+steps:
+  - {id: filing, at: 2026-01-05 10:00, register: {right: luna, kind: trade-mark, owner: Ann, at_office: GB}}
+  - {id: sale, at: 2027-04-01 10:00, assign: {right: luna, at_office: GB, from: Ann, to: Bob}}
+faults:
+  - {id: outage, at: 2027-03-31, until: 2027-04-03, partition: {isolate: GB}}
+ask: {legal_effect: {of: sale, at_office: GB}}
+"""
+
+
+@pytest.mark.slow
+def test_a_switch_that_moves_only_the_date_is_not_shown_as_without_effect():
+    page = Page(LATE_RECORDAL)
+    page.answer()
+    hint = page.call("hint", switch="dated_by")
+
+    assert hint["finding"] == "differs"
+    assert hint["said"]["en"].endswith("from 1 April 2027 (in this run: 3 April 2027).")
+
+    page.text += "switched_off: [dated_by]\n"
+    assert page.findings("outage") == ["same"]
