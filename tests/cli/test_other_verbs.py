@@ -121,7 +121,7 @@ def test_explain_knows_codes_words_and_shipped_names(tmp_path):
 def test_explain_looks_for_a_scenario_of_that_name_in_this_folder_first(here):
     write(here, mine=HEALTHY)
     assert ipchain("explain", "mine", cwd=here).out == ipchain("explain", "mine.ipchain.yaml", cwd=here).out
-    assert "no word 'mine'" in ipchain("explain", "mine", cwd=here / "..").err
+    assert "'mine' is not a key" in ipchain("explain", "mine", cwd=here / "..").err
 
 
 @pytest.mark.parametrize("named", ["EM", "EUIPO", "euipo"])
