@@ -3,7 +3,7 @@
 The effect is decided by `ipchain.rights.legal_effect`. Each `EffectShown` row holds its result for one act and office.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 from typing import Final
@@ -24,7 +24,8 @@ from ipchain.answers.unverified import effect_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights.calendar import add_term, day_before
-from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing
+from ipchain.rights.dealing_law import find_rule
+from ipchain.rights.legal_effect import FLAWS, UNRECORDABLE_BINDS, Standing, classify_standing
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Assign, Step
@@ -254,10 +255,27 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
             yield _describe_missing_effect(run, group, len(rows))
 
 
-def describe_ineffective_licence(run: RunFacts, step: Step) -> Iterator[Sentence]:
+def may_bind_without_recordal(run: RunFacts, row: EffectShown) -> bool:
+    """Return whether a licence lacks recordal where a non-exclusive one needs none (Japan's Patent Act Art. 99).
+
+    Even an exclusive licence may then bind an assignee as a non-exclusive one.
+    """
+    if row.verb != "license" or row.reason != "not-made-without-entry":
+        return False
+    kind = run.legal_state.rights[row.right].kind
+    return bool(find_rule(run.all_profiles[row.office].legal, kind, UNRECORDABLE_BINDS).value)
+
+
+def describe_ineffective_licence(run: RunFacts, step: Step, except_at: Collection[OfficeId]) -> Iterator[Sentence]:
     """Say where a licence on the ledger lacks effect, and which effect it lacks."""
     rows = run.legal_effects.get(step.id, ())
-    ineffective_rows = [row for row in rows if classify_effect(row) == "no-effect"]
+    ineffective_rows = [
+        row
+        for row in rows
+        if classify_effect(row) == "no-effect"
+        and row.office not in except_at
+        and not may_bind_without_recordal(run, row)
+    ]
     for group in _group_by_standing(ineffective_rows).values():
         key = "became-line-not-created" if name_verdict(group[0]) == "not-created" else "became"
         yield question_clause(key, act=run.names.act(step), line=_describe_missing_effect(run, group, len(rows)))

@@ -3,7 +3,7 @@
 An answer for a day in between ignores that entry, and would otherwise seem to contradict the answer for a later day.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import date
 
 from msgspec.structs import replace
@@ -20,12 +20,17 @@ from ipchain.trace import EffectShown
 
 def add_late_recordals(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
     """Add a ground for each late recordal that bears on an owner or a legal effect. `run` is the whole run."""
+    rows = list(_list_effects(run, question))
+    if not rows:
+        return reply
+
     day = question.as_of or run.end_date
+    recordals = _index_recordals(run, run.steps[rows[0].act].right)
     ignored: list[Sentence] = []
     backdated: list[Sentence] = []
-    for row in _list_effects(run, question):
+    for row in rows:
         received_on = date.fromisoformat(row.entered_on)
-        request = _find_request(run, row, received_on)
+        request = _find_request(run, row, recordals)
         if request is None:
             continue
         confirmed_on = _find_day_of_entry(run, request)
@@ -62,26 +67,36 @@ def _list_effects(run: RunFacts, question: Question) -> Iterator[EffectShown]:
     for step in steps:
         for row in run.legal_effects.get(step.id, ()):
             is_in_question = question.at_office in {"", row.office, *row.states}
-            if is_in_question and row.entered_on and row.office in run.find_ledger(step).profiles:
+            is_on_own_ledger = row.act == step.id and row.office in run.find_ledger(step).profiles
+            if is_in_question and is_on_own_ledger and row.entered_on:
                 yield row
 
 
-def _find_request(run: RunFacts, row: EffectShown, received_on: date) -> Step | None:
+def _index_recordals(run: RunFacts, right_id: str) -> dict[tuple[str, date], Step]:
+    """Index the first entered request to record a change of ownership, by office and day of receipt."""
+    recordals: dict[tuple[str, date], Step] = {}
+    for step in run.list_steps_on(right_id):
+        is_for_ownership = step.verb == "record" and not getattr(step.act, "new_name", "")
+        if is_for_ownership and (received_on := _find_day_of_receipt(run, step)):
+            recordals.setdefault((step.office, received_on), step)
+    return recordals
+
+
+def _find_request(run: RunFacts, row: EffectShown, recordals: Mapping[tuple[str, date], Step]) -> Step | None:
     """Find the step whose entry counts for this effect. None unless that entry is dated by its receipt."""
     dealing = run.steps[row.act]
-    candidates = [dealing]
+    entered_on = date.fromisoformat(row.entered_on)
     if dealing.office != row.recorded_at:
-        recordals = (step for step in run.list_steps_on(dealing.right) if step.verb == "record")
-        candidates = [step for step in recordals if not getattr(step.act, "new_name", "")]
+        return recordals.get((row.recorded_at, entered_on))
+    return dealing if _find_day_of_receipt(run, dealing) == entered_on else None
 
-    for step in candidates:
-        request = run.requests.get(step.id)
-        if step.office != row.recorded_at or request is None or request.entry is None:
-            continue
-        own_day = step.received_on or run.calendar.date_at(request.due_us)
-        if request.entry.outcome == "final" and own_day == received_on:
-            return step
-    return None
+
+def _find_day_of_receipt(run: RunFacts, step: Step) -> date | None:
+    """Find the day on which the step's office received it. None unless it was entered."""
+    request = run.requests.get(step.id)
+    if request is None or request.entry is None or request.entry.outcome != "final":
+        return None
+    return step.received_on or run.calendar.date_at(request.due_us)
 
 
 def _find_day_of_entry(run: RunFacts, step: Step) -> date:

@@ -1,10 +1,11 @@
 """Says whether a licence or a pledge binds those to whom the right was assigned after it.
 
 The register accepts both dealings, so the run reports no rank between them. They are ranked here by the rule for rival
-dealings (`ipchain.rights.ranking`), and like those only within one ledger.
+dealings (`ipchain.rights.ranking`), and like those only within one ledger. Where the office's file does not support a
+ruling, the answer says nothing or "not known".
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from operator import attrgetter
 from typing import Final, Literal, NamedTuple, cast
@@ -14,14 +15,16 @@ from msgspec.structs import replace
 from ipchain.answers import effects
 from ipchain.answers.deciding_facts import find_notice_grounds
 from ipchain.answers.grounds import cite_sources
-from ipchain.answers.legal_names import name_place, name_with_caveat
+from ipchain.answers.legal_names import ground_clause, name_place, name_with_caveat
 from ipchain.answers.missing_law import explain_missing_facts
 from ipchain.answers.unverified import effect_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import PartyId
+from ipchain.experiment.facts.run_law import RightChange
+from ipchain.names import OfficeId, PartyId
 from ipchain.rights import clauses
 from ipchain.rights.deal_history import Deal
-from ipchain.rights.dealing_law import DealingVerb, MissingFacts, merge_missing_facts
+from ipchain.rights.dealing_law import DealingVerb, MissingFacts, find_effect_rule, merge_missing_facts
+from ipchain.rights.legal_profile import Confidence, Effect
 from ipchain.rights.ranking import RankingLaw
 from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
 from ipchain.sentences.clauses import join_with_and, legal_clause
@@ -34,6 +37,7 @@ BINDING_BY_KEY: Final[dict[str, Binding]] = {
     "assignee-knew": "bound",
     "assignee-unaware": "free",
     "assignee-free": "free",
+    "assignee-not-bound": "free",
     "assignee-not-created": "free",
     "assignee-after-free": "free",
     "assignee-unknown": "unknown",
@@ -52,7 +56,6 @@ _REASONS_ON_RECORDAL: Final = frozenset(
         "not-against-others-without-entry",
         "time-to-record-runs",
         "not-recorded-in-time",
-        "note-only",
         "international-entry-ignored",
         "international-entry-ignored-by-law",
         "international-entry-ignored-by-declaration",
@@ -69,30 +72,43 @@ class _Ruling(NamedTuple):
     row: EffectShown
     missing_facts: MissingFacts = ()
 
+    @property
+    def predates_recordal(self) -> bool:
+        """Whether the assignee is free although the dealing now binds third parties, because it was recorded late."""
+        return self.key in {"assignee-unaware", "assignee-not-bound"} and self.row.has_effect == "yes"
+
 
 def explain_later_assignees(run: RunFacts, step: Step, rows: Sequence[EffectShown]) -> Iterator[Sentence]:
     """Say whether a licence or pledge binds each later assignee at the offices of `rows`, which are its effects."""
-    if not isinstance(step.act, License | Pledge):
+    # The rules on recordal and notice are for contracts, and say nothing of what a court has ordered.
+    if not isinstance(step.act, License | Pledge) or step.act.ordered:
         return
     assignments = _list_assignments(run, step)
-    if not assignments:
+    if not assignments or _has_ended_in_a_division(run, step):
         return
 
     positions = {entry.reference: position for position, (_, entry) in enumerate(run.entries.values())}
+    changes = _index_changes(run, step.right)
     rulings: list[_Ruling] = []
     for row in rows:
-        if _can_be_ranked(run, step, row):
-            assignment_rows = _list_effects_at(run, assignments, row.office)
-            deals = [_build_deal(run, own, positions) for own in assignment_rows if _may_have_passed_title(run, own)]
-            rulings += _judge_assignees(run, row, _build_deal(run, row, positions), deals)
+        if not _can_be_ranked(run, step, row) or _is_rule_inferred(run, step, row):
+            continue
+        relevant = [
+            assignment
+            for assignment in assignments
+            if _has_rule_for(run, assignment, row.office) and _overlaps(run, step, assignment, row.office, changes)
+        ]
+        assignment_rows = _list_effects_at(run, relevant, row.office)
+        deals = [_build_deal(run, own, positions) for own in assignment_rows if _may_have_passed_title(run, own)]
+        rulings += _judge_assignees(run, row, deals, positions)
 
+    groups: dict[tuple[str, PartyId, bool], list[_Ruling]] = {}
     for key in BINDING_BY_KEY:
-        rows_by_assignee: dict[PartyId, dict[str, EffectShown]] = {}
         for ruling in rulings:
             if ruling.key == key:
-                rows_by_assignee.setdefault(ruling.assignee, {})[ruling.row.office] = ruling.row
-        for assignee, rows_by_office in rows_by_assignee.items():
-            yield _describe_ruling(run, step, key, assignee, list(rows_by_office.values()))
+                groups.setdefault((key, ruling.assignee, ruling.predates_recordal), []).append(ruling)
+    for group in groups.values():
+        yield _describe_rulings(run, step, group)
     yield from explain_missing_facts(run, merge_missing_facts(*(ruling.missing_facts for ruling in rulings)))
 
 
@@ -105,71 +121,174 @@ def _can_be_ranked(run: RunFacts, step: Step, row: EffectShown) -> bool:
     """Return whether the dealing is effective, or lacks no more than a recordal. A refused claim has its own rank."""
     if not run.all_profiles[row.office].legal.has(clauses.RANK) or row.office not in run.find_ledger(step).profiles:
         return False
+    if row.act != step.id:
+        return False  # the office has the dealing from another ledger
     if row.has_effect == "yes":
         return row.reason != "ranks-first"
-    return row.reason in _REASONS_ON_RECORDAL and run.get_step_or_entry_outcome(step.id) == "final"
+    lacks_only_recordal = row.reason in _REASONS_ON_RECORDAL and not effects.may_bind_without_recordal(run, row)
+    return lacks_only_recordal and run.get_step_or_entry_outcome(step.id) == "final"
 
 
-def _judge_assignees(run: RunFacts, row: EffectShown, dealing: Deal, assignments: Sequence[Deal]) -> Iterator[_Ruling]:
-    """Follow the title from the grantor through the later assignments, and judge each assignee."""
+def _is_rule_inferred(run: RunFacts, step: Step, row: EffectShown) -> bool:
+    """Return whether the effect of recordal is only inferred. That a statute is silent on it binds no assignee."""
+    profile = run.all_profiles[row.office].legal
+    kind = run.legal_state.rights[row.right].kind
+    is_exclusive = isinstance(step.act, License) and step.act.exclusive
+    fact = find_effect_rule(profile, kind, cast("DealingVerb", step.verb), is_exclusive=is_exclusive).fact
+    return fact is not None and fact.confidence is Confidence.INFERRED
+
+
+def _judge_assignees(
+    run: RunFacts, row: EffectShown, assignments: Sequence[Deal], positions: Mapping[str, int]
+) -> list[_Ruling]:
+    """Follow the title from the grantor through the later assignments, and judge each assignee once."""
     law = RankingLaw(run.all_profiles[row.office].legal, run.legal_state.rights[row.right].kind, run.end_date)
     repetitions = _list_effects_at(run, _list_repetitions(run, run.steps[row.act]), row.office)
     is_effective_by_repetition = row.has_effect != "yes" and any(other.has_effect == "yes" for other in repetitions)
     if is_effective_by_repetition:
-        return  # the answer on that step says whom it binds
-    same_contract = {other.act for other in repetitions if other.contract_on == row.contract_on}
+        return []  # the answer on that step says whom it binds
+    same_contract = {row.act, *(other.act for other in repetitions if other.contract_on == row.contract_on)}
+    notice_positions = _find_first_notices(run, run.steps[row.act], same_contract, positions)
 
+    dealing = _build_deal(run, row, positions)
     bindings: dict[PartyId, Binding] = {dealing.grantor: "bound"}
+    rulings: dict[PartyId, _Ruling] = {}
     for assignment in sorted(assignments, key=_CONTRACT_ORDER):
+        assignee = assignment.grantee
         is_later = _CONTRACT_ORDER(assignment) > _CONTRACT_ORDER(dealing)
-        is_to_a_party = assignment.grantee in {dealing.grantor, dealing.grantee}
-        if not is_later or is_to_a_party or assignment.grantor not in bindings:
+        if not is_later or assignee in {dealing.grantor, dealing.grantee} or assignment.grantor not in bindings:
             continue
 
-        knew_of = dealing.reference if assignment.knew_of in same_contract else assignment.knew_of
-        key = _choose_key(law, row, dealing, replace(assignment, knew_of=knew_of), bindings[assignment.grantor])
-        bindings[assignment.grantee] = BINDING_BY_KEY[key]
+        had_notice = assignee in notice_positions and notice_positions[assignee] <= assignment.position
+        with_notice = replace(assignment, knew_of=dealing.reference if had_notice else "")
+        key = _choose_key(law, row, dealing, with_notice, bindings[assignment.grantor])
         missing_facts = law.list_missing_facts(dealing, assignment) if key == "assignee-unknown" else ()
-        yield _Ruling(key, assignment.grantee, row, missing_facts)
+        if assignee not in rulings:
+            rulings[assignee] = _Ruling(key, assignee, row, missing_facts)
+        elif BINDING_BY_KEY[key] != bindings[assignee]:  # acquired twice, with different results
+            rulings[assignee] = _Ruling("assignee-unknown", assignee, row, missing_facts)
+        bindings[assignee] = BINDING_BY_KEY[rulings[assignee].key]
+    return list(rulings.values())
+
+
+def _find_first_notices(
+    run: RunFacts, step: Step, contract_ids: Collection[str], positions: Mapping[str, int]
+) -> dict[PartyId, int]:
+    """Find for each party the position of its first dealing with notice of the contract. It still knows later on."""
+    first_positions: dict[PartyId, int] = {}
+    for right in run.list_with_divisions(step.right):
+        for other in run.list_steps_on(right.id):
+            if isinstance(other.act, Assign | License | Pledge) and other.act.knew_of in contract_ids:
+                _, grantee = _get_parties(other)
+                position = positions.get(other.id, len(run.entries))
+                first_positions[grantee] = min(position, first_positions.get(grantee, position))
+    return first_positions
 
 
 def _choose_key(law: RankingLaw, row: EffectShown, dealing: Deal, assignment: Deal, assignor: Binding) -> str:
-    """Choose the sentence on an assignee. Notice is named only where the rank depends on it."""
+    """Choose the sentence on an assignee. Notice is named only where the rank is known to depend on it."""
     if row.validity == "not-passed":
         return "assignee-not-created"
-    if assignor == "free":
-        return "assignee-after-free"
 
-    winner = law.find_winner(dealing, assignment)
+    winner = _find_winner(law, dealing, assignment)
+    if assignor == "free":
+        # No office file says whether a purchaser who would be bound shares the assignor's protection.
+        return "assignee-after-free" if winner is assignment or assignment.is_succession else "assignee-unknown"
+    if winner is None or (winner is dealing and assignor == "unknown"):
+        return "assignee-unknown"
+    if winner is dealing and assignment.is_succession:
+        return "assignee-heir"
+
+    lacks_rule_on_notice = law.find_effect(dealing) is Effect.THIRD_PARTY and law.list_missing_facts(
+        dealing, assignment
+    )
+    if lacks_rule_on_notice:
+        return "assignee-bound" if winner is dealing else "assignee-not-bound"
+
     had_notice = assignment.knew_of == dealing.reference
     opposite = replace(assignment, knew_of="" if had_notice else dealing.reference)
-    winner_otherwise = law.find_winner(dealing, opposite)
+    winner_otherwise = _find_winner(law, dealing, opposite)
     if winner is assignment:
         return "assignee-free" if had_notice or winner_otherwise is opposite else "assignee-unaware"
-    if winner is None or assignor == "unknown":
-        return "assignee-unknown"
-    if assignment.is_succession:
-        return "assignee-heir"
     return "assignee-knew" if had_notice and winner_otherwise is not dealing else "assignee-bound"
 
 
+def _find_winner(law: RankingLaw, dealing: Deal, assignment: Deal) -> Deal | None:
+    """Rank the two. None if unknown, as when the dealing was recorded after the contract but before title passed."""
+    winner = law.find_winner(dealing, assignment)
+    if winner is dealing or dealing.recorded_on is None or law.find_effect(assignment) is not Effect.CONSTITUTIVE:
+        return winner
+    was_recorded_first = assignment.recorded_on is None or dealing.recorded_on <= assignment.recorded_on
+    return None if was_recorded_first else winner
+
+
 def _list_assignments(run: RunFacts, step: Step) -> list[Step]:
-    """List the assignments on the dealing's ledger that include any of its classes."""
-    classes = set(getattr(step.act, "part_of", ()))
-    assignments = []
-    for right in run.list_with_divisions(step.right):
-        for candidate in run.list_steps_on(right.id):
-            act = candidate.act
-            # A court's order settles all earlier claims.
-            if not isinstance(act, Assign) or act.ordered or candidate.ledger != step.ledger:
-                continue
-            if not classes or not act.part_of or classes.intersection(act.part_of):
-                assignments.append(candidate)
-    return assignments
+    """List the assignments on the dealing's ledger, of its right and of the divisions that were split off after it."""
+    family = (right.id for right in run.list_with_divisions(step.right))
+    right_ids = [right_id for right_id in family if right_id == step.right or _was_split_off_after(run, right_id, step)]
+    others = (other for right_id in right_ids for other in run.list_steps_on(right_id) if other.ledger == step.ledger)
+    # A court's order settles all earlier claims.
+    return [other for other in others if isinstance(other.act, Assign) and not other.act.ordered]
+
+
+def _was_split_off_after(run: RunFacts, division_id: str, step: Step) -> bool:
+    """Return whether a division, or the one that it stems from, left the step's right after the step was executed."""
+    number = division_id.removeprefix(f"{step.right}/").partition("/")[0]
+    changes = run.legal_state.changes.get(f"{step.right}/{number}")
+    references = [entry.reference for entry in run.entries_by_right.get(step.right, ())]
+    if not changes or step.id not in references:
+        return False
+    return changes[0].entry.reference in references[references.index(step.id) :]
+
+
+def _has_ended_in_a_division(run: RunFacts, step: Step) -> bool:
+    """Return whether the dealing may have ended in one part of a divided right. Its effect covers only the others."""
+    family = run.list_with_divisions(step.right)
+    if len(family) < 2:
+        return False
+    if step.verb == "pledge":
+        interests = (interest for right in family for interest in right.items.interests)
+        return any(interest.reference == step.id and interest.ended_on for interest in interests)
+    _, licensee = _get_parties(step)
+    licences = (licence for right in family for licence in right.licences if licence.licensee == licensee)
+    return any(licence.until is not None and licence.until <= run.end_date for licence in licences)
+
+
+def _index_changes(run: RunFacts, right_id: str) -> dict[tuple[str, str], RightChange]:
+    """Index the changes of a right and its divisions, by right and step."""
+    return {
+        (right.id, change.entry.reference): change
+        for right in run.list_with_divisions(right_id)
+        for change in run.legal_state.changes.get(right.id, ())
+    }
+
+
+def _has_rule_for(run: RunFacts, assignment: Step, office: OfficeId) -> bool:
+    """Return whether the run's edition can judge this assignee. Before 2027-03, it takes an heir for a purchaser."""
+    is_succession = isinstance(assignment.act, Assign) and assignment.act.inherited
+    return not is_succession or run.all_profiles[office].legal.has(clauses.CORRECTIONS_2027_03)
+
+
+def _overlaps(
+    run: RunFacts, step: Step, assignment: Step, office: OfficeId, changes: Mapping[tuple[str, str], RightChange]
+) -> bool:
+    """Return whether an assignment includes any class of the dealing at this office, after earlier partial ones."""
+    change = changes.get((assignment.right, assignment.id))
+    right = change.before if change and change.before else run.legal_state.rights[assignment.right]
+    part = right.find_part(office, change.day if change else run.end_date)
+    if part is None and right.find_designation(office) is None:
+        return False
+
+    classes = set(right.list_remaining_classes(part) if part else right.nice_classes)
+    for act in (step.act, assignment.act):
+        classes.intersection_update(getattr(act, "part_of", ()) or right.nice_classes)
+    return bool(classes) or not right.nice_classes
 
 
 def _list_effects_at(run: RunFacts, steps: Sequence[Step], office: str) -> list[EffectShown]:
-    return [row for step in steps for row in run.legal_effects.get(step.id, ()) if row.office == office]
+    """List the effects of these steps at an office. An entry that came from another ledger has no step of its own."""
+    rows = (row for step in steps for row in run.legal_effects.get(step.id, ()))
+    return [row for row in rows if row.office == office and row.act in run.steps]
 
 
 def _may_have_passed_title(run: RunFacts, row: EffectShown) -> bool:
@@ -206,7 +325,6 @@ def _build_deal(run: RunFacts, row: EffectShown, positions: Mapping[str, int]) -
     grantor, grantee = _get_parties(step)
     # Without a stated date, a contract is no younger than the day from which its entry counts.
     entry_days = [] if act.signed else [own.entered_on for own in run.legal_effects[step.id] if own.entered_on]
-    is_corrected = run.all_profiles[row.office].legal.has(clauses.CORRECTIONS_2027_03)
     return Deal(
         reference=step.id,
         position=positions.get(step.id, len(run.entries)),
@@ -219,7 +337,7 @@ def _build_deal(run: RunFacts, row: EffectShown, positions: Mapping[str, int]) -
         knew_of=act.knew_of,
         is_entered=bool(row.entered_on),
         is_exclusive=isinstance(act, License) and act.exclusive,
-        is_succession=isinstance(act, Assign) and act.inherited and is_corrected,
+        is_succession=isinstance(act, Assign) and act.inherited,
     )
 
 
@@ -229,8 +347,10 @@ def _is_recorded(row: EffectShown) -> bool:
     return bool(row.entered_on) and (row.route in {"own", "shared"} or rests_on_recordal)
 
 
-def _describe_ruling(run: RunFacts, step: Step, key: str, assignee: PartyId, rows: Sequence[EffectShown]) -> Sentence:
-    """Word one ruling for these offices. Only the rule on notice is cited, because other grounds cite the rest."""
+def _describe_rulings(run: RunFacts, step: Step, rulings: Sequence[_Ruling]) -> Sentence:
+    """Word the equal rulings of some offices. Only the rule on notice is cited, because other grounds cite the rest."""
+    key = rulings[0].key
+    rows = [ruling.row for ruling in rulings]
     notice_grounds = {row.office: find_notice_grounds(run, row.office, step) for row in rows if key in _KEYS_ON_NOTICE}
     places = []
     for row in rows:
@@ -243,8 +363,9 @@ def _describe_ruling(run: RunFacts, step: Step, key: str, assignee: PartyId, row
         key,
         places=join_with_and(places),
         dealing=effects.name_act_briefly(run, rows[0]),
-        party=run.names.party(assignee),
+        party=run.names.party(rulings[0].assignee),
         step=step.id,
         offices=tuple(row.office for row in rows),
     )
-    return effects.add_sources(run, clause, {office: cite_sources(own) for office, own in notice_grounds.items()})
+    clause = effects.add_sources(run, clause, {office: cite_sources(own) for office, own in notice_grounds.items()})
+    return ground_clause("assigned-before-recordal", clause=clause) if rulings[0].predates_recordal else clause

@@ -3,13 +3,14 @@
 A right has one `RegisterPart` in each register that holds it. A designation "falls" when it ends with its basis.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
 
 from ipchain.answers.effects import describe_ineffective_licence
 from ipchain.answers.unverified import state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.names import OfficeId
 from ipchain.rights.clauses import DEPENDENCY, SURRENDER
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.parts import RegisterPart
@@ -122,16 +123,32 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
     }
     clause = _name_licensees(run, right_id, parties, [party for party in parties if party in exclusive_parties])
 
-    caveats: list[Sentence] = []
-    for right in family:
-        for step in run.list_steps_on(right.id):
-            is_listed = isinstance(step.act, License) and step.act.licensee in parties
-            if is_listed and run.get_step_or_entry_outcome(step.id) == "final":
-                caveats += describe_ineffective_licence(run, step)
-    for step in run.list_steps_on(right_id):
-        if any(effect.reason == "survival-not-stated" for effect in run.legal_effects.get(step.id, ())):
-            caveats.append(answer_clause("survival-unknown", act=run.names.act(step)))
+    steps = [step for right in family for step in run.list_steps_on(right.id)]
+    caveats = list(_describe_ineffective_licences(run, steps, parties))
+    caveats += (
+        answer_clause("survival-unknown", act=run.names.act(step))
+        for step in run.list_steps_on(right_id)
+        if any(effect.reason == "survival-not-stated" for effect in run.legal_effects.get(step.id, ()))
+    )
     return join_clauses((clause, *dict.fromkeys(caveats))) if caveats else clause
+
+
+def _describe_ineffective_licences(
+    run: RunFacts, steps: Sequence[Step], parties: Collection[str]
+) -> Iterator[Sentence]:
+    """Say where the licences of these parties lack effect, unless a like one is effective there.
+
+    One contract may be recorded at several offices, each time by a step of its own.
+    """
+    licences = [(step, step.act) for step in steps if isinstance(step.act, License) and step.act.licensee in parties]
+    effective_offices: dict[tuple[str, bool], set[OfficeId]] = {}
+    for step, licence in licences:
+        offices = effective_offices.setdefault((licence.licensee, licence.exclusive), set())
+        offices.update(row.office for row in run.legal_effects.get(step.id, ()) if row.has_effect == "yes")
+
+    for step, licence in licences:
+        if run.get_step_or_entry_outcome(step.id) == "final":
+            yield from describe_ineffective_licence(run, step, effective_offices[licence.licensee, licence.exclusive])
 
 
 def _name_licensees(run: RunFacts, right_id: str, parties: Collection[str], exclusive: Collection[str]) -> Sentence:

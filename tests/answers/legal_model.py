@@ -647,6 +647,8 @@ def binds_assignee(claim):
     is_dated = any(one.act.signed or one.received_on for one in (step, *sales))
     sales = [sale for sale in sales if sale.act.assignee == party and sale.id in model.entries]
     same_contract = {name for name, other in model.steps.items() if parties(other) == parties(step)}
+    informed = (one for one in model.steps.values() if getattr(one.act, "knew_of", "") in same_contract)
+    was_told = any(parties(one)[1] == party for one in informed)
 
     def at(office, sale):
         rule, standings = model._rule(step, office), model.standings(step.id, office)
@@ -657,16 +659,19 @@ def binds_assignee(claim):
         is_resale = sale.act.assignor != parties(step)[0]
         had_notice = sale.act.knew_of == step.id
         may_be_unrecorded = standings != {"yes"} or is_dated
+        may_be_unprotected = may_be_unrecorded and not had_notice and not is_heir
+        is_open = is_resale or len(sales) > 1 or rule == "none"
         is_settled_by_notice = notice_counts and (had_notice or rule == "third_party") and not is_dated
         return {
             "assignee-bound": "yes" in standings and not is_heir,
             "assignee-heir": is_heir and ("yes" in standings or rule in {"third_party", "race_notice"}),
-            "assignee-knew": notice_may_count and sale.act.knew_of in same_contract,
-            "assignee-unaware": notice_may_count and may_be_unrecorded and not had_notice and not is_heir,
+            "assignee-knew": notice_counts and notice_may_count and was_told,
+            "assignee-unaware": notice_counts and notice_may_count and may_be_unprotected,
+            "assignee-not-bound": notice_counts is None and notice_may_count and may_be_unprotected,
             "assignee-free": may_be_unrecorded and (notice_counts is False or rule == "constitutive"),
             "assignee-not-created": rule == "constitutive" and "no" in standings,
             "assignee-after-free": is_resale and may_be_unrecorded,
-            "assignee-unknown": may_be_unrecorded and (is_resale or rule == "none" or not is_settled_by_notice),
+            "assignee-unknown": may_be_unrecorded and (is_open or not is_settled_by_notice),
         }[claim.key]
 
     return claim.everywhere(lambda office: any(at(office, sale) for sale in sales))
@@ -1101,7 +1106,7 @@ CHECKS = {
     **keys("state-is state-since state-fell state-ceased", in_state),
     **keys("licensees licensees-exclusive licensees-partly-exclusive licensees-none", licensees),
     **keys("assignee-bound assignee-heir assignee-knew assignee-unaware assignee-free", binds_assignee),
-    **keys("assignee-not-created assignee-after-free assignee-unknown", binds_assignee),
+    **keys("assignee-not-bound assignee-not-created assignee-after-free assignee-unknown", binds_assignee),
     "recordal-backdated": is_backdated,
     **keys("in-law in-law-unknown", owner_in_law),
     **keys(

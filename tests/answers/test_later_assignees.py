@@ -67,7 +67,9 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
         ([assign(inherited=True)], "GB", ["binds the heir Bob"]),
         ([assign(office="JP", knew_of="licence")], "JP", ["has not taken effect, so it does not bind the later owner"]),
         ([assign(knew_of="licence"), assign("bob", "dan")], "GB", ["Bob knew of it", "not state that Dan knew"]),
-        ([assign(), assign("bob", "dan", knew_of="licence")], "GB", ["not state", "an owner whom it did not bind"]),
+        ([assign(), assign("bob", "dan")], "GB", ["not state", "an owner whom it did not bind"]),
+        ([assign(), assign("bob", "dan", inherited=True)], "GB", ["not state", "an owner whom it did not bind"]),
+        ([assign(), assign("bob", "dan", knew_of="licence")], "GB", ["not state", "Dan in the United Kingdom is not"]),
         ([assign()], "JP", []),  # the title has not passed there
         ([assign(part_of=[25])], "GB", []),
         ([license_to_cleo("GB", "again", territory=["GB"]), assign()], "GB", []),
@@ -82,16 +84,15 @@ def test_an_unrecorded_licence_binds_by_the_law_of_the_office(steps, office, fra
 
 
 @pytest.mark.parametrize(
-    ("assumption", "ending"),
+    ("assumption", "expected"),
     [
-        ({"registers.trade-mark.rank.knowledge_counts": False}, "Bob, whether or not Bob knew of it (assumed)."),
-        ({"licence.effect": "none"}, "binds the later owner Bob in the United Kingdom is not known."),
+        ({"registers.trade-mark.rank.knowledge_counts": False}, ["whether or not Bob knew of it (assumed)."]),
+        ({"licence.effect": "none"}, []),  # the first ground already says that it binds no third party
     ],
 )
-def test_knowledge_counts_only_where_the_law_says_so(assumption, ending):
+def test_knowledge_counts_only_where_the_law_says_so(assumption, expected):
     facts = run_dealings(license_to_cleo(), MONTH, assign(knew_of="licence"), assume={"GB": assumption})
-    (ground,) = list_main_grounds_on_assignees(facts, "GB")
-    assert ground.endswith(ending)
+    assert [ground.rpartition("Bob, ")[2] for ground in list_main_grounds_on_assignees(facts, "GB")] == expected
 
 
 def test_a_recorded_pledge_binds_the_assignee_and_an_earlier_assignee_is_not_named():
