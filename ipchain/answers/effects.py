@@ -24,8 +24,8 @@ from ipchain.answers.unverified import effect_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights.calendar import add_term, day_before
-from ipchain.rights.dealing_law import find_rule
-from ipchain.rights.legal_effect import FLAWS, UNRECORDABLE_BINDS, Standing, classify_standing
+from ipchain.rights.dealing_law import UNRECORDABLE_BINDS, find_rule
+from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Assign, Step
@@ -256,9 +256,9 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
 
 
 def may_bind_without_recordal(run: RunFacts, row: EffectShown) -> bool:
-    """Return whether a licence lacks recordal where a non-exclusive one needs none (Japan's Patent Act Art. 99).
+    """Return whether an exclusive licence lacks recordal where a non-exclusive one needs none.
 
-    Even an exclusive licence may then bind an assignee as a non-exclusive one.
+    It may then bind an assignee as a non-exclusive one (Japan's Patent Act Art. 99).
     """
     if row.verb != "license" or row.reason != "not-made-without-entry":
         return False

@@ -19,11 +19,11 @@ from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, EndLicence, License
 from ipchain.rights.calendar import add_term, is_term
 from ipchain.rights.competent_register import check_change_of_holder, check_register_open, needs_recordal_at_wipo
-from ipchain.rights.dealing_law import SUBLICENCE_SURVIVES
+from ipchain.rights.dealing_law import SUBLICENCE_SURVIVES, UNRECORDABLE_BINDS
 from ipchain.rights.interests import Disposal, check_consent, check_contract_date, is_frozen
 from ipchain.rights.items import MissingFact
 from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, UNRECORDABLE_BINDS
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Term, resolve_fact_path
 from ipchain.rights.licences import (
     Licence,

@@ -18,6 +18,7 @@ PLEDGE_EFFECT: Final = "registers.KIND.rank.pledge_effect"
 EXCLUSIVE_LICENCE_EFFECT: Final = "registers.KIND.rank.exclusive_licence_effect"
 SUCCESSION_EFFECT: Final = "registers.KIND.rank.succession_effect"
 SUBLICENCE_SURVIVES: Final = "registers.KIND.rank.sublicence_survives"
+UNRECORDABLE_BINDS: Final = "registers.KIND.rank.unrecordable_binds"
 RECORD_WITHIN: Final = "transfer.record_within"
 
 DealingVerb = Literal["assign", "license", "pledge"]
@@ -72,6 +73,21 @@ def find_effect_rule(
         if rule.fact is not None:
             return rule
     return find_rule(profile, kind, "licence.effect" if verb == "license" else "transfer.effect")
+
+
+def find_recordal_exemption(profile: LegalProfile, kind: Kind, verb: DealingVerb, *, is_exclusive: bool) -> Rule | None:
+    """Find the rule by which a licence of a type that this office does not record binds third parties, if any.
+
+    It applies wherever the licence was submitted (Japan's Patent Act Art. 99).
+    """
+    if verb != "license":
+        return None
+    unrecordable_types = {(fact.value.kind, fact.value.exclusive) for fact in profile.licence.unrecordable}
+    recordable = profile.fact("licence.recordable", kind) or profile.licence.recordable
+    if recordable.value and (kind, is_exclusive) not in unrecordable_types:
+        return None
+    exemption = find_rule(profile, kind, UNRECORDABLE_BINDS)
+    return exemption if exemption.value else None
 
 
 def merge_missing_facts(*groups: MissingFacts) -> MissingFacts:

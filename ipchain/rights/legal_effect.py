@@ -25,10 +25,12 @@ from ipchain.rights.calendar import add_term
 from ipchain.rights.dealing_law import (
     RECORD_WITHIN,
     SUBLICENCE_SURVIVES,
+    UNRECORDABLE_BINDS,
     DealingVerb,
     MissingFacts,
     Rule,
     find_effect_rule,
+    find_recordal_exemption,
     find_rule,
     merge_missing_facts,
 )
@@ -37,9 +39,6 @@ from ipchain.structs import replaceable
 
 INTERNATIONAL_BUREAU: Final = OfficeId("IB")
 """The keeper of the international register (WIPO ST.3: IB). It has no territory of its own."""
-
-UNRECORDABLE_BINDS: Final = "registers.KIND.rank.unrecordable_binds"
-"""The path of the fact that a licence which the register does not record still binds third parties."""
 
 HasEffect = Literal["yes", "no", "unknown"]
 """Whether an act is effective against third parties at an office."""
@@ -390,9 +389,10 @@ _MODEL_REFUSALS: Final = frozenset({"beyond-parent-licence", "term-beyond-right"
 
 def _apply_office_law(dealing: Dealing, profile: LegalProfile, *, is_recorded: bool, today: date) -> LegalEffect:
     """Apply the rule for the class of effect that the profile states, to a recorded or an unrecorded dealing."""
-    exemption = find_rule(profile, dealing.kind, UNRECORDABLE_BINDS)
-    if dealing.refusal == "licence-not-recordable" and exemption.value:
-        return _judge_declaratory(replace(dealing, refusal=""), profile, cite_rule(exemption)[0], today)
+    is_refused_for_type = dealing.refusal == "licence-not-recordable"
+    if exemption := find_recordal_exemption(profile, dealing.kind, dealing.verb, is_exclusive=dealing.is_exclusive):
+        refusal = "" if is_refused_for_type else dealing.refusal
+        return _judge_declaratory(replace(dealing, refusal=refusal), profile, cite_rule(exemption)[0], today)
 
     rule = find_effect_rule(
         profile, dealing.kind, dealing.verb, is_exclusive=dealing.is_exclusive, is_succession=dealing.is_succession
@@ -400,9 +400,12 @@ def _apply_office_law(dealing: Dealing, profile: LegalProfile, *, is_recorded: b
     if rule.value is None:
         return _judge_without_rule(dealing, profile, rule, is_recorded=is_recorded)
     (citation,) = cite_rule(rule)
-    if dealing.refusal in _UNRECORDABLE_REASONS and rule.value is not Effect.NONE:
+    exemption_rule = find_rule(profile, dealing.kind, UNRECORDABLE_BINDS)
+    # This office would have exempted a type that it does not record, so such a refusal is another office's.
+    is_recordable_here = is_refused_for_type and exemption_rule.value
+    if dealing.refusal in _UNRECORDABLE_REASONS and rule.value is not Effect.NONE and not is_recordable_here:
         facts = (("refusal", dealing.refusal),)
-        missing_facts = exemption.missing_facts if dealing.refusal == "licence-not-recordable" else ()
+        missing_facts = exemption_rule.missing_facts if is_refused_for_type else ()
         return LegalEffect(rule.value, "unknown", None, "sort-not-recorded", facts, (citation,), "", missing_facts)
 
     rules = _RULES_IF_RECORDED if is_recorded else _RULES_IF_UNRECORDED

@@ -39,6 +39,7 @@ from ipchain.rights.dealing_law import (
     MissingFacts,
     Rule,
     find_effect_rule,
+    find_recordal_exemption,
     find_rule,
     merge_missing_facts,
 )
@@ -47,7 +48,6 @@ from ipchain.rights.law import build_closing_days
 from ipchain.rights.legal_effect import (
     IB_LICENCE_EFFECT,
     INTERNATIONAL_BUREAU,
-    UNRECORDABLE_BINDS,
     CitedFact,
     LegalEffect,
     Validity,
@@ -316,16 +316,7 @@ class RankingLaw(Struct, frozen=True):
         )
 
     def _find_recordal_exemption(self, deal: Deal) -> Rule | None:
-        """Find the rule by which a licence that the register does not record still binds third parties, if any."""
-        if deal.verb != "license":
-            return None
-        rules = self.profile.licence
-        unrecordable_sorts = {(sort.value.kind, sort.value.exclusive) for sort in rules.unrecordable}
-        recordable = self.profile.fact("licence.recordable", self.kind) or rules.recordable
-        if recordable.value and (self.kind, deal.is_exclusive) not in unrecordable_sorts:
-            return None
-        exemption = self._find(UNRECORDABLE_BINDS)
-        return exemption if exemption.value else None
+        return find_recordal_exemption(self.profile, self.kind, deal.verb, is_exclusive=deal.is_exclusive)
 
     def _decide(self, earlier: Deal, later: Deal) -> Deal | None:
         """Decide between two deals whose contracts were concluded in this order. None means unknown."""

@@ -347,6 +347,8 @@ class Model:
         """The class of effect. Since 2027-03 a rule of another kind of right is not known."""
         file, kind = self.files[office], self.entries[step.id].kind
         ranks = f"registers.{kind}.rank"
+        if self._is_exempt(step, office):
+            return "declaratory"
         if step.verb == "pledge":
             fact = self.fact(office, f"{ranks}.pledge_effect")
         elif self.is_corrected and step.verb == "assign" and step.act.inherited:
@@ -360,17 +362,26 @@ class Model:
             fact = fact or (rules.effect if is_general or not self.is_corrected else None)
         return fact.value.value if fact and fact.value.value != "national" else None
 
+    def _is_exempt(self, step, office):
+        """True if this register has no place for such a licence, and the law lets it bind all the same."""
+        rules, kind = self.files[office].licence, self.entries[step.id].kind
+        binds = self.fact(office, f"registers.{kind}.rank.unrecordable_binds")
+        if step.verb != "license" or not binds or not binds.value:
+            return False
+        recordable = self.fact(office, f"licence.recordable_by_kind.{kind}") or rules.recordable
+        refused_types = [(fact.value.kind.value, fact.value.exclusive) for fact in rules.unrecordable]
+        return not recordable.value or (kind, step.act.exclusive) in refused_types
+
     def _by_recordal(self, step, office):
         if not self.files[office].is_known:
             return {"unknown"}
         rivals = self.rows(step.right, "rival_deals", office)
         if rank := next((result for name, *_, result, _ in rivals if name == step.id), None):
             return {RANKS[rank]}
-        file, kind = self.files[office], self.entries[step.id].kind
+        file = self.files[office]
         rule = self._rule(step, office)
         if not self.is_entered(step.id):
-            binds = self.fact(office, f"registers.{kind}.rank.unrecordable_binds")
-            is_binding = binds and binds.value and self.entries[step.id].reason == "licence-not-recordable"
+            is_binding = self._is_exempt(step, office) and self.entries[step.id].reason == "licence-not-recordable"
             return {"yes"} if is_binding else {"no", "unknown"}
         registers = {self.entries[step.id].register}
         if step.verb == "assign":
@@ -520,8 +531,7 @@ def without_recordal(check):
     """The office's rule is declaratory, or the licence binds although it cannot be recorded."""
 
     def is_so(claim, office):
-        model, step = claim.model, claim.step
-        return model._rule(step, office) == "declaratory" or model.entries[step.id].reason == "licence-not-recordable"
+        return claim.model._rule(claim.step, office) == "declaratory"
 
     return lambda claim: check(claim) and claim.everywhere(lambda office: is_so(claim, office))
 

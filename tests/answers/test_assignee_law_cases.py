@@ -54,7 +54,7 @@ def run_and_check(office, right, *steps, **settings):
         pytest.param("BR", MARK, "not-bound", "unknown", id="Lei 9.279 Art. 140 is silent on notice"),
         pytest.param("CA", MARK, None, None, id="Trademarks Act s. 50 is silent on assignees"),
         pytest.param("AU", MARK, None, None, id="the effect of Trade Marks Act 1995 s. 116 is only inferred"),
-        pytest.param("JP", PATENT, None, None, id="Patent Act Art. 99 forbids saying that the assignee is free"),
+        pytest.param("JP", PATENT, "bound", "bound", id="Patent Act Art. 99"),
     ],
 )
 def test_an_unrecorded_licence(office, right, without_notice, with_notice):
@@ -62,6 +62,12 @@ def test_an_unrecorded_licence(office, right, without_notice, with_notice):
     for notice, expected in (({}, without_notice), (KNEW, with_notice)):
         facts = run_and_check(office, right, licence, MONTH, assign(office=office, **notice))
         assert list_rulings(facts, office) == ([f"Bob {expected}"] if expected else [])
+
+
+def test_an_unrecorded_exclusive_licence_of_a_japanese_patent_gets_no_ruling():
+    """It has not taken effect (Patent Act Art. 98(1)(ii)), but may bind as a non-exclusive one (Art. 99)."""
+    licence = license_to_cleo(ELSEWHERE, territory=["JP"], exclusive=True)
+    assert list_rulings(run_and_check("JP", PATENT, licence, MONTH, assign(office="JP")), "JP") == []
 
 
 @pytest.mark.parametrize(

@@ -119,6 +119,36 @@ class TestAnActThatIsNotEnteredHere:
         assert found == ("unknown", None, "sort-not-recorded")
 
 
+class TestALicenceOfATypeThatTheOfficeDoesNotRecord:
+    """Japan: Patent Act Art. 99, Design Act Art. 28(3), Utility Model Act Art. 19(3). Germany: PatG, DesignG."""
+
+    @pytest.mark.parametrize("route", RecordalRoute)
+    @pytest.mark.parametrize("refusal", ["", "licence-not-recordable"])
+    @pytest.mark.parametrize(
+        ("office", "kind"),
+        [
+            ("JP", Kind.PATENT),
+            ("JP", Kind.DESIGN),
+            ("JP", Kind.UTILITY_MODEL),
+            ("DE", Kind.PATENT),
+            ("DE", Kind.DESIGN),
+        ],
+    )
+    def test_it_binds_from_the_contract_wherever_it_was_submitted(self, office, kind, refusal, route):
+        found = answered(licensed(refusal=refusal, kind=kind), load_profile(office).legal, route)
+        assert found == ("yes", CONTRACT, "by-contract")
+
+    def test_a_refusal_on_another_ground_leaves_its_effect_unknown(self):
+        found = answered(licensed(refusal="frozen", kind=Kind.PATENT), load_profile("JP").legal)
+        assert found == ("unknown", None, "refused-yet-by-contract")
+
+    @pytest.mark.parametrize("refusal", ["", "licence-not-recordable"])
+    def test_an_exclusive_licence_needs_recordal_in_japan_whatever_another_office_does(self, refusal):
+        licence = Dealing("license", Kind.DESIGN, CONTRACT, None if refusal else ENTRY, refusal, is_exclusive=True)
+        found = answered(licence, load_profile("JP").legal, RecordalRoute.ELSEWHERE)
+        assert found == ("no", None, "not-made-without-entry")
+
+
 class TestTheInternationalRegister:
     def test_a_licence_counts_where_the_file_says_so_by_the_class_of_the_law_there(self):
         madrid = MadridRules(ib_licence_effect=fact(True))
