@@ -17,7 +17,8 @@ steps:
   - id: licence
     license: {right: drill, at_office: CH, from: alder, to: birch, territory: [JP]}
   - jump: 2026-09-01
-  - assign: {right: drill, at_office: JP, from: alder, to: cedar}
+  - assign: {right: drill, at_office: CH, from: alder, to: cedar}
+  - record: {right: drill, at_office: JP}
 expect:
   - outcome: {step: licence, is: final}
   - legal_effect: {of: licence, in: [JP]}

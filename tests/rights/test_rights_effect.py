@@ -217,7 +217,8 @@ class TestTheShippedOffices:
 
     def test_an_exclusive_patent_licence_in_japan_is_made_by_its_entry_one_of_a_mark_is_not(self):
         japan = load_profile("JP").legal
-        assert answered(licensed(kind=Kind.PATENT), japan)[2] == "made-by-entry"
+        exclusive_licence = Dealing("license", Kind.PATENT, CONTRACT, ENTRY, is_exclusive=True)
+        assert answered(exclusive_licence, japan)[2] == "made-by-entry"
         assert answered(licensed(), japan)[2] == "against-others-from-entry"
 
     def test_every_office_gives_an_answer_with_a_ground_on_every_route(self):
