@@ -157,12 +157,16 @@ def list_effects_at(
     recordals = _group_recordals(office_acts, office)
     refusal_reasons = _collect_refusal_reasons(office_acts)
     divisions_by_act = _map_acts_to_sold_parts(office_acts, office, context.rights)
+    remainder_indexes = _find_assignments_of_remainder(office_acts, office)
 
     views = []
     head_licences: _HeadLicences = defaultdict(list)
     for index, act in office_acts:
         right = divisions_by_act.get(index) or context.rights.get(act.action.right)
         if right is None or not _concerns(act, right, office):
+            continue
+        is_part_split_off = right.id != act.action.right
+        if is_part_split_off and index in remainder_indexes:
             continue
         profile = get_law(index)
         if isinstance(act.action, Extend):
@@ -226,6 +230,27 @@ def _map_acts_to_sold_parts(
         if action.right in successors:
             divisions_by_act[index] = successors[action.right]
     return divisions_by_act
+
+
+def _find_assignments_of_remainder(acts: Sequence[_IndexedAct], office: OfficeId) -> Collection[int]:
+    """Find, by index, the assignments without a territory that follow a right's last assignment for this office.
+
+    One whose contract is dated before that entry is left out, because the right then still had its part here.
+    """
+    split_days: dict[RightId, date] = {}
+    indexes_by_right: dict[RightId, list[int]] = {}
+    for index, act in acts:
+        action = act.action
+        if not isinstance(action, Assign):
+            continue
+        if act.divided_right and office in action.territory:
+            split_days[action.right] = act.executed_on
+            indexes_by_right[action.right] = []
+        elif action.right in split_days and not action.territory:
+            was_signed_earlier = 0 < action.signed_on < split_days[action.right].toordinal()
+            if not was_signed_earlier:
+                indexes_by_right[action.right].append(index)
+    return {index for indexes in indexes_by_right.values() for index in indexes}
 
 
 def build_life_view(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> LifeCycleView | None:
