@@ -54,7 +54,7 @@ def run_and_check(office, right, *steps, **settings):
         pytest.param("BR", MARK, "not-bound", "unknown", id="Lei 9.279 Art. 140 is silent on notice"),
         pytest.param("CA", MARK, None, None, id="Trademarks Act s. 50 is silent on assignees"),
         pytest.param("AU", MARK, None, None, id="the effect of Trade Marks Act 1995 s. 116 is only inferred"),
-        pytest.param("JP", PATENT, None, None, id="Patent Act Art. 99 forbids saying that the assignee is free"),
+        pytest.param("JP", PATENT, "bound", "bound", id="Patent Act Art. 99"),
     ],
 )
 def test_an_unrecorded_licence(office, right, without_notice, with_notice):
@@ -62,6 +62,12 @@ def test_an_unrecorded_licence(office, right, without_notice, with_notice):
     for notice, expected in (({}, without_notice), (KNEW, with_notice)):
         facts = run_and_check(office, right, licence, MONTH, assign(office=office, **notice))
         assert list_rulings(facts, office) == ([f"Bob {expected}"] if expected else [])
+
+
+def test_an_unrecorded_exclusive_licence_of_a_japanese_patent_gets_no_ruling():
+    """It has not taken effect (Patent Act Art. 98(1)(ii)), but may bind as a non-exclusive one (Art. 99)."""
+    licence = license_to_cleo(ELSEWHERE, territory=["JP"], exclusive=True)
+    assert list_rulings(run_and_check("JP", PATENT, licence, MONTH, assign(office="JP")), "JP") == []
 
 
 @pytest.mark.parametrize(
@@ -98,6 +104,27 @@ def test_a_recorded_licence_binds_only_those_who_acquire_what_it_covers(terms, s
     facts = run_and_check("GB", MARK, license_to_cleo("GB", territory=["GB"], **terms), MONTH, *steps)
     assert list_rulings(facts, "GB") == expected
     assert list_rulings(facts, "GB", as_of="2027-01-05") == []
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [
+        pytest.param({}, {}, [ELSEWHERE], id="the country was assigned"),
+        pytest.param({"part_of": [9]}, {}, [ELSEWHERE, "GB"], id="a class remains there"),
+        pytest.param({}, {"signed": "2026-12-01"}, [ELSEWHERE, "GB"], id="the contract is older"),
+    ],
+)
+def test_an_assignment_of_the_remainder_has_effects_only_where_something_remained(first, second, expected):
+    facts = run_in("GB", MARK, assign(territory=["GB"], **first), MONTH, assign("ann", "dan", ELSEWHERE, **second))
+    assert [row.office for row in facts.legal_effects["to-dan"]] == expected
+    assert [row.office for row in facts.legal_effects["to-bob"]] == ["GB"]
+    for office in (ELSEWHERE, "GB"):
+        assert find_falsehoods(facts, legal_effect={"of": "to-dan", "at_office": office}) == []
+
+
+def test_an_assignment_keeps_its_effect_in_a_country_that_is_assigned_separately_afterwards():
+    facts = run_in("GB", MARK, assign(), MONTH, assign("bob", "dan", territory=["GB"]))
+    assert [row.office for row in facts.legal_effects["to-bob"]] == [ELSEWHERE, "GB"]
 
 
 def test_a_licence_does_not_reach_a_division_that_was_split_off_before_it():
