@@ -8,6 +8,7 @@ The exit code is 1 if a hint is wrong.
 """
 
 import argparse
+import re
 import sys
 from collections import Counter
 
@@ -26,6 +27,8 @@ from ipchain.workbench.loading import load_edited
 
 NAMES = [name.rpartition("/")[2] for name, _ in list_shipped_scenarios()]
 SEEDS = 1
+DATE_OR_VALIDITY = re.compile(r"\d+ [A-Z][a-z]+ \d{4}|between the parties|without recordal|not taken effect|not passed")
+BOUND_ASSIGNEE = re.compile(r"(?:binds|does not bind) the (?:later assignee|later owner|heir) \w+")
 
 
 def thrown(text, *switches):
@@ -41,6 +44,12 @@ def judged(name, *, pages=False):
         yield hint, _wrong(hint, answer, name, thrown(text, switch), files, pages=pages)
 
 
+def _list_details(question):
+    """List what can differ between answers of equal value: dates, a dealing's validity, and whom it binds."""
+    grounds = " ".join(ground.en for ground in question.grounds)
+    return DATE_OR_VALIDITY.findall(question.answer[0].en) + BOUND_ASSIGNEE.findall(grounds)
+
+
 def _wrong(hint, before, name, text, files, *, pages):
     workbench = Workbench()
     reply = workbench.play(name, text, files, SEEDS)
@@ -52,7 +61,8 @@ def _wrong(hint, before, name, text, files, *, pages):
         return f"it has no answer: {reply.problems}"
     if hint.value != new.value or not _is_headline_or_brief_answer(hint.short, new, name, text, files):
         return f"the answer is: {new.answer[0].en}"
-    if hint.differs and new.value == old.value and not before.basis:
+    has_same_details = _list_details(new) == _list_details(old)
+    if hint.differs and new.value == old.value and has_same_details and not before.basis:
         return "the answer is the same"
     if not hint.differs and new.value != old.value and new.answer[0] != old.answer[0] and old.kind != "metric":
         return f"the answer is another: {new.short.en}"

@@ -3,6 +3,7 @@
 import pytest
 from switches import judged
 
+from ipchain.workbench import hints as hints_module
 from ipchain.workbench.hints import HintBuilder
 
 
@@ -13,6 +14,13 @@ def test_each_hint_is_the_answer_of_the_thrown_text(name):
 
     assert [(hint.switch, wrong) for hint, wrong in hints if wrong] == []
     assert any(hint.differs for hint, _ in hints)
+
+
+@pytest.mark.slow
+def test_a_hint_that_invents_a_changed_detail_is_found(monkeypatch):
+    monkeypatch.setattr(hints_module, "describe_changed_details", lambda change_name, *_: change_name)
+
+    assert any(wrong == "the answer is the same" for _, wrong in judged("asia-cut-off"))
 
 
 def test_a_hint_that_did_not_throw_its_switch_is_found(monkeypatch):
