@@ -18,6 +18,7 @@ from ipchain.answers.grounds import cite_sources
 from ipchain.answers.legal_names import ground_clause, name_place, name_with_caveat
 from ipchain.answers.missing_law import explain_missing_facts
 from ipchain.answers.unverified import effect_is_unverified
+from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.run_law import RightChange
 from ipchain.names import OfficeId, PartyId
@@ -49,19 +50,6 @@ BINDING_BY_KEY: Final[dict[str, Binding]] = {
 _CONTRACT_ORDER: Final = attrgetter("contract_on", "position")
 
 _KEYS_ON_NOTICE: Final = frozenset({"assignee-knew", "assignee-unaware", "assignee-free"})
-
-_REASONS_ON_RECORDAL: Final = frozenset(
-    {
-        "not-made-without-entry",
-        "not-against-others-without-entry",
-        "time-to-record-runs",
-        "not-recorded-in-time",
-        "international-entry-ignored",
-        "international-entry-ignored-by-law",
-        "international-entry-ignored-by-declaration",
-    }
-)
-"""Only the law on recordal keeps such a dealing from binding all third parties."""
 
 
 class _Ruling(NamedTuple):
@@ -125,7 +113,7 @@ def _can_be_ranked(run: RunFacts, step: Step, row: EffectShown) -> bool:
         return False  # the office has the dealing from another ledger
     if row.has_effect == "yes":
         return row.reason != "ranks-first"
-    lacks_only_recordal = row.reason in _REASONS_ON_RECORDAL and not effects.may_bind_without_recordal(run, row)
+    lacks_only_recordal = row.reason in REASONS_FOR_LACK_OF_RECORDAL and not effects.may_bind_without_recordal(run, row)
     return lacks_only_recordal and run.get_step_or_entry_outcome(step.id) == "final"
 
 

@@ -16,7 +16,7 @@ from ipchain.scenario.completing.law_points import restrict_to_kind
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EffectShown
 
-_REASONS_FOR_LACK_OF_RECORDAL: Final = frozenset(
+REASONS_FOR_LACK_OF_RECORDAL: Final = frozenset(
     {
         "not-made-without-entry",
         "not-against-others-without-entry",
@@ -27,6 +27,7 @@ _REASONS_FOR_LACK_OF_RECORDAL: Final = frozenset(
         "international-entry-ignored-by-declaration",
     }
 )
+"""Only the law on recordal keeps such a dealing from binding all third parties."""
 
 
 class UsedFact(NamedTuple):
@@ -73,7 +74,7 @@ def _list_facts_of_effect(run: RunFacts, effect: EffectShown) -> Iterator[UsedFa
         yield UsedFact(effect.office, restrict_to_kind(path, kind))
 
     is_entered_elsewhere = effect.recorded_at != effect.office and run.get_step_or_entry_outcome(effect.act) == "final"
-    lacks_recordal = effect.verb in {"assign", "license"} and effect.reason in _REASONS_FOR_LACK_OF_RECORDAL
+    lacks_recordal = effect.verb in {"assign", "license"} and effect.reason in REASONS_FOR_LACK_OF_RECORDAL
     if is_entered_elsewhere and lacks_recordal and _share_a_ledger(run, effect.office, effect.recorded_at):
         yield UsedFact(effect.office, COUNTS_AS_RECORDAL)
 
