@@ -85,15 +85,16 @@ def summarize_comparison(
     scenario = comparison.scenario
     settings = comparison.plan
     bootstrap = BootstrapSettings(scenario.seed, settings.confidence, settings.resamples)
+    metrics = settings.figures if figures is None else figures
+    runs_by_cell = {name: comparison.list_runs(name) for name in comparison.cells}
+
     baseline_variants = dict(baseline) if isinstance(baseline, Mapping) else {}
     baseline_by_cell = comparison.find_baselines(baseline_variants)
-    estimates = estimate_metrics(
-        {name: comparison.list_runs(name) for name in comparison.cells},
-        settings.figures if figures is None else figures,
-        baseline if isinstance(baseline, str) else _choose_main_baseline(comparison, baseline_by_cell),
-        bootstrap,
-        baseline_by_cell or None,
-    )
+    main_baseline = baseline if isinstance(baseline, str) else _choose_main_baseline(comparison, baseline_by_cell)
+    if baseline_by_cell:
+        estimates = estimate_metrics(runs_by_cell, metrics, main_baseline, bootstrap, baseline_by_cell)
+    else:
+        estimates = estimate_metrics(runs_by_cell, metrics, main_baseline, bootstrap)
 
     expectations = {
         expectation.id: expectation for expectation in list_distinct_expectations(comparison.cells.values())
