@@ -2,6 +2,7 @@
 
 import re
 from fractions import Fraction
+from html import unescape
 
 import pytest
 from comparison_story import HOLDING, comparison
@@ -17,9 +18,12 @@ from ipchain.metrics.paired_difference import (
 )
 from ipchain.random_streams import RandomStream
 from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.markdown import format_comparison_markdown
+from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.comparison.terminal import format_comparison_results
 from ipchain.report.comparison.wording import describe_warm_up
+from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
 
 MESSAGES = Compared("messages_per_final", "mean")
@@ -29,7 +33,11 @@ FOUR_CELLS = (*TWO_CELLS, "qqraft+far", "qqpbft+far")
 
 
 def plant(seeds, cells=TWO_CELLS, latency_seeds=None):
-    """Summarize runs in which both metrics triple under PBFT. Only the first `latency_seeds` have a latency."""
+    return summarize_comparison(plant_comparison(seeds, cells, latency_seeds), figures=[MESSAGES, LATENCY])
+
+
+def plant_comparison(seeds, cells, latency_seeds=None):
+    """Build runs in which both metrics triple under PBFT. Only the first `latency_seeds` have a latency."""
     real = comparison(HOLDING, seeds=(1,))
     runs = []
     for run in real.runs:
@@ -37,10 +45,9 @@ def plant(seeds, cells=TWO_CELLS, latency_seeds=None):
             value = str((100 + seed) * (3 if "pbft" in run.cell else 1))
             metrics = (MESSAGES, LATENCY) if seed <= (latency_seeds or seeds) else (MESSAGES,)
             runs.append(replace(run, seed=seed, figures={metric.name: value for metric in metrics}))
-    planted = rebuild_comparison(
+    return rebuild_comparison(
         real.scenario, runs, cells=cells, seeds=range(1, seeds + 1), signatures="ideal", strict=False, ended="completed"
     )
-    return summarize_comparison(planted, figures=[MESSAGES, LATENCY])
 
 
 def print_results(summary, verbose):
@@ -107,6 +114,30 @@ def test_a_significant_difference_is_not_listed_with_one_that_is_not():
 
     assert ("messages" in firm, "latency" in firm) == (True, False)
     assert ("messages" in tentative, "latency" in tentative) == (False, True)
+
+
+@pytest.mark.slow
+def test_where_a_table_and_a_sentence_can_disagree_every_output_names_both_families():
+    planted = plant_comparison(8, FOUR_CELLS)
+    summary = summarize_comparison(planted, figures=[MESSAGES, LATENCY])
+    # The same difference has p = 6 * 2/256 in the table, and 8 * 2/256 in its sentence.
+    table_row = next(row for row in summary.figures[0].differences if row.cell == "qqpbft+near")
+    assert table_row.adjusted_p < 0.05
+    assert "qqpbft instead of" in summary.answer.tentative[0].en
+
+    note = Localizer("en").say("compared.two-families", tables=6, sentences=8)
+    assert note in print_results(summary, verbose=1)
+    assert note not in print_results(summary, verbose=0)
+    assert note in format_comparison_markdown(summary, "").splitlines()
+    for language in ("en", "zh"):
+        page = render_comparison_page(gather_comparison(planted, summary, ""), language)
+        assert Localizer(language).say("compared.two-families", tables=6, sentences=8) in unescape(page.decode())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("seeds", "cells"), [(8, TWO_CELLS), (6, FOUR_CELLS)], ids=["one family", "too few seeds"])
+def test_the_families_are_not_named_where_they_cannot_disagree(seeds, cells):
+    assert "two families" not in format_comparison_markdown(plant(seeds, cells), "")
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ apart (for shares: one percentage point). Any other difference is inconclusive (
 `ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Final, Literal
@@ -88,6 +88,17 @@ class SeedShortfall:
     seeds_needed: int
 
 
+@dataclass(frozen=True, slots=True)
+class HolmFamilies:
+    """The paired tests in each of the two families that Holm's method adjusts, as (metric, cell, baseline).
+
+    `in_tables` are the differences from the baseline, and `in_sentences` the contrasts. With one axis they are equal.
+    """
+
+    in_tables: frozenset[tuple[str, str, str]]
+    in_sentences: frozenset[tuple[str, str, str]]
+
+
 _ContrastKey = tuple[str, str, str]
 """The axis, the variant before, and the variant after."""
 
@@ -137,6 +148,21 @@ def find_seed_shortfall(summary: ComparisonSummary) -> SeedShortfall | None:
     if min_p <= significance_level:
         return None
     return SeedShortfall(seeds, min_p, count_pairs_needed(max(family_sizes), significance_level))
+
+
+def find_holm_families(summary: ComparisonSummary) -> HolmFamilies:
+    """Find the tests over which the tables adjust their p-values, and those over which the sentences do."""
+    table_differences = [(metric.name, difference) for metric in summary.figures for difference in metric.differences]
+    contrast_differences = [(metric_name, difference) for _, metric_name, difference in _list_differences(summary)]
+    return HolmFamilies(_collect_tests(table_differences), _collect_tests(contrast_differences))
+
+
+def _collect_tests(differences: Iterable[tuple[str, DifferenceTold]]) -> frozenset[tuple[str, str, str]]:
+    return frozenset(
+        (metric_name, difference.cell, difference.baseline)
+        for metric_name, difference in differences
+        if difference.p is not None
+    )
 
 
 def _compute_significance_level(summary: ComparisonSummary) -> Fraction:

@@ -3,11 +3,12 @@
 A cell is one combination of the variants that are compared.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
+from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.summary import (
     AnswerTable,
     CellTold,
@@ -18,6 +19,7 @@ from ipchain.report.comparison.summary import (
 )
 from ipchain.report.comparison.wording import (
     describe_check_result,
+    describe_holm_families,
     describe_passing_cells,
     format_difference_row,
     format_estimate_row,
@@ -42,6 +44,9 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.document.markdown import render_markdown
 from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.page.words import Localizer
+from ipchain.sentences.catalogue import ENGLISH
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
@@ -59,14 +64,10 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     if summary.figures:
         yield Heading(f"Means with {100 * summary.confidence:g} % intervals", level=2)
         yield _build_interval_table(summary)
-    for title, sentences in (
-        (say("differences"), answer.list_firm_differences()),
-        (say("tentative-differences"), answer.tentative),
-        ("Limits of these runs", answer.list_further_caveats()),
-    ):
-        if sentences:
-            yield Heading(title, level=2)
-            yield BulletList([sentence.en for sentence in sentences])
+    yield from _build_titled_list(say("differences"), answer.list_firm_differences())
+    yield from _build_titled_list(say("tentative-differences"), answer.tentative)
+    yield Paragraph(describe_holm_families(summary, Localizer(ENGLISH)))
+    yield from _build_titled_list("Limits of these runs", answer.list_further_caveats())
     yield from _build_metric_blocks(summary)
 
     yield Heading("Cells", level=2)
@@ -84,6 +85,12 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     yield BulletList((f"ipchain {origin.ipchain}", *hashes))
 
 
+def _build_titled_list(title: str, sentences: Sequence[LocalizedText]) -> Iterator[Block]:
+    if sentences:
+        yield Heading(title, level=2)
+        yield BulletList([sentence.en for sentence in sentences])
+
+
 def _build_answer_blocks(summary: ComparisonSummary, answer: ComparisonAnswer) -> Iterator[Block]:
     yield SentenceLines([Strong(sentence.en) for sentence in answer.sentences])
     if answer.table:
@@ -93,6 +100,8 @@ def _build_answer_blocks(summary: ComparisonSummary, answer: ComparisonAnswer) -
     verdict = Strong(format_verdict_label(summary.verdict, answer.register)), f": {describe_passing_cells(summary)}."
     left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
     yield SentenceLines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
+    if has_legal_results(summary):
+        yield Paragraph(Localizer(ENGLISH).say("legal-notes.unchecked"))
     yield Paragraph(AuthorText(summary.description))
 
 

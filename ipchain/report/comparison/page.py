@@ -19,9 +19,11 @@ from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.data import ComparisonPageData
+from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.overview import build_answer_columns
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
 from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.comparison.wording import describe_holm_families
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
@@ -78,7 +80,7 @@ def build_comparison_sheet(page_data: ComparisonPageData, language: Language) ->
     overflow_caveats = caveats[:-_MAX_VISIBLE_CAVEATS]
     visible_caveats = caveats[-_MAX_VISIBLE_CAVEATS:]
     difference_blocks = (
-        *_build_difference_blocks(answer, words),
+        *_build_difference_blocks(summary, answer, words),
         *_build_titled_list("comparison.ask-unknown", overflow_caveats, words),
     )
 
@@ -167,6 +169,8 @@ def _list_notes(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
     if summary.strict:
         yield words.say("verdict.strict")
     yield from translate_territorial_note(summary.note, words)
+    if has_legal_results(summary):
+        yield words.say("legal-notes.unchecked")
 
 
 def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGrid:
@@ -191,7 +195,7 @@ def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGr
     return ComparisonGrid("cells", VariantNamer(summary, words).name_options(), headings, rows, note)
 
 
-def _build_difference_blocks(answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
+def _build_difference_blocks(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
     """List the differences that the header does not show. Those that may be chance get a list of their own."""
     differences = [difference for difference in answer.differences if difference not in answer.sentences]
     if differences:
@@ -202,6 +206,8 @@ def _build_difference_blocks(answer: ComparisonAnswer, words: Localizer) -> Iter
     if firm_statements:
         yield BulletList(firm_statements)
     yield from _build_titled_list("comparison.perhaps", tentative_statements, words)
+    if families_note := describe_holm_families(summary, words):
+        yield Paragraph(families_note, "note")
 
 
 def _build_titled_list(title_key: str, items: Sequence[Content], words: Localizer) -> tuple[Block, ...]:

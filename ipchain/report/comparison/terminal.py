@@ -15,6 +15,7 @@ from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, 
 from ipchain.report.comparison.terminal_table import format_answer_table
 from ipchain.report.comparison.wording import (
     describe_check_result,
+    describe_holm_families,
     describe_passing_cells,
     format_difference_row,
     format_estimate_row,
@@ -24,9 +25,11 @@ from ipchain.report.comparison.wording import (
 from ipchain.report.document.blocks import Block, Paragraph, Table
 from ipchain.report.document.terminal import BLANK, Tone, build_labelled_line
 from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.sentences.amounts import format_count
+from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_wall_time
 from ipchain.sentences.sentence import Section
@@ -111,6 +114,8 @@ def _format_differences_and_caveats(summary: ComparisonSummary, *, shows_differe
         further_differences = [text for text in answer.list_firm_differences() if text not in answer.sentences]
         yield from _format_titled_list(f"{say('differences')}:", "", further_differences)
         yield from _format_titled_list(f"{say('tentative-differences')}:", "doubt", answer.tentative)
+        if families_note := describe_holm_families(summary, Localizer(ENGLISH)):
+            yield Paragraph(f"  {families_note}", "faint")
     yield from _format_titled_list(say("not-known"), "doubt", answer.list_further_caveats())
 
 

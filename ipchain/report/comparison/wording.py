@@ -13,6 +13,7 @@ from ipchain.metrics.binomial import format_share_as_percent
 from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
 from ipchain.names import HOUR, MINUTE, SECOND
 from ipchain.report.charts.formatting import format_rounded_amount
+from ipchain.report.comparison.contrasts import find_holm_families, find_seed_shortfall
 from ipchain.report.comparison.summary import (
     CheckInCell,
     CheckTold,
@@ -262,6 +263,14 @@ def _format_p_value(p_value: float | None) -> str:
     if p_value is None:
         return ""
     return "< 0.001" if p_value < 0.001 else f"{p_value:.3f}"
+
+
+def describe_holm_families(summary: ComparisonSummary, words: Localizer) -> str:
+    """Name the two families of tests. Empty if tables and sentences cannot disagree on what is significant."""
+    families = find_holm_families(summary)
+    if families.in_tables == families.in_sentences or find_seed_shortfall(summary):
+        return ""
+    return words.say("compared.two-families", tables=len(families.in_tables), sentences=len(families.in_sentences))
 
 
 def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
