@@ -32,4 +32,4 @@ class NoSuchName(UsageError, KeyError):
 
 
 class DoesNotHold(IpchainError, AssertionError):
-    """A required check failed or was not tested. `Result.assert_holds` raises it, and quotes the report."""
+    """A required check failed or was not tested. `Result.assert_holds` raises it, and names the check first."""

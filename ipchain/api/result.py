@@ -29,6 +29,7 @@ from ipchain.answers.what_changed import WhatChanged
 from ipchain.answers.what_changed import what_changed as compare_answers
 from ipchain.api.arguments import require_matplotlib, require_one_of
 from ipchain.api.errors import DoesNotHold
+from ipchain.api.failure_messages import describe_failure
 from ipchain.api.governance import Governance
 from ipchain.api.ledger import Ledger
 from ipchain.api.metrics import Metrics
@@ -58,7 +59,6 @@ from ipchain.report.folder import prepare_runs_folder, update_latest_link
 from ipchain.report.markdown import (
     EARLY_END_MESSAGES,
     VERDICT_LABELS,
-    describe_check_counts,
     describe_expectations,
     format_verdict,
     list_answer_lines,
@@ -76,15 +76,14 @@ from ipchain.report.run_lookup import find_run_folder
 from ipchain.report.summary import (
     CHECK_VERDICT_BY_FINDING,
     CheckVerdictName,
-    Judged,
     Summary,
     collect_run_inputs,
     summarise,
 )
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.model import Scenario as ScenarioModel
 from ipchain.sentences.catalogue import Language, language_or_english, parse_language
-from ipchain.sentences.visible_text import escape_controls
 from ipchain.trace import Trace
 
 if TYPE_CHECKING:
@@ -175,10 +174,10 @@ def _build_scorecard_rows(data: RunData) -> Iterator[tuple[Value, ...]]:
         yield indicator.stream, short_name, title, value, target, indicator.word, indicator.evidence
 
 
-def assert_that(summary: Summary, reproduce: str) -> None:
+def assert_that(summary: Summary, reproduce: str, scenario: ScenarioModel | None = None) -> None:
     """Raise DoesNotHold, listing the checks that failed or were not tested, unless the run's verdict is `holds`."""
     if summary.verdict != "holds":
-        raise DoesNotHold("\n".join(_describe_failure(summary, reproduce)))
+        raise DoesNotHold(describe_failure(summary, summary.verdict, scenario, reproduce))
 
 
 def result_shown(story: Story | None, summary: Summary) -> Markup:
@@ -213,26 +212,6 @@ def result_shown(story: Story | None, summary: Summary) -> Markup:
         end=Localizer("en", summary.clock).time(end_us),
         simulated=summary.note,
     )
-
-
-def _describe_failure(summary: Summary, reproduce: str) -> Iterator[str]:
-    origin = summary.made_from
-    yield from list_answer_lines(summary)
-    verdict = f"{VERDICT_LABELS[summary.verdict]}: {describe_check_counts(summary)}."
-    yield escape_controls(f"{origin.scenario}, seed {origin.seed}: {verdict}")
-    if summary.ended in EARLY_END_MESSAGES:
-        yield EARLY_END_MESSAGES[summary.ended]
-    for check in summary.checks:
-        if check.needs_attention:
-            yield from _describe_check(check)
-    yield escape_controls(f"Reproduce: {reproduce}")
-
-
-def _describe_check(check: Judged) -> Iterator[str]:
-    severity = " (should)" if check.severity == "should" else ""
-    line = f" (line {check.line})" if check.line else ""
-    yield escape_controls(f"  {VERDICT_LABELS[check.verdict]}{severity}  {check.id}: {check.observed}{line}")
-    yield escape_controls(f"    required: {check.required}")
 
 
 def _format_ask_call(kind: str, value: str, slots: dict[str, str], but_for: tuple[str, ...]) -> str:
@@ -378,11 +357,11 @@ class Result:
         """Assert that every required check was tested and holds, for use in tests.
 
         Raises:
-            DoesNotHold: The verdict is not `holds`. This `AssertionError` lists the failed checks and the command that
-                repeats the run, with the message diagram as a note.
+            DoesNotHold: The verdict is not `holds`. This `AssertionError` begins with the failed check and ends with
+                the command that repeats the run. The message diagram is added as a note.
         """
         try:
-            assert_that(self._summary, self.reproduce)
+            assert_that(self._summary, self.reproduce, self._played.scenario)
         except DoesNotHold as error:
             if self._diagram is not None:
                 error.add_note(self._diagram.text())

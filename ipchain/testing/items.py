@@ -3,9 +3,7 @@
 A check that must hold in only some runs (`runs: at least 1`) needs all runs in one process. Such a file gets an extra
 test, `together`, which runs the whole comparison.
 
-A failure message has at most 25 lines. It begins with what failed, because pytest's short summary and build servers
-show only that line, and ends with the command that repeats the run. The messages that led to a violation follow in a
-section of their own.
+The messages that led to a violation follow the failure message, in a section of their own.
 """
 
 import os
@@ -16,26 +14,24 @@ from typing import Any, Final
 
 import pytest
 
+from ipchain.api.failure_messages import describe_comparison_failure, describe_failure, describe_unmet_should_checks
 from ipchain.errors import IpchainError, NothingToRun
 from ipchain.experiment import runner
 from ipchain.experiment.comparisons import comparison
-from ipchain.experiment.comparisons.tally import Check, find_worst_verdict
+from ipchain.experiment.comparisons.tally import find_worst_verdict
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explain_violation
 from ipchain.experiment.plan import is_stored_input, parse_seeds, select_cells
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.questions import build_short_reply
-from ipchain.report.markdown import EARLY_END_MESSAGES, VERDICT_LABELS, describe_check_counts
 from ipchain.report.provenance import format_command_for_summary
-from ipchain.report.summary import Judged, RunVerdictName, Summary, collect_run_inputs, summarise
+from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import SUFFIX, CodeAccess
 from ipchain.scenario.loader import load, load_cell, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
-from ipchain.scenario.sections.expectations import decides_verdict
-from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.testing.answers import build_answer_properties
 from ipchain.testing.lock import describe_difference, format_update_command
@@ -46,19 +42,6 @@ REGRESSIONS: Final = "regressions"
 """Scenarios in a folder of this name run first."""
 
 MAX_FAILURE_LINES: Final = 25
-_MAX_CHECKS: Final = 4
-"""Each check takes up to five lines, and five more surround them."""
-_MAX_COMPARISON_CHECKS: Final = 20
-
-
-def describe_failure(
-    summary: Summary, verdict: RunVerdictName, path: str, lines: Sequence[str], command: str, shrunk_case: str = ""
-) -> str:
-    """Explain why a run failed. `lines` are those of the scenario file, and `command` reproduces the run.
-
-    `shrunk_case` is the file of a minimal scenario that fails the same check, if there is one.
-    """
-    return "\n".join(_write_failure_lines(summary, verdict, path, lines, command, shrunk_case))
 
 
 def find_shrunk_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
@@ -68,80 +51,6 @@ def find_shrunk_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
             if f"\n# From {scenario}{SUFFIX}, seed " in path.read_text(encoding="utf-8", errors="replace"):
                 return f"{folder.name}/{path.name}"
     return ""
-
-
-def describe_comparison_failure(name: str, verdict: RunVerdictName, unmet: Sequence[Check], command: str) -> str:
-    """Explain why a comparison failed as a whole: in how many runs each of these checks held."""
-    worst_check = next(check for check in unmet if check.verdict == verdict)
-    lines = [escape_controls(f"{worst_check.id} {_FAILURE_PHRASES[verdict]} over all runs of {name}")]
-    for check in unmet[:_MAX_COMPARISON_CHECKS]:
-        held_count = sum(len(cell.passed_seeds) for cell in check.cells)
-        tested_count = sum(cell.tested_count for cell in check.cells)
-        label = _VERDICT_LABELS[check.verdict]
-        lines.append(
-            escape_controls(f"  {label}  {check.id}: held in {held_count} of {tested_count} runs that tested it")
-        )
-    if len(unmet) > _MAX_COMPARISON_CHECKS:
-        lines.append(f"  ... and {len(unmet) - _MAX_COMPARISON_CHECKS} more")
-    return "\n".join([*lines, escape_controls(f"Reproduce: {command}")])
-
-
-def describe_unmet_should_checks(summary: Summary) -> Iterator[str]:
-    """Yield a sentence for each `should` check that failed or was not tested."""
-    for check in summary.checks:
-        if check.severity == "should" and check.needs_attention:
-            yield escape_controls(f"{_VERDICT_LABELS[check.verdict]} (should)  {check.id}: {check.observed}")
-
-
-_VERDICT_LABELS: Final = {verdict: label.lower() for verdict, label in VERDICT_LABELS.items()}
-_FAILURE_PHRASES: Final = {"does-not-hold": "does not hold", "not-tested": "was not tested"}
-
-
-def _write_failure_lines(
-    summary: Summary, verdict: RunVerdictName, path: str, lines: Sequence[str], command: str, shrunk_case: str
-) -> Iterator[str]:
-    origin = summary.made_from
-    cell = f", {'+'.join(origin.cell.values())}" if origin.cell else ""
-    unmet = [check for check in summary.checks if check.needs_attention]
-    unmet.sort(key=lambda check: (not _is_required(check, summary), check.verdict != "does-not-hold"))
-
-    yield escape_controls(_describe_main_cause(summary, unmet))
-    ended = f". {EARLY_END_MESSAGES[summary.ended]}" if summary.ended in EARLY_END_MESSAGES else ""
-    yield escape_controls(
-        f"{origin.scenario}{cell}, seed {origin.seed}: "
-        f"{_VERDICT_LABELS[verdict]}, {describe_check_counts(summary)}{ended}"
-    )
-    for check in unmet[:_MAX_CHECKS]:
-        yield from _write_check_lines(check, path, lines)
-    if len(unmet) > _MAX_CHECKS:
-        yield f"  ... and {len(unmet) - _MAX_CHECKS} more"
-    shrunk_note = f"; smallest case: {shrunk_case}" if shrunk_case else ""
-    yield escape_controls(f"ipchain {origin.ipchain}, {origin.transport}, trace {summary.trace_sha256}{shrunk_note}")
-    yield escape_controls(f"Reproduce: {command}")
-
-
-def _is_required(check: Judged, summary: Summary) -> bool:
-    return decides_verdict(check.severity, strict=summary.strict)
-
-
-def _describe_main_cause(summary: Summary, unmet: Sequence[Judged]) -> str:
-    """Name the first required check that is unmet, or else say why the run as a whole proves nothing."""
-    for check in unmet:
-        if _is_required(check, summary):
-            return f"{check.id} {_FAILURE_PHRASES[check.verdict]}: {check.observed}"
-    errors = (alert.message for alert in find_run_alerts(summary) if alert.is_error)
-    return next(errors, "The run is incomplete.")
-
-
-def _write_check_lines(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
-    wish = " (should)" if check.severity == "should" else ""
-    yield escape_controls(f"  {_VERDICT_LABELS[check.verdict]}{wish}  {check.id}")
-    yield escape_controls(f"    required: {check.required}")
-    yield escape_controls(f"    observed: {check.observed}")
-    if check.first_bad_us is not None:
-        yield f"    first at {format_run_time(check.first_bad_us)}"
-    if 0 < check.line <= len(lines):
-        yield escape_controls(f"    {path}:{check.line} > {lines[check.line - 1].strip()}")
 
 
 _PYTEST_MARKS: Final = frozenset(
@@ -249,14 +158,13 @@ class RunItem(_ScenarioItem):
             *(("alert", alert.message) for alert in find_run_alerts(summary, "--ipchain-strict") if not alert.is_error),
             *build_answer_properties(summary.answer),
         ]
-        lines = result.scenario.source.decode(errors="replace").splitlines()
         command = format_command_for_summary(summary, self.scenario.path)
         if verdict != "holds":
             broken = [check.id for check in summary.checks if check.verdict == "does-not-hold"]
             smallest = find_shrunk_case(self.config.rootpath / REGRESSIONS, self.scenario.name, broken)
             if diagram := explain_violation(result):
                 self.add_report_section("call", "messages", diagram.text())
-            self.fail(verdict, describe_failure(summary, verdict, self.scenario.path, lines, command, smallest))
+            self.fail(verdict, describe_failure(summary, verdict, self.scenario, command, smallest))
         if self.config.getoption("ipchain_lock"):
             update_command = format_update_command(self.config)
             if mismatch := describe_difference(self.config.rootpath, self.nodeid, summary.trace_sha256, update_command):

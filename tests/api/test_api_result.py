@@ -36,7 +36,7 @@ def test_a_run_that_holds_says_so():
 
 
 @pytest.mark.slow
-def test_a_run_that_does_not_hold_raises_the_sentences_of_the_report():
+def test_a_run_that_does_not_hold_raises_the_failed_check_first():
     r = failing()
 
     assert (r.verdict, r.ok) == ("does-not-hold", False)
@@ -44,12 +44,12 @@ def test_a_run_that_does_not_hold_raises_the_sentences_of_the_report():
         r.assert_holds()
     lines = str(told.value).splitlines()
     broken = next(check for check in r.expectations if check["verdict"] == "does-not-hold")
-    assert lines[0] == r.answer.text()
-    assert lines[1].startswith(f"Because: {r.answer.law.en}")
-    assert lines[2 + len(r.answer.remarks)].startswith(
-        "healthy, seed 1: DOES NOT HOLD: " + wording("terminal.expectations-hold", count=6, total=7)
+    assert lines[0] == f"{broken['id']} does not hold: {broken['observed']}"
+    assert lines[1].startswith(
+        "healthy, seed 1: does not hold, " + wording("terminal.expectations-hold", count=6, total=7)
     )
-    assert f"  DOES NOT HOLD  {broken['id']}: {broken['observed']} (line {broken['line']})" in lines
+    assert f"  does not hold  {broken['id']}" in lines
+    assert f"basics/healthy:{broken['line']} > " in str(told.value)
     assert f"    required: {broken['required']}" in lines
     assert lines[-1] == f"Reproduce: {r.reproduce}"
     assert "--set 'expect.sale-goes-through.within=1 ms'" in r.reproduce
@@ -64,7 +64,7 @@ def test_what_was_not_tested_never_holds(tmp_path):
     r = ipchain.run(small(tmp_path, NOT_TESTED))
 
     assert (r.verdict, r.ok) == ("not-tested", False)
-    with pytest.raises(DoesNotHold, match="NOT TESTED  fast"):
+    with pytest.raises(DoesNotHold, match=r"^fast was not tested: "):
         r.assert_holds()
 
 

@@ -392,4 +392,6 @@ def test_an_unexpected_fork_names_the_option_that_fails_it(tests, pytester):
 def test_the_fixture_follows_the_strict_option(tests, pytester):
     pytester.makepyfile(test_own="def test_fork(ipchain_run): ipchain_run('fork.ipchain.yaml').assert_holds()")
     tests("test_own.py", fork=FORK).assert_outcomes(passed=1)
-    tests("test_own.py", "--ipchain-strict").assert_outcomes(failed=1)
+    strict = tests("test_own.py", "--ipchain-strict")
+    strict.assert_outcomes(failed=1)
+    assert re.search(r"DoesNotHold: [a-z-]+ does not hold: ", strict.stdout.str())
