@@ -38,6 +38,11 @@ _COLUMNS: Final = 120
 _MIN_TEXT_WIDTH: Final = 60
 
 
+def format_seconds(at_us: Micros) -> str:
+    """Format a time as seconds, to the millisecond."""
+    return f"{at_us // SECOND}.{at_us % SECOND // 1000:03}"
+
+
 class Row(Struct, frozen=True):
     """A message with its fate at each office, or an event. `at_us` is None in a counterexample without a clock."""
 
@@ -50,7 +55,7 @@ class Row(Struct, frozen=True):
     @property
     def time(self) -> str:
         """Seconds, to the millisecond."""
-        return "" if self.at_us is None else f"{self.at_us // SECOND}.{self.at_us % SECOND // 1000:03}"
+        return "" if self.at_us is None else format_seconds(self.at_us)
 
     @property
     def arrows(self) -> list[tuple[int, int]]:

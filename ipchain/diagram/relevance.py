@@ -4,7 +4,7 @@ No protocol is known here. A message's height is taken from the batch that it ca
 or from the batch in the message that it answers.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from enum import IntEnum
 from itertools import chain
 from typing import Final
@@ -101,7 +101,7 @@ class HeightAtStake:
         named_heights = next(filter(None, map(find_named_heights, carriers)), {height})
         self._offset = 0 if self._includes_any(named_heights) else max(named_heights) - height
 
-        self._faults = _find_faults_with_rows(events, self.start_position)
+        self._faults = find_faults_with_rows(events, self.start_position)
 
     def may_cause(self, send: SentMessage) -> bool:
         """Return False for a message of earlier heights, and for an entry on its way to the mempool."""
@@ -142,19 +142,9 @@ class HeightAtStake:
 
     def rank_event(self, event: DiagramEvent) -> RowRank | None:
         """Rank an event. None means that it is omitted."""
-        match event.content:
-            case BlockCommitted() | QuorumReached() if self._includes(event.content.height):
-                return RowRank.AT_STAKE if isinstance(event.content, BlockCommitted) else RowRank.CONTEXT
-            case FaultBegan() | FaultEnded() if event.content.fault in self._faults:
-                return RowRank.CONTEXT
-            case _ if event.position < self.start_position:
-                return None
-            case OfficeStarted() if event.content.again:
-                return RowRank.AT_STAKE
-            case LeaderChosen() | OfficePaused() | OfficeResumed():
-                return RowRank.CONTEXT
-            case _:
-                return RowRank.AT_STAKE if isinstance(event.content, _DISRUPTIONS) else None
+        if isinstance(event.content, BlockCommitted | QuorumReached) and self._includes(event.content.height):
+            return RowRank.AT_STAKE if isinstance(event.content, BlockCommitted) else RowRank.CONTEXT
+        return rank_background_event(event, self._faults, self.start_position)
 
     def find_digests(self, send: SentMessage) -> tuple[set[bytes], set[bytes]]:
         """Return the digests of the batches that a message carries, and the other digests in it."""
@@ -194,7 +184,25 @@ class HeightAtStake:
         return {self._height} if batches & self.batch_digests else set()
 
 
-def _find_faults_with_rows(events: Sequence[DiagramEvent], since: int) -> set[str]:
+def rank_background_event(event: DiagramEvent, faults: Collection[str], since: int) -> RowRank | None:
+    """Rank the start or end of these faults, or a change in an office's state from the position `since` on.
+
+    None means that the event is omitted.
+    """
+    match event.content:
+        case FaultBegan() | FaultEnded() if event.content.fault in faults:
+            return RowRank.CONTEXT
+        case _ if event.position < since:
+            return None
+        case OfficeStarted() if event.content.again:
+            return RowRank.AT_STAKE
+        case LeaderChosen() | OfficePaused() | OfficeResumed():
+            return RowRank.CONTEXT
+        case _:
+            return RowRank.AT_STAKE if isinstance(event.content, _DISRUPTIONS) else None
+
+
+def find_faults_with_rows(events: Sequence[DiagramEvent], since: int) -> set[str]:
     """Return the partitions and Byzantine faults that had not ended before the position `since`."""
     begun, ended = set(), set()
     for event in events:

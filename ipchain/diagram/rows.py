@@ -59,7 +59,7 @@ def build_diagram(
     drafts = sorted(writer.write_rows(), key=lambda draft: draft.position)
     notes: list[str] = []
     if has_clock:
-        drafts, notes = _fit_on_two_screens(drafts, recording)
+        drafts, notes = _fit_on_two_screens(drafts, recording, selection)
 
     lanes = _choose_lanes(drafts, offices, selection.lagging_offices)
     offices_without_lane = len(offices) - len(lanes)
@@ -87,7 +87,9 @@ def localize_printable(sentence: str) -> LocalizedText:
     return in_every_language(lambda language: printable(translate(sentence, language)))
 
 
-def _fit_on_two_screens(drafts: list[DraftRow], recording: MessageRecording) -> tuple[list[DraftRow], list[str]]:
+def _fit_on_two_screens(
+    drafts: list[DraftRow], recording: MessageRecording, selection: DiagramSelection
+) -> tuple[list[DraftRow], list[str]]:
     """Return the rows that fit, and the notes that tell the reader what was omitted."""
     if sum(draft.line_count for draft in drafts) > _MAX_LINES_WITH_ASIDES:
         drafts = [draft for draft in drafts if draft.rank < RowRank.ASIDE]
@@ -96,7 +98,8 @@ def _fit_on_two_screens(drafts: list[DraftRow], recording: MessageRecording) -> 
     fitting = _keep_most_important(drafts)
 
     drawn_copies = {copy for draft in fitting for copy in draft.deliveries if not _is_withheld(copy.send)}
-    notes: list[str] = [diagram_sentence("left-out", shown=len(drawn_copies), sent=recording.delivery_count)]
+    omissions_key = "left-out-election" if selection.leader_wait else "left-out"
+    notes: list[str] = [diagram_sentence(omissions_key, shown=len(drawn_copies), sent=recording.delivery_count)]
     if any(len(draft.senders) > 1 for draft in fitting):
         notes.append(diagram_sentence("merged"))
     if len(fitting) < len(drafts):

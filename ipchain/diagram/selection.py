@@ -16,16 +16,25 @@ from typing import Final
 
 from ipchain.adversary.forger import find_claimed_batch
 from ipchain.diagram.fields import NIL
-from ipchain.diagram.recording import DiagramEvent, HandledInput, MessageDelivery, SentMessage
-from ipchain.diagram.relevance import HeightAtStake, RowRank, find_named_heights, find_round
+from ipchain.diagram.model import diagram_sentence
+from ipchain.diagram.recording import DiagramEvent, HandledInput, MessageDelivery, SentMessage, unwrap_message
+from ipchain.diagram.relevance import (
+    HeightAtStake,
+    RowRank,
+    find_faults_with_rows,
+    find_named_heights,
+    find_round,
+    rank_background_event,
+)
 from ipchain.encoding import encode
-from ipchain.names import Height, OfficeId
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.messages import Relay
 from ipchain.trace import (
     BlockCommitted,
     LeaderChosen,
     OfficeStarted,
     OfficeStopped,
+    SteppedDown,
     VoteCast,
 )
 from ipchain.trace.events import CopyAsked, CopyConfirmed, PeersAwaited
@@ -49,6 +58,18 @@ class SelectedEntry:
 
 
 @dataclass(frozen=True, slots=True)
+class LeaderWait:
+    """The period in which a check waited for a leader: until one was in place or, if none came, until it gave up.
+
+    `deadline_us` is None if the check has no time limit.
+    """
+
+    start_us: Micros
+    end_us: Micros
+    deadline_us: Micros | None
+
+
+@dataclass(frozen=True, slots=True)
 class DiagramSelection:
     """The selected entries, the violation's causal past, and the height at stake if it is known."""
 
@@ -57,6 +78,8 @@ class DiagramSelection:
     height: Height | None
     lagging_offices: tuple[OfficeId, ...] = ()
     """In a standstill, the offices that lack the block at `height`."""
+    leader_wait: LeaderWait | None = None
+    """The period that is shown, if the check waited for a leader."""
 
 
 def select_causes(entries: Entries, violation: Sequence[DiagramEvent]) -> DiagramSelection:
@@ -155,6 +178,52 @@ def select_standstill(entries: Entries, offices: Sequence[OfficeId]) -> DiagramS
     _focus_on(selected, waiting)
     past = _include_everything(entries)
     return DiagramSelection(_drop_repeats(_drop_ineffective_forgeries(selected), past), past, height, waiting)
+
+
+def select_election(entries: Entries, wait: LeaderWait) -> DiagramSelection:
+    """Select what explains a wait for a leader, from entries that end with it.
+
+    These are the messages that directly caused an election, and of the others the first of each kind in each round.
+    """
+    period = [entry for entry in entries if entry.at_us >= wait.start_us]
+    start_position = period[0].position if period else entries[-1].position + 1
+    events = [entry for entry in entries if isinstance(entry, DiagramEvent)]
+    faults = find_faults_with_rows(events, start_position)
+
+    selected = []
+    direct_causes: set[MessageDelivery] = set()
+    for event in events:
+        if event.position >= start_position and isinstance(event.content, LeaderChosen | SteppedDown):
+            selected.append(_choose(event, RowRank.AT_STAKE))
+            direct_causes.update(_follow_direct_causes(event.step))
+        elif (rank := rank_background_event(event, faults, start_position)) is not None:
+            selected.append(_choose(event, rank))
+
+    seen_kinds = set()
+    for send in period:
+        if not isinstance(send, SentMessage) or isinstance(send.message, Relay):
+            continue
+        losses = tuple(copy.is_lost for copy in send.deliveries)
+        kind = (type(unwrap_message(send.message)), find_round(send), _list_participants(send), losses)
+        if kind not in seen_kinds or not direct_causes.isdisjoint(send.deliveries):
+            selected.append(_choose(send, RowRank.AT_STAKE))
+        seen_kinds.add(kind)
+
+    if wait.deadline_us is not None:
+        selected.append(_choose(_build_deadline_event(entries, wait.deadline_us), RowRank.VIOLATION))
+    selected.sort(key=lambda chosen: chosen.entry.position)
+    past = _include_everything(entries)
+    return DiagramSelection(_drop_repeats(selected, past), past, None, leader_wait=wait)
+
+
+def _build_deadline_event(entries: Entries, deadline_us: Micros) -> DiagramEvent:
+    """Build an event for a check's deadline, which the trace lacks. It follows all that happened until then."""
+    sends = [entry for entry in entries if isinstance(entry, SentMessage)]
+    reads = [copy.handled_in for send in sends for copy in send.deliveries if copy.handled_in]
+    history: list[SentMessage | DiagramEvent | HandledInput] = [*entries, *reads]
+    position = max((item.position for item in history if item.at_us <= deadline_us), default=0)
+    text = diagram_sentence("leader-deadline")
+    return DiagramEvent(position, deadline_us, None, text, HandledInput(position, deadline_us))
 
 
 def select_all_steps(entries: Entries, *, is_broken: bool) -> DiagramSelection:
