@@ -81,12 +81,10 @@ def describe_required_consents(run: RunFacts, step: Step) -> Iterator[Sentence]:
 def _group_parties_by_role(right: Right, on: date) -> dict[str, set[PartyId]]:
     """Group those whose consent a dealing may need, by their key under `consent` in the office files."""
     owners = {token.owner for token in right.title.tokens}
-    interests = right.list_active_interests(on)
-    return {
-        "co_owners": owners if len(owners) > 1 else set(),
-        "pledgees": {interest.holder for interest in interests if interest.sort == "pledge"},
-        "licensees": {licence.licensee for licence in list_running_licences(right.licences, on)},
-    }
+    co_owners = owners if len(owners) > 1 else set()
+    pledgees = {interest.holder for interest in right.list_active_interests(on) if interest.sort == "pledge"}
+    licensees = {licence.licensee for licence in list_running_licences(right.licences, on)}
+    return {"co_owners": co_owners, "pledgees": pledgees, "licensees": licensees}
 
 
 def describe_restoration(run: RunFacts, step: Step, *, only_priority: bool = False) -> Iterator[Sentence]:

@@ -453,15 +453,12 @@ def _judge_race_notice_recorded(
     if time_limit.value is None:
         return _build_effect_without_time_limit(time_limit, citation)
     assert dealing.entered_on is not None, dealing
-    is_in_time = dealing.entered_on <= add_term(dealing.contract_on, time_limit.value)
-    return LegalEffect(
-        Effect.RACE_NOTICE,
-        "yes",
-        dealing.contract_on if is_in_time else dealing.entered_on,
-        "recorded-in-time" if is_in_time else "recorded-late",
-        (("term", _format_value(time_limit.value)),),
-        (citation, *cite_rule(time_limit)),
-    )
+
+    facts = (("term", _format_value(time_limit.value)),)
+    grounds = (citation, *cite_rule(time_limit))
+    if dealing.entered_on <= add_term(dealing.contract_on, time_limit.value):
+        return LegalEffect(Effect.RACE_NOTICE, "yes", dealing.contract_on, "recorded-in-time", facts, grounds)
+    return LegalEffect(Effect.RACE_NOTICE, "yes", dealing.entered_on, "recorded-late", facts, grounds)
 
 
 def _judge_race_notice_unrecorded(
@@ -470,16 +467,12 @@ def _judge_race_notice_unrecorded(
     time_limit = find_rule(profile, dealing.kind, RECORD_WITHIN)
     if time_limit.value is None:
         return _build_effect_without_time_limit(time_limit, citation)
-    can_still_record = today <= add_term(dealing.contract_on, time_limit.value)
-    return LegalEffect(
-        Effect.RACE_NOTICE,
-        "unknown" if can_still_record else "no",
-        None,
-        "time-to-record-runs" if can_still_record else "not-recorded-in-time",
-        (("term", _format_value(time_limit.value)),),
-        (citation, *cite_rule(time_limit)),
-        "" if can_still_record else "between-parties",
-    )
+
+    facts = (("term", _format_value(time_limit.value)),)
+    grounds = (citation, *cite_rule(time_limit))
+    if today <= add_term(dealing.contract_on, time_limit.value):
+        return LegalEffect(Effect.RACE_NOTICE, "unknown", None, "time-to-record-runs", facts, grounds)
+    return LegalEffect(Effect.RACE_NOTICE, "no", None, "not-recorded-in-time", facts, grounds, "between-parties")
 
 
 def _build_effect_without_time_limit(time_limit: Rule, citation: CitedFact) -> LegalEffect:

@@ -455,7 +455,7 @@ def find_missing_for_survival(
 
 def _limit_by_head_licence(dealing: Dealing, act: RecordedAct, action: License, heads: _HeadLicences) -> Dealing:
     """Limit a sub-licence to the effect of its licensor's best licence, which may be recorded in several registers."""
-    if not act.owners or any(party == action.licensor for party, _, _ in act.owners):
+    if _is_granted_by_owner(act, action):
         return dealing
     effects = [
         effect
@@ -550,14 +550,9 @@ def _walk_divisions(right: Right, rights: Mapping[RightId, Right]) -> Iterator[R
 def build_requested_licence(act: RecordedAct, request: License, right: Right) -> Licence:
     """Build the licence that a refused entry asked to record. It may still be valid in law."""
     length = (request.term_years, request.term_months, request.term_days)
-    until = add_term(act.executed_on, Term(*length)) if any(length) and is_term(*length) else None
-    is_from_owner = not act.owners or any(party == request.licensor for party, _, _ in act.owners)
-    heads = (
-        head
-        for head in (() if is_from_owner else right.licences)
-        if head.licensee == request.licensor and head.may_sublicense and head.is_running_on(act.executed_on)
-    )
-    head = next(heads, None)
+    has_term = any(length) and is_term(*length)
+    until = add_term(act.executed_on, Term(*length)) if has_term else None
+    head = _find_head_licence(act, request, right)
     return Licence(
         number=0,
         office=act.register,
@@ -572,6 +567,22 @@ def build_requested_licence(act: RecordedAct, request: License, right: Right) ->
         goods=request.part_of,
         contract_territory=request.territory if act.licensed_offices else (),
     )
+
+
+def _find_head_licence(act: RecordedAct, request: License, right: Right) -> Licence | None:
+    """Find the licence under which the licensor may sub-license. None if it has none, or is an owner."""
+    if _is_granted_by_owner(act, request):
+        return None
+    for licence in right.licences:
+        permits_sublicence = licence.licensee == request.licensor and licence.may_sublicense
+        if permits_sublicence and licence.is_running_on(act.executed_on):
+            return licence
+    return None
+
+
+def _is_granted_by_owner(act: RecordedAct, request: License) -> bool:
+    """Return whether the licensor was an owner. It counts as one if the act names no owners."""
+    return not act.owners or any(party == request.licensor for party, _, _ in act.owners)
 
 
 def _list_conflicts(licence: Licence | None, right: Right, references: Mapping[Digest, str]) -> tuple[str, ...]:
