@@ -21,14 +21,15 @@ from ipchain.answers.legal_names import (
     name_with_caveat,
 )
 from ipchain.answers.unverified import effect_is_unverified
+from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights.calendar import add_term, day_before
 from ipchain.rights.dealing_law import UNRECORDABLE_BINDS, find_rule
-from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing
+from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing, is_effective_though_unrecordable
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading.figures import format_legal_term
-from ipchain.scenario.sections.steps import Assign, Step
+from ipchain.scenario.sections.steps import Assign, License, Step
 from ipchain.scenario.yaml.values import parse_legal_term
 from ipchain.sentences.amounts import translate_units
 from ipchain.sentences.citation import cite_fact
@@ -101,15 +102,15 @@ def explain_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iter
 
     Offices with the same reason share a clause. The act is named in full if its `step` is given.
     """
-    groups: dict[tuple[str, object], list[EffectShown]] = {}
+    groups: dict[tuple[str, str, object], list[EffectShown]] = {}
     for row in sorted(rows, key=lambda row: (row.has_effect == "yes", row.reason != "not-made-without-entry")):
-        groups.setdefault((row.reason, row.facts), []).append(row)
+        groups.setdefault((row.reason, _find_special_wording(run, row), row.facts), []).append(row)
 
-    for group in groups.values():
+    for (reason, special_key, _), group in groups.items():
         facts = {name: _format_fact(run, name, text) for name, text in group[0].facts}
-        clause = _describe_reason(
-            run,
-            group[0],
+        section = ground_clause if special_key else _REASONS
+        clause = section(
+            special_key or reason,
             act=run.names.act(step) if step else name_act_briefly(run, group[0]),
             offices=run.names.offices(row.office for row in group),
             places=_name_jurisdictions(run, name_place, group),
@@ -144,12 +145,19 @@ def add_sources(run: RunFacts, clause: Sentence, citations: Mapping[OfficeId, Se
     return answer_clause("by-sources", clause=clause, sources=join_clauses(sources))
 
 
-def _describe_reason(run: RunFacts, row: EffectShown, **facts: object) -> Sentence:
-    """Word the reason of an effect. A court's order or a succession has no contract by which it could take effect."""
+def _find_special_wording(run: RunFacts, row: EffectShown) -> str:
+    """Find the key of the ground that replaces the general sentence of the row's reason. Empty if that one fits."""
+    if is_effective_though_unrecordable(row.reason, (path for path, *_ in row.grounds)):
+        return "unrecordable"
+
     act = run.steps[row.act].act if row.act in run.steps else None
-    if row.reason == "by-contract" and isinstance(act, Assign) and (act.ordered or act.inherited):
-        return ground_clause("without-recordal", **facts)
-    return _REASONS(row.reason, **facts)
+    if not isinstance(act, Assign):
+        return ""
+    if row.reason == "by-contract" and (act.ordered or act.inherited):  # there is no contract
+        return "without-recordal"
+    if row.reason == "not-against-others-without-entry" and row.validity == "between-parties":
+        return "title-passed"
+    return ""
 
 
 def _add_timely_recordal(run: RunFacts, clause: Sentence, row: EffectShown) -> Sentence:
@@ -187,6 +195,34 @@ def explain_recordal_elsewhere(run: RunFacts, row: EffectShown) -> Iterator[Sent
     if lacks_recordal and row.recorded_at != row.office and run.get_step_or_entry_outcome(row.act) == "final":
         offices = {"other": run.names.office(row.recorded_at), "office": run.names.office(row.office)}
         yield ground_clause("recorded-elsewhere", **offices)
+
+
+def explain_recordal_by_other_step(run: RunFacts, step: Step, rows: _Rows) -> Iterator[Sentence]:
+    """Point to the step that had a like licence recorded where this one lacks recordal. Each is judged separately."""
+    unrecorded_offices = {row.office for row in rows if row.reason in REASONS_FOR_LACK_OF_RECORDAL}
+    like_steps = (other for other in run.list_steps_on(step.right) if _is_like_licence(step, other))
+    groups: dict[tuple[str, OfficeId, str], list[EffectShown]] = {}
+    for other in like_steps:
+        for row in run.legal_effects.get(other.id, ()):
+            if row.office in unrecorded_offices and row.has_effect == "yes" and row.entered_on:
+                groups.setdefault((other.id, row.recorded_at, row.entered_on), []).append(row)
+
+    for (step_id, office, entered_on), group in groups.items():
+        yield ground_clause(
+            "recorded-by-other-step",
+            office=run.names.office(office),
+            day=format_date(date.fromisoformat(entered_on)),
+            places=_name_jurisdictions(run, name_place, group),
+            step=step_id,
+        )
+
+
+def _is_like_licence(step: Step, other: Step) -> bool:
+    """Return whether two steps grant licences between the same parties, and both or neither are exclusive."""
+    first, second = step.act, other.act
+    if other.id == step.id or not isinstance(first, License) or not isinstance(second, License):
+        return False
+    return (first.licensor, first.licensee, first.exclusive) == (second.licensor, second.licensee, second.exclusive)
 
 
 def limit_to_licensed_states(run: RunFacts, name: Sentence, row: EffectShown) -> Sentence:

@@ -60,7 +60,8 @@ _ON_OWNERSHIP: Final = _LEGAL_OWNERS | {"in-place-of-wipo"}
 def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, ...]:
     """Choose the positions of the grounds that are shown first.
 
-    A refused rival dealing is among them for an owner, and so is whether a licence or pledge binds a later assignee.
+    A refused rival dealing is among them for an owner. So are a licence's recordal by another step, and whether a
+    licence or pledge binds a later assignee.
     """
     positions = [
         position
@@ -70,6 +71,8 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     if question.kind == "owner":
         refusals = (position for position, ground in enumerate(reply.grounds) if _is_refused_assignment(ground))
         positions += islice(refusals, 1)
+    pointers = (position for position, ground in enumerate(reply.grounds) if ground.key == "recorded-by-other-step")
+    positions += islice(pointers, _MAX_MAIN_GROUNDS)
     on_assignees = (position for position, ground in enumerate(reply.grounds) if list_assignee_clauses((ground,)))
     positions += islice(on_assignees, _MAX_MAIN_GROUNDS)
     return tuple(sorted(set(positions)))

@@ -65,6 +65,11 @@ class _Ruling(NamedTuple):
         """Whether the assignee is free although the dealing now binds third parties, because it was recorded late."""
         return self.key in {"assignee-unaware", "assignee-not-bound"} and self.row.has_effect == "yes"
 
+    @property
+    def binds_without_recordal(self) -> bool:
+        """Whether the assignee is bound as an exception: the dealing does not bind third parties in general."""
+        return self.key in {"assignee-knew", "assignee-heir"} and self.row.has_effect != "yes"
+
 
 def explain_later_assignees(run: RunFacts, step: Step, rows: Sequence[EffectShown]) -> Iterator[Sentence]:
     """Say whether a licence or pledge binds each later assignee at the offices of `rows`, which are its effects."""
@@ -90,11 +95,12 @@ def explain_later_assignees(run: RunFacts, step: Step, rows: Sequence[EffectShow
         deals = [_build_deal(run, own, positions) for own in assignment_rows if _may_have_passed_title(run, own)]
         rulings += _judge_assignees(run, row, deals, positions)
 
-    groups: dict[tuple[str, PartyId, bool], list[_Ruling]] = {}
+    groups: dict[tuple[str, PartyId, bool, bool], list[_Ruling]] = {}
     for key in BINDING_BY_KEY:
         for ruling in rulings:
             if ruling.key == key:
-                groups.setdefault((key, ruling.assignee, ruling.predates_recordal), []).append(ruling)
+                wording = (key, ruling.assignee, ruling.predates_recordal, ruling.binds_without_recordal)
+                groups.setdefault(wording, []).append(ruling)
     for group in groups.values():
         yield _describe_rulings(run, step, group)
     yield from explain_missing_facts(run, merge_missing_facts(*(ruling.missing_facts for ruling in rulings)))
@@ -351,6 +357,7 @@ def _describe_rulings(run: RunFacts, step: Step, rulings: Sequence[_Ruling]) -> 
         key,
         places=join_with_and(places),
         dealing=effects.name_act_briefly(run, rows[0]),
+        nevertheless=ground_clause("nevertheless") if rulings[0].binds_without_recordal else "",
         party=run.names.party(rulings[0].assignee),
         step=step.id,
         offices=tuple(row.office for row in rows),

@@ -782,6 +782,7 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
     )
     if at_office and not refusals:
         effect_grounds += tuple(effects.explain_recordal_elsewhere(run, office_effects[0]))
+    effect_grounds += tuple(effects.explain_recordal_by_other_step(run, step, office_effects))
     effect_grounds += tuple(later_assignees.explain_later_assignees(run, step, office_effects))
     is_decided_by_law = any(
         effect.has_effect == "yes" or effect.reason in _REASONS_BEFORE_REFUSAL for effect in office_effects

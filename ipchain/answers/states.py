@@ -8,6 +8,7 @@ from datetime import date
 from typing import NamedTuple
 
 from ipchain.answers.effects import describe_ineffective_licence
+from ipchain.answers.legal_names import ground_clause
 from ipchain.answers.unverified import state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
@@ -122,6 +123,8 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
         if licence.exclusive and right.is_in_force(licence, run.end_date)
     }
     clause = _name_licensees(run, right_id, parties, [party for party in parties if party in exclusive_parties])
+    if parties:  # the clause stands among the grounds of ownership, but is none
+        clause = ground_clause("ownership-unaffected", clause=clause)
 
     steps = [step for right in family for step in run.list_steps_on(right.id)]
     caveats = list(_describe_ineffective_licences(run, steps, parties))

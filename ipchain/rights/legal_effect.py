@@ -11,7 +11,7 @@ Sources: nodes/offices/*.yaml.
 Not here: which acts concern an office (`recorded_dealings`), and whether an entry is allowed (`judge`).
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from enum import Enum
 from typing import Final, Literal
@@ -311,6 +311,15 @@ def classify_standing(has_effect: str, reason: str) -> Standing:
     if has_effect == "yes":
         return "in-effect"
     return "ended" if reason in END_REASONS else "no-effect"
+
+
+def is_effective_though_unrecordable(reason: str, ground_paths: Iterable[str]) -> bool:
+    """Return whether an effect by contract is that of a licence of a type that the office does not record.
+
+    Only the dealing's own rule counts. It precedes the grounds that a head licence adds.
+    """
+    own_rule = next((path for path in ground_paths if path != IB_LICENCE_EFFECT), "")
+    return reason == "by-contract" and own_rule.endswith(".unrecordable_binds")
 
 
 def _find_effect_by_route(dealing: Dealing, profile: LegalProfile, route: RecordalRoute, today: date) -> LegalEffect:

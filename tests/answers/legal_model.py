@@ -672,6 +672,8 @@ def binds_assignee(claim):
         may_be_unprotected = may_be_unrecorded and not had_notice and not is_heir
         is_open = is_resale or len(sales) > 1 or rule == "none"
         is_settled_by_notice = notice_counts and (had_notice or rule == "third_party") and not is_dated
+        if claim.facts["nevertheless"] and standings == {"yes"}:
+            return False
         return {
             "assignee-bound": "yes" in standings and not is_heir,
             "assignee-heir": is_heir and ("yes" in standings or rule in {"third_party", "race_notice"}),

@@ -64,7 +64,7 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
     ("steps", "office", "fragments"),
     [
         ([assign(knew_of="licence")], "GB", [f"binds the later assignee Bob, because Bob knew of it {UK_RULE}"]),
-        ([assign(inherited=True)], "GB", ["binds the heir Bob"]),
+        ([assign(inherited=True)], "GB", ["the licence lacks recordal, but nevertheless binds the heir Bob"]),
         ([assign(office="JP", knew_of="licence")], "JP", ["has not taken effect, so it does not bind the later owner"]),
         ([assign(knew_of="licence"), assign("bob", "dan")], "GB", ["Bob knew of it", "not state that Dan knew"]),
         ([assign(), assign("bob", "dan")], "GB", ["not state", "an owner whom it did not bind"]),
@@ -93,6 +93,19 @@ def test_an_unrecorded_licence_binds_by_the_law_of_the_office(steps, office, fra
 def test_knowledge_counts_only_where_the_law_says_so(assumption, expected):
     facts = run_dealings(license_to_cleo(), MONTH, assign(knew_of="licence"), assume={"GB": assumption})
     assert [ground.rpartition("Bob, ")[2] for ground in list_main_grounds_on_assignees(facts, "GB")] == expected
+
+
+def test_an_assignee_with_notice_is_bound_as_an_exception_only_where_the_licence_lacks_recordal():
+    facts = run_dealings(license_to_cleo(), MONTH, assign(knew_of="licence"))
+    assert list_main_grounds_on_assignees(facts, "GB") == [
+        (
+            "In the United Kingdom, the licence lacks recordal, but nevertheless binds the later assignee Bob, "
+            f"because Bob knew of it {UK_RULE}."
+        )
+    ]
+
+    facts = run_dealings(license_to_cleo("GB"), MONTH, assign(inherited=True))
+    assert list_main_grounds_on_assignees(facts, "GB") == ["In the United Kingdom, the licence binds the heir Bob."]
 
 
 def test_a_recorded_pledge_binds_the_assignee_and_an_earlier_assignee_is_not_named():
@@ -152,7 +165,7 @@ def test_a_what_if_on_knowledge_says_that_the_assignee_would_be_bound():
 def test_an_answer_on_the_owner_says_which_licence_is_exclusive(others, expected):
     facts = run_dealings(license_to_cleo(territory=["DE"], exclusive=True), *others)
     assert find_falsehoods(facts, owner="nova") == []
-    assert ask(facts, owner="nova").because[-1].en == f"{expected}."
+    assert ask(facts, owner="nova").because[-1].en == f"Licences do not affect ownership: {expected}."
 
 
 def test_a_ground_for_two_countries_says_whose_source_each_is():

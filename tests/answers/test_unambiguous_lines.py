@@ -58,7 +58,8 @@ def print_case(name):
 )
 def test_an_answer_on_the_owner_says_where_a_listed_licence_lacks_effect(territory, caveat):
     facts = run_steps(FILING, EXTENSION, {"jump": "1 year"}, license_to_bob("DE", territory))
-    assert ask(facts, owner="nova").because[-1].en == f"Bob holds a licence of NOVA{caveat}."
+    ground = ask(facts, owner="nova").because[-1].en
+    assert ground == f"Licences do not affect ownership: Bob holds a licence of NOVA{caveat}."
 
 
 def test_a_refusal_names_the_type_of_licence_that_the_office_does_not_record():

@@ -72,6 +72,18 @@ def test_the_label_and_the_date_of_a_source_are_explained():
     assert wording("legal-notes.legend", verified=label) in text_of(section_of(run_with(), "legal"))
 
 
+def test_a_licence_that_cannot_be_recorded_has_its_own_reason_once():
+    story = FILING.format(kind="patent") + (
+        "  - extend: {right: luna, at_office: DE, to: [JP], route: direct}\n"
+        "  - license: {right: luna, at_office: DE, from: Ann, to: Bob, territory: [JP]}\n"
+    )
+    (row,) = TableRead(section_of(run_with(story), "legal"), "legal-act-1").rows
+    assert wording("legal.unrecordable") in row[-1]
+    assert "Art. 99" in row[-1]
+    assert "declaratory" not in row[-1]
+    assert row[-1].count("cannot be recorded") == 1
+
+
 def test_every_recordal_is_listed_and_none_is_denied_by_its_own_row():
     table = read_assignment()
     assert table.before.endswith("Recorded at DPMA on 1 April 2027. Recorded at UKIPO on 2 April 2027.")

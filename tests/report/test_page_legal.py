@@ -27,7 +27,7 @@ from ipchain.sentences.reasons import REGISTER_REASONS
 BOTH = ("en", "zh")
 LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")
 DAY = date(2026, 5, 4)
-EFFECT_LEAF = re.compile(r"\b(licence|transfer)\.effect|exclusive_licence_effect")
+EFFECT_LEAF = re.compile(r"\b(licence|transfer)\.effect|exclusive_licence_effect|unrecordable_binds")
 
 
 @cache

@@ -29,7 +29,7 @@ from ipchain.report.document.blocks import (
 from ipchain.report.page.legal_names import replace_ids_with_names
 from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.rights.legal_effect import END_REASONS, FLAWS, classify_standing
+from ipchain.rights.legal_effect import END_REASONS, FLAWS, classify_standing, is_effective_though_unrecordable
 from ipchain.rights.legal_profile import UNCITED, Confidence, Effect, Term
 from ipchain.scenario.completing.assumption_names import state_fact
 from ipchain.scenario.reading.figures import format_legal_term
@@ -256,7 +256,8 @@ def _explain_effect(row: EffectRow, say: SectionLocalizer) -> str:
         facts["refusal"] = say.said(row.refusal)
     if row.reason not in _REASONS_QUOTING_REFUSAL:
         facts.pop("refusal", None)
-    reason = say(row.reason, **facts)
+    is_unrecordable = is_effective_though_unrecordable(row.reason, (ground.leaf for ground in row.grounds))
+    reason = say("unrecordable") if is_unrecordable else say(row.reason, **facts)
 
     if row.reason in {*_EXTENSION_REASONS, *END_REASONS, *FLAWS} or row.route == "own":
         return reason
@@ -290,6 +291,8 @@ def _describe_grounds(row: EffectRow, say: SectionLocalizer) -> Iterator[str]:
 
 
 def _states_effect_of_recordal(ground: LegalGroundData) -> bool:
+    if ground.leaf.endswith(".unrecordable_binds"):
+        return True
     return "effect" in ground.leaf and ground.value in _EFFECT_CLASSES
 
 

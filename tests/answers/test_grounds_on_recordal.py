@@ -1,0 +1,49 @@
+"""The grounds on recordal say what the office's law says, and do not seem to contradict the answer."""
+
+import pytest
+from test_assignee_law_cases import PATENT, run_in
+from test_later_assignees import MONTH, assign, license_to_cleo, run_dealings
+from test_statements import ask
+
+pytestmark = pytest.mark.slow
+
+UNRECORDABLE = "the licence is of a type that cannot be recorded, and binds third parties without recordal"
+
+
+def list_pointers(facts, slots):
+    answered = ask(facts, legal_effect=slots)
+    grounds = (answered.because[position].en for position in answered.main_grounds)
+    return [ground for ground in grounds if "same parties" in ground]
+
+
+@pytest.mark.parametrize("submitted_to", ["CH", "JP"])
+def test_a_licence_that_cannot_be_recorded_has_no_declaratory_recordal(submitted_to):
+    facts = run_in("JP", PATENT, license_to_cleo(submitted_to, territory=["JP"]))
+    assert ask(facts, legal_effect="licence").because[0].en == f"In Japan, {UNRECORDABLE} (Patent Act Art. 99)."
+
+
+def test_an_answer_on_a_licence_points_to_the_step_that_had_it_recorded():
+    facts = run_dealings(license_to_cleo(), MONTH, license_to_cleo("GB", "again", territory=["GB"]))
+    pointer = (
+        "UKIPO recorded a licence between the same parties on 2 April 2027, which is effective against third parties "
+        'in the United Kingdom; ask about that step, "again".'
+    )
+    assert list_pointers(facts, "licence") == [pointer]
+    assert list_pointers(facts, {"of": "licence", "at_office": "GB"}) == [pointer]
+    assert list_pointers(facts, {"of": "licence", "at_office": "JP"}) == []
+    assert list_pointers(facts, {"of": "licence", "as_of": "2027-04-01"}) == []
+    assert list_pointers(facts, "again") == []
+
+
+@pytest.mark.parametrize(
+    "difference", [{"to": "dan"}, {"exclusive": True}, {"at_office": "DE"}, {"term": "1 day"}], ids=str
+)
+def test_no_answer_points_to_another_licence_or_to_one_without_effect(difference):
+    facts = run_dealings(license_to_cleo(), license_to_cleo("GB", "again", territory=["GB"], **difference), MONTH)
+    assert list_pointers(facts, "licence") == []
+
+
+def test_the_ground_for_an_unrecorded_owner_says_that_title_has_passed():
+    answered = ask(run_dealings(assign(office="DE")), owner={"right": "nova", "at_office": "GB"})
+    assert answered.answer.en.startswith("Bob owns NOVA")
+    assert "to Bob passes title, but is not effective against third parties until UKIPO" in answered.because[0].en
