@@ -100,11 +100,13 @@ def qualify_interest(run: RunFacts, reference: str, office: str, clause: Sentenc
 def explain_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iterator[Sentence]:
     """Explain why an act has effect or not, beginning with the offices where it has none.
 
-    Offices with the same reason share a clause. The act is named in full if its `step` is given.
+    Offices with the same reason share a clause. An answer on the owner gives the `step`: its act is then named in full,
+    and said to have passed title where only the effect against third parties is lacking.
     """
     groups: dict[tuple[str, str, object], list[EffectShown]] = {}
     for row in sorted(rows, key=lambda row: (row.has_effect == "yes", row.reason != "not-made-without-entry")):
-        groups.setdefault((row.reason, _find_special_wording(run, row), row.facts), []).append(row)
+        special_key = _find_special_wording(run, row, is_on_owner=step is not None)
+        groups.setdefault((row.reason, special_key, row.facts), []).append(row)
 
     for (reason, special_key, _), group in groups.items():
         facts = {name: _format_fact(run, name, text) for name, text in group[0].facts}
@@ -145,7 +147,7 @@ def add_sources(run: RunFacts, clause: Sentence, citations: Mapping[OfficeId, Se
     return answer_clause("by-sources", clause=clause, sources=join_clauses(sources))
 
 
-def _find_special_wording(run: RunFacts, row: EffectShown) -> str:
+def _find_special_wording(run: RunFacts, row: EffectShown, *, is_on_owner: bool) -> str:
     """Find the key of the ground that replaces the general sentence of the row's reason. Empty if that one fits."""
     if is_effective_though_unrecordable(row.reason, (path for path, *_ in row.grounds)):
         return "unrecordable"
@@ -155,7 +157,7 @@ def _find_special_wording(run: RunFacts, row: EffectShown) -> str:
         return ""
     if row.reason == "by-contract" and (act.ordered or act.inherited):  # there is no contract
         return "without-recordal"
-    if row.reason == "not-against-others-without-entry" and row.validity == "between-parties":
+    if is_on_owner and row.reason == "not-against-others-without-entry" and row.validity == "between-parties":
         return "title-passed"
     return ""
 
