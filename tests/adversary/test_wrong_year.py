@@ -78,6 +78,7 @@ def states(result):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint"])
 @pytest.mark.usefixtures("misdated")
 def test_one_wrong_year_ends_no_term(model):
@@ -94,6 +95,7 @@ def test_it_would_where_nobody_looks_at_the_time_of_the_block(monkeypatch):
     assert ("QM", "expired") in {state for event in seen if event.right == "mark" for state in event.statuses}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("day", [0, date.max.toordinal()])
 def test_measures_date_entries_as_the_registers_did(misdate, day):
     misdate(day, unasked=True)

@@ -18,6 +18,7 @@ from ipchain.sentences.catalogue import LANGUAGES, load_section
 THREE = "filings: {EM: 900, IT: 90, MT: 9}\n"
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("text", "code", "marked"),
     [
@@ -94,7 +95,7 @@ def test_thousands_keep_their_commas_in_braces():
     assert needs.filings_per_year == {"EM": 1_000_000, "IT": 50_000, "MT": 1_000}
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "file"), list_shipped_needs(), ids=lambda one: str(one)[-20:])
 def test_a_shipped_file_loads_by_name_and_fits_the_schema(name, file):
     assert load_needs(name.rpartition("/")[2]).title.endswith("?")

@@ -21,6 +21,8 @@ from ipchain.scenario.needs.trials import build_comparison_text
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_needs import against_replays, ask
 
+pytestmark = pytest.mark.slow
+
 FILES = {
     "witness": {
         "filings": {"EM": 3_000_000, "EP": 900_000, "MT": 0},
@@ -46,7 +48,6 @@ def outcome(text, model, need, remedies=()):
     return ask(text, lambda judge: judge.judge_need(CandidateDesign(model), frozenset(remedies), NEEDS[need]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_every_exclusion_fails_and_the_choice_holds(name):
     advice = advised(name).data
@@ -73,7 +74,6 @@ def test_the_choice_keeps_volumes_size_witness_and_central_office():
     assert "first_leader: EP" in advised("witness").data.replays["choice.yaml"]
 
 
-@pytest.mark.slow
 def test_only_validators_count_for_faults_and_the_platform_is_named():
     advice = advised("validators")
     choice = ipchain.load_text(advice.data.replays["choice.yaml"]).value.governance.constitution
@@ -83,7 +83,6 @@ def test_only_validators_count_for_faults_and_the_platform_is_named():
     assert "Fabric" in wording.list_key_facts(advice.data)[-1][1].text()
 
 
-@pytest.mark.sampled(3)
 @pytest.mark.parametrize("model", ["hub", "raft", "authority", "pbft", "tendermint", "hotstuff"])
 def test_the_largest_filing_is_played(model):
     text = "filings: {EM: 1000, IT: 500, PL: 100, MT: 1}\nentry: 100 KB\nneeds: {wait: 5 s}"
@@ -91,14 +90,12 @@ def test_the_largest_filing_is_played(model):
     assert outcome(text, model, "wait").reason == ""
 
 
-@pytest.mark.slow
 def test_a_filing_of_several_entries_costs_its_whole_size():
     stored = outcome("filings: {EM: 3000000, IT: 0}\nentry: 100 KB", "hub", "storage").value
 
     assert 1 < stored / (3_000_000 * 100_000) < 1.3
 
 
-@pytest.mark.slow
 def test_a_wait_grows_with_the_size_of_a_filing_on_a_slow_line():
     """The leader must send the filing to two others: 100 KB take 0.8 s each at 1 Mbit/s."""
     waits = {
@@ -110,7 +107,6 @@ def test_a_wait_grows_with_the_size_of_a_filing_on_a_slow_line():
     assert slow > 1_600_000 > max(others)
 
 
-@pytest.mark.slow
 def test_a_budget_holds_if_the_smallest_office_leads():
     """As a follower, EE pays 9.8 GB."""
     text = "filings: {EM: 1000, IT: 900, PL: 800, PT: 700, LT: 600, LV: 500, EE: 400}\nneeds: {traffic: 20 GB}"
@@ -119,7 +115,6 @@ def test_a_budget_holds_if_the_smallest_office_leads():
     assert (paid.reason, round(paid.value / 10**9)) == ("misses", 32)
 
 
-@pytest.mark.slow
 def test_a_change_below_the_limit_of_theory_is_found():
     """PBFT doubles its timeout for each primary that is down. Theory allows five of sixteen."""
     codes = ["EM", "IT", "PL", "PT", "LT", "LV", "EE", "MT", "FR", "DE", "ES", "SE", "FI", "DK", "AT", "BE"]

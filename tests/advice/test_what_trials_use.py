@@ -51,6 +51,7 @@ def test_the_heading_counts_further_seeds_and_a_file_that_is_no_needs_file_loses
     assert "1 seed · 4 runs" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "code"),
     [
@@ -64,12 +65,14 @@ def test_a_mistake_in_a_trial_is_reported(old, new, code):
     assert code in codes(TRIALS.replace(old, new))
 
 
+@pytest.mark.slow
 def test_a_comparison_of_offices_can_be_read_from_its_resolved_text():
     text = "ipchain: 1\ntitle: x\noffices: 3\nvariants: {offices: {a: 3, b: 4}}\ncompare: {axes: {offices: [a, b]}}"
 
     assert codes(dump_resolved_yaml(parse(text, "x")[0])) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("met", "missed"),
     [

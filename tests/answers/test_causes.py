@@ -112,6 +112,7 @@ def test_the_search_changes_one_rule_of_a_vote_at_a_time():
     assert "decides" not in found.values()
 
 
+@pytest.mark.slow
 def test_a_jump_that_would_come_sooner_is_held():
     late = "{id: late, at: 40 s, register: {right: n, kind: trade-mark, at_office: GB, owner: b, nice_classes: [9]}}"
     other = FILING.replace("5 s", "50 s")
@@ -176,12 +177,14 @@ def test_a_figure_that_hardly_moves_is_about_the_same():
     assert causes(load("late-upgrade"))["central=DE"].said.en.endswith(" would be about the same.")
 
 
+@pytest.mark.slow
 def test_a_change_that_takes_the_subject_away_is_no_cause():
     forged = FILING.replace("at: 5 s", "at: 40 s, signed_by: thief")
     theft = "{id: theft, at: 30 s, for: 30 s, key: {office: DE, event: stolen}}"
     assert findings(story("outcome: file", forged, faults=[theft]), search_causes) == {}
 
 
+@pytest.mark.slow
 def test_a_replay_without_the_right_shows_nothing():
     stop = "{id: stop, at: 1 s, for: 2 s, crash: DE}"
     assert findings(story("owner: m, but_for: [stop.for=149 s]", FILING, faults=[stop])) == {
@@ -238,7 +241,7 @@ def under_load(request):
     return RunFacts(run(replace(story("owner: m", FILING, faults=[CUT], more=more), duration_us=80_000_000)))
 
 
-@pytest.mark.sampled(32)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, one in METRICS.items() if not one.is_unavailable])
 def test_a_replay_measures_a_figure_as_the_run_does(under_load, name):
     question = Question("metric", name=name)
@@ -262,6 +265,7 @@ def test_a_run_cut_short_a_cell_and_one_of_several_ledgers_are_not_replayed(play
     assert played == []
 
 
+@pytest.mark.slow
 def test_replays_stop_with_the_budget_of_the_run(played):
     ((cause,),) = find_all_causes(RunFacts(replace(run(two_sales()), remaining_budget_us=0)))
     assert (cause.finding, played) == ("unknown", [])

@@ -22,6 +22,7 @@ def format_screen(answer, verbose=0):
     return "\n".join(extract_plain_text(block.text) for block in blocks)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("question", "is_shown"),
     [({"outcome": "sale"}, True), ({"status": "orbit"}, False), ({"always": "same-ledger"}, False)],

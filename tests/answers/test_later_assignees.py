@@ -60,6 +60,7 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
     ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("steps", "office", "fragments"),
     [
@@ -83,6 +84,7 @@ def test_an_unrecorded_licence_binds_by_the_law_of_the_office(steps, office, fra
     assert all(fragment in ground for fragment, ground in zip(fragments, grounds, strict=True)), grounds
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("assumption", "expected"),
     [
@@ -116,6 +118,7 @@ def test_a_recorded_pledge_binds_the_assignee_and_an_earlier_assignee_is_not_nam
     ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("key", [key for key in later_assignees.BINDING_BY_KEY if key != "assignee-unaware"])
 def test_the_oracle_finds_any_other_claim_on_an_assignee_without_knowledge(key):
     facts = run_dealings(license_to_cleo(), MONTH, assign())
@@ -145,6 +148,7 @@ def test_the_oracle_contradicts_no_claim_on_drawn_assignments(seed):
     assert find_falsehoods(draw_dealings(seed), legal_effect="licence") == []
 
 
+@pytest.mark.slow
 def test_a_what_if_on_knowledge_says_that_the_assignee_would_be_bound():
     question = {"legal_effect": "licence", "but_for": ["to-bob.knew_of=licence"]}
     answer = build_answer(run_dealings(license_to_cleo(), MONTH, assign(), ask=question))

@@ -134,6 +134,7 @@ def test_every_legal_key_has_a_check():
     assert legal_model.CHECKS.keys() == load_section("en", "law").keys()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("module", [legal_model, answer_model, answer_reader], ids=lambda module: module.__name__)
 def test_the_model_imports_neither_rules_nor_reports(module):
     tree = ast.parse(Path(module.__file__).read_text(encoding="utf-8"))
@@ -153,7 +154,7 @@ def test_a_planted_mistake_in_an_answer_is_found(name):
         assert finds(name, seed)
 
 
-@pytest.mark.sampled(5)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MISTAKES)
 def test_a_planted_mistake_is_found(name):
     shown_by = {"stale-answer": "stale-certificate-valid", "effect-at-wipo": "central-attack", "no-day": "unfreeze"}
@@ -213,6 +214,7 @@ def test_an_old_edition_says_that_it_lacks_the_dependency_and_check_says_so_befo
     assert answer.left_out[0].en.replace("the decision on AURORA", '"cancel"') in capsys.readouterr().out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_the_register_of_a_stopped_office_is_read_from_the_longest_copy(law):
     result = result_of("no-filing-was-entered", law)
@@ -272,6 +274,7 @@ def test_a_late_entry_is_valid_against_its_schema_and_an_unreadable_one_is_not(m
     assert row().first < row().second
 
 
+@pytest.mark.slow
 def test_a_frozen_mark_is_sold_after_unfreeze():
     result = result_of("unfreeze")
     assert result.ok
@@ -283,6 +286,7 @@ def test_a_frozen_mark_is_sold_after_unfreeze():
     assert told.value[right]["in_law"]
 
 
+@pytest.mark.slow
 def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_patent_ended():
     assert [one.code for one in examine(path_of("upheld-ends-patent"))[1]] == ["W640"]
     (asked,) = answer_to(result_of("upheld-ends-patent")).questions
@@ -310,7 +314,7 @@ def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office,
 # ---- what drawn stories seldom reach -------------------------------------------------------------
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "step", "said"),
     [
@@ -353,7 +357,7 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
     assert said in lines_of(answer_to(played(story(*steps))))[step]
 
 
-@pytest.mark.sampled(5)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "said"),
     [
@@ -416,7 +420,7 @@ def test_an_answer_names_the_days_that_decided_it(steps, said):
     assert "holidays" not in told
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize(("day", "is_marked"), [("88 days", False), ("91 days", True)])
 @pytest.mark.parametrize("confidence", ["verified", "unverified"])
 def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_marked, confidence):
@@ -429,6 +433,7 @@ def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_
     assert bool(said.search(all_of(answer))) == (is_marked and confidence == "unverified")
 
 
+@pytest.mark.slow
 def test_a_refusal_says_whose_consent_is_missing():
     steps = act("loan", "pledge", from_="ann", to="cem"), licence(), act("end", "surrender")
     answer = answer_to(played(story(*steps)))
@@ -447,6 +452,7 @@ def test_an_answer_begins_with_the_owner_beside_a_claim_and_with_the_classes_tha
     assert "for class 25 only" in answer_to(played(clash)).text()
 
 
+@pytest.mark.slow
 def test_goods_that_were_sold_are_answered_for_too():
     steps = YEAR, sale(part_of=[9]), {"jump": "9 years"}, act("again", "renew", right="nova/2"), YEAR
     result = played(story(*steps))
@@ -463,6 +469,7 @@ def test_a_mark_whose_term_ended_under_a_challenge_is_not_said_to_be_in_force():
     assert answer_to(result).questions[0].value["DE"] == {"is": "unknown", "day": "2036-01-01", "classes": []}
 
 
+@pytest.mark.slow
 def test_what_the_buyer_from_a_thief_grants_is_contested_and_the_check_of_its_effect_knows():
     theft = [{"at": "1 s", "key": {"office": "DE", "event": "stolen"}}]
     steps = (
@@ -475,6 +482,7 @@ def test_what_the_buyer_from_a_thief_grants_is_contested_and_the_check_of_its_ef
     assert result.verdicts[0].finding is Finding.HOLDS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("law", "finding"), [("2027-01", Finding.DOES_NOT_HOLD), ("2026-12", Finding.HOLDS)])
 def test_an_ended_licence_fails_its_check_and_an_old_edition_keeps_its_verdict_with_a_warning(law, finding):
     expect = [{"legal_effect": {"of": "licence", "in": ["EM"]}}]
@@ -486,6 +494,7 @@ def test_an_ended_licence_fails_its_check_and_an_old_edition_keeps_its_verdict_w
     assert any("legal_effect" in one.en for one in answer.left_out) == (law == "2026-12")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("faults", "outcome"), [([], "outdated"), ([{"at": "10 s", "partition": {"isolate": "CN"}}], "valid")]
 )
@@ -512,6 +521,7 @@ def test_a_word_of_lawyers_in_the_wrong_place_gets_its_remedy(step, remedy):
     assert remedy in str(ScenarioError(problems))
 
 
+@pytest.mark.slow
 def test_an_order_of_a_court_counts_in_the_replay():
     offices = {"EM": {}, "DE": {}, "QP": {"name": "Court", "near": "EM", "role": "court"}}
     result = played(story(licence(), act("order", "freeze", "QP"), sale(), offices=offices))
@@ -625,7 +635,7 @@ TOUCHING = {
 }
 
 
-@pytest.mark.sampled(9)
+@pytest.mark.slow
 @pytest.mark.parametrize("row", LAW_SIMPLIFICATIONS, ids=lambda row: row.key)
 def test_an_omission_is_told_before_and_after_a_run_that_touches_it(row):
     result, said = played(TOUCHING[row.key]), load_section("en", "left-out")[row.key]
@@ -634,6 +644,7 @@ def test_an_omission_is_told_before_and_after_a_run_that_touches_it(row):
     assert any(said in one.en for one in answer.left_out)
 
 
+@pytest.mark.slow
 def test_fees_are_left_out_only_where_the_answer_is_about_them():
     def notes(**check):
         return len(list(describe_law_simplifications(played(story(PATENT, YEAR, expect=[{"at_end": check}])).scenario)))
@@ -657,11 +668,13 @@ def test_a_royalty_on_a_variety_that_nobody_grants_says_so():
     assert [bool(pattern("answer.awaits-grant").search(one)) for one in remarks] == [True, False]
 
 
+@pytest.mark.slow
 def test_a_kind_that_the_office_does_not_keep_names_the_files_that_have_it():
     answer = answer_to(played(story(act("tea", "register", right="later", kind="gi", owner="ann"))))
     assert pattern("answer.kind-elsewhere", codes="IN").search(answer.remarks[0].en.replace("Of", "of"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_a_plain_story_touches_no_omission(law):
     assert (

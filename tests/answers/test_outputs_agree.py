@@ -70,6 +70,7 @@ def ask(result, **question):
     return reply_to(RunFacts(result), build_question(question, result.scenario))
 
 
+@pytest.mark.slow
 def test_the_outputs_of_a_drawn_story_agree():
     assert find_contradictions(played(draw_dealing_story(17)), Counter()) == []
 
@@ -120,6 +121,7 @@ def test_the_line_of_a_recognised_licence_says_since_when_it_is_effective():
     assert "recognised" not in lines["second-licence"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("law", "last_day"), [("2026-12", date(2026, 6, 1)), ("2027-03", date(2026, 6, 2))])
 def test_an_opposition_is_in_time_until_the_day_that_an_office_shows(law, last_day):
     def play_opposition(day):
@@ -162,6 +164,7 @@ def test_an_exported_licence_keeps_its_last_day_when_it_is_imported(tmp_path):
     assert (licence.until, licence.in_force) == (date(2027, 3, 1), True)
 
 
+@pytest.mark.slow
 def test_a_licence_for_goods_that_were_sold_ends_with_their_division():
     sale = {"right": "nova", "at_office": "IB", "from": "ann", "to": "bob", "territory": ["GB"], "part_of": [9]}
     surrender = {"right": "nova/2", "at_office": "GB", "by": "bob"}

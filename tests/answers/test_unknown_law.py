@@ -51,6 +51,7 @@ def test_every_listed_office_has_names_a_seat_and_no_law():
         assert not any((office.legal.is_known, office.legal.protection, office.legal.opposition, office.legal.facts))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", EDITIONS)
 def test_acts_are_recorded_and_no_date_changes_the_right(law):
     assert not load_profiles_under(law, ["KE"])["KE"].is_known
@@ -82,7 +83,7 @@ def test_the_model_finds_a_default_that_is_given_as_law():
         assert list(falsehoods_in(played(STORY), Counter()))
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 5))
 def test_a_drawn_story_with_such_an_office_holds(seed):
     assert list(misses(seed, Counter())) == []

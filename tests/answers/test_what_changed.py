@@ -65,6 +65,7 @@ def test_a_mark_that_is_filed_at_two_offices_is_told_apart():
     assert played(FILE, twin).ask("owner", "nova", at_office="EM").question.en.startswith("Who owns NOVA in the EU ")
 
 
+@pytest.mark.slow
 def test_a_court_that_undoes_a_forged_sale_changes_the_owner_first():
     found = edited(
         "stolen-key",
@@ -212,6 +213,7 @@ def test_the_lines_are_in_both_languages_and_can_be_limited():
         found.text("xx")
 
 
+@pytest.mark.slow
 def test_nothing_is_played_again(monkeypatch, tmp_path):
     before, after = played(FILE, SALE).save(tmp_path), played(FILE, RIVAL)
     monkeypatch.setattr(runner, "_run_and_judge", None)

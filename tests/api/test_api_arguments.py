@@ -21,6 +21,7 @@ def result(scenario):
     return ipchain.run(scenario, seed=3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [np.int64(3), np.uint8(3), np.float64(3), np.array(3)], ids=repr)
 def test_a_numpy_seed_gives_the_same_run(scenario, result, seed):
     assert ipchain.run(scenario, seed=seed).trace_hash == result.trace_hash

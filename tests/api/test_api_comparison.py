@@ -32,6 +32,7 @@ def test_it_says_what_it_is(c):
         getattr(c, name)
 
 
+@pytest.mark.slow
 def test_there_is_one_row_for_each_run_with_every_figure(c):
     assert [(row["cell"], row["seed"]) for row in c.runs] == [(cell, seed) for cell in CELLS for seed in (1, 2, 3, 4)]
     assert {row["verdict"] for row in c.runs} == {"holds"}
@@ -78,6 +79,7 @@ def test_a_figure_that_the_file_does_not_compare_can_be_asked_for(c):
     assert (row["least"], row["greatest"]) == (min(values), max(values))
 
 
+@pytest.mark.slow
 def test_variants_of_one_axis_compare_cells_that_differ_in_it_alone(c):
     rows = list(c.difference("time_to_final.p95", baseline={"consensus": "raft"}, paired=True))
     told = [one.change for one in summarize_comparison(c._made).only if one.axis == "consensus"]
@@ -200,6 +202,7 @@ def test_it_works_inside_a_running_loop_and_over_several_processes(tmp_path, c):
     assert asyncio.run(cell()).runs == c.runs
 
 
+@pytest.mark.slow
 def test_progress_is_reported_after_every_run(tmp_path):
     told = []
     ipchain.compare(two(tmp_path).with_seeds((1,)), jobs=1, progress=told.append)

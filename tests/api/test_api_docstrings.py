@@ -167,12 +167,14 @@ def list_undocumented_event_fields(module):
     return undocumented
 
 
+@pytest.mark.slow
 def test_every_public_parameter_and_field_is_documented_and_no_other():
     definitions = [find_definition(value) for value in list_public_objects()]
     assert {"run", "Result", "Send", "Assign", "ipchain_run"} <= {definition.name for definition in definitions}
     assert [problem for definition in definitions for problem in list_problems(definition)] == []
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("value", "old", "new", "problem"),
     [

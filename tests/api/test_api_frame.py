@@ -71,6 +71,7 @@ def test_every_view_has_the_same_values_as_the_rows():
         assert view == plain(table)
 
 
+@pytest.mark.slow
 def test_every_view_keeps_its_kinds_also_where_nothing_is_known():
     empty = Table(tables.Table("empty", "thing", COLUMNS, ()))
     unknown = Table(tables.Table("unknown", "thing", COLUMNS, ((None, None, None, None),)))

@@ -22,6 +22,7 @@ def swept():
     return ipchain.compare(scenario.sweep(values, seeds=range(1, 7)).set("measure.bootstrap", 200), jobs=1)
 
 
+@pytest.mark.slow
 def test_a_dictionary_its_text_and_its_saved_file_are_one_scenario(tmp_path):
     title = 'NO: "a", [b] #c {d} 商标'
     scenario = ipchain.load(BASE | {"title": title, "description": None})
@@ -95,6 +96,7 @@ def test_a_distribution_has_every_run_and_a_panel_for_each_other_setting():
         swept().plot("time_to_final.max", x="network.dely")
 
 
+@pytest.mark.slow
 def test_the_plots_of_a_run_show_requests_that_never_became_final(monkeypatch):
     result = ipchain.run(BASE | {"faults": [{"at": "1500 ms", "crash": "QM"}]})
     final = sum(one is not None for one in result.requests["final_us"])

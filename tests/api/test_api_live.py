@@ -3,11 +3,13 @@
 import asyncio
 from concurrent.futures import Future
 
+import pytest
 from shared_runs import small
 
 import ipchain
 
 
+@pytest.mark.slow
 def test_a_live_run_works_in_a_notebook_whose_loop_is_running(tmp_path):
     async def cell():
         return ipchain.run(small(tmp_path), transport="memory", speed="max")

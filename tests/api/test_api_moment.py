@@ -61,6 +61,7 @@ def test_at_the_end_every_copy_is_the_one_that_was_shown_at_the_end(scenario):
             assert (view.owners, view.statuses, view.licensees) == (event.owners, event.statuses, event.licensees)
 
 
+@pytest.mark.slow
 def test_an_office_that_is_cut_off_does_not_know_of_the_sale():
     """The question of the scenario: the second buyer is served at Australia while the cable is cut."""
     r = played("cable-cut")
@@ -103,6 +104,7 @@ def test_an_office_or_a_right_that_is_not_there_is_reported():
         then.office("EM").state.right("aurora-mrk")
 
 
+@pytest.mark.slow
 def test_an_office_that_is_stopped_is_told_so_and_comes_back():
     r = played("leader-crash")
     (down, office) = next((now, event.office) for now, event in r.trace if type(event) is OfficeStopped)

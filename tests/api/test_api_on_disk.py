@@ -109,6 +109,7 @@ DAMAGES = [
 ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", DAMAGES)
 def test_a_damaged_run_is_reported_and_nothing_is_counted(runs, damage):
     damage(runs / "small-2")
@@ -117,6 +118,7 @@ def test_a_damaged_run_is_reported_and_nothing_is_counted(runs, damage):
         ipchain.load_runs(runs)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", [changed_verdict, cut_in_half, no_summary, no_provenance])
 def test_a_damaged_comparison_is_reported(runs, damage):
     damage(runs / "two")

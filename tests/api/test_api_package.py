@@ -25,6 +25,7 @@ def test_every_name_it_offers_leads_somewhere(name):
     assert callable(getattr(ipchain, name))
 
 
+@pytest.mark.slow
 def test_the_package_itself_brings_in_no_simulator():
     script = "import sys, ipchain; print([name for name in sys.modules if name.startswith('ipchain.')])"
     told = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True, timeout=240)
@@ -82,7 +83,7 @@ def test_dir_is_short_and_every_name_in_it_works(what):
     assert "object at 0x" not in repr(thing)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("what", PUBLIC)
 def test_every_public_name_of_a_class_is_in_its_dir(what):
     """A name that works and is hidden is one of the few that stay for older callers."""

@@ -20,6 +20,7 @@ def test_a_scenario_tells_itself():
     assert s.cells == {}
 
 
+@pytest.mark.slow
 def test_set_gives_another_scenario_and_leaves_the_first():
     s = ipchain.load("cable-cut")
     other = s.set("network.loss", "1 %").set("seed", 7)
@@ -30,6 +31,7 @@ def test_set_gives_another_scenario_and_leaves_the_first():
     assert other.value == ipchain.load("cable-cut", overrides=("network.loss=1 %", "seed=7")).value
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "value", "as_text"),
     [
@@ -52,7 +54,7 @@ def test_yes_and_no_are_written_as_the_format_has_them():
         ipchain.load("cable-cut").set("duration", True)
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "value"),
     [
@@ -74,6 +76,7 @@ def test_a_wrong_value_gets_the_message_of_the_command_line(path, value):
     assert "--set:1:" in str(by_hand.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["", "  ", "network.loss=1 %", "a=b"])
 def test_what_is_no_path_is_refused(path):
     with pytest.raises(UsageError, match="is no path of keys"):
@@ -122,6 +125,7 @@ def test_seeds_are_those_of_every_cell(tmp_path):
     assert repr(chosen) == "Scenario(two: 4 cells, 30 seeds)"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [(), (-1,), (True,), (1.0,), ("1",)])
 def test_what_is_no_seed_is_refused(tmp_path, seeds):
     with pytest.raises(UsageError, match="a seed is a whole number from 0"):
@@ -133,6 +137,7 @@ def test_a_scenario_that_compares_nothing_has_one_seed():
         ipchain.load("healthy").with_seeds(range(3))
 
 
+@pytest.mark.slow
 def test_a_cell_is_a_scenario_of_its_own_and_stays_one(tmp_path):
     cells = two(tmp_path).cells
     cell = cells["pbft+weighted"]
@@ -146,6 +151,7 @@ def test_a_cell_is_a_scenario_of_its_own_and_stays_one(tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_a_key_that_varies_is_not_set_in_silence(tmp_path):
     s = two(tmp_path)
     for scenario in (s, s.cells["raft+equal"]):

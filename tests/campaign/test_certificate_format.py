@@ -64,7 +64,7 @@ def steps_of_pbft():
     }
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize("name", CASES)
 def test_both_verifiers_give_the_answer_of_a_vector(name):
     case = CASES[name]
@@ -83,6 +83,7 @@ def test_the_name_of_a_division_is_not_called_genuine(name, division, tmp_path, 
     assert f"Not proven: that '{division}'" in capsys.readouterr().out
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", BYTE_CASES)
 def test_both_verifiers_give_the_answer_of_a_byte_vector(name):
     case = BYTE_CASES[name]
@@ -92,6 +93,7 @@ def test_both_verifiers_give_the_answer_of_a_byte_vector(name):
     assert (verification.verdict, verification.reason) == answer_of_example(*files) == (case["verdict"], case["reason"])
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("name", "is_name_proven", "exit_codes"),
     [

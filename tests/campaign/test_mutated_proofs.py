@@ -16,6 +16,7 @@ def test_no_mutated_proof_is_accepted(seed):
     assert len(found) >= 7, "mutants get past the decoder, to every check"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("check", ["signer_count", "signature", "merkle_path"])
 def test_a_check_that_is_left_out_is_found(check, monkeypatch):
     ledgers = mutated_proofs.crossings.__wrapped__(False)  # not cached: the fault may write to them

@@ -80,6 +80,7 @@ def test_a_pbft_quorum_of_2f_is_caught(monkeypatch):
     assert "no-final-without-quorum" in caught
 
 
+@pytest.mark.slow
 def test_half_of_the_offices_taken_for_more_than_half_is_caught(monkeypatch):
     BY_ID["A01"].plant(monkeypatch)
     caught = first_caught("authority")

@@ -132,10 +132,12 @@ def test_every_changed_fact_of_a_first_line_is_noticed(name):
     assert set(noticed.values()) == {True}
 
 
+@pytest.mark.slow
 def test_a_clause_without_a_rule_is_not_judged():
     assert judge(Run(played("time-stamp")), (answer_clause("kept-place"),)).unjudged == ["kept-place"]
 
 
+@pytest.mark.slow
 def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise():
     result = played("lying-office")
     (lacks,) = (one for one in clauses_in(failure_of(result)) if one.key == "split-lacks-acts")

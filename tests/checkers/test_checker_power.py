@@ -45,6 +45,7 @@ def judged(read, check, records=(), why="completed"):
     return checker.evaluate(600 * SECOND)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("governance", "check", "finding"),
     [

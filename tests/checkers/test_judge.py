@@ -116,6 +116,7 @@ def broken(verdicts):
 MODELS = pytest.mark.parametrize("model", ["raft", "pbft"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint"])
 def test_a_sound_run_holds_everywhere(model):
     scenario, verifier, records = played(model)
@@ -205,7 +206,7 @@ PLANTED = [
 ]  # fmt: skip
 
 
-@pytest.mark.sampled(32)
+@pytest.mark.slow
 @MODELS
 @pytest.mark.parametrize(("guarantee", "plant"), PLANTED)
 def test_a_trace_changed_in_one_place_breaks_its_guarantee(model, guarantee, plant):
@@ -213,6 +214,7 @@ def test_a_trace_changed_in_one_place_breaks_its_guarantee(model, guarantee, pla
     assert guarantee in broken(judged(scenario, verifier, plant(records)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "plant",
     [
@@ -228,6 +230,7 @@ def test_a_trace_that_breaks_a_rule_of_hotstuff_is_caught(plant):
     assert "protocol-rules" in broken(judged(scenario, verifier, plant(records)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "plant",
     [
@@ -248,6 +251,7 @@ def test_where_no_rules_can_be_followed_a_scenario_that_asks_for_them_is_told_so
     assert GUARANTEES["protocol-rules"](scenario, None).tally.untested_reason.endswith("check the rules of hub")
 
 
+@pytest.mark.slow
 def test_an_entry_signed_by_a_stranger_is_caught_on_a_real_run():
     scenario, _, records = played("raft")
     assert "signed-by-its-office" in broken(judged(scenario, IdealSignatures("another network"), records))

@@ -51,7 +51,7 @@ def labelled():
             yield pytest.param(verdict, history, id=name)
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(12)
 @pytest.mark.parametrize(("verdict", "text"), list(labelled()))
 def test_a_labelled_history_gets_its_verdict(verdict, text):
     found = linearize(parsed(text), step, "0")
@@ -131,7 +131,7 @@ def made_in_order(chance, size, *, clients=6):
     return history
 
 
-@pytest.mark.sampled(14)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(40))
 def test_a_long_history_made_in_order_is_found_so_and_one_old_answer_spoils_it(seed):
     """Each value is written once, so reading it after a later write has returned is a stale read."""

@@ -77,7 +77,7 @@ def rewritten(model):
     return played(consensus=model, steps=steps, faults=[{"at": "40 s", "for": "2 s", "crash": "all"}, disk("all")])
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_a_joint_rewrite_is_noticed_at_the_next_look(model):
     facts = rewritten(model)
@@ -86,7 +86,7 @@ def test_a_joint_rewrite_is_noticed_at_the_next_look(model):
     assert [noticed(facts, step) for step in ("filing", "sale", "again")] == ["stands", "witness", "stands"]
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
     """The run is shifted against the looks, in 200 phases."""
@@ -105,7 +105,7 @@ def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
         assert alarms / phases == pytest.approx(min(1, age / every), abs=0.02)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_crashes_lag_and_restored_disks_raise_no_alarm(model):
     faults = [
@@ -120,6 +120,7 @@ def test_crashes_lag_and_restored_disks_raise_no_alarm(model):
     assert (verdict(facts).finding, noticed(facts)) == (Finding.HOLDS, "stands")
 
 
+@pytest.mark.slow
 def test_an_entry_taken_back_between_two_looks_is_noticed_only_by_its_certificate():
     keys = {"witness": {"every": "6 h"}, "faults": [disk("all")]}
     silent, held = played(**keys), played(steps=[FILING, SALE, RECEIPT, shown("late", "90 s")], **keys)
@@ -127,6 +128,7 @@ def test_an_entry_taken_back_between_two_looks_is_noticed_only_by_its_certificat
     assert (verdict(silent).finding, noticed(silent), noticed(held)) == (Finding.HOLDS, "no", "certificate")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["hub", "raft", "pbft"])
 def test_a_stopped_office_that_keeps_the_block_does_not_hide_the_rewrite_of_the_others(model):
     stops = [{"at": "31 s", "crash": "AU"}, {"at": "39 s", "for": "2 s", "crash": ["EM", "JP", "US"]}]
@@ -148,6 +150,7 @@ def test_a_look_after_the_end_notices_a_rewrite_of_a_lone_database():
     assert [miss.at for miss in facts.ledger_history.alarm_by_block.values()] == [60 * SECOND]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", MODELS)
 def test_a_true_certificate_is_evidence_and_the_law_follows_the_rewritten_ledger(model):
     facts = rewritten(model)
@@ -160,6 +163,7 @@ def test_a_true_certificate_is_evidence_and_the_law_follows_the_rewritten_ledger
     assert "B" in lines["receipt"][0]
 
 
+@pytest.mark.slow
 def test_the_file_of_such_a_certificate_verifies(tmp_path):
     (written,) = ipchain.certify("joint-rewrite", out=tmp_path)
     found = ipchain.verify(written.path, written.keys_path)
@@ -193,10 +197,12 @@ def test_it_is_not_known_for_ballots_which_are_no_single_entry():
     assert [noticed(facts, step) for step in ("motion", "ballots")] == ["stands", "unknown"]
 
 
+@pytest.mark.slow
 def test_it_leaves_the_trace_as_it_is():
     assert played().result.digest == played(witness=None).result.digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("reads", "value"), [("EM", "witness"), ("all", "witness"), ("US", "no")])
 def test_of_several_ledgers_it_watches_those_of_its_offices(reads, value):
     facts = played(

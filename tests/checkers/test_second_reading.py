@@ -38,6 +38,7 @@ def played(steps=PLEDGE, expect="", story=STORY):
     return result, {one.id: one for one in result.verdicts}
 
 
+@pytest.mark.slow
 def test_each_entry_is_decoded_once_for_all_four_guarantees(monkeypatch):
     decoded, decode = [], tracker.read_action
     monkeypatch.setattr(tracker, "read_action", lambda content: decoded.append(content.kind) or decode(content))
@@ -48,6 +49,7 @@ def test_each_entry_is_decoded_once_for_all_four_guarantees(monkeypatch):
     assert verdicts["register-rules"].finding is Finding.HOLDS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by", ["ann", "bob"], ids=["accepted", "refused"])
 def test_an_act_that_it_does_not_know_makes_the_run_not_tested(monkeypatch, by):
     steps = PLEDGE.replace("from: ann, to: bob", "from: bob, to: ann") if by == "bob" else PLEDGE

@@ -107,7 +107,7 @@ def alarms(steps, calendar):
     return " ".join(one.observed for one in verdicts if one.finding is Finding.DOES_NOT_HOLD)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("fault", PLANTED)
 def test_a_planted_fault_is_found(fault, monkeypatch):
     plant, said, *steps = PLANTED[fault]

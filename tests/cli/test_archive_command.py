@@ -65,6 +65,7 @@ def test_an_archive_alone_reproduces_its_run_and_its_comparison(home, tmp_path):
     assert ipchain("run", "download", "--seed", "1", cwd=tmp_path).code == 2
 
 
+@pytest.mark.slow
 def test_it_has_inputs_versions_and_citations_but_no_notes_and_is_made_the_same_again(home):
     files = files_of(home / "runs.ipchain.zip")
     assert RUN + "beside/delays.csv" in files
@@ -114,7 +115,7 @@ def test_results_that_do_not_follow_from_the_inputs_are_not_reproduced(home, tmp
     assert named in said.out
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "code", "named"),
     [

@@ -115,6 +115,7 @@ def test_a_folder_with_a_space_is_quoted_in_the_list(home, tmp_path):
     assert ask_all_as_printed("my run", tmp_path)
 
 
+@pytest.mark.slow
 def test_a_later_day_assumes_that_nothing_more_is_entered(home):
     assert answer("latest status nova --as-of 2030-01-01", home)["value"]["EM"]["is"] == "yes"
     assert answer("latest status nova --as-of 2046-03-01 --at-office EM", home)["value"]["EM"]["is"] == "no"
@@ -152,7 +153,7 @@ def test_chinese(home):
         assert first.endswith("\N{FULLWIDTH QUESTION MARK}")
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(12)
 @pytest.mark.parametrize(
     ("words", "parts"),
     [
@@ -204,6 +205,7 @@ def test_a_run_without_events_is_played_again_and_nothing_is_written(home):
     assert sorted(home.rglob("*")) == files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "why"),
     [

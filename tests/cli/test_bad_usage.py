@@ -59,7 +59,7 @@ MISTAKES = [
 ]
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize(("words", "code", "sentence"), MISTAKES, ids=[words for words, _, _ in MISTAKES])
 def test_a_mistake_gets_a_sentence_and_its_code(words, code, sentence, tmp_path):
     write(tmp_path, healthy=HEALTHY)

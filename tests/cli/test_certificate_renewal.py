@@ -180,6 +180,7 @@ def test_a_revocation_under_an_authority_that_is_not_valid_yet_asks_for_a_renewa
     assert [network(*command).code for command in (["renew"], ["revoke", "EM"])] == [0, 0]
 
 
+@pytest.mark.slow
 def test_an_interrupted_revocation_is_not_undone_by_a_renewal(network, tmp_path):
     up(network, *NO_START)
     certificates.CertificateAuthority(tmp_path / "network/authority").revoke("EM")

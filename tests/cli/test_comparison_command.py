@@ -171,6 +171,7 @@ def test_3_where_the_time_was_over(here):
     assert said.code == 3
 
 
+@pytest.mark.slow
 def test_2_for_wrong_usage(here):
     for words, told in (
         (("--where", "network=wide"), "no cell of this comparison has 'wide'; variants: near, far"),
@@ -195,6 +196,7 @@ def test_4_without_the_extra_for_clusters(here, monkeypatch):
 # ---- selection ------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_cells_are_chosen_by_their_variants(here):
     said = run(here, "compared.ipchain.yaml", "--where", "network=far", "--seed", "2", "--json")
     summary = json.loads(said.out)
@@ -413,6 +415,7 @@ def test_what_cannot_be_compared_is_explained(here, words, told):
     assert told in said.err
 
 
+@pytest.mark.slow
 def test_a_comparison_without_its_records_says_that_they_are_missing(here):
     run(here, "compared.ipchain.yaml", "-q", "--seeds", "1")
     (here / "runs/compared/data/records.jsonl").unlink()

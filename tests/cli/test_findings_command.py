@@ -119,6 +119,7 @@ def test_it_saves_the_table_with_scenarios_that_run(tmp_path):
     assert ipchain("run", "table/jp-patent-assign.ipchain.yaml", cwd=tmp_path).code == 0
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("words", "code", "named"),
     [

@@ -26,6 +26,7 @@ def schema_named_in(file):
     return json.loads((file.parent / name).read_bytes())
 
 
+@pytest.mark.slow
 def test_init_writes_a_short_scenario_with_a_question_of_its_own(tmp_path):
     ipchain("init", cwd=tmp_path)
     text = (tmp_path / FIRST).read_text()

@@ -61,6 +61,7 @@ def test_a_scenario_is_played_with_drawn_faults_on_top(capsys):
     assert "registers-agree-after-faults     tested in 2" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_one_seed_is_not_mistaken_for_a_count(capsys):
     assert main(["fuzz", "hub", "--seeds", "10", "--jobs", "1"]) == 0
     *_, totals, hint = capsys.readouterr().out.splitlines()
@@ -103,6 +104,7 @@ expect: []
 """
 
 
+@pytest.mark.slow
 def test_the_cells_of_a_comparison_take_turns(tmp_path, capsys):
     cells = "variants: {consensus: {raft: {model: raft}, hub: {model: hub}}}\n"
     compared = LIES.replace("consensus: {model: raft, first_leader: QX, block_interval: 500 ms}\n", cells)
@@ -115,6 +117,7 @@ def test_the_cells_of_a_comparison_take_turns(tmp_path, capsys):
     assert main(["fuzz", "raft", "--where", "consensus=pbft"]) == 2
 
 
+@pytest.mark.slow
 def test_what_is_no_promise_is_not_found_broken(tmp_path, capsys):
     """More offices lie than the model bears: `run` shows that with the mark (should) and fails nothing."""
     (tmp_path / "lies.ipchain.yaml").write_text(LIES, encoding="utf-8")
@@ -164,7 +167,7 @@ def test_what_was_not_played_or_never_reached_is_not_tested(monkeypatch, capsys)
     assert "never reached" in capsys.readouterr().out
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "words",
     [
@@ -196,6 +199,7 @@ def test_a_place_where_nothing_can_be_written_is_reported_before_anything_is_pla
     assert f"with {option}" in told.err
 
 
+@pytest.mark.slow
 def test_a_scenario_without_checks_is_not_tested(tmp_path, capsys):
     bare = "ipchain: 1\ntitle: Bare\nduration: 5 s\noffices: [EM, RU, AU]\nbuilt_in: off\n"
     (tmp_path / "bare.ipchain.yaml").write_text(bare, encoding="utf-8")

@@ -189,6 +189,7 @@ def test_the_old_reading_still_refuses_a_licensee_that_version_0_2_missed():
     assert "the licence names no licensee" in unwrap(run("check s.yaml", 2))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check", "run"])
 def test_a_refusal_in_a_scenario_fits_the_screen(command):
     Path("s.yaml").write_text(ASK.format("6-wall-of-text.xml"))
@@ -251,6 +252,7 @@ def test_a_wrapped_scenario_snippet_loads():
     assert scenario.holdings[0].statuses == tuple((f"Held, stage {number}", "filed") for number in range(12))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("flags", "code", "message"),
     [

@@ -90,6 +90,7 @@ def test_a_key_is_replaced_when_the_consortium_file_has_the_new_one(network, rol
     assert hand(network).get_public_key(KeyRole(role)) == new.get_public_key(KeyRole(role)), "and at every later start"
 
 
+@pytest.mark.slow
 def test_both_epochs_are_known_on_the_wire(network):
     old = hand(network).sign("frame", b"said")
     node(network, "rotate", "EM", "consensus")
@@ -162,6 +163,7 @@ def test_an_office_whose_reading_key_was_revoked_is_written_to_no_more(network):
     assert hand(network).office == "EM"
 
 
+@pytest.mark.slow
 def test_a_lost_key_is_replaced_with_the_recovery_key(network):
     (network / "EM" / "keys" / "event.key.json").unlink()
 
@@ -192,6 +194,7 @@ def test_in_its_own_folder_an_office_is_asked_for_its_keys(network):
     assert node(network / "EM", "rotate", "EM", "consensus", "--recovery", "../safe/EM", "--keys", "keys").code == 0
 
 
+@pytest.mark.slow
 def test_an_office_that_lost_everything_but_its_recovery_key_comes_back(network):
     rmtree(network / "EM")
     changes = []
@@ -205,6 +208,7 @@ def test_an_office_that_lost_everything_but_its_recovery_key_comes_back(network)
     assert sorted(path.name for path in (network / "EM" / "keys").iterdir()) == ["consensus.key.json", "event.key.json"]
 
 
+@pytest.mark.slow
 def test_a_stolen_key_is_revoked_and_its_office_does_not_start_with_it(network):
     words = ("revoke", "EM", "event", "--recovery", "safe/EM", "--contested-after", "90")
     assert node(network, *words).code == 0
@@ -219,6 +223,7 @@ def test_a_stolen_key_is_revoked_and_its_office_does_not_start_with_it(network):
     assert hand(network, "AU").office == "AU"
 
 
+@pytest.mark.slow
 def test_the_others_revoke_a_key_when_two_thirds_of_them_agree(network):
     change = "EM-event-change.yaml"
     assert "ipchain node agree" in node(network, "revoke", "EM", "event").out
@@ -288,6 +293,7 @@ def test_a_name_is_resolved_to_the_keys_of_a_height(network):
         assert (said.code, "is no member of 'pacific'" in said.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_keys_are_put_under_a_new_passphrase(network):
     new = network / "new"
     new.touch(mode=0o600)
@@ -372,7 +378,7 @@ def terminal(monkeypatch):
     return typed
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.usefixtures("terminal")
 @pytest.mark.parametrize("role", ["event", "consensus"])
 @pytest.mark.parametrize("damage", [lambda file: file.unlink(), lambda file: file.write_text("{")])

@@ -28,6 +28,7 @@ def keygen(cwd, *words, office="EM", **changes):
     return ipchain("node", "keygen", office, "--network", "pacific", *words, cwd=cwd, **changes)
 
 
+@pytest.mark.slow
 def test_three_offices_make_their_keys_and_one_file(tmp_path, passphrase):
     for office in ("AU", "EM", "RU"):
         said = keygen(tmp_path, "--passphrase-file", passphrase, office=office)

@@ -36,7 +36,7 @@ def printed(words, encoding):
     return stream.buffer.getvalue()
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("words", [f"run {TEXT} --dry-run", "check wrong", "run wrong", "list offices"])
 def test_json_means_the_same_in_every_encoding(words, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

@@ -137,6 +137,7 @@ def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
     assert "is not a member of this network; it has AU, EM, RU" in ipchain("network", "revoke", "JP", cwd=cwd).err
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_damaged_state_says_how_to_go_on(cwd, monkeypatch):
     started, start = [], process.start
@@ -191,6 +192,7 @@ def test_a_full_disk_leaves_no_broker_that_nobody_knows_of(cwd, monkeypatch):
     assert not process.is_running(started[0])
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("words", "said"),
     [
@@ -238,6 +240,7 @@ def test_an_office_that_ends_at_once_is_quoted(cwd):
     assert "chmod 600" in said.err
 
 
+@pytest.mark.slow
 def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch):
     monkeypatch.setattr("ipchain.node.local_network.offices._wait_until_all_connected", no_waiting)
     monkeypatch.setattr("ipchain.node.local_network.offices.process.start", one_that_ended)
@@ -403,6 +406,7 @@ def test_only_mosquitto_joins_regions(cwd):
     assert "only Mosquitto fetches from other brokers" in said.err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("regions", "said"),
     [(("JP",), "JP is not a member of this network"), (("AU", "EM,AU"), "an office has one broker")],
@@ -415,6 +419,7 @@ def test_regions_have_to_fit_the_offices(cwd, regions, said):
     assert said in answer.err
 
 
+@pytest.mark.slow
 def test_a_consortium_takes_its_renewed_form_and_never_goes_back(cwd, monkeypatch):
     """A file from before a key was replaced would let its thief sign again."""
     monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
@@ -457,6 +462,7 @@ def test_the_authority_may_be_elsewhere_until_it_is_needed(cwd):
     assert not (cwd / "network/authority").exists(), "no second authority takes its place"
 
 
+@pytest.mark.slow
 def test_nats_without_its_authority_does_not_let_a_revoked_certificate_back_in(cwd):
     ipchain("network", "up", "small.ipchain.yaml", "--program", "nats", cwd=cwd)
     own = cwd / "network/offices/EM/credentials"

@@ -111,6 +111,7 @@ def old(home, tmp_path):
 # ---- questions -------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_but_for_answers_with_a_note_if_the_outcomes_repeat(old, tmp_path):
     answer = ask("old", "owner", "nova", "--but-for", "sale", cwd=tmp_path)
 
@@ -142,6 +143,7 @@ def test_different_outcomes_are_named_above_the_answer_for_the_new_run(old, tmp_
     assert answer == "No: the assignment of NOVA to Cyd was refused, because Ann no longer owned NOVA."
 
 
+@pytest.mark.slow
 def test_the_list_of_questions_has_the_differences_as_data(old, tmp_path):
     edit(old, "summary.json", *OTHER_STEP)
     (old / "data/events.jsonl").unlink()
@@ -151,6 +153,7 @@ def test_the_list_of_questions_has_the_differences_as_data(old, tmp_path):
     ]
 
 
+@pytest.mark.slow
 def test_a_translation_never_replaces_the_stored_run_by_one_with_other_outcomes(old, tmp_path):
     question = ("old", "always", "certificates-verify", "--lang", "zh")
     assert ask(*question, cwd=tmp_path)["rerun"]["differences"] == []
@@ -160,6 +163,7 @@ def test_a_translation_never_replaces_the_stored_run_by_one_with_other_outcomes(
     assert ask(*question, cwd=tmp_path)["rerun"] is None
 
 
+@pytest.mark.slow
 def test_python_reports_the_new_run_that_stands_in_for_a_folder(old, home):
     (old / "data/events.jsonl").unlink()
 
@@ -185,6 +189,7 @@ def test_a_run_with_several_ledgers_answers_and_is_reproduced(tmp_path):
 # ---- repetitions and archives ----------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_repeated_folder_says_that_its_outcomes_are_the_same(old, tmp_path):
     output = succeed("run", "old", cwd=tmp_path).out
 
@@ -192,6 +197,7 @@ def test_a_repeated_folder_says_that_its_outcomes_are_the_same(old, tmp_path):
     assert "The step outcomes and verdicts are the same." in output
 
 
+@pytest.mark.slow
 def test_an_archive_of_an_earlier_release_is_reproduced_by_its_outcomes(old, tmp_path):
     output = run_as_archive(old, tmp_path)
 
@@ -200,7 +206,7 @@ def test_an_archive_of_an_earlier_release_is_reproduced_by_its_outcomes(old, tmp
     assert output.out.endswith("Reproduced study.zip: same outcomes and verdicts in 1 of 1.\n")
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "change", "named"),
     [
@@ -218,6 +224,7 @@ def test_an_edited_archive_of_an_earlier_release_is_not_reproduced(old, tmp_path
     assert named in output.out
 
 
+@pytest.mark.slow
 def test_a_built_in_check_may_be_idle_but_not_broken_in_the_archive(old, tmp_path):
     summary = (old / "summary.json").read_text(encoding="utf-8")
     changed = json.loads(summary)
@@ -303,6 +310,7 @@ def stricter_reader(monkeypatch):
     holdings._read_once.cache_clear()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("stricter_reader")
 @pytest.mark.parametrize("runs", ["old", "current"])
 def test_a_stored_run_opens_without_its_reader(home, tmp_path, runs):
@@ -345,6 +353,7 @@ def test_a_comparison_stores_the_records_of_every_variant(tmp_path, request):
     assert "same trace hash" in succeed("run", "runs/both", "--runs", "new", "--jobs", "1", cwd=tmp_path).out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", [RECORDS, "beside/marks.csv"])
 def test_an_archive_whose_records_and_files_disagree_is_refused(home, tmp_path, file):
     folder = shutil.copytree(home / "current/marks-1", tmp_path / "marks")
@@ -365,6 +374,7 @@ def test_invalid_records_are_reported_as_damage(home, tmp_path, change):
     assert (output.code, f"{RECORDS} is damaged" in output.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_the_records_of_a_withheld_file_are_withheld_too(tmp_path):
     write(tmp_path, marks=IMPORT)
     (tmp_path / "marks.yaml").write_text(MAPPING, encoding="utf-8")

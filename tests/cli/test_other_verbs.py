@@ -79,7 +79,7 @@ def test_a_folder_without_scenarios_is_nothing_to_check(tmp_path):
     assert ipchain("check", ".", cwd=tmp_path).code == 5
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SHIPPED)
 def test_every_shipped_scenario_is_sound(name, tmp_path):
     said = ipchain("check", name, cwd=tmp_path)
@@ -215,6 +215,7 @@ def test_init_where_a_file_is_or_nothing_can_be_written(tmp_path):
     assert ipchain("init", "/proc/demo", cwd=tmp_path).code == 4
 
 
+@pytest.mark.slow
 def test_copy_changes_only_the_first_line_and_follows_no_link(tmp_path):
     elsewhere = tmp_path / "elsewhere"
     elsewhere.write_text("untouched")

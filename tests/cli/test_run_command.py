@@ -218,6 +218,7 @@ def test_runs_that_were_never_started_are_never_a_silent_pass(here):
     assert "not started: 3 of 3 runs" in said.out
 
 
+@pytest.mark.slow
 def test_fail_fast_stops_at_the_first_run_that_does_not_hold(here):
     said = ipchain("run", "broken.ipchain.yaml", "--seeds", "1-3", "--jobs", "1", "--fail-fast", cwd=here)
     assert said.code == 1, said
@@ -227,6 +228,7 @@ def test_fail_fast_stops_at_the_first_run_that_does_not_hold(here):
 # ---- what is printed -------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_json_alone_is_on_standard_output(here):
     said = ipchain("run", "broken.ipchain.yaml", "--json", cwd=here)
     assert said.code == 1
@@ -417,12 +419,14 @@ def test_flags_can_come_from_the_environment(here):
     assert (here / "runs/broken-8").exists()
 
 
+@pytest.mark.slow
 def test_real_signatures_give_the_same_verdicts(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--signatures", "ed25519", cwd=here)
     assert said.code == 0, said
     assert "--signatures ed25519" in said.out
 
 
+@pytest.mark.slow
 def test_a_variable_holds_several_values(here):
     changes = "network.loss=1 %; consensus.heartbeat=300 ms"
     assert ipchain("run", "healthy.ipchain.yaml", cwd=here, IPCHAIN_SET=changes).code == 0
@@ -449,6 +453,7 @@ def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing
     assert left(here) == []
 
 
+@pytest.mark.slow
 def test_the_answer_comes_first_and_the_header_names_the_seed(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seed", "9", cwd=here)
     lines = said.out.splitlines()
@@ -457,6 +462,7 @@ def test_the_answer_comes_first_and_the_header_names_the_seed(here):
     assert any(line.endswith("simulated · seed 9 · 3 offices · raft · one-office-one-vote") for line in lines)
 
 
+@pytest.mark.slow
 def test_what_stops_a_later_run_does_not_lose_the_reports_of_earlier_ones(here, monkeypatch):
     played = []
 

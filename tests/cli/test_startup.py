@@ -68,6 +68,7 @@ def test_the_bare_command_prints_ten_lines(tmp_path):
     assert len(said.out.splitlines()) == 10
 
 
+@pytest.mark.slow
 def test_help_names_every_verb_in_groups(tmp_path):
     from ipchain.cli.app import VERBS
 
@@ -86,6 +87,7 @@ def test_help_starts_with_the_four_first_commands_and_ends_with_its_own_options(
     assert entries[-2:] == ["--help", "--version"]
 
 
+@pytest.mark.slow
 def test_the_options_of_run_are_grouped(tmp_path):
     page = ipchain("run", "--help", cwd=tmp_path, COLUMNS="80").out
     headings = re.findall(r"^╭─ (.*?) ─", page, re.MULTILINE)

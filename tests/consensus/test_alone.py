@@ -10,6 +10,7 @@ from ipchain.consensus.catalogue import MODELS
 LATE = 120_000 * MS
 
 
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("records", range(1, 8))
 @pytest.mark.parametrize("model", MODELS)
 def test_the_only_member_goes_on_after_a_crash_behind_any_record(model, records):

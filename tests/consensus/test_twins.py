@@ -6,7 +6,7 @@ from twins import Fork, drawn_twins
 BEARS_A_LIAR = [("pbft", {}), ("hotstuff", {}), ("hotstuff", {"variant": "two-chain"}), ("tendermint", {})]
 
 
-@pytest.mark.sampled(5)
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize(("model", "settings"), BEARS_A_LIAR, ids=["pbft", "hotstuff", "two-chain", "tendermint"])
 def test_with_a_twin_among_four_the_others_agree_and_go_on(model, settings, seed):

@@ -167,6 +167,7 @@ def test_a_split_shows_the_lie_who_read_it_and_both_commits(split):
     assert [row.at_us for row in diagram.rows] == sorted(row.at_us for row in diagram.rows)
 
 
+@pytest.mark.slow
 def test_other_heights_and_routine_traffic_are_left_out_and_counted(split):
     diagram = explain_violation(split, "one-register")
     height = next(one.evidence[0][1].height for one in split.verdicts if one.id == "one-register")
@@ -186,6 +187,7 @@ def test_the_second_play_changes_nothing_and_gives_the_same_diagram(split):
     assert again.digest == split.digest
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", MODELS)
 def test_a_standstill_shows_what_the_waiting_office_lost(model):
     diagram = explain_violation(played(CUT_OFF.replace("MODEL", model)), "caught-up")
@@ -235,6 +237,7 @@ def test_an_error_in_a_protocol_shows_the_message_that_raised_it(tmp_path):
     assert "too far" in texts(diagram, "violation")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "check",
     [

@@ -135,6 +135,7 @@ def test_shrinking_keeps_the_double_vote_and_not_the_fork_that_follows(pre_vote_
     assert [row.text.en[:15] for row in rows if row.tone == "violation"] == ["QM votes for QO", "QM votes for QN"]
 
 
+@pytest.mark.slow
 def test_shrinking_keeps_a_rule_that_broke_before_an_exception(pre_vote_clears_the_vote, monkeypatch):
     follow = following._follow_leader
     monkeypatch.setattr(

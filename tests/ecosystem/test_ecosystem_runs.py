@@ -78,6 +78,7 @@ def test_an_office_on_two_ledgers_has_one_key_and_signs_for_two_networks():
     assert outcomes(played(shared)) == CROSSED
 
 
+@pytest.mark.slow
 def test_an_extension_to_offices_here_and_abroad_waits_for_all():
     result = played(steps(FILED, EXTENDED.replace("[JP]", "[MT, JP, KR]"), LICENSED))
     at, decided = next((at, one) for at, one in result.trace if type(one) is StepDecided and one.step == "extend")
@@ -88,6 +89,7 @@ def test_an_extension_to_offices_here_and_abroad_waits_for_all():
     assert outcomes(result)["licence"] == ("final", "")
 
 
+@pytest.mark.slow
 def test_a_licence_that_was_refused_at_home_never_leaves():
     result = played(steps(FILED, EXTENDED, LICENSED.replace("from: ann, to: ben", "from: ben, to: ann"), SHOWN))
 
@@ -95,6 +97,7 @@ def test_a_licence_that_was_refused_at_home_never_leaves():
     assert [one.kind for _, _, one in seen(result, PacketTaken) if one.kind != "items"] == ["extension"]
 
 
+@pytest.mark.slow
 def test_steps_and_faults_wait_for_a_step_of_another_ledger_and_share_its_calendar():
     result = played(
         steps(FILED, EXTENDED, "{id: later, jump: 1 year}", "{id: ask, query: {right: mark, at_office: KR}}"),
@@ -109,6 +112,7 @@ def test_steps_and_faults_wait_for_a_step_of_another_ledger_and_share_its_calend
         assert [event.to for _, event in one.trace if type(event) is CalendarJumped] == ["2027-01-01"]
 
 
+@pytest.mark.slow
 def test_one_relayer_that_works_is_enough():
     result = played(relay("silent", ", relayers: 1", "40 s"))
 
@@ -116,6 +120,7 @@ def test_one_relayer_that_works_is_enough():
     assert {one.relayer for _, one in result.trace if type(one) is ProofCarried} == {2}
 
 
+@pytest.mark.slow
 def test_without_faults_each_item_is_carried_once():
     assert seen(played(), ProofRefused) == []
 
@@ -150,6 +155,7 @@ def test_every_forged_and_every_repeated_proof_is_refused_with_its_reason():
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", ["2026-12", "2027-02"])
 def test_a_relayer_tries_the_key_of_an_expelled_office_under_every_edition(law):
     result = played(
@@ -179,6 +185,7 @@ def test_a_late_packet_gets_the_answer_too_late_and_silence_gets_none():
     assert verdict(silent, "nothing-lost-between").finding is Finding.NOT_TESTED
 
 
+@pytest.mark.slow
 def test_a_packet_that_nobody_carries_although_all_is_well_breaks_nothing_lost_between(monkeypatch):
     monkeypatch.setattr(Relayer, "begin", lambda _self: None)
 

@@ -44,6 +44,7 @@ def test_the_link_publishes_what_crossed_it_before_once_both_have_voted(second_a
     assert next(one.checks for one in result.verdicts if one.id == "same-record")
 
 
+@pytest.mark.slow
 def test_nothing_is_published_while_one_ledger_keeps_the_old_law():
     result = story(SOLD, *voted("west", 20), STALE)
 

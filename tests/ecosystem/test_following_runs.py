@@ -88,6 +88,7 @@ def test_a_mistake_is_named_with_its_place(code, pieces):
     assert errors == [(code, len(before), len(before[-1]) + 1)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "follows", ["{east: upgrade}", "{west: [upgrade], east: {decisions: [upgrade], test: adopted}}"]
 )
@@ -116,6 +117,7 @@ def test_the_shipped_decisions_are_refused_then_followed_and_the_matrix_says_so(
     assert "81 %" in told.extra_clause
 
 
+@pytest.mark.slow
 def test_a_followed_suspension_holds_on_the_other_ledger_and_the_fit_is_judged():
     result = played(
         WEIGHTED,

@@ -143,6 +143,7 @@ def test_the_picture_has_an_arrow_for_each_packet_and_no_words_overlap(two_regis
     assert all(left >= 0 and right <= drawing.width for left, right, _, _ in boxes)
 
 
+@pytest.mark.slow
 def test_a_licence_that_was_refused_at_home_is_told_with_that_reason_and_not_as_background_load():
     stranger = LICENSED.replace("from: ann, to: ben", "from: ben, to: ann")
     answer = ipchain.run(scenario_of(steps(FILED, EXTENDED, stranger, SHOWN))).answer

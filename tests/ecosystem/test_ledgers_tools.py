@@ -126,6 +126,7 @@ def test_an_existing_right_crosses_once_it_is_entered(tmp_path):
     assert "same trace hash" in command("run", "runs/held-1", cwd=tmp_path)[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("holdings", "country", "codes", "words"),
     [
@@ -220,6 +221,7 @@ def test_an_office_that_two_ledgers_designate_at_once_answers_both():
     assert broken(run(scenario_of(ledgers, circle, steps(FILED, EXTENDED, first, *second), silent))) == {}
 
 
+@pytest.mark.slow
 def test_a_designation_that_came_too_late_is_withdrawn_although_years_of_silence_had_protected_it():
     story = steps(FILED, EXTENDED, "{at: 8 s, jump: 6 years}", sale("sale", "JP", "at: 30 s"))
     result = run(scenario_of(link(), story, faults("{at: 1 s, for: 15 s, relay: {link: bridge, what: silent}}")))
@@ -227,6 +229,7 @@ def test_a_designation_that_came_too_late_is_withdrawn_although_years_of_silence
     assert (broken(result), outcomes(result)["extend"][0]) == ({}, "refused")
 
 
+@pytest.mark.slow
 def test_a_certificate_for_goods_that_two_ledgers_hand_on_at_once_is_of_its_own_ledgers_entry():
     """The news from `west` stands in one block with the entry of KR, and behind it."""
     certify = "{{id: {0}, at: 21 s, certify: {{right: mark, at_office: {0}, goods: batch, to: ben}}}}"
@@ -253,5 +256,6 @@ def test_a_move_that_once_raised_an_alarm_holds_and_is_decided(file):
     assert "out" in outcomes(result) or result.scenario.links[0].heard_within_us  # a link that sleeps owes no answer
 
 
+@pytest.mark.slow
 def test_a_relayer_does_not_try_an_expelled_office_again_and_again():
     assert play(variant_of("ledgers", (202165,))).broken == ()

@@ -99,6 +99,7 @@ def test_a_title_moves_and_comes_back_and_nobody_deals_in_it_on_its_way(proof):
     assert proof == "members" or signers == {("EE", "MT") if proof == "notaries" else ()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("moment", "event"), [("sent", PacketSent), ("taken", PacketTaken)])
 def test_a_fault_begins_at_the_very_moment_of_the_move(moment, event):
     result = played(link(), MOVES, faults(halt("east", moment)))
@@ -113,6 +114,7 @@ def test_a_fault_of_one_ledger_can_wait_until_a_step_is_submitted():
     assert [at for at, one in ipchain.run(scenario).trace if type(one) is FaultBegan] == [3 * SECOND]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("proof", PROOFS)
 def test_the_title_goes_home_when_the_receiver_stands_still(proof):
     result = played(link(proof), MOVES, faults(halt("east", "sent")))
@@ -124,6 +126,7 @@ def test_the_title_goes_home_when_the_receiver_stands_still(proof):
     assert reason in with_grounds(answer(result))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("proof", ["members", "notaries"])
 def test_a_sender_that_stands_still_learns_later(proof):
     result = played(link(proof), MOVES, faults(halt("west", "taken")))
@@ -149,6 +152,7 @@ def test_the_time_on_the_way_can_be_limited():
     assert [one.finding for one in played(MOVES, limits).verdicts[:2]] == [Finding.HOLDS, Finding.DOES_NOT_HOLD]
 
 
+@pytest.mark.slow
 def test_the_owner_keeps_the_secret_if_the_receivers_law_refuses_the_lock():
     frozen = ("{extend: {right: mark, at_office: EM, to: [JP]}}", "{freeze: {right: mark, at_office: JP}}")
     result = played(link("hash-lock"), steps(FILED, *frozen, MOVED))
@@ -194,6 +198,7 @@ def test_an_expelled_offices_word_is_refused_although_it_was_enough_before():
     assert "forged proof" in remarks(result)
 
 
+@pytest.mark.slow
 def test_too_few_dishonest_offices_change_nothing():
     result = played(INVENTED, ledgers("EM, MT, QM, QN"), link(), MOVES, faults(lying("QM, QN")))
 
@@ -250,6 +255,7 @@ def test_an_order_that_is_undone_under_authority_rotation_stops_the_link():
     assert "only a vote can reopen the link" in remarks(result)
 
 
+@pytest.mark.slow
 def test_stolen_keys_are_worth_nothing_once_they_are_replaced():
     thefts = (one.replace("at: 1 s", "at: 1 s, for: 2 s") for one in STOLEN)
     moved = MOVED.replace("id: out", "id: out, at: 15 s")
@@ -283,6 +289,7 @@ def test_heartbeats_keep_an_idle_link_awake():
     assert (result.ok, keepers(result), len(list(PacketJourneys(result.trace.compact)))) == (True, ["east"], 1)
 
 
+@pytest.mark.slow
 def test_a_ledger_that_never_returns_keeps_the_title_on_its_way():
     result = played(link(), steps(FILED, MOVED, sale("sale", "EM", "at: 30 s")), faults(halt("east", "sent", "")))
 
@@ -290,6 +297,7 @@ def test_a_ledger_that_never_returns_keeps_the_title_on_its_way():
     assert "still in transit" in remarks(result)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("moment", "breaks"), [("sent", {}), ("taken", {"one-title": "one-title.released"})])
 def test_a_motion_releases_such_a_title_and_the_report_names_the_danger(moment, breaks):
     released = motion("release", "at: 20 s", "decision: upgrade, releases: out", "EM", "MT", "EE")
@@ -325,6 +333,7 @@ BAD = [
 ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("code", "piece", "said"), BAD, ids=[f"{code}-{n}" for n, (code, *_) in enumerate(BAD)])
 def test_bad_input_about_a_move_gets_one_error_at_its_place(code, piece, said):
     marked = text_of(piece)

@@ -72,6 +72,7 @@ def test_an_exclusive_licence_travels_with_the_title():
     assert "conflicts with the exclusive licence of AURORA to Borealis" in line
 
 
+@pytest.mark.slow
 def test_the_office_that_got_the_title_can_license_it():
     assert outcomes(found("no-licence-where-title-arrived"))["l"] == ("final", "")
 
@@ -141,6 +142,7 @@ def test_an_older_edition_publishes_nothing_and_gets_the_same_report():
 
 
 class TestSharingLess:
+    @pytest.mark.slow
     def test_a_link_without_titles_leaves_two_owners_and_the_answer_names_the_cause(self):
         link = "links: [{id: bridge, between: [west, east], shares: [parts, licences]}]"
         result = ipchain.run(
@@ -152,6 +154,7 @@ class TestSharingLess:
         assert f'Ben on "west" and Ann on "east"; {why}' in said(result)
         assert result.metrics["crossed"].total == 1
 
+    @pytest.mark.slow
     def test_an_unshared_part_counts_as_live(self):
         ended = "{id: end, surrender: {right: mark, at_office: JP}}"
         licensed = "{id: licence, at: 30 s, license: {right: mark, at_office: EM, from: ann, to: ben, territory: [JP]}}"
@@ -179,6 +182,7 @@ class TestTheWindow:
         assert 0 < quick.metrics["news_time"].max < 3 * SECOND
         assert 9 * SECOND < slow.metrics["news_time"].max < 13 * SECOND
 
+    @pytest.mark.slow
     def test_a_step_that_waits_until_another_is_known_does_not_cross_it(self):
         waiting = STALE.replace("stale,", "stale, after: sale, reaches: known,")
         result = played(
@@ -228,6 +232,7 @@ class TestSameRecord:
         result = played(steps(FILED, EXTENDED, SOLD), *pieces)
         return {one.id: str(one.observed) for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
 
+    @pytest.mark.slow
     def test_a_title_that_is_not_published_is_found(self, monkeypatch):
         lacking = Publisher.list_missing_items
         monkeypatch.setattr(
@@ -238,6 +243,7 @@ class TestSameRecord:
 
         assert "different owners of mark" in self.broken()["same-record"]
 
+    @pytest.mark.slow
     def test_an_item_that_is_counted_as_copied_and_is_not_is_found(self, monkeypatch):
         copy_in = Registers.merge_foreign_items
         monkeypatch.setattr(

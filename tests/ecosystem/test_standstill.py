@@ -83,7 +83,7 @@ def test_a_release_is_refused_while_its_packet_can_arrive():
     assert "refused to reclaim the title" in remarks(result)
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("pieces", "cause"),
     [
@@ -119,6 +119,7 @@ def test_a_healthy_link_has_no_such_note():
     )
 
 
+@pytest.mark.slow
 def test_signers_that_are_gone_are_named_before_and_after_the_run():
     pieces = (link(more=", signatures: 3"), steps(FILED, *EXPELLED, LATER))
 
@@ -137,6 +138,7 @@ def test_the_receiver_lowers_the_number_of_signatures_by_motion():
     assert run(parse(dump_resolved_yaml(result.scenario), result.scenario.name)[0]).digest == result.digest
 
 
+@pytest.mark.slow
 def test_more_signatures_make_a_lie_worthless():
     more = change("more", "at: 3 s", "signatures: 3", "JP", "KR")
     pieces = (INVENTED, ledgers("EM, MT, QM, QN"), link(more=", signatures: 2"), faults(lying("QM, QN")))
@@ -145,6 +147,7 @@ def test_more_signatures_make_a_lie_worthless():
     assert (broken(result), keepers(result), refusals(result)) == ({}, ["east"], {"too-few-signatures"})
 
 
+@pytest.mark.slow
 def test_a_ledger_names_other_notaries_by_motion():
     named = change("named", "at: 5 s", "notaries: [EM]", "EM", "MT", "EE")
     result = played(link("notaries"), steps(FILED, *named, LATER), faults("{at: 15 s, crash: EE}"))
@@ -152,6 +155,7 @@ def test_a_ledger_names_other_notaries_by_motion():
     assert (result.ok, seen(result, PacketTaken)[0][2].signers) == (True, ("EM",))
 
 
+@pytest.mark.slow
 def test_the_signature_of_an_office_that_is_no_notary_does_not_make_up_the_number():
     notaries = "links: [{id: bridge, between: [west, east], proof: notaries, notaries: [EM, MT, QM, JP]}]"
     lie = "{at: 1 s, for: 25 s, relay: {link: bridge, what: lying, signers: [QM, QN]}}"

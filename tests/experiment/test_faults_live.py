@@ -35,6 +35,7 @@ def test_a_live_run_refuses_a_sick_disk_with_its_place(transport):
     assert "disk: {office: AU, what: corrupt}" in problem.text()
 
 
+@pytest.mark.slow
 def test_changed_messages_die_at_the_signature_check_and_the_offices_go_on():
     text = TEXT.replace("disk: {office: AU, what: corrupt}", "garble: {share: 40 %}").replace(
         "[EM, RU, AU]", "[EM, RU, AU, JP]"

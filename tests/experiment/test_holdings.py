@@ -76,7 +76,7 @@ def figures(result):
     return {one.name: one.value for one in result.measurements}
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_steps_deal_with_existing_rights_under_every_model(model, written):
     body = DEALINGS if model == "raft" else DEALINGS.replace(", latest: yes", "")
@@ -175,6 +175,7 @@ SELL = "holdings: {{GB: {}}}\nsteps:\n  - {{id: s, assign: {{right: {}, at_offic
 BAD_ROW = MARKS + "103,X,??,2011-02-07,,A,1,,,\n"
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("body", "marks", "code", "words"),
     [
@@ -263,6 +264,7 @@ def test_the_preview_has_the_states_of_its_day_and_ends_with_holdings_that_load(
     assert len(load(tmp_path / "a.ipchain.yaml").holdings[0].rights) == 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "flags", [["--office", "ZZ"], ["--column", "x"], ["--column", "x=y"], ["--calendar", "soon"], ["missing.csv"]]
 )

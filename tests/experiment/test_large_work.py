@@ -174,6 +174,7 @@ def test_a_licence_is_encoded_a_few_times_and_the_trace_is_that_of_encoding_all(
     assert few < 4 * 200 < 200 * 190 // 2 < len(encoded)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [0, 15, 16, 17, 65_535, 65_536])
 def test_a_list_keeps_its_bytes_when_it_grows_changes_or_shrinks(count):
     lists, items = ListEncodingCache(), tuple(range(count))

@@ -137,6 +137,7 @@ def with_real_time(monkeypatch, per_message_us):
     return clock
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("measured", "stops_after_s"), [(True, 2), (False, 4)])
 def test_a_year_stops_in_time_and_leaves_time_for_its_report(measured, stops_after_s, monkeypatch):
     """A 200th of it has millions of messages."""
@@ -235,6 +236,7 @@ def test_a_result_keeps_neither_the_offices_nor_the_checkers_of_its_run():
     assert len(seen) > 100
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ledgers", ["", "ledgers: {a: {offices: [EM, MT, EE]}, b: {offices: [RU, AU, GB]}}"])
 def test_a_check_that_is_asked_of_some_runs_does_not_decide_a_single_run(ledgers, tmp_path):
     path = tmp_path / "some.ipchain.yaml"

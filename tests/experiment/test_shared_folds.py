@@ -46,6 +46,7 @@ def record_of(result):
     return summarize_run(result, RunTask(to_scenario_text(result.scenario), (), 1, "ideal", (), True, "", ""))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("measured", [True, False, "later"])
 def test_each_entry_is_folded_once_for_limits_and_figures(played, monkeypatch, measured):
     seen, read = [], FinalEntries.read
@@ -59,6 +60,7 @@ def test_each_entry_is_folded_once_for_limits_and_figures(played, monkeypatch, m
     assert measurements == measure_run(result.scenario, result.trace.compact, attach_meters(Folds(), result.trace))
 
 
+@pytest.mark.slow
 def test_a_measured_result_keeps_no_fold_and_gives_the_same_record(played):
     result = played()
     assert result.measurements  # a small run is measured now
@@ -66,6 +68,7 @@ def test_a_measured_result_keeps_no_fold_and_gives_the_same_record(played):
     assert record_of(result) == record_of(played(measured="later"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("more", "executing", "stalled"),
     [("", {"QR"}, False), ("", set(), True), (LIAR, {"QR"}, True), (LIAR, {"EM"}, False)],

@@ -53,6 +53,7 @@ def test_a_longer_run_is_measured_at_once_with_the_same_result(scenario, monkeyp
     assert deferred.measurements == eager.measurements
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("duplicate", [copy.copy, replace])
 def test_a_copy_of_an_unread_result_has_its_metrics(scenario, duplicate):
     duplicated = duplicate(run(scenario))

@@ -51,7 +51,7 @@ def test_it_holds(name, model):
     assert (failed(result), untested) == (set(), [])
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_real_offices_behave_lawfully_and_parties_are_invented(name):
     made = scenario(name)

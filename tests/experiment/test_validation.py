@@ -82,6 +82,7 @@ def test_a_measurement_holds_when_it_has_rows_and_none_breaks():
     assert ValidationResult(one, ()).finding is Finding.NOT_TESTED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extent", ["quick", "whole"])
 def test_cases_come_back_in_their_order_with_any_workers(extent):
     assert list(map_in_parallel(abs, (-3, 2, -1), extent)) == [(-3, 3), (2, 2), (-1, 1)]
@@ -101,6 +102,7 @@ def test_a_long_measurement_says_now_and_then_how_far_it_is(monkeypatch):
 # ---- the published figures, worked out again ------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("down", "logs"), [(0, "equal"), (1, "equal"), (0, "different"), (1, "different")])
 def test_an_independent_script_finds_the_published_election_times(down, logs):
     """It does not wait to see whether a leader stays, which costs it some time where logs differ."""
@@ -156,6 +158,7 @@ def test_the_examples_for_measurements_of_ones_own_run_and_give_sensible_figures
 # ---- planted faults -------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_questions_of_everybody_to_everybody_make_a_failing_hotstuff_leader_too_dear_to_pass(monkeypatch):
     def grows():
         weigh = partial(count_authenticators, threshold=True)
@@ -204,6 +207,7 @@ def test_a_quorum_of_2f_and_1_forks_the_ledger_of_six_offices_without_any_liar(m
     assert resilience.run_with_twins(("pbft", 6, 0)) == "two ledgers"
 
 
+@pytest.mark.slow
 def test_small_lies_find_a_quorum_of_2f_more_often_than_any_lies_do(monkeypatch):
     """The published finding about where to look for such faults."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
@@ -212,6 +216,7 @@ def test_small_lies_find_a_quorum_of_2f_more_often_than_any_lies_do(monkeypatch)
     assert small > arbitrary
 
 
+@pytest.mark.slow
 def test_a_leader_that_never_steps_down_stalls_where_the_published_one_makes_room(monkeypatch):
     assert partial_lines.run_case("raft", "quorum lost", {})[0] == "goes on"
 

@@ -167,6 +167,7 @@ def test_a_quorum_of_the_sender_does_not_make_the_rules_fit(tmp_path):
     assert not result.ok
 
 
+@pytest.mark.slow
 def test_a_follower_that_misses_its_quorum_says_so(tmp_path):
     result = followed(tmp_path, "0", "{quota: 3/5, present: 4/5}", "LT: abstain")
     assert '3 of 5 offices voted for or against, and "south" requires a quorum of 4' in with_grounds(result.answer)
@@ -188,12 +189,14 @@ def test_a_doubtful_quorum_gets_its_remedy(rule, code, named):
     assert (problem.code, named in problem.text()) == (code, True)
 
 
+@pytest.mark.slow
 def test_the_search_for_causes_tries_the_quorum(tmp_path):
     result = ipchain.run(written(tmp_path, AMENDED.replace("BECOMES", "{quota: 3/4}")))
     causes = result.ask("decision", "later", why=True).but_for
     assert [one.value for one in causes if one.change == "governance.present=0"] == ["adopted"]
 
 
+@pytest.mark.slow
 def test_one_ballot_that_decides_is_counted_as_one(tmp_path):
     text = """duration: 1 min
 offices: [EM, IT, PL, LT, EE, MT, LV]
@@ -255,6 +258,7 @@ def test_the_indices_of_the_nice_council():
     assert [round(100 * float(share), 2) for share in shares] == [7.78, 7.42, 0.94, 2.03]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("votes", "is_counted"), [(lambda at: 1 + at % 9, True), (lambda at: 9_000_001 + at**4, False)]
 )

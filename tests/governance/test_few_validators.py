@@ -77,6 +77,7 @@ def broken(result):
     return [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", SIX)
 def test_a_member_without_a_seat_is_suspended_expelled_and_admitted_without_an_alarm(model):
     steps = (
@@ -174,6 +175,7 @@ DOCUMENTED = {"raft": 18, "pbft": 84, "hotstuff": 42, "tendermint": 90, "authori
 """The messages of seven offices in docs/concepts/consensus.md."""
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", SIX)
 def test_seven_validators_of_twelve_offices_exchange_the_messages_of_seven(model):
     validators = set(ALL_INVENTED_CODES[:7])
@@ -210,7 +212,7 @@ def test_liars_without_a_seat_do_not_count_against_the_validators():
 # ---- certificate files --------------------------------------------------------------------------
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", SIX)
 def test_a_member_without_a_seat_writes_a_certificate_that_verifies(model, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
@@ -259,6 +261,7 @@ def test_keys_without_such_members_do_not_mention_them():
 # ---- links --------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("proof", "signers"), [("members", VALIDATORS), ("notaries, notaries: [GB, EM, KR]", {"GB", "EM"})]
 )
@@ -333,6 +336,7 @@ def test_only_the_fifth_draw_has_members_that_do_not_order_and_they_raise_no_ala
     assert play(new).broken == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "seed"), [("tendermint", 149), ("pbft", 80)])
 def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
     schedule = schedule_of(model, seed, draw=5)

@@ -190,6 +190,7 @@ def test_minimal_coalitions_are_those_that_can_spare_nobody(game):
     assert count_minimal_blocking(game) == by_size(minimal(blocking_sets(game)), n)
 
 
+@pytest.mark.slow
 @settings(max_examples=80, deadline=None)
 @given(games())
 def test_counting_by_sums_and_coalition_by_coalition_agree(game):

@@ -125,6 +125,7 @@ def test_signing_twice_gives_the_same_signature(kind):
     assert signers["EM"].sign("vote", b"s") == signers["EM"].sign("vote", b"s")
 
 
+@pytest.mark.slow
 @BOTH
 @given(place=st.integers(0, SIGNATURE_BYTES * 8 - 1))
 def test_one_flipped_bit_anywhere_ends_a_signature(kind, place):

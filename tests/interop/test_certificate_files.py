@@ -97,6 +97,7 @@ def body_of(file):
     return base64.b64decode(b"".join(format_certificate(file).splitlines()[2:-1]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_a_certificate_of_a_run_fits_its_keys_and_is_no_proof(model):
     found = checked(*sold(model))
@@ -204,6 +205,7 @@ def test_simulated_signatures_never_pass():
     assert checked(file, export_known_keys(office, world.scenario)).verdict == "not-genuine"
 
 
+@pytest.mark.slow
 def test_swapped_parts_are_refused_even_if_the_issuer_signs_them():
     file, keys = sold("pbft")
     shown = file.certificate
@@ -218,6 +220,7 @@ def test_swapped_parts_are_refused_even_if_the_issuer_signs_them():
         assert checked(signed_again(file, proof=proof), keys).reason == "no-quorum-for-this-block"
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", MODELS)
 def test_one_voucher_is_too_few_where_members_may_lie(model):
     file, keys = sold(model)
@@ -258,12 +261,14 @@ def then_and_now(model, more, **options):
     return checked(early.file, early.keys), checked(late.file, late.keys), late
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "hotstuff"])
 def test_after_its_issuer_changed_the_key_only_a_new_certificate_of_the_old_entry_counts(model):
     early, late, _ = then_and_now(model, "  - {id: new, at: 12 s, rotate-key: {at_office: EM}}\n")
     assert (early.verdict, early.reason, late.reason) == ("not-proven", "signer-changed", "")
 
 
+@pytest.mark.slow
 def test_an_entry_and_votes_under_new_keys_need_the_keys_that_know_them():
     more = """\
   - {id: a, at: 8 s, rotate-key: {at_office: EM}}
@@ -289,6 +294,7 @@ def test_an_entry_under_a_key_that_was_stolen_is_marked_as_contested():
     assert (early.reason, late.facts["entry"]["contested"]) == ("signer-changed", True)
 
 
+@pytest.mark.slow
 def test_a_block_is_checked_with_the_members_of_its_time_and_an_issuer_who_left_is_not_believed():
     more = """\
   - {id: out, at: 8 s, propose: {at_office: JP, decision: expel-office, office: EM}}
@@ -345,6 +351,7 @@ print([verify_certificate(Path(sys.argv[1]).read_bytes(), Path(one).read_bytes()
     assert done.stdout.strip() == "['', 'other-network']", done.stderr
 
 
+@pytest.mark.slow
 def test_the_commands_write_from_a_stored_run_and_answer_with_exit_codes(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     result = ipchain.run(scenario_of("pbft"), seed=5)
@@ -372,6 +379,7 @@ def test_the_commands_write_from_a_stored_run_and_answer_with_exit_codes(tmp_pat
         ipchain.certify(result, right="marc")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["tendermint", "hub"])
 def test_blocks_before_and_after_a_refounding_are_checked_with_their_own_members(model):
     more = """\

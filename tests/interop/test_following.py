@@ -51,6 +51,7 @@ def test_a_followed_suspension_stops_the_office_from_writing_also_after_a_restar
     assert suspended(east.start()) == (SHARED,)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("test", "needed"), [("own-quota", 3), ("adopted", 1), ("unanimous", 4)])
 @pytest.mark.parametrize("yes", [1, 2, 3, 4])
 def test_each_test_needs_exactly_its_number_of_offices(test, needed, yes):

@@ -13,6 +13,7 @@ def digest(number):
     return hashlib.sha256(b"%d" % number).digest()
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     "count",
     [

@@ -168,6 +168,7 @@ def test_a_partition_also_takes_the_messages_under_way():
     assert len(heads(played)) == 1
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_paused_office_goes_on_with_its_memory_and_what_waited(settings):
     played = live(settings, rate=2, faults=(fault("pause", Pause((X[2],)), 5, 6),))
@@ -223,6 +224,7 @@ def test_a_bug_of_ours_ends_the_run_loudly(monkeypatch):
         live()
 
 
+@pytest.mark.slow
 def test_the_disk_holds_the_blocks_of_its_office():
     played = live()
     for office in played.hosts.values():

@@ -58,6 +58,7 @@ def test_ledgers_in_one_process_have_the_verdicts_and_entries_of_simulated_ones(
     assert [now for now, _ in live.trace] == sorted(now for now, _ in live.trace)
 
 
+@pytest.mark.slow
 def test_a_new_day_note_that_depends_on_timing_is_no_difference():
     """While its office is cut off, the filing is still waiting after the jump."""
     filing = "register: {right: mark, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [9]}"

@@ -32,6 +32,7 @@ def played(model, more=""):
     return result, {one.name: one for one in result.measurements}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "first", "last"), [("hub", 0, 1), ("raft", 2, 3), ("pbft", 3, 3)])
 def test_a_decision_takes_the_message_delays_of_its_paper(model, first, last):
     _, figures = played(model)

@@ -107,6 +107,7 @@ def test_with_several_ledgers_the_office_is_left_out_on_the_ledger_of_the_fault(
     assert result.ask("metric", "time_to_final", stat="max").value > 8 * SECOND
 
 
+@pytest.mark.slow
 def test_it_is_written_out_with_the_scenario():
     limits = [expectation.check for expectation in parse(dump_resolved_yaml(parse(CRASH, "x")[0]), "x")[0].expect]
     compared = parse(dump_resolved_yaml(parse(COMPARED, "x")[0]), "x")[0].compare
@@ -129,6 +130,7 @@ def test_a_mistake_in_a_limit_is_reported_at_its_line(right, wrong, code):
     assert list_errors(CRASH.replace(right, wrong)) == [(code, 10)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "code"),
     [

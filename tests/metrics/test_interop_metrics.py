@@ -170,6 +170,7 @@ def test_a_single_office_has_no_copies_that_could_diverge():
     assert [values[name] for name in ("divergence", "staleness", "round_trip_loss")] == [None] * 3
 
 
+@pytest.mark.slow
 def test_at_office_narrows_to_what_the_office_received_or_holds():
     limits = """expect:
   - {id: at-em, limit: {metric: technical_pass_rate, at_office: EM, at_least: 100 %}}
@@ -183,6 +184,7 @@ def test_at_office_narrows_to_what_the_office_received_or_holds():
     assert staleness.detail == {code: int(age) for code, age in result.interoperability.staleness.by_reader.items()}
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("expectation", "message"),
     [

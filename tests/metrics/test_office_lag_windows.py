@@ -11,6 +11,7 @@ from ipchain.metrics.metric import SampleFilter
 END = 60
 
 
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("seed", range(50))
 def test_the_lag_inside_windows_is_that_of_their_moments(seed):
     chance = Random(seed)

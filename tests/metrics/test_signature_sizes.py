@@ -55,6 +55,7 @@ def test_a_vote_grows_by_one_signature_and_a_proposal_by_that_of_its_entry_too()
     assert grown == [1, 1, 2]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", MODELS)
 def test_every_message_grows_by_whole_signatures_and_every_store_grows(model):
     small, large = played("", model), played("signature: 2420 B", model)
@@ -67,6 +68,7 @@ def test_every_message_grows_by_whole_signatures_and_every_store_grows(model):
     assert large.finding == small.finding
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", MODELS)
 def test_each_frame_grows_by_its_signature(model):
     small, large = played("", model), played("frame_signature: 2420 B", model)
@@ -96,6 +98,7 @@ def test_the_frame_follows_the_signature_and_sizes_alone_occupy_no_processor():
     assert (with_work.more_frame_bytes, list(with_work.costs.general)) == (0, ["sign"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "use",
     [

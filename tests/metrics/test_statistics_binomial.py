@@ -30,6 +30,7 @@ def test_bounds_are_scipys(call):
     assert float(found.high) == pytest.approx(high, abs=1e-9)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("happened", "runs", "sides", "said"),
     [
@@ -78,6 +79,7 @@ def test_bounds_are_the_last_shares_that_the_count_does_not_refute(case):
         assert found.high == 1
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("share", [Fraction(1, 100), Fraction(1, 10), Fraction(37, 100), Fraction(1, 2)])
 @pytest.mark.parametrize("sides", ["at most", "at least", "both"])
 def test_the_true_share_is_covered_at_least_as_often_as_promised(share, sides):

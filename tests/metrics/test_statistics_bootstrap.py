@@ -58,6 +58,7 @@ def test_corrected_levels_and_acceleration_are_scipys_for_the_same_resamples(nam
     assert compute_acceleration(whole, MEAN) == pytest.approx(pace, rel=1e-12)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "method"), [("SKEWED", "BCa"), ("SKEWED", "percentile"), ("EVEN", "BCa")])
 def test_intervals_are_those_of_scipy_with_many_resamples(name, method):
     """Scipy has 400,000 resamples of its own; ours are 10,000, so the ends may differ by a few hundredths."""
@@ -125,6 +126,7 @@ def test_only_figures_of_equally_many_runs_are_resampled_together():
         estimate_means([(1, 2, 3), (1, 2, 3, 4)], dice())
 
 
+@pytest.mark.slow
 def test_every_run_is_picked_equally_often():
     """Chi-square with 29 degrees: above 58 once in a thousand."""
     picks = [0] * 30
@@ -179,6 +181,7 @@ def test_a_median_lies_between_numbers_that_were_seen():
     assert found.interval.low <= 15 <= found.interval.high
 
 
+@pytest.mark.slow
 def test_more_confidence_and_widening_make_wider_intervals():
     narrow = compute_estimate(SKEWED, dice(), widened=False).interval
     sure = compute_estimate(SKEWED, dice(), confidence=Fraction(99, 100), widened=False).interval

@@ -106,6 +106,7 @@ def test_the_size_of_a_filing_reaches_the_ledger(busy):
     assert 2_000 <= min(sizes) <= max(sizes) < 2_100
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("metric", "unit"), [("storage", "B"), ("traffic", "B"), ("processor_time", "us")])
 def test_a_limit_catches_the_office_that_pays_too_much(busy, metric, unit):
     figures = measured(busy)

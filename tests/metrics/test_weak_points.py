@@ -55,6 +55,7 @@ def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(netw
     assert found.single_points_of_failure == tuple(office for office in offices if lost_offices((office,)))
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("members", range(2, 8))
 @pytest.mark.parametrize("rule", [majority, byzantine_quorum])
 def test_in_a_mesh_the_closed_form_agrees_with_the_search(members, rule):

@@ -24,6 +24,7 @@ def network(request, tmp_path_factory):
         yield folder, broker
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("outsider", OUTSIDERS, ids=lambda outsider: outsider.__name__)
 def test_an_outsider_is_refused_and_told_why(network, outsider, tmp_path):
     folder, broker = network
@@ -100,6 +101,7 @@ def test_a_broker_that_holds_small_packets_back_is_seen(tmp_path):
             process.end(slow)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lost", ["key.pem", "authority.pem", "revoked.pem"])
 @pytest.mark.parametrize("harm", ["gone", "damaged"])
 def test_a_damaged_authority_says_what_to_do(lost, harm, tmp_path):

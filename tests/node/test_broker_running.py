@@ -36,6 +36,7 @@ def lets_in(broker, office="EM"):
     return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("secured", [False, True])
 def test_a_killed_broker_comes_back_on_the_same_port(make, secured, tmp_path):
     with running_broker(tmp_path / "a network", "demo", OFFICES, secured=secured, make=make) as broker:
@@ -87,6 +88,7 @@ def test_the_advice_names_only_brokers_that_are_missing(monkeypatch, wanted, adv
         find_program(wanted)
 
 
+@pytest.mark.slow
 def test_a_port_that_another_program_has_is_named(make, tmp_path):
     with running_broker(tmp_path / "one", "demo", OFFICES) as first:
         plan = BrokerPlan("demo", OFFICES, secured=False)

@@ -56,7 +56,7 @@ def test_offices_speak_to_all_and_to_one(broker):
         assert heard_until_done(em) == []
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "topic",
     [
@@ -80,7 +80,7 @@ def test_nobody_speaks_where_it_may_not(broker, topic):
         assert heard_until_done(au) == []
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(12)
 @pytest.mark.parametrize(
     "topics", ["demo/to/RU/#", "demo/to/RU/EM", "demo/to/+/EM", "demo/to/#", "demo/#", "#", "+/+/+/+", "demo/from/EM/#"]
 )
@@ -107,6 +107,7 @@ def test_nobody_takes_over_the_connection_of_another(broker):
             au.receive()  # but a second connection of the same office replaces the first
 
 
+@pytest.mark.slow
 def test_the_largest_frame_passes_and_a_larger_packet_ends_the_connection(broker):
     with line(broker, "EM") as em, line(broker, "AU") as au, line(broker, "RU") as ru:
         assert ru.subscribe("demo/from/+/all")

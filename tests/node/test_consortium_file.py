@@ -32,6 +32,7 @@ def problems(tmp_path, text):
     return [(one.line, one.message) for one in error.value.problems if one.severity == "error"]
 
 
+@pytest.mark.slow
 def test_what_is_written_reads_as_the_same_consortium(room):
     folder, consortium = room
     again = read(folder / "consortium.yaml")
@@ -126,7 +127,7 @@ MISTAKES = {
 }  # fmt: skip
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(("pattern", "instead", "said"), MISTAKES.values(), ids=MISTAKES)
 def test_a_mistake_is_told_with_its_place(room, tmp_path, pattern, instead, said):
     folder, _ = room
@@ -162,6 +163,7 @@ def test_any_change_of_meaning_changes_the_fingerprint(room, tmp_path):
 # ---- making ---------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_offices_and_cards_must_match(tmp_path):
     scenario = load("cable-cut")
     members = {card.office: card.keys for card in cards_of(tmp_path, scenario)}

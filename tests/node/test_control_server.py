@@ -62,6 +62,7 @@ async def spoken(path, raw):
     return said
 
 
+@pytest.mark.slow
 def test_an_office_that_waits_begins_when_told_and_tells_everything_from_its_first_event(alone):
     seen = []
 
@@ -93,6 +94,7 @@ def test_an_office_that_waits_begins_when_told_and_tells_everything_from_its_fir
     assert any(isinstance(word, Spoke) and word.kind == "Relay" for word in seen)
 
 
+@pytest.mark.slow
 def test_questions_are_answered_from_the_copy_of_the_office(alone):
     async def play():
         async with alone.run_in_process("EM"), alone.client("EM") as em:
@@ -109,6 +111,7 @@ def test_questions_are_answered_from_the_copy_of_the_office(alone):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_of_overlapping_requests_with_one_reference_only_the_entered_one_is_new(alone):
     async def play():
         async with alone.run_in_process("EM"), alone.client("EM") as em, alone.client("EM") as other:
@@ -124,6 +127,7 @@ def test_of_overlapping_requests_with_one_reference_only_the_entered_one_is_new(
     assert [one.is_other for one in taken] == [number not in entered for number in (1, 2, 1, 3)]
 
 
+@pytest.mark.slow
 def test_the_work_for_overlapping_repeats_grows_with_their_number_only(alone, monkeypatch):
     calls, refuses_work = [], Node.find_refusal
     monkeypatch.setattr(Node, "find_refusal", lambda node: calls.append(1) or refuses_work(node))
@@ -176,6 +180,7 @@ def test_the_socket_is_for_the_owner_alone_and_goes_with_the_office(alone):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_who_cannot_be_understood_is_told_so_and_shown_out(alone):
     unreadable = (b"\x00\x00\x00\x03abc", b"\x00\x00\x00\x02\x91\x63", encode_frame(StatusQuery("one")))
     said = {(MAX_REQUEST_BYTES + 1).to_bytes(4, "big"): "too-long"} | dict.fromkeys(unreadable, "unreadable")
@@ -193,6 +198,7 @@ def test_who_cannot_be_understood_is_told_so_and_shown_out(alone):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_what_is_no_request_is_refused_with_its_reason(alone):
     day = DAY.toordinal()
     mistakes = (
@@ -212,6 +218,7 @@ def test_what_is_no_request_is_refused_with_its_reason(alone):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("day", [-(10**9), 10**9])
 def test_a_day_that_no_calendar_has_ends_nobody(alone, day):
     async def play():

@@ -182,6 +182,7 @@ def test_a_bug_of_ours_ends_the_life_and_is_told_once():
     assert harness.outside == []
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("at_us", range(0, 3600, 100))
 def test_a_crash_at_any_moment_takes_no_word_back_and_leaves_no_durable_record_unsaid(at_us):
     async def scene():

@@ -296,6 +296,7 @@ def test_entries_relayed_in_one_turn_go_as_one_message(broker):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_entries_that_a_leader_orders_in_the_same_turn_are_not_relayed_too(broker):
     entries = tuple(SignedTransaction(b"%d" % number, b"s" * 64) for number in range(3))
     ordered = AppendEntries(1, 0, 0, (Entry(1, Batch("AU", 0, entries[:2])),), 0)
@@ -332,6 +333,7 @@ def test_an_outbox_loses_its_oldest_and_keeps_each_publish_within_the_limit():
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_on_a_slow_link_a_heartbeat_overtakes_a_large_append(broker, monkeypatch):
     """EM measures its link as slow. RU does not, and receives both in their order."""
     monkeypatch.setattr(echo, "SLOW_US", 0)

@@ -14,6 +14,7 @@ from ipchain.node.storage.store import Store
 DAY = datetime.now(UTC).date()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("failure", "code"), [(StorageStopped("sync: EIO"), 74), (StorageFull("disk full"), 4)])
 def test_a_failed_sync_ends_the_office_before_it_answers(failure, code, tmp_path, monkeypatch):
     def fail(_store, _records):
@@ -55,6 +56,7 @@ def test_the_command_leaves_at_once_with_the_code_of_the_store(tmp_path, monkeyp
     assert "the store of EM failed: sync: EIO" in capfd.readouterr().err
 
 
+@pytest.mark.slow
 def test_an_office_with_little_room_finishes_and_takes_in_nothing_new(tmp_path, monkeypatch):
     async def play(network):
         async with network.run_in_process("EM"), network.client("EM") as em:

@@ -84,6 +84,7 @@ def test_a_broker_that_asks_for_certificates_is_not_spoken_to_without(network, t
     assert "authority.pem, certificate.pem and key.pem" in said
 
 
+@pytest.mark.slow
 def test_an_office_that_lost_its_store_is_given_no_second_one_until_it_has_another_key(tmp_path, capfd):
     """The first start ends before connecting, because it has no certificate."""
     words = [*words_for(network_of(tmp_path, "first"), tmp_path / "data", broker="mqtts://127.0.0.1:8883"), "--new"]

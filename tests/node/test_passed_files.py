@@ -34,7 +34,7 @@ def save_again(path, how):
     path.write_bytes(how(path.read_text(encoding="utf-8")))
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("how", SAVED | QUOTED)
 def test_a_card_and_a_consortium_file_keep_their_fingerprints(tmp_path, how):
     card = make_keys(tmp_path / "keys", NETWORK, "EM", None)
@@ -78,6 +78,7 @@ def test_a_passphrase_from_a_file_with_a_mark_can_also_be_typed(tmp_path, how):
         key_file.seal_key(Secret(bytes(32)), label, read_passphrase_file(path), key_file.MIN_COST)
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 @pytest.mark.parametrize("secured", [True])
 async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proofs_in_any_encoding(desk):  # noqa: F811

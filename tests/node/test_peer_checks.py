@@ -100,6 +100,7 @@ async def test_an_office_with_a_wrong_clock_dates_nothing_until_it_is_corrected(
                 assert all(block.header.time < node.now() + DAY for block in node.office.decisions.chain)
 
 
+@pytest.mark.slow
 async def test_a_clock_that_jumps_while_the_office_runs_is_noticed_before_the_next_entry(tmp_path, ahead_us):
     with open_network(tmp_path, OFFICES[:3]) as network:
         async with AsyncExitStack() as stack:
@@ -180,6 +181,7 @@ async def test_a_vote_on_the_law_needs_every_office_with_a_key_and_can_be_lost(t
             assert network.running["JP"].build_law_status(0).law == "2026-11"
 
 
+@pytest.mark.slow
 async def test_the_facts_that_an_edition_adds_are_counted_and_a_correction_is_listed(tmp_path, capsys):
     async def shown(**flags):
         await asyncio.to_thread(law, "EM", data=network.data("EM"), **flags)

@@ -57,6 +57,7 @@ def test_a_process_starts_in_its_own_session_and_appends_to_a_private_log(tmp_pa
         process.kill(sleeper)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("comment_lines", [0, PIPE_BUFFER_BYTES], ids=["short", "longer than a pipe's buffer"])
 def test_credentials_in_utf_16_connect_without_a_copy_on_disk(broker, monkeypatch, comment_lines):
     credentials = broker.tls_for("EM")

@@ -56,6 +56,7 @@ def rotate_on_ledger(network):
     return key_changes.rotate_on_ledger(network.data("EM"), NETWORK, "EM", KeyRole.EVENT, folder, None, None, None)
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 @pytest.mark.parametrize(("role", "named"), [(KeyRole.CONSENSUS, "3"), (KeyRole.EVENT, "LAST-BLOCK")])
 async def test_a_renewal_before_a_block_of_the_old_key_is_named_and_can_be_moved(tmp_path, role, named):

@@ -96,6 +96,7 @@ def test_a_recording_that_was_changed_is_refused_with_its_place(tmp_path, capfd)
         assert f"is damaged {where}" in capfd.readouterr().err
 
 
+@pytest.mark.slow
 def test_an_office_outlives_its_recording(tmp_path, monkeypatch):
     """The disk with the recording is full; that of the office is not."""
     write = os.write

@@ -121,6 +121,7 @@ def test_an_append_does_not_make_the_log_longer_and_a_small_disk_is_left_its_roo
     assert log.stat().st_size < length
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_what_was_appended_is_there_after_closing_and_after_a_killed_process(node, model):
     records = real_records(model)
@@ -474,6 +475,7 @@ def small_disk(tmp_path):
     subprocess.run(["umount", "--lazy", str(place)], check=True)
 
 
+@pytest.mark.slow
 def test_a_disk_that_is_really_full_ends_the_node_and_costs_nothing(small_disk):
     create_store(small_disk / "node", IDENTITY, limits=SMALL)
     store = opened(small_disk / "node").store

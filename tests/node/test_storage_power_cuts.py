@@ -40,6 +40,7 @@ def test_no_acknowledged_record_is_lost_in_500_power_cuts():
     assert seen.failed_syncs > 2
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_lives():
     assert cuts(3) == cuts(3)
 
@@ -78,7 +79,7 @@ def survives(killed_at):
 KILLED_AT = range(1, 70)
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("killed_at", KILLED_AT)
 def test_what_a_killed_process_left_in_memory_is_made_durable_before_it_is_spoken_of(killed_at):
     """Names of files too: a log that was made, but never synced, took four records with it."""

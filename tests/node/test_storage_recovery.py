@@ -58,7 +58,7 @@ def row(case):
     return keep
 
 
-@pytest.mark.sampled(5)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 @pytest.mark.parametrize("case", list(StoreState))
 def test_what_is_found_is_what_the_table_says(case, model, monkeypatch):

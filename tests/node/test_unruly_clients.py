@@ -203,6 +203,7 @@ async def test_a_request_that_the_office_does_not_know_is_put_down_to_its_releas
                 await client._ask(Later, Done)
 
 
+@pytest.mark.slow
 async def test_odd_requests_and_clients_that_vanish_change_nothing(alone, monkeypatch):
     async with alone.run_in_process("EM"), alone.client("EM") as em:
         await deposit(em, "one", erase_after=Term(5, 0, 0))

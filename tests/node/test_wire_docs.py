@@ -117,6 +117,7 @@ def test_as_many_entries_fit_as_the_page_says_and_not_one_more(row):
     assert not is_sent(proposal(entries + 1, body_bytes))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("row", table("Message sizes", "Members"), ids=lambda row: row[0])
 def test_a_view_can_change_whatever_was_prepared_between_the_watermarks(row):
     members, interval = map(number, row)

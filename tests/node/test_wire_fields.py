@@ -72,7 +72,7 @@ REFUSED_FOR = {
 }  # fmt: skip
 
 
-@pytest.mark.sampled(10)
+@pytest.mark.sampled(40)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_just_outside_the_range_of_any_field_is_refused(name):
     message, tried = SAMPLES[name], 0
@@ -89,7 +89,7 @@ def test_a_value_just_outside_the_range_of_any_field_is_refused(name):
     assert tried >= min(5, fields)
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
     message = SAMPLES[name]
@@ -100,7 +100,7 @@ def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
                 assert reason_for(name, payload) is None, (path, value)
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.sampled(64)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_of_another_type_in_any_place_is_refused(name):
     """Lists in place of structs, numbers in place of lists, and so on; also the tags."""
@@ -122,7 +122,7 @@ def admissible(message, path, value):
     return allowed.admits(value)
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(64)
 @pytest.mark.parametrize("name", SAMPLES)
 @pytest.mark.parametrize("change", ["one too few", "one too many", "another tag", "swapped ends", "nothing"])
 def test_a_message_of_another_shape_is_refused(name, change):
@@ -209,6 +209,7 @@ def test_no_more_signers_than_members_can_be(count, reason):
 # ---- views --------------------------------------------------------------------------------------
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", ["pre-prepare", "prepare", "commit"])
 @pytest.mark.parametrize("current", [0, 3, 1_000])
 @pytest.mark.parametrize(("ahead", "reason"), [(0, None), (63, None), (64, None), (65, Reason.VIEW_AHEAD)])

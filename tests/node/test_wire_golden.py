@@ -39,7 +39,7 @@ def test_sealing_a_sample_gives_the_golden_bytes(name):
     assert golden_text(name) == (GOLDEN / f"{name}.txt").read_text(encoding="ascii")
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_opening_a_golden_frame_gives_the_sample(name):
     message = SAMPLES[name]
@@ -52,7 +52,7 @@ def test_opening_a_golden_frame_gives_the_sample(name):
     )
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_golden_frame_is_read_without_a_line_of_ours(name):
     """struct, the msgpack package, SHA-256 and libsodium are enough: docs/reference/wire.md describes the frame."""

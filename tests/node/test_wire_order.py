@@ -36,7 +36,7 @@ def test_a_frame_with_one_fault_is_refused_for_it(wire, reason):
 PAIRS = [(one, two) for one, two in combinations(ORDER, 2) if not FAULTS[one].keys() & FAULTS[two].keys()]
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize(("earlier", "later"), PAIRS)
 def test_of_two_faults_the_earlier_one_is_named(wire, earlier, later):
     frame, topic = broken(wire, earlier, later)
@@ -164,7 +164,7 @@ def places():
 PLACES = list(places())
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize(("field", "start", "end"), PLACES, ids=[place[0] for place in PLACES])
 def test_a_bit_turned_in_any_field_is_refused(field, start, end):
     frame = frame_of("prepare")

@@ -113,6 +113,7 @@ def test_sync_is_counted_in_bytes(bytes_over, paid):
     assert buckets.try_charge(Traffic.SYNC, 128 * KIB + bytes_over, 0) is paid
 
 
+@pytest.mark.slow
 def test_what_is_refused_costs_nothing():
     buckets = PeerBuckets(Budgets(client=Rate(1, 1)))
     assert buckets.try_charge(Traffic.CLIENT, 200, 0)
@@ -134,6 +135,7 @@ def test_checking_takes_at_most_its_share_whatever_the_mixture():
     assert 3_900_000 < spent <= 400_000 + 4_000_000
 
 
+@pytest.mark.slow
 def test_many_small_values_are_paid_for_after_the_scan():
     """A frame full of tiny values is cheap to receive and dear to scan; the next ones wait until it is earned."""
     wire = WireHarness(budgets=Budgets(consensus=GENEROUS))
@@ -254,6 +256,7 @@ def test_a_muted_peer_is_heard_again_after_a_minute():
 # ---- the rate of clients ------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_client_that_hands_in_too_much_is_refused_and_consensus_goes_on():
     wire = WireHarness()
     relay = Relay((SignedTransaction(b"x" * 300, signature("x")),))

@@ -52,7 +52,7 @@ def heard(name):
     return wire, message, frame
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(8)
 @EVERY_KIND
 def test_across_networks(heard):
     """The same offices with the same keys run two networks."""
@@ -90,7 +90,7 @@ def test_across_epochs(heard):
     assert fresh.open(PEER, altered(frame, epoch=EPOCH + 1, sequence=99), 0).reason is Reason.SIGNATURE
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @EVERY_KIND
 @pytest.mark.parametrize("change", ["view", "height"])
 def test_across_views_and_heights(heard, change):
@@ -113,7 +113,7 @@ def test_across_views_and_heights(heard, change):
     assert wire.reason(moved) is Reason.SIGNATURE
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(12)
 @EVERY_KIND
 def test_across_directions(heard):
     """A frame for one office is rejected by another, by its sender, and under another topic.
@@ -135,7 +135,7 @@ def test_across_directions(heard):
     assert wire.reason(wire.frame(message), LIAR) is Reason.TOPIC
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(8)
 @EVERY_KIND
 def test_across_sessions(heard):
     """After the peer restarts, frames of its earlier instance are rejected, even those never seen."""
@@ -167,7 +167,7 @@ def test_of_a_revoked_key(heard):
     assert isinstance(opener.open(PEER, fresh, 0), Envelope)
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @EVERY_KIND
 def test_across_kinds(heard):
     """A payload says its kind itself, and the header's kind is signed: neither can stand for another."""
@@ -180,7 +180,7 @@ def test_across_kinds(heard):
         assert wire.reason(wire.frame(message, kind=kind)) is Reason.SHAPE, "not even its own signer can"
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(8)
 @EVERY_KIND
 def test_across_purposes(heard):
     """A frame's signature is none of a vote or a transaction over the same bytes."""

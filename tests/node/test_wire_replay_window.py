@@ -27,6 +27,7 @@ def accept(repeats, sequence, instance=1, frame=None):
     return reason
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("between", "known"), [(8_190, True), (8_191, True), (8_192, False)])
 def test_the_cache_knows_the_last_8192_frames(between, known):
     repeats = ReplayWindow()

@@ -283,7 +283,7 @@ def test_a_publish_has_no_more_pieces_than_smallest_frames_fit():
     assert len(pieces) == MAX_FRAME_BYTES // MIN_FRAME_BYTES
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_no_frame_holds_a_byte_of_the_secret(name):
     """K-03: what signs neither prints nor travels."""

@@ -94,6 +94,7 @@ def signed_again(world, one, **changes):
     return replace(changed, signature=signer.sign(PURPOSE, block), vouchers=vouchers)
 
 
+@pytest.mark.slow
 @BOTH
 def test_every_office_verifies_what_another_issued_and_asks_nobody(played, model):
     world = played[model]
@@ -143,6 +144,7 @@ def test_a_certificate_under_another_members_name_is_refused(played, model):
     assert reason(played[model], replace(certificate(played[model]), issuer="X01")) == ISSUER_NOT_SIGNED
 
 
+@pytest.mark.sampled(4)
 @BOTH
 @pytest.mark.parametrize("field", ["height", "previous", "batch", "entries_root", "entry_count", "time", "state_root"])
 def test_the_issuers_signature_covers_every_field_of_the_header(played, model, field):

@@ -21,7 +21,7 @@ def test_a_packet_has_the_frame_and_the_topic_of_a_broadcast():
     assert len(encode_publish(build_topics("run", "EM", ("EM", "JP")).broadcast_topic, frame)) == PACKET_BYTES + 7
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("sizes", [(1,), (300,), (2_000,), (3_900,), (4_100,), (9_000,), (30_000,), (2_100, 40, 5_000)])
 def test_a_store_grows_as_sqlite_lays_out_its_pages(sizes):
     meter = ByteMeter()

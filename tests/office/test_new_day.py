@@ -57,7 +57,7 @@ STALLS = {"paused": PAUSED, "crashed": PAUSED.replace("pause", "crash")}
 
 
 # Under Tendermint the proposer changes with each block, so one that runs makes the block in time.
-@pytest.mark.sampled(7)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "fault"), [*product(MODELS, FAULTS), *product(sorted({*MODELS} - {"tendermint"}), STALLS)]
 )
@@ -67,6 +67,7 @@ def test_a_claim_that_is_ordered_after_its_last_day_is_late(model, fault, tmp_pa
     assert reason(played(tmp_path, *claim(), faults=faults, model=model)) == "priority-too-late"
 
 
+@pytest.mark.slow
 def test_a_block_that_was_made_in_time_keeps_its_day_however_late_it_is_final(tmp_path):
     result = played(tmp_path, *claim(), faults=PAUSED, model="{model: pbft, first_leader: CH}")
     assert reason(result) == ""
@@ -98,6 +99,7 @@ def test_a_hub_that_starts_again_dates_its_own_waiting_entry(tmp_path):
     assert reason(played(tmp_path, *steps, *late, faults=faults, model=model)) == "priority-too-late"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "act", "after", "why"),
     [
@@ -111,6 +113,7 @@ def test_other_periods_end_in_the_same_way(before, act, after, why, tmp_path):
     assert reason(played(tmp_path, *steps, f"{{at: 15 s, jump: {after}}}")) == why
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("dated_by", "ordered", "why"),
     [
@@ -130,6 +133,7 @@ def test_nothing_is_noted_while_nothing_waits_or_under_an_older_law(tmp_path):
     assert (reason(older), notes(older)) == ("", set())
 
 
+@pytest.mark.slow
 def test_a_jump_of_another_ledger_counts(tmp_path):
     ledgers = "dated_by: order\nledgers: {east: {offices: [JP, KR]}, west: {offices: [EM, CH]}}"
     assert (

@@ -164,6 +164,7 @@ def test_every_built_in_reference_exists():
     assert all(callable(Plugin(kind, "x", one, is_allowed=True).definition()) for one, kind in BUILT_IN_PLUGINS.items())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", ["normal", "uniform", "exponential"])
 def test_a_delay_shape_named_as_a_plugin_gives_its_own_trace(shape, tmp_path):
     scenario = ipchain.load(small_in(tmp_path, f"network: {{shape: {shape}}}"))
@@ -240,6 +241,7 @@ class Able(PrimaryBackup):
 """
 
 
+@pytest.mark.slow
 def test_a_protocol_of_ones_own_answers_reads_and_admits_a_member(tmp_path):
     (example_in(tmp_path) / "own.py").write_text(ABLE)
     text = BUSY + ADMITTED + READ + "consensus: {model: own.py:Able, block_interval: 200 ms, members: [QM, QN, QP, QR]}"

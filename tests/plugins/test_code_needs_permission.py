@@ -38,6 +38,7 @@ def forget(mark):
         del sys.modules[name]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("verb", ["check", "check --fix", "explain", "run", "run --dry-run", "fuzz", "shrink"])
 def test_every_verb_names_the_file_and_refuses(verb, mark):
     code, said = command(f"{verb} small.ipchain.yaml", mark.parent)

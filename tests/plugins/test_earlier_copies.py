@@ -17,6 +17,7 @@ def copy_with(name, raw):
     return dict(collect_plugin_files("mine/core.py", core, {f"mine/{name}": raw}.get))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line_end", [b"\n", b"\r\n"])
 def test_a_file_that_an_earlier_ipchain_had_is_no_change(line_end):
     raw = EARLIER.replace(b"\n", line_end)

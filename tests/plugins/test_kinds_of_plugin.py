@@ -52,6 +52,7 @@ def test_a_check_during_the_run_gives_the_moment_and_the_office(tmp_path):
     assert result.reproduce == f"ipchain run {result.path} --allow-code"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("answer", "holds"), [(None, True), (True, True), (False, False), ("<b>no</b>", False)])
 def test_a_check_after_the_run_answers(answer, holds, tmp_path):
     result = ipchain.run(small_in(tmp_path), checks={"mine": lambda _trace: answer})
@@ -60,6 +61,7 @@ def test_a_check_after_the_run_answers(answer, holds, tmp_path):
         assert answer not in (result.save(tmp_path / "runs") / "report.html").read_text()
 
 
+@pytest.mark.slow
 def test_a_check_that_saw_nothing_is_not_tested(tmp_path):
     class Votes(Second):
         watches = (events.MotionOpened,)
@@ -152,6 +154,7 @@ def test_a_delay_model_delays_and_loses(tmp_path):
         assert one.arrivals == [-1 if to == "US" else now + 7 * one.size_bytes for to in one.receivers]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("copied", [copy.copy, copy.deepcopy])
 def test_a_copy_of_a_delay_models_stream_draws_by_itself(tmp_path, copied):
     foreseen, drawn = [], []
@@ -195,6 +198,7 @@ def test_a_protocol_gets_its_records_back_after_a_crash(how, tmp_path):
     assert [one.choice for _, one in said if one.office == "JP"] == ["[]", "[1]"]
 
 
+@pytest.mark.slow
 def test_built_in_parts_fit_the_same_interfaces(tmp_path):
     """Raft's core, the check of forks and the Poisson load give the same ledger when they are handed over."""
     raft, settings = MODELS["raft"], MODELS["raft"].settings()
@@ -265,6 +269,7 @@ def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
         ipchain.load(tmp_path / "small.ipchain.yaml")
 
 
+@pytest.mark.slow
 def test_each_of_several_ledgers_can_have_its_own(tmp_path):
     (tmp_path / "own.py").write_text(PRIMARY_BACKUP)
     text = "ipchain: 1\ntitle: Two\noffices: [EM, JP, US, AU]\nduration: 5 s\n"

@@ -56,7 +56,7 @@ def test_a_timer_that_lets_no_time_pass_is_stopped(tmp_path, monkeypatch):
     assert "own.py:9: no time passes" in refusal(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield SetTimer('a', 0)")
 
 
-@pytest.mark.sampled(5)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lines", "code", "words"),
     [

@@ -36,6 +36,7 @@ class Eager:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ["fuzz own.py:Same", "explore own.py:Same", "explore story.json"])
 def test_they_refuse_without_the_flag(line, tmp_path):
     (tmp_path / "own.py").write_text(VARIANTS)
@@ -76,6 +77,7 @@ def record(scenario, folder):
     InProcessWorld(loaded, recordings=folder / "lives", new_loop=partial(RunTimeLoop, skipping=True)).run()
 
 
+@pytest.mark.slow
 def test_a_recording_of_a_plugin_is_replayed_with_the_files_of_the_working_folder(tmp_path):
     record(small_in(example_in(tmp_path), "consensus: my_protocol.py:PrimaryBackup"), tmp_path)
     code, said = command("replay lives", tmp_path)

@@ -130,6 +130,7 @@ def test_a_schedule_with_changed_messages_is_played_and_read_again(draw, folder)
     assert (code in {0, 1}, "fault-in-" in said) == (True, False), said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["qbft.py:Qbft", "terse.py:Qbft"])
 def test_every_behaviour_lies_within_the_types_and_splits_no_correct_ledger(model, folder):
     unheard = "\n  - {at: 1 s, for: 5 s, partition: {from: QP}}"
@@ -202,6 +203,7 @@ def test_a_liar_is_handed_over_and_lies_under_a_built_in_protocol(folder):
         ipchain.run(four(folder, lying("silent"), "pbft"), liars=Mute)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "cause"),
     [
@@ -222,6 +224,7 @@ def test_a_mistake_in_a_liar_is_named(line, cause, folder):
     assert (code, cause in said) == (2, True), said
 
 
+@pytest.mark.slow
 def test_a_protocol_that_may_lie_needs_four_offices_and_tolerates_fewer_than_a_third(folder):
     (folder / "terse.py").write_text(re.sub(r"    (smallest|tolerated) = .*\n", "", TERSE))
     path = four(folder, lying("[twins, selective, stale]"), "terse.py:Qbft")

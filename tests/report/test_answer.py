@@ -159,6 +159,7 @@ def test_the_answer_follows_the_run_and_not_the_name_of_the_file():
     assert true_answer(renamed) == answer
 
 
+@pytest.mark.slow
 def test_the_law_is_told_where_the_register_agrees_and_the_law_does_not():
     answer = true_answer(shipped("cable-cut"))
     title = answer.questions[0].value["aurora-mark"]
@@ -167,6 +168,7 @@ def test_the_law_is_told_where_the_register_agrees_and_the_law_does_not():
     assert [step.tone for step in answer.steps] == ["done", "done", "doubt", "refused", "doubt", "done", "done"]
 
 
+@pytest.mark.slow
 def test_steps_that_share_a_moment_with_a_jump_get_the_date_of_their_side_of_it():
     when = {step.step: step.when.en for step in without_causes(shipped("confidential-licence")).steps}
     assert (when["file-patent"], when["the-court-sees-the-terms"]) == ("2026-03-02", "2029-03-02")
@@ -182,6 +184,7 @@ def test_drawn_schedules_get_true_answers(model):
         true_answer(run(draw_schedule(model, seed), measured=False))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answers", ["sold", "{check: sold, if_holds: no}", "{check: sold, if_holds: neither}"])
 def test_answers_chooses_the_question_and_has_no_say_in_the_answer(answers):
     (asked,) = true_answer(played(FILED + SELLS + SOLD + f"answers: {answers}")).questions
@@ -195,6 +198,7 @@ def test_a_figure_without_samples_is_not_known():
     assert asked.question.en.endswith('"assign"?')
 
 
+@pytest.mark.slow
 def test_what_went_against_the_file_is_told_although_the_answer_is_yes():
     one = shown(played(FILED + SELLS + SOLD.replace("final}", "final}, within: 1 ms") + "answers: sold"))
     assert one.summary.answer.questions[0].value == "yes"
@@ -218,6 +222,7 @@ def test_a_right_that_one_office_refuses_is_told_with_office_and_reason():
     assert says(answer.steps[-1].became.en, "line-refused-by", office="JPO", code="earlier-mark")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "register"),
     [
@@ -240,6 +245,7 @@ def test_a_run_that_was_cut_short_says_so():
     assert answer.steps[-1].tone == "open"
 
 
+@pytest.mark.slow
 def test_a_live_run_has_an_answer():
     scenario = replace(played(FILED + SELLS).scenario, duration_us=10_000_000)
     answer = true_answer(run(scenario, transport="memory", speed="max"))
@@ -284,6 +290,7 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
     assert (suite.get("failures"), json.loads(encode_json_file(one.summary))["verdict"]) == ("0", "holds")
 
 
+@pytest.mark.slow
 def test_a_check_that_answers_the_title_is_not_tested_without_an_entry():
     asked = "expect: [{id: x, always: same-ledger}]\nanswers: x"
     assert played("offices: [EM, JP, US]\n" + asked).finding is Finding.NOT_TESTED
@@ -416,7 +423,7 @@ def test_the_events_of_a_folder_give_the_same_answer_again(text, tmp_path):
 # ---- the oracle and the catalogue ----------------------------------------------------------------
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "true", "false"),
     [
@@ -437,6 +444,7 @@ def test_the_oracle_catches_a_planted_falsehood(name, true, false):
     assert [one for one in falsehoods(result, wrong) if "figures" not in one]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "change", [{"register": "whole"}, {"expected": make_literal_clause("As expected").localize()}, {"steps": ()}]
 )
@@ -466,6 +474,7 @@ def test_every_clause_of_the_catalogue_is_used():
     ] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("licensor", "said"), [("aurora", "Kaze holds a licence"), ("kaze", "No current licence")])
 def test_the_owner_of_a_right_that_somebody_licensed_is_told_with_the_licensees(licensor, said):
     licensee = "kaze" if licensor == "aurora" else "aurora"

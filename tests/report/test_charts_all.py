@@ -22,7 +22,7 @@ EVERY = [(name, language, place) for name in RUNS for language in ("en", "zh") f
 HOSTILE = "</script><script>alert(1)</script><img src=x onerror=alert(1)> & \" ' \x1b[2J \u202eevil\x00"
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "language", "place"), EVERY)
 def test_a_chart_parses_and_nothing_in_it_leaves_the_drawing(name, language, place):
     figure = charts_of(name, language)[place]
@@ -53,11 +53,13 @@ def test_a_chart_has_a_title_a_finding_and_a_table_as_wide_as_its_head(name, lan
         assert parsed(figure).get("aria-describedby") == told.get("id")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RUNS)
 def test_equal_runs_give_equal_bytes(name):
     assert charts(result(name), Localizer("en")) == charts_of(name, "en")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", RUNS)
 def test_no_chart_sets_a_style_or_reacts_to_events_or_links_anywhere(name):
     for figure in charts_of(name):

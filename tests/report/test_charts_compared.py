@@ -62,7 +62,7 @@ def every(words):
     )
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize("letters", [DESKTOP_FONT_SIZE, PHONE_FONT_SIZE])
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("place", range(5))

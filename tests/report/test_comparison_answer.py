@@ -74,6 +74,7 @@ def test_a_planted_difference_is_found_with_its_size_on_its_axis(factor, said):
     assert (answer.caveat, answer.tentative) == (None, ())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [1, 3, 5])
 def test_with_few_seeds_the_headline_itself_says_that_it_may_be_chance(seeds):
     answer = planted(lambda cell, seed: (100 + seed) * (3 if "pbft" in cell else 1), seeds)
@@ -182,6 +183,7 @@ def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path,
     assert {one.text for one in ET.parse(folder / "junit.xml").iter("system-out")} == {SPLIT_WITH_CAVEAT}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_tab_and_the_top_of_the_page_have_the_split(language):
     page, answer = html(language, EXPECTED).decode(), shown(EXPECTED).summary.answer

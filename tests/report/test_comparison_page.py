@@ -101,6 +101,7 @@ def test_an_overloaded_cell_has_a_cross_although_its_checks_hold():
     assert list(grid.values())[-1][wording("comparison.head-register")].text == "no invariant violated"
 
 
+@pytest.mark.slow
 def test_a_metric_that_the_page_does_not_know_is_shown():
     raw = encode_json_file(shown(), indented=False).replace(b"messages_per_final", b"zeal")
     assert grid_of(msgspec.json.decode(raw, type=ComparisonPageData))["qqpbft · far"]["Zeal"].bar
@@ -209,7 +210,7 @@ def test_what_was_seen_in_a_run_is_kept_so_that_any_language_can_tell_it():
 # ---- attacks ------------------------------------------------------------------------------------
 
 
-@pytest.mark.sampled(10)
+@pytest.mark.slow
 @pytest.mark.parametrize("attack", ATTACKS)
 def test_whatever_a_writer_writes_is_text(attack):
     """Every word that a writer controls begins with qq; each becomes the attack, in every field at once."""
@@ -287,6 +288,7 @@ def test_a_dossier_of_which_one_byte_was_changed_is_found_out(tmp_path):
         ResultFolder(tmp_path).json(COMPARISON_PAGE_DATA_FILE, ComparisonPageData)
 
 
+@pytest.mark.slow
 def test_the_comparison_of_the_story_is_sound():
     assert COMPARED.count("qq") > 20
     assert comparison().verdict == "does-not-hold"

@@ -82,6 +82,7 @@ def test_variants_that_answer_alike_stand_together_and_an_idle_axis_is_not_named
     assert said(VOTE)[1].startswith("The answer is yes with <b>two</b> thirds, but no with unanimity")
 
 
+@pytest.mark.slow
 def test_an_answer_holds_no_wait():
     assert said(VOTE)[3] == "The answer is yes with every option."
 
@@ -400,6 +401,7 @@ def test_runs_without_a_value_are_named_or_counted():
     assert planted(lambda cell, _: value(cell, 2), "count", x="ab").endswith("; there is no value with x = b.")
 
 
+@pytest.mark.slow
 def test_an_unfinished_comparison_claims_nothing_of_the_options_that_never_ran():
     real = comparison(VOTE, None)
     answer = summarize_comparison(replace(real, runs=real.runs[:3])).answer
@@ -448,6 +450,7 @@ def test_the_ends_of_a_range_share_a_unit_unless_they_lie_far_apart():
 # ---- labels -------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("right", "wrong", "code"),
     [

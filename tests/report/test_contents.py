@@ -79,6 +79,7 @@ def test_no_file_but_the_provenance_names_this_machine_or_the_clock(tmp_path):
             assert word.encode() not in left[name], (name, word)
 
 
+@pytest.mark.slow
 def test_the_scenario_is_kept_byte_for_byte(tmp_path):
     raw = b"ipchain: 1\r\n# \xc3\xa9\t \n\n"
     assert files(filed(result(source=raw), tmp_path))["scenario.yaml"] == raw
@@ -121,7 +122,7 @@ def test_every_office_keeps_its_own_copy_which_can_be_checked_from_the_file_alon
     assert len({tuple(lines[1:]) for lines in copies.values()}) == 1
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["data/dossier.json", "summary.json", "summary.md", "junit.xml", "ledger/AU.jsonl"])
 def test_prose_says_that_it_is_simulated(tmp_path, name):
     assert b"Simulated, no legal effect." in files(filed(result(), tmp_path))[name]

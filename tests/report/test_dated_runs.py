@@ -59,6 +59,7 @@ def test_a_long_wait_reads_as_hours_and_days(time_us, text):
     assert format_readable_time(round_duration(time_us)) == text
 
 
+@pytest.mark.slow
 def test_a_wait_includes_the_omitted_time():
     answer = play().answer.questions[0].answer
 
@@ -185,6 +186,7 @@ def test_a_live_run_has_the_same_days():
     assert result.ask("ranks_from", "nova").answer.en == 'The trade mark "nova" ranks from 16 July 2026 in Japan.'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["fuzz", "shrink"])
 def test_tools_that_move_faults_refuse_dates(command, capsys):
     assert main([command, "priority-outage"]) == 2

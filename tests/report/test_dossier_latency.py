@@ -129,6 +129,7 @@ def test_every_request_is_a_point_with_its_fate():
     assert points.fates.count("final") == len(times_by_hand(played))
 
 
+@pytest.mark.slow
 def test_a_request_still_open_counts_with_its_wait_as_the_metric_says():
     """The cut lasts to the end, so AU never gets an answer."""
     made = scenario("split")

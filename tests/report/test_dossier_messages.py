@@ -120,6 +120,7 @@ def test_marks_are_the_events_of_the_trace():
         assert len(says) == len(MARK_BY_ID[mark].placeholders)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["split", "crash", "many"])
 def test_the_first_window_begins_a_little_before_the_first_fault(name):
     run = gather_messages(RunFacts(result(name)))
@@ -142,6 +143,7 @@ def test_a_failure_before_the_first_fault_begins_the_window():
     assert bad.id in draw_space_time(run, Localizer("en")).note
 
 
+@pytest.mark.slow
 def test_a_run_without_its_messages_says_so_and_shows_what_offices_did():
     run = gather_messages(RunFacts(result("split", keep_messages=False)))
     assert not run.recorded
@@ -215,6 +217,7 @@ faults:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("begins", "lasts"), [("21 s", "400 ms"), ("10 s", "11 s")])
 def test_what_waits_before_a_busy_office_may_be_lost_when_it_stops(begins, lasts):
     scenario, problems = parse(BUSY.replace("BEGINS", begins).replace("LASTS", lasts), "busy.ipchain.yaml")

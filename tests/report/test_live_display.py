@@ -100,6 +100,7 @@ def test_ideal_signatures_have_no_fingerprint(tmp_path):
     assert "  " + wording("terminal.live-ideal-keys") in lines
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [20, 45, 60, 80])
 def test_a_frame_fits_the_terminal(crashed, width):
     for height in (4, 6, 9, 12, 16, 23):

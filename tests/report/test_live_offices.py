@@ -85,6 +85,7 @@ def has_signed(key, result, reference):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "word"),
     [
@@ -121,6 +122,7 @@ def test_the_term_rises_when_the_leader_crashes(tmp_path):
     assert history.at().offices["JP"].round > history.at(5).offices["JP"].round
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "authority", "hub"])
 def test_the_round_is_that_of_the_offices_own_core(tmp_path, model):
     scenario = write_scenario(tmp_path, model, CRASH, QUERY)
@@ -146,6 +148,7 @@ def test_a_request_waits_at_its_office_until_that_has_executed_it(tmp_path):
     assert [waiting(history.at(seconds)) for seconds in (11, 14, 20)] == [{}, {"EM": {"sale"}}, {}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [
@@ -164,6 +167,7 @@ def test_the_key_is_the_one_that_signs_before_and_after_a_rotation(tmp_path, opt
     assert heads(history.at()) == final_heads(result)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("signatures", "event"), [("ed25519", "lost"), ("ed25519", "revoked"), ("ideal", "lost")])
 def test_an_office_has_no_key_until_it_is_replaced(tmp_path, signatures, event):
     fault = f"{{at: 5 s, for: 4 s, key: {{office: EM, event: {event}}}}}"

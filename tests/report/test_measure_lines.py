@@ -27,6 +27,7 @@ def test_what_was_not_measured_is_never_zero():
     assert lines["governance"].endswith("; no motions")
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("governance", "expected"),
     [

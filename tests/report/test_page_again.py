@@ -71,6 +71,7 @@ def test_a_run_in_chinese_keeps_its_chinese_page(tmp_path):
     assert (run / "report.html").read_bytes() == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "expected"), [("zh", "zh-Hans"), ("en", "en"), ("fr", "en")])
 def test_a_scenario_chooses_the_language_of_its_page_where_there_is_one(tmp_path, language, expected):
     scenario = replace(result().scenario, language=language)

@@ -60,6 +60,7 @@ def grid(dossier, name, language="en", **changes):
     return TableRead(told(dossier, language, **changes), f"interop-{name}")
 
 
+@pytest.mark.slow
 def test_the_finding_names_the_weakest_layer(dossier):
     assert finding_of(told(dossier)) == (wording("interop.finding", through=6, all=8, layer="legal", share="85.7\xa0%"))
 
@@ -81,12 +82,14 @@ def test_both_scores_are_told(dossier):
     assert "85.7\N{NO-BREAK SPACE}% by the weakest link" in grid(dossier, "layers").before
 
 
+@pytest.mark.slow
 def test_a_layer_that_saw_nothing_leaves_no_score(dossier):
     unseen = {"strict": None, "weakest": None, "link": ""}
     assert grid(dossier, "layers", **unseen).before == wording("interop.no-score")
     assert "there is no score" in finding_of(told(dossier, **unseen))
 
 
+@pytest.mark.slow
 def test_a_run_that_hands_nothing_over_is_not_measured(dossier):
     assert "not measured" in finding_of(told(dossier, handed=0))
 
@@ -126,6 +129,7 @@ def test_every_contradiction_is_there_with_its_source_and_those_of_the_run_are_m
     assert {row[5].split(",")[0] for row in rows} == {"Global Brand Database code"}
 
 
+@pytest.mark.slow
 def test_the_records_of_the_run_lose_what_the_other_cannot_hold(dossier):
     rows = {row[0]: row for row in grid(dossier, "records").rows}
     assert len(rows) == 6
@@ -156,6 +160,7 @@ def test_matrices_of_many_offices_are_cut_and_say_so(dossier, monkeypatch):
     assert "1 more office is not shown" in cut.after
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_table_is_whole_in_every_language(dossier, language):
     for one in tables_of(told(dossier, language)):
@@ -165,6 +170,7 @@ def test_every_table_is_whole_in_every_language(dossier, language):
         assert all(all(row) for row in one.rows), one.caption
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_reason_that_can_stop_something_has_a_sentence(dossier, language):
     stops = tuple(
@@ -200,6 +206,7 @@ def test_what_is_shown_is_filed_and_read_back(result):
     assert msgspec.json.decode(msgspec.json.encode(shown), type=InteropData) == shown
 
 
+@pytest.mark.slow
 def test_a_dossier_without_the_section_has_a_page_without_it(dossier):
     earlier = msgspec.structs.replace(dossier, interop=None)
     assert b'id="interop"' not in render_run_page(earlier, "en", "researcher")

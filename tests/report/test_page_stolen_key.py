@@ -57,6 +57,7 @@ def test_an_honest_sale_is_not_marked(language):
     assert sale.tones == ["good"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "says"), [("en", "only EUIPO, UKIPO may read them."), ("zh", "其条款保密")])
 def test_a_licence_says_that_its_terms_are_confidential_and_who_may_read_them(language, says):
     said = actions("confidential-licence", "LUMEN", language)

@@ -127,6 +127,7 @@ def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_th
         assert re.search(r'refused[^<]*(</span>)? <span class="doubt">', body), section
 
 
+@pytest.mark.slow
 def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the_alarm():
     data = played(LIE)
     shown = view(data)
@@ -140,6 +141,7 @@ def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the
     assert '<body class="alarm">' not in render_run_page(dossier("holding"), "en").decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "lines", "broken"),
     [

@@ -123,6 +123,7 @@ def test_summary_md_has_every_row_with_its_states():
     assert "- Consensus: commit latency" in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("width", [40, 80])
 def test_wrapping_fits_the_terminal_and_loses_nothing(width, language):
@@ -152,6 +153,7 @@ def test_routine_rotation_has_no_rows():
     assert "the leader rotates" in print_run(story)
 
 
+@pytest.mark.slow
 def test_a_series_of_leader_changes_shares_a_row_and_adds_up_to_the_metric():
     result = result_of(filings(4, "tendermint", "{at: 1 s, crash: QP}", "40 s").replace("until: 8 s", "until: 30 s"))
     elections = [row for row in timeline_of(result).rows if row.kind == "election" and row.at_us > 1_000_000]
@@ -239,6 +241,7 @@ def test_a_pipe_is_wrapped_only_if_the_user_states_a_width(monkeypatch, columns,
     assert find_terminal_width(io.StringIO()) == width
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("members", "decision", "ballot", "is_changed"),
     [

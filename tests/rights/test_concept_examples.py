@@ -24,6 +24,7 @@ def assert_holds(example):
     assert run(scenario, strict=True, measured=False).ok
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["rights", "legal-effect", "governance"])
 def test_the_example_holds_without_warnings(page):
     assert_holds(read_example(page))

@@ -107,6 +107,7 @@ def test_a_client_that_repeats_its_deposit_does_not_bring_an_erased_text_back():
     assert (having(result, "one"), broken(result)) == (set(), {})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("published", "state"), [("terms", "in-force"), ("filed", "ceased"), ("later", "ceased")])
 def test_a_secret_ends_only_when_its_own_text_is_published(published, state):
     about, text = "right: glaze, at_office: DE", "confidential: {to: [DE], text: x}"
@@ -138,6 +139,7 @@ faults: [{at: 5 s, partition: {isolate: JP}}]
     assert "again" not in {one.step for one in events(result, StepDecided)}
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("reason", sorted(JUDGED_REASONS))
 def test_an_entry_that_is_taken_despite_this_reason_is_found(monkeypatch, reason):
     judge = Registers._judge
@@ -153,6 +155,7 @@ def test_an_entry_that_is_taken_despite_this_reason_is_found(monkeypatch, reason
 CHANGED = deposits._enter_changed_deposit
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("owner", "name", "mistake", "found"),
     [

@@ -64,11 +64,13 @@ def test_the_price_of_a_fee_is_not_promised_for_the_months_with_a_surcharge():
     assert said.index("31 March 2028") < said.index("surcharge") < said.index("31 July 2028")
 
 
+@pytest.mark.slow
 def test_a_royalty_is_looked_for_on_the_ledger_of_its_licence():
     owed = "expect: [{owed: {by: umbra, to: lumen, exactly: 4000 USD}}]\n"
     played(PATENT, ABROAD, LICENCE, "jump: 1 year", top=TWO + owed)
 
 
+@pytest.mark.slow
 def test_a_licence_that_a_ledger_under_the_older_law_recognises_has_its_effect_and_its_ground():
     steps = (PATENT, *vote("DE: yes"), ABROAD, LICENCE, "recognise: {entry_of: licence, at_office: US}", "jump: 1 year")
     answer = played(*steps, top=OLD + TWO)

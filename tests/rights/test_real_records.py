@@ -9,7 +9,7 @@ from real_records import DAY, RIGHT, WRONG, judged, records
 RECORDS = records()
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("record", RECORDS, ids=str)
 def test_a_real_record_has_the_outcome_that_the_table_names(record):
     outcome, answer = judged(record)

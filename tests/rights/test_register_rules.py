@@ -346,7 +346,7 @@ def test_it_agrees_with_every_entry_of_the_ledger():
     assert breach(scenario, enumerate(events)) is None
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("reason", sorted(JUDGED_REASONS))
 def test_an_entry_that_is_taken_despite_this_reason_is_found(reason):
     scenario, events = ledger()
@@ -357,7 +357,7 @@ def test_an_entry_that_is_taken_despite_this_reason_is_found(reason):
     assert f"had to refuse it as {reason}" in breach(scenario, enumerate([*events[:place], taken]))
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("reason", sorted(JUDGED_REASONS))
 def test_a_lawful_entry_that_is_refused_for_this_reason_is_found(reason):
     scenario, events = ledger()
@@ -407,6 +407,7 @@ def story():
     return result.scenario, list(result.trace)
 
 
+@pytest.mark.slow
 def test_a_certificate_of_another_registers_entry_is_outdated_when_its_issuer_ends_the_right_that_day():
     issued = [filed(), act("extend", "to: [EM]"), act("use"), named("paper", act("certify", office="EM"))]
     holds(
@@ -450,6 +451,7 @@ def test_it_agrees_with_every_effect_of_the_story():
     assert breach(*story()) is None
 
 
+@pytest.mark.slow
 def test_an_office_whose_last_block_is_not_yet_reported_is_not_judged_by_the_entries_before():
     scenario, records = story()
     last = next(event.height for _, event in records if type(event) is EntryExecuted and event.reference == "some")

@@ -276,7 +276,7 @@ def test_the_loader_reports_a_state_that_the_right_does_not_reach(law, state, co
 OPPOSED_EARLY = [filed("GB"), act("extend", "to: [CN]", "GB"), act("oppose", "by: b", "CN")]
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("office", "too_early", "first_day", "last_day", "too_late"),
     [
@@ -333,6 +333,7 @@ def claim(office, more=""):
     return claiming("m", office, kind="patent").removesuffix("}") + f"{more}}}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "day"),
     [
@@ -354,6 +355,7 @@ def buy_out(signed, details="share: 50 %", parties="from: b, to: a"):
 CLAIM_OF_BUYER = [filed("US", owner="b", kind="patent"), "jump: 2026-09-08", claim("GB")]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("steps", "is_unknown"),
     [
@@ -383,6 +385,7 @@ def test_a_restoration_does_not_cure_the_claim_of_one_co_owner():
     holds("US, GB", [*CO_OWNED, *late_claim, act("restore", office="GB", right="n") + " => nothing-to-restore"])
 
 
+@pytest.mark.slow
 def test_without_the_rule_on_co_owners_the_rank_is_not_known():
     law = law_with("GB", "registers.patent.priority.co_owners")
     (question,) = answer_of("US, GB", [*CO_OWNED, claim("GB")], "ranks_from: n", law=law).questions
@@ -398,6 +401,7 @@ def test_without_the_rule_on_co_owners_the_rank_is_not_known():
 # ---- an extension that never arrived ------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("question", "last_day"),
     [
@@ -471,7 +475,7 @@ def alarms(offices, steps):
     return " ".join(verdict.observed for verdict in verdicts if verdict.finding is Finding.DOES_NOT_HOLD)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", PLANTED)
 def test_the_second_reading_finds_a_planted_fault(fault, monkeypatch):
     owner, name, replacement, reason, offices, steps = PLANTED[fault]

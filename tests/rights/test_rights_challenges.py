@@ -43,6 +43,7 @@ def test_non_use_is_open_on_the_day_after_five_years_from_the_last_day_for_oppos
     )
 
 
+@pytest.mark.slow
 def test_only_use_within_the_period_saves_a_class():
     holds(
         [
@@ -62,12 +63,14 @@ def test_only_use_within_the_period_saves_a_class():
     )
 
 
+@pytest.mark.slow
 def test_a_revocation_may_count_from_the_end_of_the_years_of_non_use():
     facts = NON_USE | {"challenges.non-use.counts_from": "period-end", "challenges.non-use.runs_from": "registration"}
     story = [filed(), "jump: 7 years", named("x", attack("non-use")), decided("x")]
     holds(story, ["at_end: {right: m, status: cancelled, classes: [], lost_from: 2031-01-14}"], {"DE": facts})
 
 
+@pytest.mark.slow
 def test_without_facts_the_challenge_is_taken_and_its_day_is_unknown():
     story = [filed(), named("x", attack("non-use")), decided("x", office="QP")]
     result = played(story, ["id: day, at_end: {right: m, lost_from: 2026-01-13}"])
@@ -95,6 +98,7 @@ def test_the_mark_is_registered_when_the_last_of_two_oppositions_fails_after_the
     )
 
 
+@pytest.mark.slow
 def test_the_other_challenges_lapse_when_one_ends_the_right():
     shown = holds(
         [
@@ -113,6 +117,7 @@ def test_the_other_challenges_lapse_when_one_ends_the_right():
     assert [row[6] for row in shown.challenges] == ["upheld", "lapsed", "lapsed"]
 
 
+@pytest.mark.slow
 def test_a_limit_that_ends_on_a_sunday_runs_to_monday():
     facts = {"DE": {"challenges.invalidity.within": "2 months 2 days"}}
     story = [filed(), "jump: 62 days", attack("invalidity"), "jump: 1 day"]
@@ -295,6 +300,7 @@ def test_a_sale_may_name_an_office_and_a_class():
     holds(story, [f"at_end: {{right: {one}}}" for one in kept])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("days", "result"), [(365, ""), (366, " => refusal-too-late")])
 def test_an_office_that_registers_at_once_may_refuse_a_designation_within_its_year(days, result):
     holds([filed("EM"), act("extend", "to: [DE]", "EM"), f"jump: {days} days", act("refuse") + result])
@@ -341,6 +347,7 @@ FROM_THE_START = {"DE": {"challenges.invalidity.counts_from": "start"}}
 ROYALTY = "from: a, to: d, territory: [DE], royalty: {amount: 100 EUR, every: 1 year}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pause", [[], ["jump: 1 day"]])
 def test_a_right_that_was_found_invalid_after_its_end_is_not_challenged_again(pause):
     second = named("second", attack("invalidity", by="d"))
@@ -351,6 +358,7 @@ def test_a_right_that_was_found_invalid_after_its_end_is_not_challenged_again(pa
     assert [row[6] for row in shown.challenges] == ["upheld", "lapsed"]
 
 
+@pytest.mark.slow
 def test_a_decision_after_the_end_of_a_right_leaves_its_royalty_as_it_was():
     steps = [filed(), act("license", ROYALTY), "jump: 12 years", named("late", INVALID), decided("late")]
     holds(steps, ["owed: {by: d, to: a, exactly: 1000 EUR}"], FROM_THE_START)
@@ -361,6 +369,7 @@ def test_a_royalty_that_stopped_with_its_goods_does_not_go_on_when_the_rest_ends
     holds([*steps, "jump: 3 years", act("surrender")], ["owed: {by: d, to: a, exactly: 200 EUR}"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("end", [[act("surrender")], [named("late", INVALID), decided("late")]])
 def test_an_early_attack_on_one_class_does_not_take_the_others_from_a_designation(end):
     early = named("early", attack("invalidity", ", part_of: [9]", by="d"))
@@ -380,6 +389,7 @@ def test_an_international_registration_that_was_given_up_does_not_return_with_a_
     holds([*steps, again], ["at_end: {right: m, status: surrendered, at_offices: [EM]}"], offices="[DE, EM, IB, US]")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("months", "outcome"), [(125, "final"), (127, "life-cycle")])
 def test_an_opposition_gives_no_more_time_to_renew(months, outcome):
     holds([filed(), attack("opposition"), f"jump: {months} months", f"{act('renew')} => {outcome}"])
@@ -390,6 +400,7 @@ def test_a_designation_that_was_given_up_before_its_protection_cannot_be_found_i
     holds([*steps, attack("invalidity", office="EM") + " => not-registered"], offices="[DE, EM, IB, US]")
 
 
+@pytest.mark.slow
 def test_of_two_pledges_that_count_from_their_entry_the_one_that_was_received_first_prevails():
     late = named("first", "received_on: 2026-01-14, " + act("pledge", "from: a, to: c"))
     steps = [filed(), "jump: 2 days", act("pledge", "from: a, to: b"), late]
@@ -410,6 +421,7 @@ def test_a_designation_that_ran_out_on_the_day_of_its_basic_mark_cannot_be_trans
     holds([*steps, f"{national} => nothing-to-transform"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("lost_first", "outcome"), [(True, "nothing-to-transform"), (False, "final")])
 def test_only_a_class_that_was_designated_can_be_transformed(lost_first, outcome):
     steps = [act("extend", "to: [EM]"), "jump: 1 day", act("surrender", "part_of: [9]")][:: -1 if lost_first else 1]
@@ -417,6 +429,7 @@ def test_only_a_class_that_was_designated_can_be_transformed(lost_first, outcome
     holds([filed(), *steps, f"{national} => {outcome}"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("sold", "outcome"), [("m", "valid"), ("m/2", "owner-changed")])
 def test_a_certificate_of_a_division_follows_the_right_that_it_was_issued_for(sold, outcome):
     divided = [filed(), act("assign", "from: a, to: b, part_of: [9]"), named("paper", act("certify", right="m/2"))]

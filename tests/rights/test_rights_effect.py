@@ -122,6 +122,7 @@ class TestAnActThatIsNotEnteredHere:
 class TestALicenceOfATypeThatTheOfficeDoesNotRecord:
     """Japan: Patent Act Art. 99, Design Act Art. 28(3), Utility Model Act Art. 19(3). Germany: PatG, DesignG."""
 
+    @pytest.mark.sampled(8)
     @pytest.mark.parametrize("route", RecordalRoute)
     @pytest.mark.parametrize("refusal", ["", "licence-not-recordable"])
     @pytest.mark.parametrize(
@@ -221,6 +222,7 @@ class TestTheShippedOffices:
         assert answered(exclusive_licence, japan)[2] == "made-by-entry"
         assert answered(licensed(), japan)[2] == "against-others-from-entry"
 
+    @pytest.mark.slow
     def test_every_office_gives_an_answer_with_a_ground_on_every_route(self):
         for code in list_offices_with_file():
             legal = load_profile(code).legal

@@ -41,7 +41,7 @@ def last_line(offices, steps, language="en", **other):
     return result.answer.steps[-1].became.in_language(language)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(
     ("offices", "steps", "said"),
     [
@@ -96,6 +96,7 @@ def test_the_grounds_are_told_in_chinese_too():
     assert re.search(r"规则.*ss. 42\(1\), 43.*2036", line), line
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["term", "grace"])
 @pytest.mark.parametrize("confidence", ["verified", "unverified"])
 def test_a_last_day_is_unverified_if_any_fact_that_it_read_is(key, confidence):

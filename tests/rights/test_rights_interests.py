@@ -15,6 +15,7 @@ def licence(more="", by="a", to="c"):
     return act("license", f"from: {by}, to: {to}, territory: [DE]{more}")
 
 
+@pytest.mark.slow
 def test_a_co_owner_needs_the_other_for_what_the_law_says():
     holds(
         [
@@ -39,6 +40,7 @@ def test_a_co_owner_needs_the_other_for_what_the_law_says():
     )
 
 
+@pytest.mark.slow
 def test_where_the_law_is_silent_on_consent_the_entry_stands_and_says_so():
     shown = holds([filed(), HALF, named("l", licence()), licence(", consent: [b]", to="d")])
     assert shown.missing_facts == (("DE", "l", "registers.trade-mark.consent.license.co_owners"),)
@@ -110,6 +112,7 @@ def test_like_marks_move_in_one_deal_or_not_at_all():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("facts", "is_told"), [({}, True), ({"rank.move_together": "no"}, False)])
 def test_the_answer_says_if_the_law_on_like_marks_is_unknown(facts, is_told):
     run = RunFacts(played([filed(), filed(right="n"), SALE], facts={"DE": facts}))
@@ -149,11 +152,13 @@ def test_the_class_of_effect_ranks_a_double_sale(facts, story, owner):
     holds(story, [f"at_end: {{right: m, owner: c, owner_in_law: {owner}}}", *effects], {"DE": facts})
 
 
+@pytest.mark.slow
 def test_two_claims_both_lose_where_the_entry_makes_the_sale():
     third = act("assign", "from: a, to: d, signed: 2026-02-02") + " => not-owner"
     holds([*double_sale(), third], ["at_end: {right: m, owner_in_law: c}"], {"DE": {"transfer.effect": "constitutive"}})
 
 
+@pytest.mark.slow
 def test_knowledge_that_the_law_is_silent_on_leaves_the_owner_unknown():
     expect = ["id: who, at_end: {right: m, owner_in_law: c}", "id: what, legal_effect: {of: second, unknown_in: [DE]}"]
     result = played(double_sale(knew=KNEW), expect, {"DE": {"transfer.effect": "third_party"}})
@@ -161,12 +166,14 @@ def test_knowledge_that_the_law_is_silent_on_leaves_the_owner_unknown():
     assert (found["who"], found["what"]) == (Finding.NOT_TESTED, Finding.HOLDS)
 
 
+@pytest.mark.slow
 def test_a_first_buyer_who_records_late_loses_to_one_who_bought_in_between():
     first = act("assign", "from: a, to: b, signed: 2026-02-01")
     second = act("assign", "from: a, to: c, signed: 2026-07-01") + " => not-owner"
     holds([filed(), "jump: 200 days", first, second], ["at_end: {right: m, owner: b, owner_in_law: c}"], {"DE": RACE})
 
 
+@pytest.mark.slow
 def test_what_derives_from_an_outranked_sale_falls_unless_the_next_buyer_is_protected():
     resale, use = named("resale", act("assign", "from: c, to: d")), named("use", licence(by="d", to="e"))
     *start, wait, claim = double_sale(knew=KNEW)
@@ -199,12 +206,14 @@ def test_a_sale_that_one_register_must_enter_has_not_happened_there():
     holds([*story, act("record", office="EM")], ["at_end: {right: m, owner_in_law: b}"], facts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("effect", "where"), [("declaratory", "in"), ("third_party", "not_in")])
 def test_an_unrecorded_licence_binds_the_buyer_where_its_entry_only_informs(effect, where):
     story = [filed(), "jump: 200 days", SALE, named("l", licence(", signed: 2026-06-01")) + " => not-owner"]
     holds(story, [f"legal_effect: {{of: l, {where}: [DE]}}"], {"DE": {"licence.effect": effect}})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("effect", "order"), [("declaratory", "[e, d]"), ("constitutive", "[d, e]")])
 def test_pledges_rank_by_contract_or_by_entry(effect, order):
     story = [
@@ -216,6 +225,7 @@ def test_pledges_rank_by_contract_or_by_entry(effect, order):
     holds(story, [f"at_end: {{right: m, pledgees: {order}}}"], {"DE": {"rank.pledge_effect": effect}})
 
 
+@pytest.mark.slow
 def test_entered_sales_without_a_rival_pass_the_title_whatever_their_dates():
     back = act("assign", "from: b, to: a, share: 1/3, signed: 2026-01-14")
     on = act("assign", "from: a, to: c, share: 1/3, signed: 2026-01-15, consent: [b]")

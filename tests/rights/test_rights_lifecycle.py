@@ -189,7 +189,7 @@ def lapsed(kind, mode, row):
     return harness
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(64)
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
     cycle = LIFE_CYCLE_TABLES[kind][mode]
@@ -209,6 +209,7 @@ def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
         assert harness.status() == row.next_state.value
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     cycle = LIFE_CYCLE_TABLES[kind][mode]
@@ -286,7 +287,7 @@ CATEGORY_BY_PHASES = {
 }
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(64)
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_the_category_letter_fits_what_the_row_does(kind, mode, row):
     """WIPO ST.27 categories by their effect: A files, B discontinues, F grants, H ceases."""

@@ -100,6 +100,7 @@ def test_each_new_reason_has_its_case(code, provoke):
     assert provoke() == code
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("story", "at", "action", "last_day", "too_late"),
     [

@@ -69,6 +69,7 @@ def test_the_edition_before_has_no_transitional_law_even_as_a_correction():
     assert last_day_of_import("DE", "trade-mark", "2018-11-05", "2019-01-13", "2026-01-13", law) == "2028-11-05"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edition", "path", "said"),
     [

@@ -25,6 +25,7 @@ def parsed(title="Is anything lost?", answers="kept"):
     return parse(FILE.format(title=title, answers=answers), "asked.ipchain.yaml")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("title", "answers", "meaning"),
     [
@@ -54,6 +55,7 @@ def test_replacing_the_expectations_drops_the_key_and_naming_an_unknown_one_does
     assert examine("healthy", overrides=("answers=nothing",))[0] is None
 
 
+@pytest.mark.slow
 def test_a_script_can_still_move_the_central_database_of_a_shipped_file():
     (question,) = load("asia-cut-off", overrides=("answers.central=DE",)).ask
     assert question.but_for == ("cut", "dated_by=receipt", "central=DE")

@@ -127,6 +127,7 @@ def test_a_cell_does_not_inherit_the_reform_of_the_baseline():
     assert [cell.is_law_assumed for cell in load_all_cells(resolved)] == [True, False]
 
 
+@pytest.mark.slow
 def test_a_correction_under_law_is_marked_unless_the_office_file_states_it():
     def correct(value):
         corrections = {"JP": {"transfer.effect": [value, "Draft", "2027-01-01", "verified", ""]}}
@@ -151,6 +152,7 @@ def test_a_consortium_file_with_assumptions_is_refused():
     assert ("E209", "remove 'assume'") in [(problem.code, problem.note) for problem in caught.value.problems]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     "template", ["assume: {KE: NAME}\n", STORY + "ask: {legal_effect: sale, but_for: [assume.KE=NAME]}\n"]
 )
@@ -197,6 +199,7 @@ def run(tmp_path, text):
     return ipchain.run(str(path))
 
 
+@pytest.mark.slow
 def test_a_timeline_row_is_marked_once_and_has_the_law_in_a_footnote(tmp_path):
     run(tmp_path, "assume: {JP: {transfer.effect: constitutive}}\n" + STORY).save(tmp_path / "runs")
 

@@ -61,7 +61,7 @@ def played(text, folder):
     return ipchain.run(file, strict=True, keep_messages=False)
 
 
-@pytest.mark.sampled(10)
+@pytest.mark.sampled(40)
 @pytest.mark.parametrize("name", CASES)
 def test_a_case_is_complete_and_gets_its_answer(name):
     assert lacks(CASES[name]) == []
@@ -90,6 +90,7 @@ def test_a_refusal_without_its_rule_or_its_day_is_found():
         assert without_grounds([damaged]) == [damaged]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, text in CASES.items() if "Not modelled: " in text])
 def test_a_case_outside_the_model_gets_its_note_in_the_run_and_in_explain(name, capsys):
     said = load_section("en", "left-out")[re.search(r"Not modelled: (\S+)", CASES[name])[1]]
@@ -104,6 +105,7 @@ def test_a_case_without_a_source_or_with_a_wrong_day_is_found():
     assert wrong_days(text.replace("90 days", "97 days")) == ["jump: 97 days  # Monday 2026-04-13"]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("name", "office", "path", "value"),
     [
@@ -142,6 +144,7 @@ def test_the_list_gives_question_office_and_source(capsys):
     )
 
 
+@pytest.mark.slow
 def test_a_case_can_be_copied_and_a_file_of_its_name_wins(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert find_scenario("seizure").path == "interests/seizure"

@@ -36,6 +36,7 @@ def test_a_follower_without_a_moment_takes_the_place_of_the_missing_step():
     assert step(after("licence-au"), "certificate").at_us == 300_000_000
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ["first-sale.to=daintree", "steps.first-sale.assign.to=daintree"])
 def test_a_key_under_the_verb_needs_no_prefix(text):
     assert step(after(text), "first-sale").act.assignee == "daintree"
@@ -49,6 +50,7 @@ def test_a_moment_replaces_the_waiting():
     assert step(after("certificate.at=6 min"), "certificate").after is None
 
 
+@pytest.mark.slow
 def test_a_setting_keeps_the_seed_and_the_drawn_faults_of_a_run():
     drawn = expand_random_faults(replace(load("cable-cut", overrides=[STORM, "expect=[]"]), seed=9))
     story = after("stop.for=9 s", drawn)
@@ -70,7 +72,7 @@ def test_a_setting_that_the_story_has_is_empty():
     assert parse_change("consensus.model=raft", load("cable-cut"), OWNER, reread).is_empty
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(
     ("name", "text", "said"),
     [

@@ -105,6 +105,7 @@ def test_the_wall_time_is_that_of_the_whole_and_a_run_keeps_its_own_bound():
 # ---- cells are scenarios ------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cell", "consensus", "network"),
     [
@@ -205,6 +206,7 @@ def test_an_expectation_is_not_asked_where_it_does_not_apply():
     assert told(piece) == []
 
 
+@pytest.mark.slow
 def test_an_override_of_what_varies_would_change_nothing_and_is_refused():
     text = whole(VARIANTS + AXES)
     (problem,) = parse(text, "x", overrides=("consensus.model=pbft",))[1]
@@ -247,7 +249,7 @@ WRITTEN = {
 }
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("piece", WRITTEN.values(), ids=WRITTEN)
 def test_a_comparison_written_out_is_the_same_comparison(piece):
     scenario = valid_scenario(piece)
@@ -262,6 +264,7 @@ def test_a_comparison_written_out_is_the_same_comparison(piece):
         assert [replace(asked, line=0) for asked in one.expect] == [replace(asked, line=0) for asked in other.expect]
 
 
+@pytest.mark.slow
 def test_a_cell_written_out_is_a_scenario_by_itself_and_says_where_its_values_came_from():
     scenario = valid_scenario(VARIANTS + AXES + EXPECT)
     cell = load_all_cells(scenario)[1]

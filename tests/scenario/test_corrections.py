@@ -30,7 +30,7 @@ def without_remarks(scenario):
     return [line.partition(" #")[0].rstrip() for line in dump_resolved_yaml(scenario).splitlines()]
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize(
     ("frame", "written", "proper"),
     [
@@ -112,7 +112,7 @@ def test_one_meaning_is_taken_with_advice_and_can_be_written_back(frame, written
     assert fixed(whole(frame % written)) == whole(frame % proper)
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(12)
 @pytest.mark.parametrize(
     ("piece", "named"),
     [
@@ -177,6 +177,7 @@ def test_advice_does_not_crowd_out_an_error():
     assert "E301" in render(problems)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("width", [2, 4])
 def test_tabs_hide_no_other_mistake_and_are_replaced(width):
     text = whole("seed: x\nnetwork:\n    profile: wide")
@@ -185,6 +186,7 @@ def test_tabs_hide_no_other_mistake_and_are_replaced(width):
     assert fixed(tabbed) == text
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     "written",
     [

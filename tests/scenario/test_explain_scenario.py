@@ -82,6 +82,7 @@ def test_under_a_hub_it_is_said_which_office_all_depends_on(consensus, hub):
     assert "none may be Byzantine" in line
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("check", "sentence"),
     [
@@ -165,7 +166,7 @@ def test_the_timeline_puts_steps_under_what_they_wait_for():
     ]
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("code", load_error_pages())
 def test_every_code_has_a_page_that_can_be_read(code):
     page = explain(code.lower())

@@ -73,6 +73,7 @@ def test_the_lists_of_kinds_agree():
     assert set(DEFAULT_CHAOS_KINDS) <= set(CHAOS_KINDS) == set(FAULT_DRAWERS) <= set(FAULT_DECLARATIONS)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("kind", OF_ONE_LEDGER)
 def test_every_fault_has_a_caption_in_both_languages(kind):
     (fault,) = scenario_with(kind).faults
@@ -90,6 +91,7 @@ def test_every_fault_changes_the_run_and_counts_its_hits_if_it_can_miss(kind):
     assert any(type(event) is FaultHit for _, event in result.trace) == scenario.faults[0].can_miss
 
 
+@pytest.mark.slow
 def test_a_fault_that_nothing_injects_is_noticed(monkeypatch):
     monkeypatch.setattr(LinkFaults, "begin", lambda *_: None)
     monkeypatch.setattr(LinkFaults, "end", lambda *_: None)

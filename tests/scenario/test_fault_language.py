@@ -63,7 +63,7 @@ def read(text):
     return fault
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("written", FAULTS)
 def test_a_fault_is_read_captioned_and_written_again(written):
     fault = read(f"{HEAD}  - {{id: it, at: 1 min, for: 30 s, {written}}}\n")
@@ -74,6 +74,7 @@ def test_a_fault_is_read_captioned_and_written_again(written):
     assert (again.kind, again.what, again.say) == (fault.kind, fault.what, fault.say)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("written", "code", "said"),
     [

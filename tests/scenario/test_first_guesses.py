@@ -77,6 +77,7 @@ def test_a_corrected_first_guess_runs(tmp_path):
     assert ipchain.run(path).ok
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("written", "meant"),
     [
@@ -142,6 +143,7 @@ def test_second_names_and_a_list_of_parties_mean_the_same():
     assert meaning_of(SHORT) == meaning_of(LONG)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("text", [SHORT, LONG], ids=["short", "long"])
 @pytest.mark.parametrize(
     ("override", "meant"),

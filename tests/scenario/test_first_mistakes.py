@@ -27,6 +27,7 @@ steps:
 """
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("plain", "written"),
     [
@@ -75,6 +76,7 @@ def test_a_first_attempt_is_told_what_to_write(written, note):
     assert any(note in problem.note for problem in parse(whole(written), "x")[1])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("written", "code", "note"),
     [

@@ -4,6 +4,7 @@ import json
 import re
 from pathlib import Path
 
+import pytest
 from ruamel.yaml import YAML
 from small_scenario import whole
 
@@ -25,6 +26,7 @@ from ipchain.suggestions import SYNONYMS
 DOCS = Path(__file__).parents[2] / "docs"
 
 
+@pytest.mark.slow
 def test_the_reference_has_a_row_for_every_key():
     rows = {(row.split(" | ")[0].strip("*`\u2020"), row.split(" | ")[-1]) for row in format_reference().splitlines()}
     for field in fields_below(TOP_LEVEL_KEYS):
@@ -43,6 +45,7 @@ def add_to_example(example, addition):
     return json.dumps(document)
 
 
+@pytest.mark.slow
 def test_the_examples_of_the_guide_hold():
     first, *pieces = read_examples("guides/scenarios.md")
     assert len(parse(first, "example")[0].expect) == 2

@@ -57,7 +57,7 @@ def test_the_schema_is_a_schema():
     assert json.loads(msgspec.json.encode(build_scenario_schema())) == build_scenario_schema()
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_every_shipped_scenario_and_sample_passes_the_schema(name):
     tree = read_tree(FILES[name], name)

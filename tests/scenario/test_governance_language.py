@@ -267,7 +267,7 @@ CASES = [
 ]  # fmt: skip
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize(("code", "piece", "said"), CASES, ids=[f"{n}-{code}" for n, (code, *_) in enumerate(CASES)])
 def test_what_cannot_be_is_reported_once_and_at_its_place(code, piece, said):
     text, line, column, length = marked(piece)
@@ -318,6 +318,7 @@ ADVICE += [
 ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("code", "piece", "said"), ADVICE)
 def test_what_will_come_to_nothing_is_reported_as_advice(code, piece, said):
     text, line, column, length = marked(piece)
@@ -384,6 +385,7 @@ GOVERNANCE = [
 ]  # fmt: skip
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("stated", GOVERNANCE)
 def test_a_constitution_written_out_is_the_same_constitution(stated):
     own = stated == "weighted-by-office"

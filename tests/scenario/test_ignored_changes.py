@@ -52,6 +52,7 @@ def test_another_check_is_still_run_with_the_central_database(tmp_path, monkeypa
     assert "W621  the change 'step-9' is not run" in output.err
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("overrides", "office"),
     [
@@ -80,6 +81,7 @@ def test_a_file_that_extends_another_keeps_its_central_database(tmp_path):
     assert "the change 'cut' is not run: 'answers' replaces its question" in ignored(problems)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("more", "overrides", "message"),
     [
@@ -126,6 +128,7 @@ def test_what_is_honoured_is_not_reported(more, overrides):
     assert loaded(more, *overrides)[1] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("selection", "is_live", "reason"),
     [

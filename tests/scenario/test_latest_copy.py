@@ -27,6 +27,7 @@ expect:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_an_office_that_is_cut_off_answers_when_it_is_back_although_it_forgot_the_question(model):
     scenario, problems = parse(TEXT + f"consensus: {model}\n".encode(), "x")

@@ -36,6 +36,7 @@ def problem(check):
     return one.code, one.message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("check", "sentence"),
     [

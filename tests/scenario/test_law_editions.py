@@ -58,6 +58,7 @@ def test_the_rows_of_a_frozen_edition_never_change():
     ]
 
 
+@pytest.mark.slow
 def test_the_newest_edition_with_its_corrections_gives_the_profiles_of_the_office_files():
     codes = list_offices_with_file()
     law = format_installed_law(codes)
@@ -92,6 +93,7 @@ def test_a_stored_scenario_keeps_its_law_when_an_office_file_changes(tmp_path, m
     assert reloaded(after) == [after.offices] * 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "cause"),
     [
@@ -108,6 +110,7 @@ def test_a_wrong_law_is_reported_with_its_line(line, cause):
     assert cause in problem.message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint", "authority", "hub"])
 def test_adopted_law_applies_from_the_next_block_and_survives_a_restart(tmp_path, model):
     file = tmp_path / "new.ipchain.yaml"
@@ -148,7 +151,7 @@ expect: [{{id: too-late, outcome: {{step: late, is: refused}}}}]
 """
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("more", "is_told"), [("", True), ("law: 2027-01", False), ("dated_by: receipt", False), ("law: 2026-12", False)]
 )
@@ -177,6 +180,7 @@ expect:
     assert ipchain.run(file).verdict == "holds"
 
 
+@pytest.mark.slow
 def test_a_failure_that_the_older_law_shares_is_not_blamed_on_the_new_one(tmp_path):
     file = tmp_path / "old.ipchain.yaml"
     file.write_text(LAST_DAY.replace("3 months", "2 months"))

@@ -330,6 +330,7 @@ WITH_A_FILE = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("code", "piece", "marks"), WITH_A_FILE)
 def test_a_problem_with_holdings_is_reported_once_and_at_its_place(code, piece, marks, tmp_path):
     text, line, column, _ = marked(piece)
@@ -345,6 +346,7 @@ def test_every_code_has_a_case_with_its_place():
     assert placed == set(load_error_pages()) - {"E607", "E611"}
 
 
+@pytest.mark.slow
 def test_every_code_in_the_package_has_a_page_and_every_page_a_use():
     package = Path(ipchain.__file__).parent
     sources = [path.read_text(encoding="utf-8") for path in package.rglob("*.py")]
@@ -352,7 +354,7 @@ def test_every_code_in_the_package_has_a_page_and_every_page_a_use():
     assert used == set(load_error_pages())
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize("code", [code for code, page in load_error_pages().items() if not page.told])
 def test_the_bad_example_of_a_page_gives_its_code_and_the_good_one_does_not(code):
     page = load_error_pages()[code]

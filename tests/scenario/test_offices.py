@@ -103,7 +103,7 @@ class TestEachFile:
             assert date(1950, 1, 1) < fact.as_of <= date(2026, 12, 31)
             assert isinstance(fact.confidence, Confidence)
 
-    @pytest.mark.sampled(9)
+    @pytest.mark.slow
     def test_general_knowledge_is_never_called_verified(self, code):
         for fact in facts_in(load_profile(code).legal):
             unsourced = fact.source in {"General knowledge", "Invented"}
@@ -127,7 +127,7 @@ class TestEachFile:
         assert re.search("[\u0600-\u06ff]", names["ar"])
         assert re.search("[\u4e00-\u9fff]", names["zh"])
 
-    @pytest.mark.sampled(4)
+    @pytest.mark.sampled(16)
     def test_its_time_zone_exists(self, code):
         require("time zones")
         assert load_profile(code).time_zone in available_timezones()
@@ -252,7 +252,7 @@ class TestDamagedFiles:
         (problem,) = problems_of(spoilt("EM", whole, whole.replace(part, "")))
         assert problem.code == "E203"
 
-    @pytest.mark.sampled(4)
+    @pytest.mark.sampled(16)
     @pytest.mark.parametrize(
         ("before", "after", "code"),
         [

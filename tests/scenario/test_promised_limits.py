@@ -49,6 +49,7 @@ def test_one_step_more_is_refused_for_its_number():
     assert codes(whole("steps:\n" + "  - jump: 1 day\n" * 2_001)) == ["E604"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "limit"),
     [

@@ -89,7 +89,7 @@ def test_every_kind_has_slots_and_an_example():
     assert {one.kind for one in GOOD.values()} == set(QUESTION_SLOTS)
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(12)
 @pytest.mark.parametrize(("ask", "question"), GOOD.items())
 def test_a_question_is_the_same_in_the_file_in_the_resolved_file_and_as_data(ask, question):
     scenario = asking(ask)
@@ -140,7 +140,7 @@ BAD = [
 ]
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize(("ask", "code", "marked", "remedy"), BAD)
 def test_a_wrong_question_is_one_error_with_its_place_and_a_remedy(ask, code, marked, remedy):
     scenario, problems = parsed(ask)
@@ -287,7 +287,7 @@ def test_the_workbench_plays_a_story_that_has_lost_a_part_of_its_question_and_sa
     assert Workbench().check("story", f"{STORY}ask: Who owns it?\n", {}).problems
 
 
-@pytest.mark.sampled(13)
+@pytest.mark.sampled(52)
 @pytest.mark.parametrize("file", SHIPPED, ids=lambda file: file.name)
 def test_every_shipped_scenario_asks(file):
     scenario = load(file, allow_large=True)

@@ -39,7 +39,7 @@ def test_the_list_is_whole():
     assert set(collect_reason_texts()) == {*PRINTED, "no-certificate", "day-passed"}
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize("code", sorted(PRINTED))
 def test_each_is_explained_with_its_sentences(code):
     told = explain(code)

@@ -45,6 +45,7 @@ def test_a_flag_for_radioactive_goods_is_a_note(tmp_path, capsys, monkeypatch):
     assert any("Goods - Radioactive" in note for note in reading["notes"])
 
 
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(
     ("name", "values"),
@@ -82,6 +83,7 @@ def test_a_weak_doubt_is_a_note_that_names_the_column(form, name, values):
     assert any(f"{name} ('{values[0]}'" in note for note in reading.notes)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(
     ("name", "values"),

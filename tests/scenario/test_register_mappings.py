@@ -192,6 +192,7 @@ def test_a_former_owner_is_no_co_owner(sign):
     assert read(text, columns=tuple(advised(refusal(text)))).imported[0].owners == ("Aurora",)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["xml", "json"])
 def test_dated_owners_stop_the_import_only_if_their_dates_differ(form):
     def register(**earlier):
@@ -307,6 +308,7 @@ def test_a_kind_that_nothing_shows_is_asked_for_or_noted():
     assert "nothing shows the kind" in read("Number,Owner\n7,A\n", status="filed").notes[0]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
 @pytest.mark.parametrize("separator", [", ", ",", " / ", " and ", "\u3001"])
 def test_another_separator_of_owners_is_asked_for(form, separator):
@@ -454,7 +456,7 @@ def test_a_translation_without_a_date_of_grant_is_asked_for_and_is_no_second_rig
     assert [one.state for one in taken] == ["in-force", "in-force", "filed", "filed"]
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
 @pytest.mark.parametrize("field", [field for field in FIELDS if field != "number"])
 def test_one_place_for_the_number_and_another_field_is_read_or_refused(form, field):
@@ -869,6 +871,7 @@ BAD = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cause", BAD)
 def test_bad_json_is_refused_with_its_cause(cause):
     assert cause.encode() in refusal(BAD[cause]).encode()
@@ -889,6 +892,7 @@ def test_a_written_mapping_serves_the_preview_a_scenario_and_its_archive(tmp_pat
     assert examine("s.yaml")[1][0].spot.source.name == "g.mapping.yaml"
 
 
+@pytest.mark.slow
 def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, monkeypatch, capsys):
     """02b1c81b made the run `s`, which loses an owner, the comparison `v`, and their archive."""
     monkeypatch.chdir(tmp_path)

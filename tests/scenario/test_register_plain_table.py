@@ -91,6 +91,7 @@ def open_in_spreadsheet(table, date_format):
     return [list(map(convert, row)) for row in csv.reader(io.StringIO(table.decode("utf-8-sig"), newline=""))]
 
 
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("seed", range(40))
 def test_random_readings_come_back_equal_from_a_spreadsheet(seed):
     rng = random.Random(seed)

@@ -44,7 +44,7 @@ ADVISED = {
 }
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("case", ADVISED)
 def test_the_advised_setting_lets_the_register_be_read(case, tmp_path):
     content, key, word = ADVISED[case]

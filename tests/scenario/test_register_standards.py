@@ -103,6 +103,7 @@ def test_a_named_element_gives_all_its_text():
 # ---- states and dates -----------------------------------------------------------------------------
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("status", "before", "after"),
     [

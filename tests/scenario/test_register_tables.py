@@ -35,6 +35,7 @@ def only(reading):
     return reading.imported[0]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_every_layout_gives_the_same_right_in_every_encoding(layout):
     for encoding in ("utf-8", "utf-16", "utf-8-sig", LEGACY.get(layout, "utf-32")):
@@ -53,6 +54,7 @@ def test_one_damaged_byte_does_not_turn_utf_8_into_another_encoding():
         read(table({"owner": "Müller"}, {"owner": "Köln"}).encode().replace(b"30", b"\xff", 1))
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("column", "text", "name", "value"),
     [
@@ -83,6 +85,7 @@ def test_what_has_one_meaning_is_read(column, text, name, value):
     assert getattr(only(read(table({column: text}))), name) == value
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("column", "text", "field"),
     [

@@ -116,6 +116,7 @@ def test_numbers_and_marks_are_read_as_shown_but_not_in_the_old_reading():
     )
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("number", "code", "words"),
     [(2, 2, "2.00"), ("7.0000000000000007E-2", 9, "7%"), (1234567, 3, "1,234,567"), (12345, "000", "12345"),

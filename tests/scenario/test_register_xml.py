@@ -91,7 +91,7 @@ HARMFUL = {
 }
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", HARMFUL)
 def test_a_harmful_or_damaged_file_is_refused_with_its_cause(name):
     content, cause = HARMFUL[name]
@@ -99,6 +99,7 @@ def test_a_harmful_or_damaged_file_is_refused_with_its_cause(name):
         read(content)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pack", [gzip.compress, lambda raw: zipped({"a.csv": raw[::2], "b.csv": raw[::2]})])
 def test_unpacking_stops_at_the_limit(pack, monkeypatch):
     monkeypatch.setattr(archives, "MAX_REGISTER_BYTES", 3 << 20)

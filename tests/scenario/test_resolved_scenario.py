@@ -41,7 +41,7 @@ def again(scenario):
     return read, text
 
 
-@pytest.mark.sampled(32)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 @pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios()])
 def test_a_shipped_scenario_written_out_is_the_same_scenario(name, model):
@@ -53,6 +53,7 @@ def test_a_shipped_scenario_written_out_is_the_same_scenario(name, model):
     assert bare(read) == bare(scenario)
 
 
+@pytest.mark.slow
 def test_everything_the_format_can_say_survives_being_written_out():
     scenario, problems = parse(EVERYTHING, "x")
     assert {one.code for one in problems} <= {"W603", "W607", "W611"}

@@ -96,7 +96,7 @@ OUTSIDE = [
 ]  # fmt: skip
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("named", OUTSIDE)
 def test_a_file_outside_the_scenarios_folder_is_not_read(folder, named):
     """`extends` and tables of delays use the same reader."""
@@ -190,6 +190,7 @@ def test_another_model_drops_the_settings_of_the_written_one():
     assert (scenario.consensus.model, scenario.consensus.settings.block_size) == ("pbft", 7)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("override", "code", "column", "length"),
     [

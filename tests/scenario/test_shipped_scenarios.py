@@ -43,7 +43,7 @@ def test_short_names_are_unique():
     assert len(short) == len(set(short))
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_a_shipped_scenario_is_valid_and_without_advice(name):
     scenario, problems = examine(name, allow_large=True)
@@ -70,7 +70,7 @@ def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
         assert scenario.consensus.model == "pbft", name
 
 
-@pytest.mark.sampled(14)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(name):
     raw = dict(list_shipped_scenarios(with_large=True))[name].read_bytes().decode()

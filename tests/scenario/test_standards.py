@@ -104,6 +104,7 @@ def test_ipas_has_twenty_statuses():
     ] == [8, 4, 2, 8]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("before", "after", "problem"),
     [

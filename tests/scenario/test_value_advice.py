@@ -61,6 +61,7 @@ def test_advice_on_a_legal_term_keeps_every_part(case):
     assert read_back(values.parse_legal_term, text) == {Term(**counts)}
 
 
+@pytest.mark.slow
 @given(st.integers(1, 10**6), st.sampled_from(list(BITS)))
 def test_advice_on_a_bandwidth_keeps_bits_and_bytes_apart(count, unit):
     assert read_back(values.parse_bandwidth, f"{count} {unit}") == {count * BITS[unit]}

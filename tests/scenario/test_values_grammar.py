@@ -160,12 +160,14 @@ def test_a_share_written_out_reads_as_itself(share):
     assert values.parse_share(figures.format_exact_share(share)) == share
 
 
+@pytest.mark.slow
 @given(st.integers(1, 10**6), st.sampled_from([1, 10, 100]), st.sampled_from([1, 60, 3_600, 86_400]))
 def test_a_rate_written_out_reads_as_itself(count, tenths, seconds):
     rate = Fraction(count, tenths * seconds)
     assert values.parse_rate(figures.format_exact_rate(rate)) == rate
 
 
+@pytest.mark.slow
 @given(st.builds(Term, st.integers(0, 99), st.integers(0, 99), st.integers(1, 99)))
 def test_a_legal_term_written_out_reads_as_itself(term):
     assert values.parse_legal_term(figures.format_legal_term(term)) == term

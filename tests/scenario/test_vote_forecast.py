@@ -147,6 +147,7 @@ def test_explain_and_check_tell_the_same_arithmetic():
     assert all(sentence in told for sentence in describe_votes(scenario))
 
 
+@pytest.mark.slow
 def test_a_comparison_tells_the_votes_once_for_each_constitution():
     compared = (
         "variants:\n  consensus: {raft: raft, pbft: pbft}\n"

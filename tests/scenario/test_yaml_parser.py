@@ -20,7 +20,7 @@ def nodes(parser, text):
     return [event.kind if event.kind in {"document", "end"} else event for event in events]
 
 
-@pytest.mark.sampled(32)
+@pytest.mark.slow
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.name)
 def test_libyaml_reads_a_shipped_file_to_the_same_nodes_and_positions(path):
     text = path.read_text(encoding="utf-8")

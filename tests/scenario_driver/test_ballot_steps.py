@@ -338,6 +338,7 @@ def test_raft_trusts_its_leader_and_the_forged_ballot_is_flagged(monkeypatch):
 # ---- one run, one digest ------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @MODELS
 def test_shared_work_changes_nothing(model):
     steps = (
@@ -350,6 +351,7 @@ def test_shared_work_changes_nothing(model):
     assert together.trace.digest() == apart.trace.digest()
 
 
+@pytest.mark.slow
 @MODELS
 def test_real_signatures_change_nothing_but_the_signatures(model):
     steps = (
@@ -375,7 +377,7 @@ def replace_signature(event):
     return changed(event, signature=b"")
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @MODELS
 @pytest.mark.parametrize("seed", range(3))
 def test_votes_under_faults_hold_all_guarantees(model, seed):

@@ -25,6 +25,7 @@ expect:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["{model: pbft, first_leader: EM}", "hotstuff", "tendermint"])
 def test_a_validator_issues_its_certificate_again_under_its_new_key(model, tmp_path):
     file = tmp_path / "certificate.ipchain.yaml"

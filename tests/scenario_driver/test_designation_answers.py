@@ -65,6 +65,7 @@ def test_three_extensions_in_one_block_get_three_answers(run):
     assert {find_outcome(result, step) for step in ("to-jp", "to-kr", "to-us")} == {"accepted"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("later", "answering"), [("KR", ["KR", "JP"]), ("JP", ["JP"]), ("KR, JP", ["JP"])])
 def test_a_later_extension_does_not_repeat_a_pending_answer(run, later, answering):
     result = run(extend("first", "3 s", "JP"), extend("second", "5 s", later), offices=SLOW_JP)

@@ -4,6 +4,8 @@ import math
 import statistics
 from itertools import pairwise
 
+import pytest
+
 from ipchain.scenario_driver.distributions import (
     TABLE_UNIT,
     build_exponential_table,
@@ -13,6 +15,7 @@ from ipchain.scenario_driver.distributions import (
 )
 
 
+@pytest.mark.slow
 def test_the_normal_table_is_the_normal_quantile():
     reference = statistics.NormalDist()
 
@@ -22,6 +25,7 @@ def test_the_normal_table_is_the_normal_quantile():
     assert sum(build_normal_table()) == 0
 
 
+@pytest.mark.slow
 def test_the_exponential_table_is_the_exponential_quantile():
     worst = max(
         abs(build_exponential_table()[i] / TABLE_UNIT + math.log((TABLE_UNIT - i - 0.5) / TABLE_UNIT))
@@ -31,6 +35,7 @@ def test_the_exponential_table_is_the_exponential_quantile():
     assert worst < 1e-5
 
 
+@pytest.mark.slow
 def test_a_single_exponential_value_equals_that_of_the_table():
     assert list(map(compute_exponential_quantile, range(TABLE_UNIT))) == list(build_exponential_table())
 

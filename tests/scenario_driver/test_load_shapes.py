@@ -45,6 +45,7 @@ def test_a_mix_keeps_its_weights_and_its_sales_come_from_the_owner():
     assert result.report().html
 
 
+@pytest.mark.slow
 def test_arrivals_follow_a_ramp_and_a_jump():
     scenario = loaded(
         rate="200 / s", changes=[{"at": "4 s", "rate": "1000 / s", "ramp": True}, {"at": "6 s", "rate": "300 / s"}]
@@ -111,6 +112,7 @@ date,act,office,right,party
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["hub", "pbft"])
 def test_the_dates_of_a_table_move_the_calendar_and_the_page_counts_every_act(model, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

@@ -39,6 +39,7 @@ def fates(net, count):
     return [net.draw_arrivals(0, link, 100) for _ in range(count)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("shape", "mean", "deviation"), [("normal", 100, 10), ("uniform", 100, 5.77), ("exponential", 110, 10)]
 )
@@ -51,6 +52,7 @@ def test_delays_have_the_stated_mean_and_spread(shape, mean, deviation):
     assert spread == pytest.approx(deviation, rel=0.03)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("shape", ["normal", "uniform", "exponential"])
 @pytest.mark.parametrize("loss", [1, scale_probability(Fraction(1, 10))])
 def test_a_broadcast_on_lossy_links_draws_what_single_messages_draw(shape, loss):

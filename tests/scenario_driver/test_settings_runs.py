@@ -127,7 +127,7 @@ def test_a_late_office_stops_and_catches_up_without_loss(model, transport):
     assert not broken(facts)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_the_ledger_stands_while_too_many_are_late(model):
     facts = played(SCHEMA, filing("mark", 15), *(upgrade(one, 30) for one in ("JP", "KR", "US")), model=model)
@@ -242,6 +242,7 @@ def test_a_stall_names_the_signatures_that_an_act_needs():
     assert "endorsed-needs" in told(facts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["crash", "pause"])
 def test_requests_that_wait_for_an_endorser_do_not_all_keep_asking(monkeypatch, fault):
     asked, honest = [], endorsing.EndorsementCollector._check
@@ -256,6 +257,7 @@ def test_requests_that_wait_for_an_endorser_do_not_all_keep_asking(monkeypatch, 
     assert second < most / 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("block", "key"), [(1, "motion-block-passed"), (500, "motion-block-ahead")])
 def test_a_named_block_that_has_passed_or_never_comes_is_told(block, key):
     facts = played(motion("named", 1, f"decision: upgrade, endorse: {{assign: 3}}, from_block: {block}"))
@@ -271,6 +273,7 @@ def test_a_mistyped_schema_is_shown_how_to_write_it():
     assert (warning.code, "schema 2" in warning.note) == ("W611", True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_planted", [False, True])
 def test_forged_endorsements_do_not_count(monkeypatch, is_planted):
     forged = (("GB", bytes(64)),)
@@ -370,7 +373,7 @@ def test_two_of_five_go_on_after_three_crashes(model):
     assert {"refounded", "refounded-no-loss"} <= told(facts)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_absent_offices_that_are_a_quorum_continue_a_second_ledger(model):
     clause, refound = "{emergency: {signers: [EM], after: 10 s}}", REFOUND.replace(", GB", "")
@@ -383,6 +386,7 @@ def test_absent_offices_that_are_a_quorum_continue_a_second_ledger(model):
         assert {"split", "split-refounded"} <= told(facts)
 
 
+@pytest.mark.slow
 def test_two_groups_that_refound_split_the_register():
     other = "{id: other, at: 25 s, refound: {at_office: KR, members: [KR, US]}}"
     faults = ["{at: 5 s, partition: {groups: [[EM, GB], [JP], [KR, US]]}, for: 55 s}"]
@@ -415,6 +419,7 @@ def test_final_entries_that_only_crashed_offices_have_are_listed_as_lost():
     assert [(one.reference, one.office) for one in gather_governance(facts).lost] == [("lost", "JP")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_planted", [False, True])
 def test_a_member_that_is_behind_gets_the_newest_block_of_the_others(monkeypatch, is_planted):
     if is_planted:
@@ -478,6 +483,7 @@ def test_an_office_that_is_admitted_again_moves_to_the_new_ledger_with_its_entri
     assert facts.result.ledgers["JP"][-1].header == facts.result.ledgers["EM"][-1].header
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("fault", "members", "reason"),
     [
@@ -505,6 +511,7 @@ def test_offices_that_reach_each_other_and_decide_nothing_have_no_quorum():
     assert [facts.get_step_outcome(one) for one in ("refound", "mark")] == ["final", "final"]
 
 
+@pytest.mark.slow
 def test_a_refounding_that_the_clause_forbids_is_found(monkeypatch):
     honest = Office.endorse
     with monkeypatch.context() as patches:
@@ -515,6 +522,7 @@ def test_a_refounding_that_the_clause_forbids_is_found(monkeypatch):
     assert broken(played(REFOUND, governance=CLAUSE, faults=[GONE])) == {"refounded-by-clause"}
 
 
+@pytest.mark.slow
 def test_guarantees_still_see_faults_on_the_refounded_ledger():
     facts = played(filing("mark", 1), REFOUND, sale("sale", 30), governance=CLAUSE, faults=[GONE], model="pbft")
 
@@ -540,6 +548,7 @@ def test_a_live_run_refuses_the_emergency_clause_before_it_starts():
         run(loaded(text(filing("mark", 1), governance=CLAUSE)), transport="memory")
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("code", "source"),
     [

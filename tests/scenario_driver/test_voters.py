@@ -84,6 +84,7 @@ def late_no(motion):
     return None if motion.office == "KE" else Vote("no", 2_000_000)
 
 
+@pytest.mark.slow
 def test_a_voter_of_ones_own_is_asked_at_every_office(tmp_path):
     (file := tmp_path / "t.ipchain.yaml").write_text(HEAD + MOTIONS)
     cast = [one for _, one in run(ipchain.load(file, voters=late_no).value).trace if type(one) is BallotTaken]

@@ -26,6 +26,7 @@ def calm(model):
     return replace(draw_schedule(model, 0, draw=1), faults=(), steps=())
 
 
+@pytest.mark.slow
 def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_like_any(monkeypatch):
     """Found by this schedule: all offices waited for one whose delay was 16 timeouts."""
     schedule = draw_schedule("raft", 641, draw=1)

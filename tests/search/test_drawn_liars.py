@@ -58,6 +58,7 @@ def test_under_a_crash_fault_model_the_schedule_stays():
     assert 60 < len(kept) < 95
 
 
+@pytest.mark.slow
 def test_no_office_lies_among_members_that_became_too_few():
     """Seed 49 forked: one of four members was expelled, and three tolerate no liar."""
     assert play(draw_schedule("pbft", 49, liars=True, draw=1)).breaches == ()

@@ -40,7 +40,7 @@ def test_the_storm_is_over_before_the_core_has_to_go_on(model):
         assert scenario.duration_us < 60 * SECOND
 
 
-@pytest.mark.sampled(6)
+@pytest.mark.slow
 @pytest.mark.parametrize("model", [name for name in MODELS if name != "hub"])
 def test_the_core_is_a_quorum_and_not_always_more(model):
     sizes = [(len(one.offices), len(core_of(one))) for one in hundred(model)]
@@ -68,7 +68,7 @@ def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
         assert play(load(file)).digest == play(schedule).digest
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "seed"),
     [
@@ -86,6 +86,7 @@ def test_a_restarted_hotstuff_leader_extends_the_certificate_in_its_own_timeout(
     assert play(schedule_of("hotstuff", 710002, draw=6)).broken == ()
 
 
+@pytest.mark.slow
 def test_a_valid_hotstuff_vote_that_states_another_epoch_is_no_alarm():
     assert play(schedule_of("hotstuff", 740138, draw=6)).broken == ()
 

@@ -27,6 +27,7 @@ def test_nothing_breaks_in_the_first_worlds(model, worlds):
     assert found.progress.longest > 20, "whole stories, not beginnings"
 
 
+@pytest.mark.slow
 def test_everything_is_decided_when_nothing_surprises():
     for model in ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub"):
         explored = build_exploration(model)
@@ -89,6 +90,7 @@ def test_a_log_cut_by_every_append_is_found(monkeypatch):
     assert found.violation
 
 
+@pytest.mark.slow
 def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     """m33: two groups of two decide by themselves."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: byzantine_quorum(members) - 1)

@@ -29,6 +29,7 @@ def test_the_offices_of_a_schedule_have_its_law():
         assert profiles == load_profiles_under(law, profiles)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "draw"), [([], "latest"), (["--draw", "latest"], "latest"), (["--draw", "2"], 2)])
 def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypatch):
     breach = Breach("same-ledger", "planted")
@@ -41,6 +42,7 @@ def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypa
     assert find.read_text().startswith(f"# Written by ipchain fuzz hub --draw {draw}, seed 1.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "seed"),
     [("authority", 1), ("hub", 37), ("hub", 44)],

@@ -121,6 +121,7 @@ def test_a_crash_while_a_story_is_shortened_keeps_the_record(monkeypatch, tmp_pa
     assert (code, record["broken"]) == (70, {"register-rules": 1})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option", [["--guided"], ["--draw", "2"], ["--liars"]])
 def test_an_option_about_faults_is_a_mistake(option, capsys):
     assert main(["fuzz", "law", *option]) == 2
@@ -199,6 +200,7 @@ expect:
 """)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("origin", "granted", "received"),
     [
@@ -241,6 +243,7 @@ expect:
 """)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wait", ["", "- jump: 9 days"])
 @pytest.mark.parametrize("kind", ["design", "trade-mark, nice_classes: [9]"])
 def test_a_decision_against_an_earlier_part_does_not_date_the_end_of_the_next(kind, wait):

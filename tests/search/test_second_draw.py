@@ -36,6 +36,7 @@ def test_the_third_draw_changes_only_the_schedules_with_a_story():
         assert play(written).digest == play(one).digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [48, 355], ids=["a title decided twice settles the claims", "a designated court protects nothing"]
 )
@@ -57,7 +58,7 @@ def test_every_act_and_every_occasion_is_drawn():
     assert any(not office.invented for one in schedules for office in one.offices)
 
 
-@pytest.mark.sampled(6)
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "seed"), [(model, seed) for model in ("raft", "hotstuff") for seed in range(8)])
 def test_a_variant_is_a_valid_scenario_whose_storm_ends_in_time(model, seed):
     parent, variant = schedule_of(model, seed), variant_of(model, (seed, 101, 102))

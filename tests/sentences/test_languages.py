@@ -62,6 +62,7 @@ def test_every_english_sentence_has_its_chinese():
     ) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_translation_has_known_keys_with_the_same_facts_and_known_formats(language):
     english = load_catalogue("en")
@@ -76,6 +77,7 @@ def test_a_translation_has_known_keys_with_the_same_facts_and_known_formats(lang
             ), key
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_reading_by_section_finds_what_tomllib_finds_in_the_whole_file(language):
     whole = tomllib.loads(read_language_text(PACKAGE / "sentences", language, ".toml"))
@@ -138,7 +140,7 @@ def test_both_languages_show_the_same_digits():
         assert re.findall(r"[\d.]+", translate(observation_sentence("allowed", within=us), "zh")) == digits
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios()])
 def test_every_shipped_scenario_is_told_in_chinese(name):
     scenario = load(name)

@@ -35,6 +35,7 @@ def takes_yes_or_no(tree):
     return bool(question.keys() & {"status", "decision", "always", "noticed"})
 
 
+@pytest.mark.slow
 def test_a_title_takes_yes_or_no_exactly_if_its_first_question_does():
     mismatches = []
     for name, tree in read_shipped().items():
@@ -45,12 +46,14 @@ def test_a_title_takes_yes_or_no_exactly_if_its_first_question_does():
     assert mismatches == []
 
 
+@pytest.mark.slow
 def test_a_second_question_is_asked_only_if_the_title_has_a_second_part():
     for name, tree in read_shipped().items():
         question_count = len(tree["ask"]) if isinstance(tree["ask"], list) else 1
         assert question_count <= 1 + (" and " in tree["title"]), name
 
 
+@pytest.mark.slow
 def test_every_label_of_a_comparison_has_its_chinese():
     axes = [axis for tree in read_shipped().values() for axis in tree.get("compare", {}).get("labels", {}).values()]
     labels = [label for axis in axes for label in axis.values()]
@@ -59,6 +62,7 @@ def test_every_label_of_a_comparison_has_its_chinese():
     assert [label for label in labels if label not in load_translations("zh")] == []
 
 
+@pytest.mark.slow
 def test_a_scenario_states_the_limit_that_its_result_depends_on():
     shipped = read_shipped()
     assert "last seconds of the last day" in shipped["use-cases/renewal-storm"]["title"]
@@ -137,6 +141,7 @@ def test_a_requirement_gives_its_guarantee_in_the_first_and_the_current_wording(
     assert find_guarantee_in_requirement(required) == guarantee
 
 
+@pytest.mark.slow
 def test_the_scenarios_of_a_release_keep_their_chinese():
     texts = []
     with tarfile.open(RELEASED / "a5fcb29b/scenarios.tar.xz") as archive:

@@ -54,6 +54,7 @@ def test_every_text_of_a_shipped_file_has_its_chinese():
     assert [text for text in shown if text not in CHINESE] == []
 
 
+@pytest.mark.slow
 def test_every_meaning_in_the_workbench_and_every_error_code_has_its_chinese():
     assert [one["en"] for one in values(describe_format(), "meaning") if "zh" not in one] == []
     assert [code for code, page in load_error_pages().items() if code[0] == "E" and page.title not in CHINESE] == []
@@ -105,7 +106,7 @@ def test_the_words_of_a_mark_are_never_translated():
     assert CHINESE[words] not in page
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("right", "wrong", "named"),
     [

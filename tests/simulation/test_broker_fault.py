@@ -18,6 +18,7 @@ def blocks(played, from_s, until_s):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_while_the_broker_is_down_no_message_passes_and_nothing_becomes_final(model):
     played = world(model, faults=(fault("broker", Broker("down"), 10, 15),))

@@ -16,6 +16,7 @@ def played():
     return run(load("confidential-licence"))
 
 
+@pytest.mark.slow
 def test_no_event_and_no_record_has_the_text(played):
     texts = [step.confidential.text for step in played.scenario.steps if step.confidential]
     told = b"".join(played.trace.journal_lines()) + repr(played.ledgers).encode()

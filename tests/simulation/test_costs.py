@@ -59,6 +59,7 @@ def work(played, what, office=None):
     return sum(getattr(one, what) for one in events(played, Worked) if office in {None, one.office})
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("keys", "reply_us"),
     [
@@ -95,6 +96,7 @@ def test_costs_below_a_microsecond_add_up():
     assert work(result, "busy_us") == len(events(result, EntryExecuted)) * 300 // 1000 > 0
 
 
+@pytest.mark.slow
 def test_throughput_saturates_at_what_the_processor_can_do_and_a_closed_loop_waits_for_the_reply():
     load = "load=[{register: {kind: trade-mark}, rate: 40 / s}]"
     result = run(scenario(LONE, "costs.execute=20 ms", load))
@@ -105,6 +107,7 @@ def test_throughput_saturates_at_what_the_processor_can_do_and_a_closed_loop_wai
     assert [type(one) for _, one in closed.trace if type(one) in {Requested, Replied}] == [Requested, Replied] * 5
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", MODELS)
 def test_the_signatures_that_cost_are_those_that_ed25519_makes_and_checks(model, monkeypatch):
     costly = scenario(f"consensus.model={model}", "consensus.first_leader=QM", "costs={sign: 7 us, verify: 1 ms}")
@@ -187,6 +190,7 @@ def test_a_mistake_is_named(keys, said):
         scenario(*keys)
 
 
+@pytest.mark.slow
 def test_the_messages_of_a_plugin_have_costs_too(tmp_path):
     code = re.findall(
         r"```python\n(.*?)```", (DOCS / "extend" / "own-protocol.md").read_text(encoding="utf-8"), re.DOTALL

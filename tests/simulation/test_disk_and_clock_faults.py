@@ -16,6 +16,7 @@ def stops(played):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("disk_us", [0, 2_000])
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_an_office_whose_disk_is_full_stops_at_its_next_record_and_loses_nothing_that_it_said(model, disk_us):
@@ -52,6 +53,7 @@ def same_ledger(played):
     return len({host.office.head for host in played.hosts.values()}) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "by_s", "is_replaced"), [("raft", 60, False), ("pbft", 60, True), ("pbft", 5, False)]
 )

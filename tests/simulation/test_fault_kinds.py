@@ -45,7 +45,7 @@ def test_a_sound_protocol_survives_it(name):
         assert verdicts["faults-strike"].finding is Finding.HOLDS
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.slow
 @pytest.mark.parametrize("point", POINTS)
 def test_an_office_stops_exactly_there(point):
     """Its last message and last record show between which two effects it stopped."""

@@ -100,6 +100,7 @@ def test_with_every_disk_rolled_back_all_offices_stop_safely():
     assert max(now for now, _ in events(played, "BlockCommitted")) < 25 * SECOND
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("down", "is_found"), [(("X00",), True), (("X00", "X01"), False)])
 def test_a_rollback_is_found_while_one_office_that_heard_the_lost_records_runs(down, is_found):
     """A follower speaks to its leader X00 alone; X01 knows its records from polls. The second case is the limit."""
@@ -113,6 +114,7 @@ def test_a_rollback_is_found_while_one_office_that_heard_the_lost_records_runs(d
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "hub"])
 def test_a_rollback_is_found_although_all_peers_restart_with_the_office(model):
     others = fault("crash", Crash(("X00", "X01", "X03", "X04")), 14.5, 0.4, "others")

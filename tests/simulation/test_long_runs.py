@@ -86,7 +86,7 @@ def test_a_packed_run_leaves_the_same_files(file, tmp_path, monkeypatch, all_pac
     assert len(packed.trace) == len(records)
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault",
     [
@@ -126,6 +126,7 @@ def test_run_and_report_unpack_only_the_messages_that_the_page_shows(file, tmp_p
     assert 0 < len(unpacked) < parts_of(result.trace) // 3
 
 
+@pytest.mark.slow
 def test_messages_stay_in_memory_when_there_is_no_room_for_the_temporary_file(file, monkeypatch):
     def full(**_):
         raise OSError(errno.ENOSPC, "No space left on device")
@@ -153,6 +154,7 @@ def test_packed_messages_take_less_than_two_bytes_of_memory_each(monkeypatch):
     assert held < 2 * count
 
 
+@pytest.mark.slow
 def test_the_metrics_of_ten_quiet_days_take_less_than_a_byte_per_simulated_second(file):
     file.write_text(QUIET.replace("100 s", "240 h").replace("raft", "hub").replace("2 / min", "1 / day"))
     result = run(load(file, allow_large=True), measured=False)

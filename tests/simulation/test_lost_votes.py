@@ -47,6 +47,7 @@ def failed(result):
     return {one.id: one.observed for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("model", MODELS)
 def test_an_office_with_a_damaged_record_catches_up_in_an_idle_network(changed, model):
     """Under Tendermint no peer has the same bytes, so the office catches up without a vote."""

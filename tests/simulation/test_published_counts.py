@@ -79,7 +79,7 @@ def commits(world):
     }
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("members", SIZES)
 @pytest.mark.parametrize("model", PUBLISHED)
 def test_messages_per_decision_are_the_published_number(model, members):
@@ -99,6 +99,7 @@ def test_messages_per_decision_are_the_published_number(model, members):
         ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("members", SIZES)
 def test_the_raft_leader_knows_the_commit_after_two_delays_and_the_followers_after_three(members):
     decided = commits(one_decision("raft", members))
@@ -107,6 +108,7 @@ def test_the_raft_leader_knows_the_commit_after_two_delays_and_the_followers_aft
     assert list(decided.values()) == [3] * (members - 1)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("members", SIZES)
 @pytest.mark.parametrize("model", ["pbft", "tendermint"])
 def test_every_member_commits_after_three_delays(model, members):
@@ -146,6 +148,7 @@ def test_a_hub_decides_without_asking_anybody_and_the_others_know_after_one_dela
     assert len(decided) == members - 1
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("members", SIZES)
 def test_under_authority_rotation_the_office_that_makes_more_than_half_knows_first(members):
     decided = commits(one_decision("authority", members))

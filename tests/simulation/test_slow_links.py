@@ -47,6 +47,7 @@ def test_a_reported_scenario_holds(name):
     assert run_input(name).ok
 
 
+@pytest.mark.slow
 def test_a_garbled_message_is_repeated_as_soon_as_a_lost_one():
     result = run_burst(Setup("hub", 500, has_defaults=True), 8, faults="{at: 5 s, for: 3 s, garble: {share: 100 %}}")
     commit_times = BENCH["list_commit_times"](result)

@@ -29,6 +29,7 @@ def executed_at(played, office):
     return [event.reference for _, event in events(played, "EntryExecuted") if event.office == office]
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_healthy_network_enters_every_request_once_everywhere(model):
     played = world(model)
@@ -67,6 +68,7 @@ def test_same_scenario_and_seed_give_the_same_trace_under_any_hash_seed():
     assert len(set(printed.pop().splitlines())) == 2
 
 
+@pytest.mark.slow
 @BOTH
 def test_another_seed_gives_another_trace(model):
     digests = set()
@@ -78,6 +80,7 @@ def test_another_seed_gives_another_trace(model):
     assert len(digests) == 2
 
 
+@pytest.mark.slow
 @BOTH
 def test_real_signatures_change_nothing_but_the_signatures(model):
     """Decision 3: ideal signatures by default, real ones by option, and results must not differ."""
@@ -94,6 +97,7 @@ def test_real_signatures_change_nothing_but_the_signatures(model):
     assert kept["ideal"] == kept["ed25519"]
 
 
+@pytest.mark.slow
 @BOTH
 def test_nothing_leaves_before_the_records_above_it_are_durable(model, monkeypatch):
     """Checked against the durable image of the disk at every send of a whole run with crashes."""
@@ -158,6 +162,7 @@ def test_unsynced_records_are_counted_when_a_crash_takes_them():
     assert len(heads(played)) == 1
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_partition_also_takes_the_messages_under_way(model):
     cut = Partition(((X[0], X[1], X[2], X[3]), (X[4],)))
@@ -171,6 +176,7 @@ def test_a_partition_also_takes_the_messages_under_way(model):
     assert len(heads(played)) == 1
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_cut_off_minority_makes_nothing_final_and_catches_up(model):
     cut = Partition(((X[0], X[1], X[2], X[3]), (X[4],)))
@@ -192,6 +198,7 @@ def test_a_cut_off_minority_makes_nothing_final_and_catches_up(model):
     assert len(heads(played)) == 1
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_paused_office_goes_on_with_its_memory_and_what_waited(model):
     played = world(model, rate=2, faults=(fault("pause", Pause((X[3],)), 10, 8),))
@@ -209,6 +216,7 @@ def test_a_paused_office_goes_on_with_its_memory_and_what_waited(model):
     assert len(heads(played)) == 1
 
 
+@pytest.mark.slow
 @BOTH
 def test_the_leader_by_role_is_who_leads_when_the_fault_begins(model):
     played = world(model, rate=2, faults=(fault("crash", Crash(TargetRole("leader")), 10, 10),))
@@ -277,6 +285,7 @@ def test_shared_execution_leaves_the_trace_as_it_is(model):
     assert len(digests) == 1
 
 
+@pytest.mark.slow
 def test_where_only_links_exist_a_cut_leaves_groups_and_messages_take_the_way_round():
     """Five offices in a ring: one cut link leaves a way round, two cut it into two chains."""
     ring = tuple(Link(X[n], X[(n + 1) % 5]) for n in range(5))

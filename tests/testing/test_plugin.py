@@ -109,6 +109,7 @@ expect: [{id: it-splits, violates: same-ledger}]
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("flag", ["-q", "-v"])
 def test_a_test_that_passes_with_a_split_register_says_so_in_the_last_line(tests, pytester, flag):
     # Other plugins, such as that of Hypothesis, read every report that pytest counts.
@@ -126,6 +127,7 @@ def test_a_test_that_passes_with_a_split_register_says_so_in_the_last_line(tests
     assert any(line.startswith("  Because: ") for line in ran.outlines) == (flag == "-v")
 
 
+@pytest.mark.slow
 def test_an_unmet_wish_passes_where_every_other_warning_is_an_error(tests, pytester):
     rules = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["tool"]["pytest"]["ini_options"]
     lines = "\n".join(f"    {rule}" for rule in rules["filterwarnings"])
@@ -133,10 +135,12 @@ def test_an_unmet_wish_passes_where_every_other_warning_is_an_error(tests, pytes
     tests(wish=WISH).assert_outcomes(passed=1, warnings=1)
 
 
+@pytest.mark.slow
 def test_what_was_not_tested_is_skipped_only_on_demand_and_never_passes(tests):
     tests("--ipchain-untested=skip", untested=UNTESTED).assert_outcomes(skipped=1)
 
 
+@pytest.mark.slow
 def test_a_run_that_is_not_the_one_of_the_lock_fails(tests, pytester):
     tests("--ipchain-update-lock", healthy=HEALTHY, other=HEALTHY).assert_outcomes(passed=2)
     lock = pytester.path / "ipchain.lock"
@@ -212,6 +216,7 @@ def test_a_cell_filter_that_selects_no_scenario_says_why(tests, pytester):
     assert (ran.ret, reason in ran.stdout.str()) == (0, False)
 
 
+@pytest.mark.slow
 def test_lines_of_another_version_keep_its_name_until_they_are_played_again(tests, pytester):
     tests("--ipchain-update-lock", healthy=HEALTHY, other=HEALTHY)
     lock = pytester.path / "ipchain.lock"
@@ -228,6 +233,7 @@ def test_lines_of_another_version_keep_its_name_until_they_are_played_again(test
     assert "version has changed" not in ran.stdout.str()
 
 
+@pytest.mark.slow
 def test_the_header_says_what_decides_the_runs_and_a_failure_names_its_smallest_case(tests, pytester):
     small = f"# Smallest known\n# From broken.ipchain.yaml, seed 5, ipchain 0.\n{HEALTHY}"
     ran = tests("--ipchain-seeds", "5", broken=BROKEN, **{"regressions__too-fast-1-0a1b": small})
@@ -249,6 +255,7 @@ def test_a_comparison_is_a_test_for_each_cell_and_seed_and_one_for_what_holds_in
     assert "Reproduce: ipchain run compared.ipchain.yaml --where consensus=hub" in said
 
 
+@pytest.mark.slow
 def test_a_mistake_in_a_file_is_reported_as_check_tells_it(tests):
     ran = tests(wrong=HEALTHY.replace("10 s", "10"))
 
@@ -264,6 +271,7 @@ def test_seeds_that_are_none_stop_pytest(tests):
     assert "--ipchain-seeds few" in ran.stderr.str()
 
 
+@pytest.mark.slow
 def test_the_fixtures_run_a_scenario_and_a_broker(tests, pytester):
     pytester.makepyfile("""
         import socket
@@ -280,6 +288,7 @@ def test_the_fixtures_run_a_scenario_and_a_broker(tests, pytester):
     assert '<property name="seed" value="3"' in (pytester.path / "junit.xml").read_text()
 
 
+@pytest.mark.slow
 def test_the_scenarios_among_our_own_tests_are_material(tests, pytester):
     here = ROOT / "tests"
     data = here / "scenario" / "data"

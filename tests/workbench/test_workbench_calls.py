@@ -32,6 +32,7 @@ def call(workbench, method, **arguments):
     return json.loads(workbench.call(method, json.dumps({"name": "small", **arguments}), {}))
 
 
+@pytest.mark.slow
 def test_a_story_gets_the_answer_and_the_hash_of_a_run_with_reasons_in_words():
     answer, result = call(Workbench(), "play", text=SMALL)["answer"], ipchain.run(ipchain.load_text(SMALL, "small"))
     (shown,), (asked,) = answer["questions"], result.answer.questions

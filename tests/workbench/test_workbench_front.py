@@ -95,6 +95,7 @@ def test_every_starter_has_a_description_with_its_chinese():
     assert descriptions - load_translations("zh").keys() == set()
 
 
+@pytest.mark.slow
 def test_a_german_mark_ends_after_ten_years():
     assert answer(filled("status", "DE")).questions[0].value["DE"] == {"is": "no", "day": "2036-01-15", "classes": []}
 

@@ -86,6 +86,7 @@ def test_a_change_that_the_file_lists_has_the_hint_that_the_command_line_prints(
     assert (hint["finding"], hint["said"]["en"], hint["said"]["zh"]) == ("decides", cause.said.en, cause.said.zh)
 
 
+@pytest.mark.slow
 def test_a_jump_that_the_file_has_switched_off_keeps_its_switch():
     text = PLEDGE.replace("  - {id: sale,", "  - {id: wait, jump: 1 year}\n  - {id: sale,")
 
@@ -93,6 +94,7 @@ def test_a_jump_that_the_file_has_switched_off_keeps_its_switch():
     assert "wait" in Page(f"{text}switched_off: [wait]\n").answer()["switches"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("expect", "state"), [("[]", "none"), ("[{always: agreement}]", "rest")])
 def test_expectations_rest_only_where_there_are_some(expect, state):
     assert Page(f"{PLEDGE}expect: {expect}\nswitched_off: [sale]\n").answer()["expectations"]["state"] == state
@@ -135,6 +137,7 @@ def test_an_office_can_be_cut_off_for_good_although_an_expectation_waits_for_the
     assert {row["switch"]: row["tone"] for row in answer["rows"]}["second-sale"] == "open"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("separator", ["\n  - ", ", "])
 def test_only_the_expectations_that_do_not_fit_are_set_aside(separator):
     checks = (

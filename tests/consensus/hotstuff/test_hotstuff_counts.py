@@ -15,6 +15,7 @@ def decided_at(net):
     return {office: now / DELAY_US for now, office, event in net.events if isinstance(event, QuorumReached)}
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("members", SIZES)
 @pytest.mark.parametrize(("variant", "rounds"), [("three-chain", 3), ("two-chain", 2)])
 def test_a_filing_alone_takes_its_exact_number_of_messages_and_delays(variant, rounds, members):

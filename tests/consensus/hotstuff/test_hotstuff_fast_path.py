@@ -56,6 +56,7 @@ def test_a_late_vote_for_the_last_proposal_of_an_epoch_is_ignored_on_both_paths(
     assert net.hear(leader, net.offices[4], late) == leader.core.receive(net.now, net.offices[4], late) == NOTHING
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_a_leader_that_skips_steps_while_it_waits_for_votes_sends_the_same(monkeypatch, seed):
     skipping, *_ = drawn_run(seed, 5, members_change=True)

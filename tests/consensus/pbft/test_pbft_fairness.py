@@ -75,6 +75,7 @@ def test_an_age_limit_counts_from_the_start_of_the_view():
     assert net.core(3).status.round == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("every", [1, 5])
 def test_with_rotation_every_primary_has_its_turn_and_nothing_is_lost(every):
     net = Net(4, replace(QUICK, rotate_after=every)).start()

@@ -66,6 +66,7 @@ def test_a_replica_knows_after_a_restart_what_it_said_of_earlier_views():
     assert net.run(LATE, until=lambda: net.all_done(1, among=among))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("left_behind", [one_vote_short, without_new_view])
 def test_without_that_they_would_wait_for_ever(left_behind, monkeypatch):
     monkeypatch.setattr(ViewChanger, "_lacked_by", lambda _self, _view: None)

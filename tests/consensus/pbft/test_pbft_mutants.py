@@ -45,6 +45,7 @@ def test_a_quorum_of_2f_is_caught(monkeypatch):
     assert first_catch(range(20)) == ("P-I4 CommitSupported", 0)
 
 
+@pytest.mark.slow
 def test_counting_a_member_twice_is_caught(monkeypatch):
     """A repeated vote counts again."""
     PLANTS["m34"].plant(monkeypatch)
@@ -93,6 +94,7 @@ def test_not_computing_o_again_is_caught_with_a_lying_primary(monkeypatch):
     assert caught[0] in {"P-I6 ViewChangeKeeps", "P-I5 Agreement", "P-I12 NewViewPure"}
 
 
+@pytest.mark.slow
 def test_leaving_gaps_without_null_requests_is_caught(monkeypatch):
     PLANTS["m39"].plant(monkeypatch)
     # The unchanged code heals within two seconds; here the views chase one another for the whole patience.

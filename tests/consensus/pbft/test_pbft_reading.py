@@ -107,6 +107,7 @@ def test_no_read_in_drawn_schedules_misses_what_was_final():
     assert not sum(stale for _, stale in found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("planted", ["one answer is enough", "what is only committed elsewhere is forgotten"])
 def test_a_read_that_trusts_too_little_is_caught(planted, monkeypatch):
     from ipchain.consensus.pbft import member

@@ -95,6 +95,7 @@ def test_a_laggard_believes_what_was_decided_before_the_keys_changed(renewed):
     assert renewed.run(60_000 * MS, until=lambda: renewed.heights() == [9] * 4)
 
 
+@pytest.mark.slow
 def test_an_office_that_still_signs_with_its_old_key_is_not_counted(renewed):
     """Three others are a quorum; with one of them away, nothing is decided by the help of an old key."""
     first, *_, last = renewed.offices

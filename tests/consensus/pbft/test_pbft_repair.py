@@ -257,6 +257,7 @@ def test_a_restarted_primary_fetches_at_once_what_the_others_decided_of_its_own_
     assert net.core(0).status.round == 0
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("records", range(1, 9))
 def test_a_crash_after_any_record_leaves_a_replica_that_says_nothing_else_afterwards(records):
     """P-I1, P-I2 across restarts; the predicates look from outside."""

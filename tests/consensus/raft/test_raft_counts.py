@@ -20,7 +20,7 @@ def settled(n: int, *, notice: bool) -> Network:
     return network
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("n", SIZES)
 @COSTS
 def test_one_decision_takes_2_or_3_messages_per_follower(n: int, notice, per_follower):
@@ -33,6 +33,7 @@ def test_one_decision_takes_2_or_3_messages_per_follower(n: int, notice, per_fol
     assert set(network.counts) == {"AppendEntries", "AppendAccepted", "Heartbeat", "HeartbeatReply"}
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("n", SIZES)
 def test_the_leader_commits_after_2_delays_and_the_followers_after_3(n: int):
     network = settled(n, notice=True)
@@ -57,6 +58,7 @@ def test_without_commit_notices_the_followers_commit_with_the_next_heartbeat(n: 
         assert asked + 2 * DELAY_US < network.committed_at[name, 2] <= asked + 3 * DELAY_US + heartbeat
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [4, 16])
 @COSTS
 def test_a_pipeline_of_decisions_takes_the_same_messages_each(n: int, notice, per_follower):
@@ -69,6 +71,7 @@ def test_a_pipeline_of_decisions_takes_the_same_messages_each(n: int, notice, pe
     assert network.counts["AppendEntries"] + network.counts["AppendAccepted"] == 100 * per_follower * (n - 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("notice", [False, True])
 def test_a_follower_soon_stops_taking_reordering_for_loss(notice):
     """Delays of 10 to 90 ms, a decision every 5 ms: nearly every message overtakes another."""

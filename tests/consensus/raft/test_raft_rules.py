@@ -109,6 +109,7 @@ def test_a_follower_commits_what_is_both_committed_and_verified(leader: int, ver
     assert rules.follower_commit(4, leader, verified) == result
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.integers(0, 9), min_size=1, max_size=9))
 def test_what_a_majority_holds_is_found_by_counting(matches: list[int]):

@@ -113,6 +113,7 @@ FAULTS = {
 }
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: PLANTS[fault].says)
 def test_a_planted_fault_breaks_the_predicate_that_forbids_it(fault, monkeypatch):
     story, predicate = FAULTS[fault]
