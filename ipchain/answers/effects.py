@@ -201,12 +201,14 @@ def explain_recordal_elsewhere(run: RunFacts, row: EffectShown) -> Iterator[Sent
 
 def explain_recordal_by_other_step(run: RunFacts, step: Step, rows: _Rows) -> Iterator[Sentence]:
     """Point to the step that had a like licence recorded where this one lacks recordal. Each is judged separately."""
-    unrecorded_offices = {row.office for row in rows if row.reason in REASONS_FOR_LACK_OF_RECORDAL}
+    unrecorded_rows = [row for row in rows if row.reason in REASONS_FOR_LACK_OF_RECORDAL]
     like_steps = (other for other in run.list_steps_on(step.right) if _is_like_licence(step, other))
     groups: dict[tuple[str, OfficeId, str], list[EffectShown]] = {}
     for other in like_steps:
         for row in run.legal_effects.get(other.id, ()):
-            if row.office in unrecorded_offices and row.has_effect == "yes" and row.entered_on:
+            if row.has_effect != "yes" or not row.entered_on:
+                continue
+            if any(_share_territory(row, unrecorded) for unrecorded in unrecorded_rows):
                 groups.setdefault((other.id, row.recorded_at, row.entered_on), []).append(row)
 
     for (step_id, office, entered_on), group in groups.items():
@@ -220,11 +222,22 @@ def explain_recordal_by_other_step(run: RunFacts, step: Step, rows: _Rows) -> It
 
 
 def _is_like_licence(step: Step, other: Step) -> bool:
-    """Return whether two steps grant licences between the same parties, and both or neither are exclusive."""
+    """Return whether two steps grant licences of the same type between the same parties, for some of the same goods."""
     first, second = step.act, other.act
     if other.id == step.id or not isinstance(first, License) or not isinstance(second, License):
         return False
+    if not _scopes_overlap(first.part_of, second.part_of):
+        return False
     return (first.licensor, first.licensee, first.exclusive) == (second.licensor, second.licensee, second.exclusive)
+
+
+def _share_territory(first: EffectShown, second: EffectShown) -> bool:
+    return first.office == second.office and _scopes_overlap(first.states, second.states)
+
+
+def _scopes_overlap(first: Collection[object], second: Collection[object]) -> bool:
+    """Return whether two limitations, to classes or to member states, have a member in common. Empty means all."""
+    return not first or not second or not set(first).isdisjoint(second)
 
 
 def limit_to_licensed_states(run: RunFacts, name: Sentence, row: EffectShown) -> Sentence:

@@ -43,6 +43,22 @@ def test_no_answer_points_to_another_licence_or_to_one_without_effect(difference
     assert list_pointers(facts, "licence") == []
 
 
+@pytest.mark.parametrize(("classes", "pointer_count"), [([25], 0), ([9, 25], 1)])
+def test_an_answer_points_only_to_a_licence_for_some_of_the_same_goods(classes, pointer_count):
+    recorded = license_to_cleo("GB", "again", territory=["GB"], part_of=classes)
+    facts = run_dealings(license_to_cleo(part_of=[9]), recorded)
+    assert len(list_pointers(facts, "licence")) == pointer_count
+
+
+@pytest.mark.parametrize(("states", "pointer_count"), [(["IT"], 0), (["FR", "IT"], 1)])
+def test_an_answer_points_only_to_a_licence_for_some_of_the_same_member_states(states, pointer_count):
+    eu_filing = {"extend": {"right": "nova", "at_office": "DE", "to": ["EM"], "route": "direct"}}
+    unrecorded = license_to_cleo("GB", territory=["FR"])
+    recorded = license_to_cleo("EM", "again", territory=states)
+    facts = run_dealings(eu_filing, {"jump": "1 year"}, unrecorded, recorded, offices=["DE", "EM", "GB", "JP"])
+    assert len(list_pointers(facts, "licence")) == pointer_count
+
+
 def test_the_ground_for_an_unrecorded_owner_says_that_title_has_passed():
     answered = ask(run_dealings(assign(office="DE")), owner={"right": "nova", "at_office": "GB"})
     assert answered.answer.en.startswith("Bob owns NOVA")
