@@ -64,7 +64,11 @@ CONSENT: Final = Key(
     since_edition=EDITION_2027,
 )
 KNEW_OF: Final = Key(
-    "knew_of", Scalar("step"), "an earlier deal that the acquirer knew of", default="none", since_edition=EDITION_2027
+    "knew_of",
+    Scalar("step"),
+    "an earlier dealing of which the acquirer had notice",
+    default="none",
+    since_edition=EDITION_2027,
 )
 ORDERED: Final = Key("ordered", Scalar("yes-no"), "the court under 'at_office' orders it", since_edition=EDITION_2027)
 
