@@ -169,6 +169,35 @@ def test_many_offices_are_counted_by_state():
     assert next(line for line in lines if "0:03" in line).split()[:4] == ["0:03", "QM", "6", "2"]
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("fault", "columns"),
+    [
+        ("partition: {isolate: [QM, QR]}", ["QM(x)", "7", "1"]),
+        ("byzantine: {office: QM, behaviour: [equivocate]}", ["QM(!)", "8", "0"]),
+        ("crash: QM", ["--", "8", "1"]),
+    ],
+)
+def test_a_faulty_leader_is_counted_once(fault, columns):
+    result = result_of(filings(9, "{model: raft, first_leader: QM}", f"{{at: 3 s, for: 4 s, {fault}}}"))
+    lines = print_timeline(timeline_of(result)).splitlines()
+    assert next(line for line in lines if "0:03" in line).split()[1:4] == columns
+    assert find_disagreements(result) == []
+
+
+@pytest.mark.slow
+def test_a_suspended_office_keeps_its_role_in_consensus():
+    story = (
+        "ipchain: 1\ntitle: Suspension\noffices: [EM, GB, JP]\nconsensus: {model: raft, first_leader: EM}\n"
+        "duration: 8 s\nsteps:\n"
+        "  - {id: motion, at: 3 s, propose: {at_office: GB, decision: suspend-office, office: EM}}\n"
+        "  - vote: {proposal: motion, ballots: {GB: yes, JP: yes}}\n"
+    )
+    ((states, text),) = ((states, text) for kind, states, text in rows_of(story) if kind == "membership")
+    assert states == "* o o"
+    assert "takes part in consensus" in text
+
+
 def test_a_fault_on_a_role_names_the_office_that_it_hit():
     story = filings(3, "{model: raft, first_leader: QM}", "{at: 3 s, for: 1 s, skew: {office: leader, by: 1 s}}")
     assert ("fault", "* o o", "The clock of Office QM is 1 s ahead.") in rows_of(story)
@@ -226,7 +255,7 @@ def test_the_timeline_of_a_random_schedule_agrees_with_its_trace(target):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["members-change", "only-cut-off", "two-registers"])
+@pytest.mark.parametrize("name", ["members-change", "only-cut-off", "two-registers", "two-constitutions"])
 def test_changes_of_members_a_refounding_and_two_ledgers_agree_with_the_trace(name):
     assert find_disagreements(run(name, keep_messages=False, measured=False)) == []
 

@@ -64,6 +64,8 @@ def _check(result, timeline):
         signs = line[2].replace("|", " ").split()[: len(expected)] if is_printed else row.states.split()
         if signs != expected:
             yield f"at {row.at_us} the trace has {' '.join(expected)}: {line[0]}"
+        if not is_printed and _count_offices(line[2], len(ledgers)) != [len(part.scenario.offices) for part in ledgers]:
+            yield f"the columns do not add up to the number of offices: {line[0]}"
         if row.kind == "agreement" and not any(_agrees_soon(ledger, row) for ledger in ledgers):
             yield f"the copies do not agree: {line[0]}"
 
@@ -75,6 +77,15 @@ def _check(result, timeline):
         }
         if missing := steps - {row.subject for row in timeline.rows if row.kind == "step"}:
             yield f"no row for the steps {sorted(missing)}"
+
+
+def _count_offices(printed_row, ledger_count):
+    """Add up, for each ledger, the leaders that a row names and the offices that it counts."""
+    totals = []
+    for columns in printed_row.split(" | ", ledger_count - 1):
+        leaders, counts = re.match(r"(\S+)((?: +\d+(?=  | \d|$))+)", columns).groups()
+        totals.append(len(re.findall("[A-Z]{2}", leaders)) + sum(map(int, counts.split())))
+    return totals
 
 
 def _check_count(kind, expected, timeline, text):
@@ -138,9 +149,9 @@ def _outside(ledger, moment):
     outside = set(ledger.scenario.governance.constitution.observers)
     decisions = {event.motion: event for event in _events_until(ledger, moment, DecisionEnacted) if not event.obstacle}
     for decision in decisions.values():
-        if decision.kind in ("admit-office", "readmit-office"):
+        if decision.kind == "admit-office":
             outside.discard(decision.concerns)
-        elif decision.kind in ("expel-office", "suspend-office"):
+        elif decision.kind == "expel-office":
             outside.add(decision.concerns)
     return outside
 

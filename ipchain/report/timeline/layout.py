@@ -130,20 +130,30 @@ def _make_columns(seats: Sequence[Seat], rows: Sequence[TimelineRow]) -> list[_C
 
 
 def _count_states(ledger: str, office_columns: Sequence[_Column]) -> list[_Column]:
-    """Make a column that names the leader, and one that counts the offices for each other state that occurs."""
+    """Make a column that names the leader, and one that counts the offices for each other state that occurs.
+
+    Every office appears exactly once: a leader that is cut off, for example, is named as `EM(x)` and is not counted.
+    """
     leaders = []
     counts = []
     for signs in zip(*(column.cells for column in office_columns), strict=True):
-        leading = (column.heading for column, sign in zip(office_columns, signs, strict=True) if sign.endswith(LEADS))
+        offices = zip(office_columns, signs, strict=True)
+        leading = (_name_leader(column.heading, sign) for column, sign in offices if sign.endswith(LEADS))
         leaders.append("+".join(leading) or "--")
-        counts.append(Counter(sign[0] for sign in signs))
+        counts.append(Counter(sign for sign in signs if not sign.endswith(LEADS)))
 
-    occurring = {FOLLOWS}.union(*counts) - {LEADS}
+    occurring = {FOLLOWS} | {sign[0] for column in office_columns for sign in column.cells}
+    occurring.discard(LEADS)
     counted = (sign for sign in SIGNS.values() if sign in occurring)
     return [
         _Column(ledger, LEADS, leaders),
         *(_Column(ledger, sign, [str(count[sign]) for count in counts]) for sign in counted),
     ]
+
+
+def _name_leader(office: str, signs: str) -> str:
+    other_sign = signs.removesuffix(LEADS)
+    return f"{office}({other_sign})" if other_sign else office
 
 
 def _describe_signs(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: Language) -> str:

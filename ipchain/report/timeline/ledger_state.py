@@ -26,10 +26,9 @@ _STATE_OF_CONDITION: Final = {
     "lying": "byzantine",
     "cut-off": "cut-off",
     "expelled": "not-a-member",
-    "suspended": "not-a-member",
     "outside": "not-a-member",
 }
-"""An office under any other fault, such as a slow link, still leads or follows."""
+"""An office under any other fault, such as a slow link, still leads or follows. So does a suspended one."""
 
 _TAKING_PART: Final = ("leads", "follows")
 _MEMBER_CHANGES: Final = ("admit-office", "expel-office")

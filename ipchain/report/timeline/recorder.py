@@ -266,7 +266,7 @@ class TimelineRecorder:
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
         elif event.kind in MEMBERSHIP_AFTER and not event.obstacle:
-            clause = self.prefix_ledger_name(ledger, say(event.kind, office=self.names.office(event.concerns)))
+            clause = self.prefix_ledger_name(ledger, wording.describe_membership_change(event, self.names))
             self._note("membership", clause, subject=event.motion)
 
     def _note_election(self, reign: LeaderTenure, ledger: str) -> None:

@@ -30,7 +30,7 @@ from ipchain.scenario.sections.faults import (
 from ipchain.scenario.sections.steps import Propose
 from ipchain.sentences.clauses import as_clause, join_clauses, make_literal_clause
 from ipchain.sentences.sentence import Count, Section, Sentence
-from ipchain.trace import MotionDecided
+from ipchain.trace import DecisionEnacted, MotionDecided
 
 say: Final = Section("timeline")
 
@@ -143,6 +143,14 @@ def describe_decision(decision: MotionDecided, scenario: Scenario, names: RunNam
     return say(
         "motion", purpose=names.build_localized_text(partial(describe_motion, proposal.content)), outcome=outcome
     )
+
+
+def describe_membership_change(decision: DecisionEnacted, names: RunNames) -> Sentence:
+    """Announce an admission, expulsion, suspension or readmission. A suspension changes no column, so explain it."""
+    change = say(decision.kind, office=names.office(decision.concerns))
+    if decision.kind == "suspend-office":
+        return join_clauses((change, Section("run-summary")("suspension")))
+    return change
 
 
 def describe_agreement(ledger: LedgerState, offices: Sequence[OfficeId], names: RunNames) -> Sentence:
