@@ -11,14 +11,16 @@ from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import Measurement
 from ipchain.metrics.requests import AVAILABILITY_LIMIT_US
-from ipchain.names import OfficeId
+from ipchain.names import Micros, OfficeId
 from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.sections.faults import Broker, Crash, Partition, Pause
 from ipchain.sentences.amounts import format_rounded_percentage
 from ipchain.sentences.clauses import join_clauses, join_with_and, round_duration
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
 
 say: Final = Section("measures")
+remark: Final = Section("run-summary")
 
 Topic = Literal["consensus", "interoperability", "governance"]
 
@@ -87,11 +89,40 @@ def _describe_time(metrics: Mapping[str, Measurement], name: str, stat: str) -> 
 def _describe_latency(run: RunFacts, metrics: Mapping[str, Measurement]) -> Sentence:
     """Give the commit latency. The metric ignores refused requests, so mention those that waited long."""
     latency = _describe_time(metrics, "time_to_final", "p95")
+    outcomes = {request.outcome for request in run.request_timings if request.decided_at is not None}
+    if latency.key == "not-measured" and outcomes == {"refused"}:
+        return remark("only-refused")
+
     refused = (request for request in run.requests.values() if request.entry and request.entry.outcome == "refused")
     long_waits = [wait_us for wait_us in map(run.measure_wait, refused) if wait_us >= AVAILABILITY_LIMIT_US]
     if latency.key == "not-measured" or not long_waits:
         return latency
     return say("without-refused", latency=latency, count=Count(len(long_waits)), waited=round_duration(max(long_waits)))
+
+
+def _describe_availability(run: RunFacts, metrics: Mapping[str, Measurement]) -> Sentence:
+    """Give the availability with its number of requests. It is not uptime, so mention an outage that it missed."""
+    share = _describe_share(metrics, "availability")
+    if share.key == "not-measured":
+        return share
+
+    availability = remark("of-requests", availability=share, count=Count(metrics["availability"].samples))
+    if outage_us := _measure_longest_unsampled_outage(run):
+        return remark("not-uptime", availability=availability, length=round_duration(outage_us))
+    return availability
+
+
+def _measure_longest_unsampled_outage(run: RunFacts) -> Micros:
+    """Measure the longest fault that stopped or cut off an office while no request was due; 0 if there was none."""
+    longest_us = 0
+    for span in run.faults:
+        fault = span.fault.what
+        is_outage = isinstance(fault, Crash | Pause | Partition) or (
+            isinstance(fault, Broker) and fault.state == "down"
+        )
+        if is_outage and not any(span.is_active_at(request.due_at) for request in run.request_timings):
+            longest_us = max(longest_us, run.clock.measure(span.from_us, span.until_us))
+    return longest_us
 
 
 def _describe_consensus(run: RunFacts) -> Sentence:
@@ -102,7 +133,7 @@ def _describe_consensus(run: RunFacts) -> Sentence:
     else:
         leaders = say("leader-changes", count=Count(changes))
     latency = say("dated-latency") if run.clock.is_dated else _describe_latency(run, metrics)
-    return _join_metrics((latency, _describe_share(metrics, "availability"), leaders))
+    return _join_metrics((latency, _describe_availability(run, metrics), leaders))
 
 
 def _describe_interoperability(run: RunFacts) -> Sentence:

@@ -27,6 +27,29 @@ def test_what_was_not_measured_is_never_zero():
     assert lines["governance"].endswith("; no motions")
 
 
+FILING = "  - {at: 1 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}}\n"
+ONE_FILING = IDLE.replace("3 s", "8 s") + "parties: [Ann, Bob]\nsteps:\n" + FILING
+
+
+@pytest.mark.parametrize(
+    ("faults", "remark"),
+    [
+        ("", ""),
+        ("{at: 3 s, for: 2 s, crash: all}", " (not uptime: none was due during a fault of 2 s)"),
+        ("{at: 500 ms, for: 2 s, crash: US}", ""),
+    ],
+)
+def test_availability_has_its_number_of_requests_and_names_an_outage_that_it_missed(faults, remark):
+    assert f"; availability 100 % of 1 request{remark}; " in lines_of(f"{ONE_FILING}faults: [{faults}]\n")["consensus"]
+
+
+@pytest.mark.slow
+def test_a_ledger_that_only_refused_says_why_it_has_no_latency():
+    lines = [line.text.en for line in describe_measures(RunFacts(run("five-in-a-row"))) if line.topic == "consensus"]
+    assert ["not uptime" in line for line in lines] == [False, False, False, True, False]
+    assert lines[-1].startswith("south: no commit latency (only refused requests); availability 100 % of 1 request;")
+
+
 @pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("governance", "expected"),
