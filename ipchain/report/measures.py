@@ -142,8 +142,16 @@ def _describe_interoperability(run: RunFacts) -> Sentence:
 
 
 def _describe_links(run: RunFacts) -> Sentence:
+    """Describe the exchange between the ledgers. `recognised` ignores unanswered acts, so count them separately."""
     metrics = _index_metrics(run)
-    clauses = (_describe_share(metrics, "recognised"), _describe_time(metrics, "crossing_time", "median"))
+    recognised = _describe_share(metrics, "recognised")
+    if recognised.key != "not-measured":
+        recognised = remark("of-answered", recognised=recognised, count=Count(metrics["recognised"].samples))
+
+    clauses = [recognised]
+    if unanswered_count := sum(journey.received_at is None for journey in run.packet_journeys):
+        clauses.append(remark("unanswered", count=Count(unanswered_count)))
+    clauses.append(_describe_time(metrics, "crossing_time", "median"))
     return say("links", clause=_join_metrics(clauses))
 
 

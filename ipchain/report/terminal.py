@@ -187,7 +187,9 @@ def _conclude_single_run(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     )
     yield Paragraph(f"  Reproduce: {run.reproduce}        exit {exit_code}")
     if summary.answer is not None and summary.answer.register != "whole":
-        yield Paragraph(summary.answer.sentences[0].in_language(run.language), "bad")
+        # The exit code may be 0, so a reader who sees only the end of a log must learn of the failure here.
+        failure = Section("run-summary")("repeated-failure", failure=summary.answer.sentences[0])
+        yield Paragraph(failure.text(run.language), "bad")
 
 
 def _conclude_batch(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:

@@ -77,3 +77,9 @@ def test_motions_are_counted_and_a_changed_constitution_is_marked():
     assert lines_of(IDLE.replace("3 s", "10 s") + MOTIONS)["governance"] == (
         "at first a motion needs 3 of 4 votes; 2 offices can block; 1 of 2 motions adopted, 1 undecided"
     )
+
+
+@pytest.mark.slow
+def test_an_unanswered_act_is_counted_beside_the_share_that_ignores_it():
+    lines = [line.text.en for line in describe_measures(RunFacts(run("stolen-signers")))]
+    assert any("acts recognised 100 % of 1 answered; 1 act unanswered; " in line for line in lines)

@@ -129,6 +129,8 @@ def _build_step_blocks(data: LedgersData, lines: Sequence[StepLine], say: Sectio
         yield SectionFinding(say("steps-finding", count=len(lines), refused=refused_count))
     else:
         yield SectionFinding(say("steps-none-refused"))
+    if open_count := sum(line.tone == "open" for line in lines):
+        yield SectionFinding(say("steps-open", count=open_count))
     yield say.build_table(
         "steps",
         say("steps"),
@@ -171,9 +173,11 @@ def _build_link_blocks(links: Sequence[LinkMeasured], say: SectionLocalizer) -> 
 
 
 def _describe_recognised(link: LinkMeasured, say: SectionLocalizer) -> Content:
-    """Say how many of the packets that the receiver judged took effect."""
+    """Say how many of the packets that the receiver judged took effect, and how many it never judged."""
     share = say.format_percentage(Fraction(link.recognised, link.answered))
-    return add_notes(say("of", count=link.recognised, total=link.answered), share)
+    unanswered_count = link.sent - link.answered
+    unanswered = say("unanswered", count=unanswered_count) if unanswered_count else ""
+    return add_notes(say("of", count=link.recognised, total=link.answered), share, unanswered)
 
 
 def _describe_layers(link: LinkMeasured, say: SectionLocalizer) -> Content:
