@@ -49,6 +49,7 @@ from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
+remark: Final = Section("run-summary")
 
 VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
     "holds": "good",
@@ -61,6 +62,9 @@ _SHORT_VERDICT_LABELS: Final[dict[RunVerdictName, str]] = {**VERDICT_LABELS, "do
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _TOPIC_WIDTH: Final = len("Interoperability")
 _MAX_TIMELINE_ROWS: Final = 20
+_LEGAL_QUESTION_KINDS: Final = frozenset(
+    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name"}
+)
 
 
 class PrintableRun(Struct, frozen=True):
@@ -188,7 +192,7 @@ def _conclude_single_run(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     yield Paragraph(f"  Reproduce: {run.reproduce}        exit {exit_code}")
     if summary.answer is not None and summary.answer.register != "whole":
         # The exit code may be 0, so a reader who sees only the end of a log must learn of the failure here.
-        failure = Section("run-summary")("repeated-failure", failure=summary.answer.sentences[0])
+        failure = remark("repeated-failure", failure=summary.answer.sentences[0])
         yield Paragraph(failure.text(run.language), "bad")
 
 
@@ -321,13 +325,24 @@ def _format_duration_and_cautions(run: PrintableRun, *, verbose: int) -> Hanging
     extent = describe_run_length(summary.ended_at_us, summary.duration_us, summary.clock)
     wall_time = format_wall_time(run.took_us)
 
+    sentences: list[str]
     if summary.live is None:
         sentences = [english("ran", extent=extent, took=wall_time)]
     else:
         sentences = [english("ran-live", extent=extent, mode=describe_run_mode(summary.live), took=wall_time)]
     if not verbose:
         sentences.append(english("more-detail"))
-    return HangingLine("  ", StyledText(" ".join((*sentences, *summary.cautions, summary.note)), "faint"))
+    sentences += (*summary.cautions, summary.note)
+    if _states_law(summary):
+        sentences.append(remark("law-unchecked"))
+    return HangingLine("  ", StyledText(" ".join(sentences), "faint"))
+
+
+def _states_law(summary: Summary) -> bool:
+    """Return whether an answer, or a footnote of the timeline, rests on the law in the office files."""
+    questions = summary.answer.questions if summary.answer else ()
+    rows = summary.timeline.rows if summary.timeline else ()
+    return any(question.kind in _LEGAL_QUESTION_KINDS for question in questions) or any(row.notes for row in rows)
 
 
 def _format_notices(summary: Summary) -> Iterator[Block]:

@@ -93,6 +93,11 @@ def test_the_answer_comes_first_then_the_timeline_the_grounds_and_the_measures()
     assert all(text.index(first) < text.index(second) for first, second in pairwise(parts))
 
 
+def test_a_legal_answer_comes_with_the_warning_that_no_lawyer_checked_the_law():
+    assert "No lawyer has checked the law." in print_run(SALE)
+    assert "lawyer" not in print_run(filings(4, "tendermint"))
+
+
 def test_step_ids_and_reason_codes_appear_only_with_verbose():
     for format_run in (format_single_run, format_run_in_batch):
         plain = print_run(SALE, format_run=format_run)
