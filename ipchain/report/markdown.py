@@ -40,6 +40,7 @@ from ipchain.report.summary import (
 )
 from ipchain.report.timeline.layout import format_for_markdown
 from ipchain.run_clock import RunClock
+from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import answer_clause, make_literal_clause, question_clause
@@ -128,6 +129,18 @@ def format_verdict(summary: Summary) -> str:
     if summary.has_failed and summary.verdict != "does-not-hold":
         return "BROKEN" if summary.answer is None else summary.answer.register.upper()
     return VERDICT_LABELS[summary.verdict]
+
+
+def describe_failed_checks(summary: Summary, language: Language = ENGLISH) -> str:
+    """Say that the run failed, ahead of an answer that could be taken for a pass.
+
+    Return an empty string if no required check failed, or if the answer opens with a failure of the ledger anyway.
+    """
+    if summary.answer is None or summary.has_failed:
+        return ""
+    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
+    failed_count = sum(check.verdict == "does-not-hold" for check in required_checks)
+    return Section("verdict")("failed", count=failed_count).text(language) if failed_count else ""
 
 
 def describe_expectations(summary: Summary, language: Language = ENGLISH) -> str:
@@ -226,6 +239,8 @@ def _count_holding_checks(summary: Summary) -> str:
 def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterator[Block]:
     answer = summary.answer
     yield Heading(translate_text(summary.title, language), level=1)
+    if failure := describe_failed_checks(summary, language):
+        yield Paragraph(Strong(failure))
     if answer is not None:
         yield from _format_answers(answer, language)
         if summary.timeline is not None:

@@ -21,6 +21,7 @@ from ipchain.report.markdown import (
     VERDICT_LABELS,
     describe_differences,
     describe_expectations,
+    describe_failed_checks,
     describe_failed_registers,
     describe_lateness,
     describe_run_mode,
@@ -104,6 +105,8 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
     `head` is the run's header line, which is printed after the metrics.
     """
     summary = run.summary
+    if failure := describe_failed_checks(summary, run.language):
+        yield Paragraph(failure, "bad")
     yield from _end_section(list(format_answers(summary.answer, run.language, verbose=verbose)))
     yield from _end_section(list(_format_timeline_and_grounds(summary, run.language, verbose=verbose)))
     if summary.answer and verbose:
@@ -131,6 +134,8 @@ def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun
     """
     summary = run.summary
     title = f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}"
+    if failure := describe_failed_checks(summary, run.language):
+        yield build_labelled_line(f"{title}: ", "faint", Paragraph(failure, "bad"))
     if summary.answer is not None:
         yield build_labelled_line(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
         if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):

@@ -98,6 +98,20 @@ def test_a_legal_answer_comes_with_the_warning_that_no_lawyer_checked_the_law():
     assert "lawyer" not in print_run(filings(4, "tendermint"))
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("severity", ["must", "should"])
+def test_a_run_whose_required_check_fails_says_so_before_its_answer(severity):
+    story = f"{SALE}expect:\n  - {{severity: {severity}, limit: {{metric: time_to_final, stat: max, below: 1 ms}}}}\n"
+    result = result_of(story)
+    markdown = format_run_markdown(summarise(result, collect_run_inputs(result, b""), None), "sale.yaml")
+    openings = [
+        print_run(story).splitlines()[0],
+        print_run(story, format_run=format_run_in_batch).splitlines()[0],
+        markdown.splitlines()[2],
+    ]
+    assert ["FAILED: 1 required check does not hold." in line for line in openings] == [severity == "must"] * 3
+
+
 def test_step_ids_and_reason_codes_appear_only_with_verbose():
     for format_run in (format_single_run, format_run_in_batch):
         plain = print_run(SALE, format_run=format_run)
