@@ -145,7 +145,7 @@ def _check_environment() -> DoctorFinding:
 
 
 def _format_lines(findings: Iterable[DoctorFinding], *, quiet: bool) -> Iterable[str]:
-    labels = {"fine": "FINE", "advice": "WARNING", "stops": "BLOCKING"}
+    labels = {"fine": "OK", "advice": "WARNING", "stops": "BLOCKING"}
     for finding in findings:
         if quiet and finding.state != "stops":
             continue

@@ -116,7 +116,7 @@ def describe_progress(progress: Progress, elapsed_us: Micros) -> str:
     fields = [f"{now} of {duration} {run_mode}", format_wall_time(elapsed_us)]
     if progress.left_us:
         fields.append(say("progress-left", left=format_rough_time(progress.left_us)))
-    fields.append(f"{format_count(progress.entries_final, 'entry', 'entries')} final")
+    fields.append(f"{format_count(progress.entries_final, 'entry', 'entries')} committed")
     fields.append(format_count(progress.faults_begun, "fault"))
     if progress.late_us:
         fields.append(say("progress-late", late=format_wall_time(progress.late_us)))

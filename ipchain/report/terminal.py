@@ -303,7 +303,7 @@ def _format_checks(checks: Sequence[Judged], *, verbose: int, explain_failures: 
 
 def _format_check(check: Judged, id_width: int) -> HangingLine:
     is_expected_violation = check.verdict == "holds" and shows_violation(check.kind, check.verdict)
-    verdict_label = "BROKE" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
+    verdict_label = "VIOLATED" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
     tone = "bad" if is_expected_violation else VERDICT_TONES[check.verdict]
     label = (StyledText(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.id):<{id_width}}  ")
 

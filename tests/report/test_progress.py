@@ -42,7 +42,7 @@ def test_a_line_says_how_far_it_is(monkeypatch):
     with progress.show_run_lines(stream, "running") as look:
         gone[0] = 1_500_000_000
         look(at(8 * MINUTE + 12 * SECOND))
-    assert stream.getvalue() == "  running  8:12 of 10:00 simulated · 1.5 s · 412 entries final · 1 fault\n"
+    assert stream.getvalue() == "  running  8:12 of 10:00 simulated · 1.5 s · 412 entries committed · 1 fault\n"
 
 
 def test_a_line_says_how_much_time_is_left():

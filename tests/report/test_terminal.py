@@ -51,6 +51,11 @@ def test_every_check_that_needs_attention_has_a_line_with_its_place():
     assert "  NOT HELD    wished          wished was observed  (should)  line 140\n" in text
 
 
+def test_an_expected_violation_is_labelled_as_violated():
+    made = summary((check("forks", kind="violates"),), "holds")
+    assert "  VIOLATED    forks" in spoken(format_single_run(shown(made), verbose=0))
+
+
 def test_below_what_does_not_hold_stands_what_was_required():
     lines = spoken(format_single_run(shown(), verbose=0)).splitlines()
     at = next(number for number, line in enumerate(lines) if "NOT HELD    broken" in line)
