@@ -257,7 +257,9 @@ def test_a_territory_is_called_by_the_name_of_its_country(code, office, territor
         next(step.act for step in load(DATA / "cable-cut.ipchain.yaml").steps if isinstance(step.act, License)),
         territory=(OfficeId(code),),
     )
-    assert format_step_caption("license", act, DisplayNames(offices={code: office})).endswith(f" for {territory}")
+    names = DisplayNames(offices={code: office})
+    caption = format_step_caption("license", act, names)
+    assert caption.endswith(f" for {territory} (submitted to {names.office(act.at_office)})")
 
 
 @pytest.mark.parametrize("word", ["invariant", "guarantee"])

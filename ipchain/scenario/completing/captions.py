@@ -151,6 +151,7 @@ def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
                 licensor=names.party(act.licensor),
                 licensee=names.party(act.licensee),
                 right=right,
+                office=office,
                 offices=_name_territory(act.territory, names),
                 goods=_say("in-classes", classes=tuple(act.part_of)) if act.part_of else "",
             )
