@@ -83,7 +83,7 @@ def _count_offices(printed_row, ledger_count):
     """Add up, for each ledger, the leaders that a row names and the offices that it counts."""
     totals = []
     for columns in printed_row.split(" | ", ledger_count - 1):
-        leaders, counts = re.match(r"(\S+)((?: +\d+(?=  | \d|$))+)", columns).groups()
+        leaders, counts = re.match(r"(\S+)((?: +\d+(?=  | \d| ?$))+)", columns).groups()
         totals.append(len(re.findall("[A-Z]{2}", leaders)) + sum(map(int, counts.split())))
     return totals
 
