@@ -130,7 +130,7 @@ def printed(answer, *, grounds, causes, verbose=0):
     said = (make_literal_clause(f"cause-{number}" + " word" * 39).localize() for number in range(causes))
     but_for = tuple(Cause(change="it", finding="decides", value="no", said=one) for one in said)
     questions = (replace(answer.questions[0], because=because, but_for=but_for),)
-    made = replace(summary(), answer=replace(answer, questions=questions))
+    made = replace(summary((), "holds"), answer=replace(answer, questions=questions))
     stream = io.StringIO()
     TerminalRenderer(stream, colour=False).print_blocks(
         format_single_run(PrintableRun(made, Path("runs"), "new", "", 1), verbose=verbose)
