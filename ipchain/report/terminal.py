@@ -21,6 +21,7 @@ from ipchain.report.markdown import (
     VERDICT_LABELS,
     describe_differences,
     describe_expectations,
+    describe_failed_checks,
     describe_failed_registers,
     describe_lateness,
     describe_run_mode,
@@ -49,6 +50,7 @@ from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
+remark: Final = Section("run-summary")
 
 VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
     "holds": "good",
@@ -61,6 +63,9 @@ _SHORT_VERDICT_LABELS: Final[dict[RunVerdictName, str]] = {**VERDICT_LABELS, "do
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _TOPIC_WIDTH: Final = len("Interoperability")
 _MAX_TIMELINE_ROWS: Final = 20
+_LEGAL_QUESTION_KINDS: Final = frozenset(
+    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name"}
+)
 
 
 class PrintableRun(Struct, frozen=True):
@@ -100,6 +105,8 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
     `head` is the run's header line, which is printed after the metrics.
     """
     summary = run.summary
+    if failure := describe_failed_checks(summary, run.language):
+        yield Paragraph(failure, "bad")
     yield from _end_section(list(format_answers(summary.answer, run.language, verbose=verbose)))
     yield from _end_section(list(_format_timeline_and_grounds(summary, run.language, verbose=verbose)))
     if summary.answer and verbose:
@@ -127,6 +134,8 @@ def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun
     """
     summary = run.summary
     title = f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}"
+    if failure := describe_failed_checks(summary, run.language):
+        yield build_labelled_line(f"{title}: ", "faint", Paragraph(failure, "bad"))
     if summary.answer is not None:
         yield build_labelled_line(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
         if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):
@@ -187,7 +196,9 @@ def _conclude_single_run(run: PrintableRun, exit_code: int) -> Iterator[Block]:
     )
     yield Paragraph(f"  Reproduce: {run.reproduce}        exit {exit_code}")
     if summary.answer is not None and summary.answer.register != "whole":
-        yield Paragraph(summary.answer.sentences[0].in_language(run.language), "bad")
+        # The exit code may be 0, so a reader who sees only the end of a log must learn of the failure here.
+        failure = remark("repeated-failure", failure=summary.answer.sentences[0])
+        yield Paragraph(failure.text(run.language), "bad")
 
 
 def _conclude_batch(runs: Sequence[PrintableRun], verdict: RunVerdictName, exit_code: int) -> Iterator[Block]:
@@ -292,7 +303,7 @@ def _format_checks(checks: Sequence[Judged], *, verbose: int, explain_failures: 
 
 def _format_check(check: Judged, id_width: int) -> HangingLine:
     is_expected_violation = check.verdict == "holds" and shows_violation(check.kind, check.verdict)
-    verdict_label = "BROKE" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
+    verdict_label = "VIOLATED" if is_expected_violation else _SHORT_VERDICT_LABELS[check.verdict]
     tone = "bad" if is_expected_violation else VERDICT_TONES[check.verdict]
     label = (StyledText(f"  {verdict_label:<10}  ", tone), f"{escape_controls(check.id):<{id_width}}  ")
 
@@ -319,13 +330,24 @@ def _format_duration_and_cautions(run: PrintableRun, *, verbose: int) -> Hanging
     extent = describe_run_length(summary.ended_at_us, summary.duration_us, summary.clock)
     wall_time = format_wall_time(run.took_us)
 
+    sentences: list[str]
     if summary.live is None:
         sentences = [english("ran", extent=extent, took=wall_time)]
     else:
         sentences = [english("ran-live", extent=extent, mode=describe_run_mode(summary.live), took=wall_time)]
     if not verbose:
         sentences.append(english("more-detail"))
-    return HangingLine("  ", StyledText(" ".join((*sentences, *summary.cautions, summary.note)), "faint"))
+    sentences += (*summary.cautions, summary.note)
+    if _states_law(summary):
+        sentences.append(remark("law-unchecked"))
+    return HangingLine("  ", StyledText(" ".join(sentences), "faint"))
+
+
+def _states_law(summary: Summary) -> bool:
+    """Return whether an answer, or a footnote of the timeline, rests on the law in the office files."""
+    questions = summary.answer.questions if summary.answer else ()
+    rows = summary.timeline.rows if summary.timeline else ()
+    return any(question.kind in _LEGAL_QUESTION_KINDS for question in questions) or any(row.notes for row in rows)
 
 
 def _format_notices(summary: Summary) -> Iterator[Block]:
