@@ -17,6 +17,7 @@ from ipchain.checkers.verdict import Verdict
 from ipchain.errors import ComputerError
 from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, Replied, Word, compute_cache_key
 from ipchain.experiment.comparisons.opening_election import measure_wait_for_first_leader, omit_opening_election
+from ipchain.experiment.comparisons.pending_requests import count_pending_requests
 from ipchain.experiment.facts.bottlenecks import list_bottlenecks
 from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.overload import Overload, find_overload
@@ -164,6 +165,7 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         missed_faults=list_missed_faults(facts),
         opening_election_us=max(measure_wait_for_first_leader(ledger.result) for ledger in ledgers),
         omits_opening_election=task.omits_opening_election,
+        pending_requests={} if was_late else count_pending_requests(facts.result, task.metrics),
     )
     if task.question_reader is None:
         return record

@@ -72,6 +72,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `bottleneck` is the resource that was saturated longest, and `missed_faults` are those that hit nothing.
     - `opening_election_us` is the longest time that a measured request waited for the first leader.
     - `omits_opening_election` is True if the time without a leader counts from the first leader on.
+    - `pending_requests` counts, for each latency, the measured requests that were still pending at the end.
     """
 
     cell: str
@@ -91,6 +92,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     opening_election_us: Micros = 0
     omits_opening_election: bool = False
     too_short_to_settle: bool = False
+    pending_requests: dict[str, int] = {}
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

@@ -276,7 +276,15 @@ def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTo
         missed_faults=dict(Counter(fault for run in runs for fault in run.missed_faults)),
         opening_election_us=sum(run.opening_election_us for run in runs) // max(1, len(runs)),
         omits_opening_election=any(run.omits_opening_election for run in runs),
+        pending_requests=_average_pending_requests(runs),
     )
+
+
+def _average_pending_requests(runs: Sequence[FinishedRun]) -> dict[str, float]:
+    totals: Counter[str] = Counter()
+    for run in runs:
+        totals.update(run.pending_requests)
+    return {latency: total / len(runs) for latency, total in sorted(totals.items())}
 
 
 def _summarize_bottlenecks(bottlenecks: Sequence[Bottleneck]) -> CellBottleneck | None:

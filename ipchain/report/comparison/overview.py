@@ -17,6 +17,7 @@ from ipchain.report.comparison.metric_questions import (
     has_numeric_answer,
     name_asked_metric,
 )
+from ipchain.report.comparison.pending import add_pending_counts, describe_pending_requests
 from ipchain.report.comparison.questions import describe_cell_answer
 from ipchain.report.comparison.summary import (
     AnswerField,
@@ -32,7 +33,7 @@ from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import format_localized_amount, format_metric_title
 from ipchain.report.document.blocks import AmountBar, GridCell
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.catalogue import ENGLISH, LANGUAGES
+from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import format_argument
 from ipchain.sentences.translation import translate_text
@@ -85,11 +86,18 @@ def build_answer_table(
     rows = tuple(build_row(cell.name) for cell in summary.cells)
     has_numbers = any(field.bar is not None for row in rows for field in row.fields)
     has_means = has_numbers and any(cell.runs > 1 for cell in summary.cells)
+
+    def write_note(language: Language) -> str:
+        words = localizers[language]
+        means_note = words.say("compared.means") if has_means else ""
+        return words.sentences(means_note, describe_pending_requests(summary, words))
+
+    note = in_every_language(write_note)
     return AnswerTable(
         title=in_every_language(lambda language: variants[language].name_options()),
         headings=tuple(map(localize_heading, indices)),
         rows=rows,
-        note=in_every_language(lambda language: localizers[language].say("compared.means")) if has_means else None,
+        note=note if note.en else None,
     )
 
 
@@ -105,7 +113,7 @@ def _build_short_columns(
     free_count = _MAX_COLUMNS - len(answer_columns) - len(status_columns)
     if not summary.questions:
         free_count = max(free_count, _MAX_HEADLINE_METRICS)
-    metric_columns = [build_metric_column(metric, {}, words) for metric in metrics[: max(0, free_count)]]
+    metric_columns = [build_metric_column(metric, summary, {}, words) for metric in metrics[: max(0, free_count)]]
     return [*answer_columns, *metric_columns, *status_columns]
 
 
@@ -178,6 +186,7 @@ def _build_question_column(question: QuestionTold, summary: ComparisonSummary, w
             fields[cell] = GridCell(describe_cell_answer(replies, variants, words))
 
     if asks_for_whole_metric(question):
+        fields = add_pending_counts(fields, summary, words, question.slots["name"])
         return format_argument(name_asked_metric(question, words), "capital", words.language), fields
     return words.said(question.question), fields
 
@@ -240,7 +249,7 @@ def _differs_between_cells(metric: FigureTold) -> bool:
 
 
 def build_metric_column(
-    metric: FigureTold, values_by_cell: Mapping[str, Sequence[float]], words: Localizer
+    metric: FigureTold, summary: ComparisonSummary, values_by_cell: Mapping[str, Sequence[float]], words: Localizer
 ) -> GridColumn:
     """Show the mean of each cell as a number and a bar, which marks the values of single runs if they are given."""
     # A metric may be negative, and a bar cannot.
@@ -254,6 +263,7 @@ def build_metric_column(
             continue
         bar = _build_bar(mean, values_by_cell.get(estimate.cell, ())) if has_bars else None
         fields[estimate.cell] = GridCell(format_localized_amount(mean, metric.unit, words), bar=bar)
+    fields = add_pending_counts(fields, summary, words, metric.metric, metric.except_hit_by)
     return format_metric_title(metric, words), fields
 
 

@@ -21,6 +21,7 @@ from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.overview import build_answer_columns
+from ipchain.report.comparison.pending import describe_pending_requests
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import describe_holm_families
@@ -191,7 +192,8 @@ def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGr
 
     has_rings = any(field.bar and field.bar.run_values for row in rows for field in row.results)
     legend = words.say("comparison.bars") if has_rings else ""
-    note = words.sentences(legend, *page_figures.describe_metrics_without_column(summary, words))
+    pending_note = describe_pending_requests(summary, words)
+    note = words.sentences(legend, pending_note, *page_figures.describe_metrics_without_column(summary, words))
     return ComparisonGrid("cells", VariantNamer(summary, words).name_options(), headings, rows, note)
 
 

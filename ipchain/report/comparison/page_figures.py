@@ -65,7 +65,7 @@ def build_metric_columns(page_data: ComparisonPageData, words: Localizer) -> Ite
             for samples in page_data.numbers
             if samples.figure == metric.name
         }
-        yield build_metric_column(metric, values_by_cell, words)
+        yield build_metric_column(metric, page_data.summary, values_by_cell, words)
 
 
 def describe_metrics_without_column(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:

@@ -83,6 +83,9 @@ class CellTold(Struct, frozen=True, kw_only=True):
     missed_faults: Annotated[dict[str, int], Meta(description="runs in which it hit nothing, by fault")] = {}
     opening_election_us: Annotated[int, Meta(description="longest wait of a request for the first leader; mean")] = 0
     omits_opening_election: Annotated[bool, Meta(description="time_without_leader starts at the first leader")] = False
+    pending_requests: Annotated[
+        dict[str, float], Meta(description="requests still pending at the end, by latency; mean over the runs")
+    ] = {}
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):
