@@ -35,12 +35,13 @@ from ipchain.plugins.mistakes import BrokenProgram, PluginError, make_nondetermi
 from ipchain.problems import truncate
 from ipchain.report.build import find_commit
 from ipchain.report.folder import check_writable, prepare_runs_folder, write_atomically
-from ipchain.scenario.describing.writer import dump_resolved_yaml, list_companion_files
+from ipchain.scenario.describing.writer import dump_resolved_yaml, list_companion_files, list_distinct_expectations
 from ipchain.scenario.files import SUFFIX
-from ipchain.scenario.loader import load
+from ipchain.scenario.loader import load, load_cells, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.cells import CellCoordinates
-from ipchain.scenario.sections.expectations import Always
+from ipchain.scenario.sections.expectations import Always, Expectation
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
 from ipchain.search.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
 from ipchain.search.fuzz.guidance import Corpus, Lineage
 from ipchain.search.fuzz.hash_seeds import (
@@ -52,7 +53,7 @@ from ipchain.search.fuzz.hash_seeds import (
 )
 from ipchain.search.fuzz.law import LAW_TARGET, shrink_story
 from ipchain.search.fuzz.ledgers import LEDGERS_TARGET
-from ipchain.search.fuzz.overlay import list_dropped_expectations
+from ipchain.search.fuzz.overlay import is_kept
 from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH
 from ipchain.sentences.visible_text import escape_controls
@@ -145,6 +146,7 @@ def fuzz(
     cells = _select_cells(target, search.cell_filters)
     # Report an invalid scenario before the first run.
     first_schedule = schedule_of(target, seeds[0], cells, draw=search.generator_version)
+    expectations = () if is_model(target) else _load_expectations(target, cells)
     if search.always_byzantine:
         _check_byzantine_target(target, first_schedule)
     budget_us = parse_time_budget(search.time_budget) if search.time_budget else None
@@ -215,6 +217,9 @@ def fuzz(
         "draw": search.generator_version,
     }
     record = {**settings, **campaign.record((monotonic_ns() - started_ns) // 1000)}
+    unchecked = [expectation for expectation in expectations if expectation.id not in campaign.tested]
+    if not is_model(target):
+        record["not_checked"] = [expectation.id for expectation in unchecked]
     _write_results(search, campaign, record, digest_lines)
     if failure is not None:
         raise failure
@@ -223,8 +228,7 @@ def fuzz(
         print(json.dumps(record, indent=1))
     elif not output.quiet:
         _print_coverage(campaign, _label_checks(target, first_schedule))
-        if not is_model(target):
-            _print_dropped_expectations(load(target))
+        _print_unchecked_expectations(unchecked, search.generator_version)
         _print_totals(campaign, record, planned_count, search.shard)
         _print_single_seed_hint(search.seeds)
 
@@ -302,6 +306,14 @@ def _select_cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates,
     if where:
         raise UsageError(f"--where {where[0]} chooses cells of a comparison, and '{truncate(target)}' is none")
     return ()
+
+
+def _load_expectations(target: str, cells: tuple[CellCoordinates, ...]) -> tuple[Expectation, ...]:
+    """Load the expectations of a scenario, or those of all selected cells of a comparison."""
+    scenario = load(target)
+    if not cells:
+        return scenario.expect
+    return list_distinct_expectations(load_cells(to_scenario_text(scenario), cells))
 
 
 def _check_output_paths(search: FuzzOptions) -> None:
@@ -532,10 +544,26 @@ def _print_coverage(campaign: Campaign, check_labels: Mapping[str, str]) -> None
             print(f"  {label}: {', '.join(names)}")
 
 
-def _print_dropped_expectations(scenario: Scenario) -> None:
-    if dropped := list_dropped_expectations(scenario):
-        ids = ", ".join(expectation.id for expectation in dropped)
-        print(f"Not checked: {ids}. Under random faults, only an 'always' without 'within' is kept.")
+def _print_unchecked_expectations(unchecked: Sequence[Expectation], draw: Draw) -> None:
+    """Name the scenario's expectations that no schedule tested, grouped by the reason."""
+    expectations_by_reason: dict[str, list[Expectation]] = {}
+    for expectation in unchecked:
+        expectations_by_reason.setdefault(_explain_unchecked(expectation, draw), []).append(expectation)
+
+    for reason, expectations in expectations_by_reason.items():
+        print(f"Not checked, because {reason}:")
+        for expectation in expectations:
+            print(escape_controls(f"  {expectation.id:<32} {expectation.required}"))
+    if any(expectation.kind == "eventually" and expectation.within_us for expectation in unchecked):
+        print(f"To fuzz a limit on recovery, expect 'always: {AGREE_AFTER_FAULTS}' with 'within'.")
+
+
+def _explain_unchecked(expectation: Expectation, draw: Draw) -> str:
+    if is_kept(expectation, draw):
+        return "no schedule exercised them"
+    if is_kept(expectation, LATEST_DRAW):
+        return f"--draw {draw} drops limits on recovery"
+    return "random faults can change any step, deadline or metric"
 
 
 def _print_totals(campaign: Campaign, record: dict[str, object], planned_count: int | None, shard: str) -> None:

@@ -3,6 +3,7 @@
 import json
 import re
 import warnings
+from pathlib import Path
 
 import pytest
 
@@ -83,8 +84,53 @@ def test_the_summary_names_the_dropped_expectations_and_the_invariant_behind_an_
     )
     assert main(["fuzz", "limits.ipchain.yaml", "--seeds", "1", "--jobs", "1"]) == 0
     output = capsys.readouterr().out
-    assert "Not checked: elected, quick." in output
-    assert "check-1 (same-ledger)" in output
+    checked, _, unchecked = output.partition("Not checked")
+    assert "check-1 (same-ledger)" in checked
+    assert "quick (registers-agree-after-faults)" in checked
+    assert "  elected " in unchecked
+    assert "quick" not in unchecked
+
+
+RECOVERY = """\
+ipchain: 1
+title: Recovery
+duration: 5 s
+offices: 3
+load: [{register: {kind: patent}, rate: 1 / s}]
+"""
+
+
+def fuzz_recovery(keys, capsys, *options):
+    """Fuzz the scenario with these further keys, and return the exit code and the record."""
+    Path("recovery.ipchain.yaml").write_text(RECOVERY + keys, encoding="utf-8")
+    exit_code = main(["fuzz", "recovery.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", "--json", *options])
+    return exit_code, json.loads(capsys.readouterr().out)
+
+
+@pytest.mark.slow
+def test_a_recovery_limit_is_checked_unless_a_numbered_generator_drops_and_names_it(capsys):
+    keys = "expect: [{id: quick, always: registers-agree-after-faults, within: 1 ms}]"
+
+    exit_code, record = fuzz_recovery(keys, capsys)
+    assert (exit_code, list(record["broken"]), record["not_checked"]) == (1, ["quick"], [])
+    exit_code, record = fuzz_recovery(keys, capsys, "--draw", "6")
+    assert (exit_code, record["not_checked"]) == (0, ["quick"])
+
+
+@pytest.mark.slow
+def test_the_run_is_long_enough_for_a_recovery_limit_above_a_minute(capsys):
+    _, record = fuzz_recovery("expect: [{id: slow, always: registers-agree-after-faults, within: 90 s}]", capsys)
+    assert record["tested"]["slow"] == 2
+
+
+@pytest.mark.slow
+def test_dropped_expectations_of_every_cell_are_named(capsys):
+    keys = (
+        "variants: {consensus: {raft: {model: raft}, hub: {model: hub}}}\n"
+        "compare: {axes: {consensus: [raft, hub]}}\n"
+        "expect: [{id: elected, eventually: {leader: any}, where: {consensus: hub}}]"
+    )
+    assert fuzz_recovery(keys, capsys)[1]["not_checked"] == ["elected"]
 
 
 LIES = """\

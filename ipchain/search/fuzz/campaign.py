@@ -141,7 +141,7 @@ def schedule_of(
     if scenario.compare is not None:
         choices = cells or [cell.choice for cell in scenario.compare.cells]
         scenario = load_cell(to_scenario_text(scenario), choices[seed % len(choices)])
-    return with_random_faults(scenario, seed)
+    return with_random_faults(scenario, seed, draw)
 
 
 def _draw_for_model(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenario:

@@ -1,20 +1,23 @@
 """Add random faults to a written scenario.
 
-Expectations about single steps are dropped, because faults may delay any step. Invariants remain, and the registers
-must agree after the last fault.
+Invariants remain, and the registers must agree after the last fault, within the scenario's own limit if it sets one.
+All other expectations are dropped, because a random fault may delay any step, or overlap the fault from which a
+deadline counts.
 """
 
 from dataclasses import replace
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros
+from ipchain.names import MILLISECOND, MINUTE, SECOND
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
 from ipchain.search.fuzz.fault_kinds import FaultTargets, build_fault, draw_relay_fault, draw_storm
+from ipchain.search.fuzz.schedule import LATEST_DRAW, Draw
 from ipchain.search.fuzz.tuning import ConsortiumTiming
 
 DRAWN_FAULT_PREFIX: Final = "drawn-"
@@ -23,12 +26,9 @@ DRAWN_FAULT_PREFIX: Final = "drawn-"
 _PACE: Final = ConsortiumTiming(50 * MILLISECOND, SECOND, SECOND, 500, has_minimal_limits=False)
 """The timing of a consortium with default settings."""
 
-_CALM_US: Final[Micros] = MINUTE + SECOND
-"""Fault-free time at the end, in which the registers must agree. Packets between ledgers get as much again."""
 
-
-def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
-    """Return the scenario with this seed, random faults throughout, and a fault-free minute at the end."""
+def with_random_faults(scenario: Scenario, seed: int, draw: Draw = LATEST_DRAW) -> Scenario:
+    """Return the scenario with this seed, random faults throughout, and fault-free time for recovery at the end."""
     rng = RandomStream(seed, "fuzz:overlay")
     until_us = scenario.duration_us
     random_faults: list[Fault] = []
@@ -47,25 +47,34 @@ def with_random_faults(scenario: Scenario, seed: int) -> Scenario:
             details = draw_relay_fault(rng, link)
             random_faults.append(build_fault(f"{link.id}-relay-{number}", "relay", details, start_us, duration_us))
 
+    expectations = tuple(expectation for expectation in scenario.expect if is_kept(expectation, draw))
+    recovery_us = max((MINUTE, *(expectation.within_us or 0 for expectation in expectations))) + SECOND
+    if scenario.ledgers:
+        recovery_us *= 2  # packets between ledgers get as much time again
     return replace(
         scenario,
         name=f"{scenario.name}-{seed}",
         seed=seed,
         budget=Budget(),  # a truncated schedule proves nothing, and the campaign has its own budget
-        duration_us=until_us + _CALM_US * (2 if scenario.ledgers else 1),
+        duration_us=until_us + recovery_us,
         faults=(
             *scenario.faults,
             *(replace(new_fault, id=DRAWN_FAULT_PREFIX + new_fault.id) for new_fault in random_faults),
         ),
-        expect=tuple(filter(_is_invariant, scenario.expect)),
+        expect=expectations,
     )
 
 
-def list_dropped_expectations(scenario: Scenario) -> list[Expectation]:
-    """List the scenario's expectations that are dropped under random faults."""
-    return [expectation for expectation in scenario.expect if not _is_invariant(expectation)]
+def is_kept(expectation: Expectation, draw: Draw) -> bool:
+    """Return whether this version of the generator checks the expectation under random faults."""
+    if not isinstance(expectation.check, Always) or expectation.kind == "violates":
+        return False
+    if expectation.within_us is None:
+        return True
+    # A recovery limit can lengthen the run, and the schedules of numbered versions must not change.
+    return draw == LATEST_DRAW and _counts_from_last_fault(expectation)
 
 
-def _is_invariant(expectation: Expectation) -> bool:
-    """Return whether the expectation must hold over the whole run, whatever goes wrong in it."""
-    return isinstance(expectation.check, Always) and expectation.kind != "violates" and expectation.within_us is None
+def _counts_from_last_fault(expectation: Expectation) -> bool:
+    is_anchored = expectation.after is not None or expectation.during is not None
+    return expectation.check == Always(AGREE_AFTER_FAULTS) and not is_anchored
