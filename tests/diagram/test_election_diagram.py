@@ -42,6 +42,14 @@ def test_a_late_election_is_shown_from_the_crash_past_the_deadline_to_the_new_le
 
 
 @pytest.mark.slow
+def test_the_columns_follow_the_order_of_the_scenario_like_those_of_the_timeline():
+    text = SCENARIO.format(consensus="model: raft, first_leader: US", fault="crash: leader", check=NEW_LEADER)
+    result = ipchain.run(ipchain.load_text(text.replace("offices: 4", "offices: [US, EM, JP, GB]")))
+
+    assert ipchain.explain(result).lanes == ("US", "EM", "JP", "GB")
+
+
+@pytest.mark.slow
 def test_an_election_that_never_succeeds_is_shown_until_the_deadline():
     result = run(fault="partition: [[QM, QN], [QO, QP]]", check=NEW_LEADER.replace("100 ms", "8 s"))
     diagram = ipchain.explain(result)
