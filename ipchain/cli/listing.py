@@ -29,7 +29,7 @@ from ipchain.scenario.sections.consensus import MODEL_KEYWORDS
 from ipchain.scenario.sections.expectations import EXPECTATION
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES, GUARANTEE_DESCRIPTIONS
-from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.scenario.sections.metric_words import ALL_METRICS, Metric
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.visible_text import escape_controls
@@ -116,13 +116,21 @@ def _list_checks() -> Iterable[Row]:
 
 def _list_metrics() -> Iterable[Row]:
     for name, metric in ALL_METRICS.items():
-        yield (
-            name,
-            _mark_if_unavailable(
-                f"{metric.meaning} ({metric.unit}, {metric.default_stat})", unavailable=metric.is_unavailable
-            ),
-        )
+        description = f"{metric.meaning} ({metric.unit}, {metric.default_stat})"
+        if display_names := _select_display_names(metric):
+            description = f"{' / '.join(display_names)}: {description}"
+        yield name, _mark_if_unavailable(description, unavailable=metric.is_unavailable)
     yield from _list_plugins("metric")
+
+
+def _select_display_names(metric: Metric) -> list[str]:
+    """Select the metric's names in the output, without those that its meaning or a longer name contains."""
+    names = metric.list_display_names()
+    return [
+        name
+        for name in names
+        if name not in metric.meaning and not any(name in other for other in names if other != name)
+    ]
 
 
 def _list_reasons() -> Iterable[Row]:

@@ -25,6 +25,7 @@ from ipchain.scenario.describing.fit_forecast import describe_fits
 from ipchain.scenario.describing.legal_facts import ALL_FACTS_TOPIC, describe_fact, describe_facts, list_fact_patterns
 from ipchain.scenario.describing.lexicon import LexiconEntry as WordEntry
 from ipchain.scenario.describing.lexicon import build_lexicon, collect_reason_texts, load_alarm_entries
+from ipchain.scenario.describing.metric_names import describe_metric_names, find_metrics_by_name, index_metric_names
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, is_governed
 from ipchain.scenario.loader import load_cells, to_scenario_text
 from ipchain.scenario.model import Scenario
@@ -180,14 +181,16 @@ def explain_word(word: str) -> str:
         entries = (*entries, alarm)
     explained_meanings = {entry.meaning for entry in entries}
     refusals = [meaning for meaning in collect_reason_texts().get(keyword, ()) if meaning not in explained_meanings]
+    named_metrics = [metric for metric in find_metrics_by_name(word) if metric.name != keyword]
 
-    if not entries and not glossary_senses and not refusals:
+    if not entries and not glossary_senses and not refusals and not named_metrics:
         if facts := describe_facts(keyword):
             return _format_entry(*facts) + "\n"
         known_words = (
             *build_lexicon(),
             *collect_reason_texts(),
             *load_alarm_entries(),
+            *index_metric_names(),
             *(sense.term for sense in load_glossary()),
             *(list_fact_patterns() if "." in keyword else ()),
         )
@@ -195,6 +198,7 @@ def explain_word(word: str) -> str:
         raise UsageError(f"'{truncate(word)}' is not a key, code, legal fact or glossary term; {note}")
 
     paragraphs = [_format_entry(keyword, entry) for entry in entries]
+    paragraphs += [_format_entry(metric.name, WordEntry("metric", metric.meaning)) for metric in named_metrics]
     paragraphs += [_format_entry(keyword, WordEntry("reason", meaning)) for meaning in refusals]
     paragraphs += map(_format_glossary_sense, glossary_senses)
     if keyword == ASSUME.name:
@@ -228,6 +232,8 @@ def _format_entry(word: str, entry: WordEntry) -> str:
     width = max((len(key) for key, _ in entry.children), default=0)
     lines += [f"    {key:<{width}}  {meaning}" for key, meaning in entry.children]
     lines += [f"  {note}" for note in entry.notes]
+    if entry.location == "metric":
+        lines += [f"  {sentence}" for sentence in describe_metric_names(word)]
     return "\n".join(lines)
 
 

@@ -12,9 +12,13 @@ from msgspec.structs import replace
 
 from ipchain.plugins.plugin import Plugin, build_catalogue
 from ipchain.sentences.amounts import Unit
+from ipchain.sentences.catalogue import ENGLISH, Language, find_template
 from ipchain.sentences.sentence import Section
 
 DEFINITIONS: Final = Section("metrics")
+
+_NAME_SECTIONS: Final = ("measures", "measured", "word-figure")
+"""The sections of the language files that name metrics: for a run's terminal output, its report, and comparisons."""
 
 
 class Metric(Struct, frozen=True):
@@ -70,6 +74,21 @@ class Metric(Struct, frozen=True):
         """The exact definition, in English. A plugin's metric is defined by its docstring."""
         fallback = f"{self.meaning}."
         return fallback if self.is_plugin else str(DEFINITIONS.get(self.name, fallback))
+
+    def list_display_names(self, language: Language = ENGLISH) -> tuple[str, ...]:
+        """List what the output calls it, such as "commit latency". A plugin's metric is shown under its key."""
+        if self.is_plugin:
+            return ()
+        names: dict[str, str] = {}
+        for section in _NAME_SECTIONS:
+            if name := find_template(language, section, self.name):
+                names.setdefault(name.casefold(), _lower_first_word(name))
+        return tuple(names.values())
+
+
+def _lower_first_word(heading: str) -> str:
+    """Remove the capital of a heading, unless it begins with an abbreviation such as CPU."""
+    return heading if heading[:2].isupper() else heading[0].lower() + heading[1:]
 
 
 def _build_plugin_metric(plugin: Plugin) -> Metric:
