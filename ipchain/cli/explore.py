@@ -147,7 +147,8 @@ def _replay_story(path: Path) -> Exit:
 
 
 def _print_story(explorer: Exploration, story: tuple[ExplorationStep, ...], violation: str) -> None:
-    for line, _ in build_story_diagram(explorer.next_steps, explorer.offices, story, violation).lines():
+    round_word = MODELS[explorer.model].round_word if explorer.model in MODELS else "round"
+    for line, _ in build_story_diagram(explorer.next_steps, explorer.offices, story, violation, round_word).lines():
         print(f"  {line}")
 
 

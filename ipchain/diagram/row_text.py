@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from ipchain.adversary.lies import ByzantineDeviation, diff_messages
 from ipchain.adversary.message_parts import walk
+from ipchain.consensus.model import RoundWord
 from ipchain.diagram.fields import DIGEST_BYTES, MessageFormatter, get_opaque_description, is_signature, iter_fields
 from ipchain.diagram.model import (
     ACTS,
@@ -48,6 +49,7 @@ from ipchain.trace import (
     OfficeStarted,
     OfficeStopped,
     QuorumReached,
+    SteppedDown,
     StoreOpened,
     VoteCast,
 )
@@ -66,6 +68,7 @@ _EVENT_KEYS: Final[dict[type[Event], str]] = {
     QuorumReached: "counts-quorum",
     VoteCast: "votes",
     LeaderChosen: "leads",
+    SteppedDown: "steps-down",
     OfficeStarted: "starts-at",
     PeersAwaited: "awaits-peers",
     CopyAsked: "asked-latest",
@@ -119,7 +122,9 @@ class RowWriter:
         describe_fault: FaultDescriber | None,
         *,
         has_clock: bool,
+        round_word: RoundWord,
     ) -> None:
+        self._round_word = round_word
         self._selection = selection
         self._describe_fault = describe_fault
         self._formatter = MessageFormatter(frozenset(offices))
@@ -270,6 +275,7 @@ class RowWriter:
 
     def _describe_event(self, event: Event) -> str:
         facts = {name: self._format_event_field(value) for name, value in iter_fields(event)}
+        facts["round_word"] = self._choose_round_word(event)
         match event:
             case BlockCommitted():
                 return diagram_sentence("commits-certified" if event.certified_by else "commits", **facts)
@@ -285,6 +291,12 @@ class RowWriter:
                 return diagram_sentence(_EVENT_KEYS[type(event)], **facts)
             case _:
                 return self._formatter.format_message(event)
+
+    def _choose_round_word(self, event: Event) -> RoundWord:
+        """Choose the protocol's word for the event's `round`. Leaders may take turns, but votes belong to rounds."""
+        if self._round_word == "turn" and isinstance(event, VoteCast | QuorumReached):
+            return "round"
+        return self._round_word
 
     def _format_event_field(self, value: object) -> str:
         if isinstance(value, tuple):

@@ -10,6 +10,7 @@ from functools import reduce
 from itertools import accumulate
 from typing import Final
 
+from ipchain.consensus.model import RoundWord
 from ipchain.diagram.model import (
     ACTS,
     DOWN,
@@ -49,17 +50,18 @@ def build_diagram(
     title: str,
     *,
     has_clock: bool,
+    round_word: RoundWord,
     describe_fault: FaultDescriber | None = None,
 ) -> Diagram:
     """Build the diagram of a selection.
 
     Without a clock, as for a counterexample of the model checker, no row is dropped and none has a time.
     """
-    writer = RowWriter(recording, selection, offices, describe_fault, has_clock=has_clock)
+    writer = RowWriter(recording, selection, offices, describe_fault, has_clock=has_clock, round_word=round_word)
     drafts = sorted(writer.write_rows(), key=lambda draft: draft.position)
     notes: list[str] = []
     if has_clock:
-        drafts, notes = _fit_on_two_screens(drafts, recording, selection)
+        drafts, notes = _fit_on_two_screens(drafts, recording, selection, round_word)
 
     lanes = _choose_lanes(drafts, offices, selection.lagging_offices)
     offices_without_lane = len(offices) - len(lanes)
@@ -88,7 +90,7 @@ def localize_printable(sentence: str) -> LocalizedText:
 
 
 def _fit_on_two_screens(
-    drafts: list[DraftRow], recording: MessageRecording, selection: DiagramSelection
+    drafts: list[DraftRow], recording: MessageRecording, selection: DiagramSelection, round_word: RoundWord
 ) -> tuple[list[DraftRow], list[str]]:
     """Return the rows that fit, and the notes that tell the reader what was omitted."""
     if sum(draft.line_count for draft in drafts) > _MAX_LINES_WITH_ASIDES:
@@ -99,7 +101,10 @@ def _fit_on_two_screens(
 
     drawn_copies = {copy for draft in fitting for copy in draft.deliveries if not _is_withheld(copy.send)}
     omissions_key = "left-out-election" if selection.leader_wait else "left-out"
-    notes: list[str] = [diagram_sentence(omissions_key, shown=len(drawn_copies), sent=recording.delivery_count)]
+    omissions = diagram_sentence(
+        omissions_key, shown=len(drawn_copies), sent=recording.delivery_count, round_word=round_word
+    )
+    notes: list[str] = [omissions]
     if any(len(draft.senders) > 1 for draft in fitting):
         notes.append(diagram_sentence("merged"))
     if len(fitting) < len(drafts):

@@ -26,14 +26,15 @@ def run(consensus="model: raft, first_leader: QM", fault="crash: leader", check=
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("model", ["raft", "pbft"])
-def test_a_late_election_is_shown_from_the_crash_past_the_deadline_to_the_new_leader(model):
+@pytest.mark.parametrize(("model", "word"), [("raft", "term"), ("pbft", "view")])
+def test_a_late_election_is_shown_from_the_crash_past_the_deadline_to_the_new_leader(model, word):
     result = run(f"model: {model}, first_leader: QM")
     elected_us, election = result.trace.only(LeaderChosen)[-1]
     diagram = ipchain.explain(result)
-    (leads,) = [row for row in diagram.rows if row.text.en == f"{election.office} leads round {election.round}"]
+    (leads,) = [row for row in diagram.rows if row.text.en == f"{election.office} leads {word} {election.round}"]
 
     assert diagram.title == diagram_sentence("title-election", check="check", start="3.000", end=leads.time).localize()
+    assert not [text for text in (*(row.text for row in diagram.rows), *diagram.notes) if "round" in text.en]
     assert diagram.rows[0].text.en.startswith("QM crashes")
     assert [row.at_us for row in diagram.rows if row.tone == "violation"] == [3_100_000]
     assert [row.at_us for row in diagram.rows] == sorted(row.at_us for row in diagram.rows)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from ipchain.consensus.core import Message
+from ipchain.consensus.model import RoundWord
 from ipchain.diagram.fields import MessageFormatter
 from ipchain.diagram.model import Diagram, diagram_sentence
 from ipchain.diagram.recording import MessageRecording, unwrap_message
@@ -19,7 +20,11 @@ from ipchain.trace import LeaderChosen, OfficeStarted, OfficeStopped, VoteCast
 
 
 def build_story_diagram(
-    next_steps: NextStateRelation, offices: Sequence[OfficeId], story: Iterable[ExplorationStep], broken: str = ""
+    next_steps: NextStateRelation,
+    offices: Sequence[OfficeId],
+    story: Iterable[ExplorationStep],
+    broken: str = "",
+    round_word: RoundWord = "round",
 ) -> Diagram:
     """Build the diagram of all steps of a story. `broken` is the violation in its last step, if there is one."""
     transitions = next_steps.transitions
@@ -83,6 +88,7 @@ def build_story_diagram(
         "",
         diagram_sentence("title-story"),
         has_clock=False,
+        round_word=round_word,
     )
 
 
