@@ -8,9 +8,11 @@ from msgspec.structs import replace
 
 from ipchain.answers.model import QuestionReply
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.rights.right import Right
 from ipchain.scenario.completing.assumption_names import assumed_clause, describe_assumed_facts, find_kind_in_path
 from ipchain.scenario.data.assumed_law import AssumedFact
 from ipchain.scenario.sections.questions import Question
+from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.sentence import Sentence
 
 _MAX_GROUNDS: Final = 5
@@ -67,12 +69,7 @@ def _select_relevant_facts(run: RunFacts, question: Question) -> list[AssumedFac
         return []
 
     right = run.legal_state.rights.get(right_id)
-    if question.at_office:
-        offices = {question.at_office}
-    elif step and question.kind == "legal_effect":
-        offices = {effect.office for effect in run.legal_effects.get(step.id, ())}
-    else:
-        offices = {*(part.office for part in (right.parts if right else ())), *([step.office] if step else ())}
+    offices = _find_offices_concerned(run, question, step, right)
 
     cited_paths = set()
     if question.kind in {"legal_effect", "owner"}:
@@ -87,3 +84,18 @@ def _select_relevant_facts(run: RunFacts, question: Question) -> list[AssumedFac
         if fact.office in offices and is_for_kind and is_on_subject:
             facts.append(fact)
     return sorted(facts, key=lambda fact: (fact.office, fact.path) not in cited_paths)
+
+
+def _find_offices_concerned(run: RunFacts, question: Question, step: Step | None, right: Right | None) -> set[str]:
+    """Find the offices whose law can bear on a question about this step or right."""
+    if question.at_office:
+        return {question.at_office}
+    if step and question.kind == "legal_effect":
+        return {effect.office for effect in run.legal_effects.get(step.id, ())}
+
+    offices: set[str] = set()
+    if right:
+        offices.update(part.office for part in right.parts)
+    if step:
+        offices.add(step.office)
+    return offices

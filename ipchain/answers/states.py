@@ -128,12 +128,16 @@ def describe_licensees(run: RunFacts, right_id: str) -> Sentence:
 
     steps = [step for right in family for step in run.list_steps_on(right.id)]
     caveats = list(_describe_ineffective_licences(run, steps, parties))
-    caveats += (
-        answer_clause("survival-unknown", act=run.names.act(step))
-        for step in run.list_steps_on(right_id)
-        if any(effect.reason == "survival-not-stated" for effect in run.legal_effects.get(step.id, ()))
-    )
+    caveats += _describe_unknown_survival(run, right_id)
     return join_clauses((clause, *dict.fromkeys(caveats))) if caveats else clause
+
+
+def _describe_unknown_survival(run: RunFacts, right_id: str) -> Iterator[Sentence]:
+    """Name the sub-licences for which an office's file does not say whether they outlive their head licence."""
+    for step in run.list_steps_on(right_id):
+        reasons = {effect.reason for effect in run.legal_effects.get(step.id, ())}
+        if "survival-not-stated" in reasons:
+            yield answer_clause("survival-unknown", act=run.names.act(step))
 
 
 def _describe_ineffective_licences(
