@@ -14,6 +14,7 @@ from ipchain.answers.deciding_events import describe_deciding_event
 from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.later_assignees import BINDING_BY_KEY, list_assignee_clauses
 from ipchain.answers.model import Cause, QuestionReply
+from ipchain.answers.notice_rule import explain_irrelevant_notice
 from ipchain.answers.replays import ButForTester, ReplayResult, can_replay, compute_replay_deadline
 from ipchain.answers.replies import reply_to
 from ipchain.answers.statements import state_counterfactual
@@ -141,7 +142,8 @@ def _build_cause(run: RunFacts, trial: ReplayResult[QuestionReply], question: Qu
         main_grounds = (reply.grounds[position] for position in choose_main_grounds(question, reply))
         event = describe_deciding_event(run, change, (reply.question, reply.answer, *main_grounds))
     elif key == "same":
-        clause = details or _describe_same_answer(change_name, reply)
+        reason = explain_irrelevant_notice(run, question, change)
+        clause = details or _describe_same_answer(change_name, reply, reason)
     else:
         clause = _say(key, change=change_name, answer=parenthesise_reason(new_reply.answer) if new_reply else "")
     return Cause(
@@ -165,11 +167,13 @@ def _find_unmistakable_steps(run: RunFacts, question: Question, change: Counterf
     return refused_ids if refused_ids.isdisjoint(change.named_ids) else set()
 
 
-def _describe_same_answer(change_name: Sentence, reply: QuestionReply) -> Sentence:
+def _describe_same_answer(change_name: Sentence, reply: QuestionReply, reason: Sentence | None) -> Sentence:
     """Say which answer a change leaves as it is, because the line may follow others with a different answer."""
     if reply.value in ("yes", "no"):
-        return _say("same-verdict", change=change_name, answer=question_clause(reply.value))
-    return _say("same-as-run", change=change_name)
+        clause = _say("same-verdict", change=change_name, answer=question_clause(reply.value))
+    else:
+        clause = _say("same-as-run", change=change_name)
+    return _say("same-because", clause=clause, reason=reason) if reason else clause
 
 
 def describe_changed_details(change_name: Sentence, reply: QuestionReply, new_reply: QuestionReply) -> Sentence | None:

@@ -18,7 +18,7 @@ from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, join_with_and, question_clause
 from ipchain.sentences.sentence import Sentence
 
-_KNOWLEDGE_COUNTS: Final = "registers.KIND.rank.knowledge_counts"
+KNOWLEDGE_COUNTS: Final = "registers.KIND.rank.knowledge_counts"
 
 
 def list_notices(run: RunFacts, right_id: str, steps: Iterable[Step]) -> list[Notice]:
@@ -46,7 +46,7 @@ def find_notice_grounds(run: RunFacts, office: OfficeId, earlier_step: Step) -> 
     """Find the office's rule on notice. Under a race-notice rule, that is the rule on the effect of a recordal."""
     profile = run.all_profiles[office].legal
     kind = run.legal_state.rights[earlier_step.right].kind
-    path = _KNOWLEDGE_COUNTS
+    path = KNOWLEDGE_COUNTS
     if profile.fact(path, kind) is None and earlier_step.verb != "pledge":
         path = find_effect_rule(profile, kind, "assign" if earlier_step.verb == "assign" else "license").path
     return build_office_law(profile).build_grounds(clauses.RANK, kind, path)

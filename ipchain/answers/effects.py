@@ -20,6 +20,7 @@ from ipchain.answers.legal_names import (
     name_place,
     name_with_caveat,
 )
+from ipchain.answers.notice_rule import binds_those_with_notice, has_lost_for_lack_of_notice
 from ipchain.answers.unverified import effect_is_unverified
 from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -70,9 +71,19 @@ def name_verdict(row: EffectShown) -> str:
     return "not-created" if row.validity == "not-passed" and row.verb != "assign" else row.validity
 
 
-def name_verdict_with_rank(row: EffectShown) -> str:
-    """Name the verdict, or "outranked" for a licence that lost to a rival: rank decides only between the two."""
-    return "outranked" if row.reason == "licence-outranked" else name_verdict(row)
+def name_verdict_with_rank(run: RunFacts, row: EffectShown) -> str:
+    """Name the verdict, refined by whom the act binds.
+
+    A licence that lost to a rival licence is "outranked", because rank decides only between the two.
+    """
+    if row.reason == "licence-outranked":
+        return "outranked"
+    return "with-notice" if binds_those_with_notice(run, row) else name_verdict(row)
+
+
+def name_headline_verdict(run: RunFacts, row: EffectShown) -> str:
+    """Name the verdict for an answer, which unlike a step's line says if a rival prevailed for lack of notice."""
+    return "lost-for-lack-of-notice" if has_lost_for_lack_of_notice(run, row) else name_verdict_with_rank(run, row)
 
 
 def has_reportable_effect(run: RunFacts, step: str) -> bool:
@@ -153,13 +164,16 @@ def _find_special_wording(run: RunFacts, row: EffectShown, *, is_on_owner: bool)
         return "unrecordable"
 
     act = run.steps[row.act].act if row.act in run.steps else None
-    if not isinstance(act, Assign):
-        return ""
-    if row.reason == "by-contract" and (act.ordered or act.inherited):  # there is no contract
+    is_without_contract = isinstance(act, Assign) and (act.ordered or act.inherited)
+    if row.reason == "by-contract" and is_without_contract:
         return "without-recordal"
-    if is_on_owner and row.reason == "not-against-others-without-entry" and row.validity == "between-parties":
-        return "title-passed"
-    return ""
+    if row.reason != "not-against-others-without-entry" or row.validity != "between-parties":
+        return ""
+
+    has_passed_title = is_on_owner and isinstance(act, Assign)
+    if binds_those_with_notice(run, row):
+        return "title-passed-with-notice" if has_passed_title else "unrecorded-with-notice"
+    return "title-passed" if has_passed_title else ""
 
 
 def _add_timely_recordal(run: RunFacts, clause: Sentence, row: EffectShown) -> Sentence:
@@ -289,7 +303,7 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
     if conflicting_steps:
         yield legal_clause("line-conflicts", steps=name_acts(run, conflicting_steps))
 
-    for (state, reason_code, day), group in _group_by_standing(rows).items():
+    for (state, reason_code, day), group in _group_by_standing(run, rows).items():
         if state == "contested":
             if step.id not in run.crossed_steps:
                 yield legal_clause("line-contested", why=legal_clause(reason_code))
@@ -327,7 +341,7 @@ def describe_ineffective_licence(run: RunFacts, step: Step, except_at: Collectio
         and row.office not in except_at
         and not may_bind_without_recordal(run, row)
     ]
-    for group in _group_by_standing(ineffective_rows).values():
+    for group in _group_by_standing(run, ineffective_rows).values():
         key = "became-line-not-created" if name_verdict(group[0]) == "not-created" else "became"
         yield question_clause(key, act=run.names.act(step), line=_describe_missing_effect(run, group, len(rows)))
 
@@ -345,8 +359,8 @@ def describe_validity_without_recordal(run: RunFacts, step: Step) -> Sentence | 
 
 def _describe_missing_effect(run: RunFacts, rows: _Rows, total_offices: int) -> Sentence:
     """Say which effect an entered act lacks at these offices, or that this is not known."""
-    is_specific = rows[0].validity or all(name_verdict_with_rank(row) == "outranked" for row in rows)
-    key = f"line-{name_verdict_with_rank(rows[0])}" if is_specific else f"line-effect-{rows[0].has_effect}"
+    is_specific = rows[0].validity or all(name_verdict_with_rank(run, row) == "outranked" for row in rows)
+    key = f"line-{name_verdict_with_rank(run, rows[0])}" if is_specific else f"line-effect-{rows[0].has_effect}"
     return _describe_verdict(run, key, rows, total_offices)
 
 
@@ -357,13 +371,14 @@ def _describe_verdict(run: RunFacts, key: str, rows: _Rows, total_offices: int) 
     return answer_clause("partly-unverified", what=clause) if any(map(effect_is_unverified, rows)) else clause
 
 
-def _group_by_standing(rows: _Rows) -> dict[tuple[Standing, str, date | None], list[EffectShown]]:
+def _group_by_standing(run: RunFacts, rows: _Rows) -> dict[tuple[Standing, str, date | None], list[EffectShown]]:
     """Group the rows by standing, date and validity. Ended and contested acts are grouped by reason instead."""
     groups: dict[tuple[Standing, str, date | None], list[EffectShown]] = {}
     for row in sorted(rows, key=lambda row: (row.has_effect == "unknown", row.validity != "not-passed", row.since)):
         state = classify_effect(row)
         shows_reason = state == "ended" or (state == "contested" and row.reason in FLAWS)
-        reason_code = row.reason if shows_reason else row.validity
+        validity = "with-notice" if binds_those_with_notice(run, row) else row.validity
+        reason_code = row.reason if shows_reason else validity
         iso_day = dict(row.facts).get("on") if state == "ended" else None
         day = date.fromisoformat(iso_day) if iso_day else None
         groups.setdefault((state, reason_code, day), []).append(row)

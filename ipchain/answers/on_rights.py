@@ -859,7 +859,7 @@ def _describe_absent_effect(run: RunFacts, step: Step, at_office: str) -> Senten
 def _describe_effect_at_office(run: RunFacts, effect: EffectShown) -> Sentence:
     since = effect.since or dict(effect.facts).get("on", "")
     day = date.fromisoformat(since) if since else run.end_date
-    answer = question_clause(f"effect-{effects.name_verdict_with_rank(effect)}", day=format_date(day))
+    answer = question_clause(f"effect-{effects.name_headline_verdict(run, effect)}", day=format_date(day))
     if effect.reason == "succession-recorded":
         answer = question_clause("effect-at-the-latest", day=format_date(day))
     return answer_clause("unverified", what=answer) if effect_is_unverified(effect) else answer
@@ -872,11 +872,12 @@ def _describe_effects_by_office(
     unanswered_offices: Iterable[OfficeId],
 ) -> Sentence:
     """List the offices, grouped by which effect the act has there."""
-    negative_verdicts = ("outranked", "between-parties", "not-passed", "not-created", "no-effect", "ended")
-    verdicts = ("in-effect", "without-recordal", *negative_verdicts, "contested", "unknown")
+    limited_verdicts = ("outranked", "with-notice", "lost-for-lack-of-notice", "between-parties")
+    negative_verdicts = ("not-passed", "not-created", "no-effect", "ended")
+    verdicts = ("in-effect", "without-recordal", *limited_verdicts, *negative_verdicts, "contested", "unknown")
     names_by_verdict: dict[str, list[Sentence]] = {verdict: [] for verdict in verdicts}
     for effect in office_effects:
-        verdict = effects.name_verdict_with_rank(effect)
+        verdict = effects.name_headline_verdict(run, effect)
         is_unverified = effect_is_unverified(effect)
         office_name = _name_office(run, effect.office, is_unknown=verdict == "unknown", is_unverified=is_unverified)
         names_by_verdict[verdict].append(effects.limit_to_licensed_states(run, office_name, effect))
@@ -888,8 +889,8 @@ def _describe_effects_by_office(
         if office_names
     )
     has_effect_nowhere = set(standing_by_office.values()) <= {"no-effect", "ended"}
-    is_outranked = bool(names_by_verdict["outranked"])
-    if has_effect_nowhere and not is_outranked and len(standing_by_office) > 1:
+    binds_some_third_parties = bool(names_by_verdict["outranked"] or names_by_verdict["with-notice"])
+    if has_effect_nowhere and not binds_some_third_parties and len(standing_by_office) > 1:
         return question_clause("nowhere-for", what=answer)
     return answer
 

@@ -1095,6 +1095,8 @@ CHECKS = {
     **keys("effect-alone line-effect-yes", says("yes")),
     **keys("law-unknown line-effect-unknown", says("unknown")),
     **keys("line-effect-no line-outranked line-between-parties line-not-passed line-not-created", says("no")),
+    "line-with-notice": says("no"),
+    "line-with-notice-many": counted("no"),
     "line-without-recordal": without_recordal(says("yes")),
     "line-without-recordal-many": counted("yes"),
     **keys("line-outranked-many line-between-parties-many line-not-passed-many line-not-created-many", counted("no")),

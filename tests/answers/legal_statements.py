@@ -40,14 +40,14 @@ PHASE_BY_ANSWER = {"yes": "protected", "if-renewed": "protected", "not-yet": "pe
 EFFECT_BY_VERDICT = {
     **dict.fromkeys(("in-effect", "without-recordal", "effect-yes"), "yes"),
     **dict.fromkeys(("no-effect", "between-parties", "not-passed", "not-created", "ended", "effect-no"), "no"),
-    "outranked": "no",
+    **dict.fromkeys(("outranked", "with-notice", "lost-for-lack-of-notice"), "no"),
     **dict.fromkeys(("contested", "unknown", "effect-unknown"), "unknown"),
 }
 """Whether an act is effective against third parties, by the word in an answer's value or in a sentence's key."""
 
 VALIDITY_BY_VERDICT = {
     "without-recordal": "without-recordal",
-    "between-parties": "between-parties",
+    **dict.fromkeys(("between-parties", "with-notice", "lost-for-lack-of-notice"), "between-parties"),
     "not-passed": "not-passed",
     "not-created": "not-passed",
 }

@@ -62,4 +62,6 @@ def test_an_answer_points_only_to_a_licence_for_some_of_the_same_member_states(s
 def test_the_ground_for_an_unrecorded_owner_says_that_title_has_passed():
     answered = ask(run_dealings(assign(office="DE")), owner={"right": "nova", "at_office": "GB"})
     assert answered.answer.en.startswith("Bob owns NOVA")
-    assert "to Bob passes title, but is not effective against third parties until UKIPO" in answered.because[0].en
+    assert (
+        "to Bob passes title, but binds third parties only if they have notice, until UKIPO" in answered.because[0].en
+    )

@@ -52,7 +52,7 @@ def print_case(name):
         (["DE"], ""),
         (
             ["DE", "GB"],
-            "; the licence of NOVA to Bob is valid, but not effective against third parties in the United Kingdom",
+            "; the licence of NOVA to Bob is effective in the United Kingdom only against third parties with notice",
         ),
     ],
 )
