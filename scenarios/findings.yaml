@@ -79,7 +79,7 @@ findings:
       backdating.
     evidence: >-
       {renewals} renewals arrived in the last seconds of the grace period, and the leader crashed in those seconds.
-      Dated by ledger entry, {by_entry} rights lapsed; dated by receipt, none did. A partition cost a priority claim in
+      Dated by confirmation, {by_entry} rights lapsed; dated by receipt, none did. A partition cost a priority claim in
       the same way. But dating by receipt let an office backdate a late claim by {backdated} days.
     limit: >-
       The outages are placed on the deadline. The number of lapsed rights is not a rate: with other protocols and

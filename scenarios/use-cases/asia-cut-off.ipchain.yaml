@@ -4,7 +4,7 @@ title: Does a mark stay in force if it is renewed on the minority side of a netw
 description: >
   Three European offices are a majority and carry on. JPO and KIPO can confirm nothing, but JPO still
   issues receipts. It receives a renewal on the last day of the grace period, and the partition lasts
-  past midnight. Here an act counts from the date of its ledger entry; with '--set dated_by=receipt' the
+  past midnight. Here an act counts from its date of confirmation; with '--set dated_by=receipt' the
   receipt saves the mark. A central database saves it only if it stands on Japan's side of the partition.
   One minute stands for the hours of the outage. Everything here is simulated and has no legal effect.
 tags: [trade-mark, renewal, partition, deadline]
