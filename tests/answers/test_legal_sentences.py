@@ -347,7 +347,7 @@ def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office,
             ],
             "first",
             (
-                "noted as a competing claim; rule: an assignment binds third parties only from recordal "
+                "noted as a competing claim; rule: an assignment generally binds third parties only from recordal "
                 "(EUTMR Art. 27(1)); effective against third parties in Germany"
             ),
         ),

@@ -8,7 +8,6 @@ from ipchain.answers.asking import answer_question, build_question
 
 pytestmark = pytest.mark.slow
 
-WITH_NOTICE = "only between the parties and against third parties with notice"
 SIGNED_EARLIER = {"territory": ["GB"], "signed": "2027-01-04"}
 
 
@@ -23,10 +22,13 @@ def test_the_headline_states_the_exception_only_where_the_law_has_it():
 
     answered = ask(facts, legal_effect="licence")
     assert answered.answer.en.endswith(
-        f"in the United Kingdom, it is valid {WITH_NOTICE}; in Japan, it is valid only between the parties."
+        "in the United Kingdom, it binds only the parties and third parties with notice; "
+        "in Japan, it is valid only between the parties."
     )
     assert answered.validity["GB"] == answered.validity["JP"] == "between-parties"
-    assert ask(facts, legal_effect={"of": "licence", "at_office": "GB"}).answer.en.endswith(f"{WITH_NOTICE}.")
+
+    at_office = ask(facts, legal_effect={"of": "licence", "at_office": "GB"})
+    assert at_office.answer.en.endswith("only on the parties and on third parties with notice.")
 
 
 def test_the_exception_follows_the_office_file():
@@ -43,7 +45,7 @@ def test_the_owner_answer_states_the_exception_for_assignments_and_licences():
     facts = run_dealings(license_to_cleo(), MONTH, assign(office="DE"))
     grounds = " ".join(ground.en for ground in ask(facts, owner="nova").because)
     assert "passes title, but binds third parties only if they have notice, until UKIPO records it" in grounds
-    assert "to Cleo is effective in the United Kingdom only against third parties with notice" in grounds
+    assert "to Cleo is binding on third parties in the United Kingdom only with notice" in grounds
 
 
 def test_a_licence_that_yields_to_an_unaware_assignee_says_so():

@@ -52,7 +52,7 @@ def print_case(name):
         (["DE"], ""),
         (
             ["DE", "GB"],
-            "; the licence of NOVA to Bob is effective in the United Kingdom only against third parties with notice",
+            "; the licence of NOVA to Bob is binding on third parties in the United Kingdom only with notice",
         ),
     ],
 )
