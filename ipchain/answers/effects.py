@@ -299,9 +299,11 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
     rows = run.legal_effects.get(step.id, ())
     is_entered = run.get_step_outcome(step.id) not in ("", "refused")
 
-    conflicting_steps = dict.fromkeys(step_id for row in rows for step_id in row.conflicts)
-    if conflicting_steps:
-        yield legal_clause("line-conflicts", steps=name_acts(run, conflicting_steps))
+    current_rivals, former_rivals = split_conflicts(run, rows)
+    if current_rivals:
+        yield legal_clause("line-conflicts", steps=name_acts(run, current_rivals))
+    if former_rivals:
+        yield legal_clause("line-conflicted", steps=name_acts(run, former_rivals))
 
     for (state, reason_code, day), group in _group_by_standing(run, rows).items():
         if state == "contested":
@@ -318,6 +320,20 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
             yield _describe_at(run, key, group)
         elif state != "in-effect" and is_entered:
             yield _describe_missing_effect(run, group, len(rows))
+
+
+def split_conflicts(run: RunFacts, rows: _Rows) -> tuple[list[str], list[str]]:
+    """List the steps with which a licence still conflicts, and those where either licence has since ended."""
+    is_current: dict[str, bool] = {}
+    for row in rows:
+        for rival in row.conflicts:
+            rival_standings = {classify_effect(other) for other in run.legal_effects.get(rival, ())}
+            has_ended = classify_effect(row) == "ended" or rival_standings == {"ended"}
+            is_current[rival] = is_current.get(rival, False) or not has_ended
+
+    current_rivals = [rival for rival in is_current if is_current[rival]]
+    former_rivals = [rival for rival in is_current if not is_current[rival]]
+    return current_rivals, former_rivals
 
 
 def may_bind_without_recordal(run: RunFacts, row: EffectShown) -> bool:

@@ -904,10 +904,12 @@ def _describe_licensed_states(run: RunFacts, step: Step, office_effects: Sequenc
 
 
 def _describe_conflicts(run: RunFacts, office_effects: Sequence[EffectShown]) -> Iterator[Sentence]:
-    """Yield one clause naming the earlier licences of record with which a licence conflicts, if there are any."""
-    licences = dict.fromkeys(step_id for effect in office_effects for step_id in effect.conflicts)
-    if licences:
-        yield question_clause("conflicting", steps=name_acts(run, licences))
+    """Name the earlier licences of record with which a licence conflicts, or did until one of the two ended."""
+    current_rivals, former_rivals = effects.split_conflicts(run, office_effects)
+    if current_rivals:
+        yield question_clause("conflicting", steps=name_acts(run, current_rivals))
+    if former_rivals:
+        yield question_clause("conflicted", steps=name_acts(run, former_rivals))
 
 
 def _list_recordals(run: RunFacts, step: Step, office_effects: Sequence[EffectShown]) -> list[Step]:

@@ -1145,7 +1145,7 @@ CHECKS = {
     **keys("safe-at-once safe-after", settled),
     **keys("oppose-pre oppose-post oppose-none", opposition),
     "consent-lacking": lacks_consent,
-    "line-conflicts": conflicts,
+    **keys("line-conflicts line-conflicted", conflicts),
     **keys("asked-issued asked-owner asked-state asked-licensees asked-behind asked-other-owner", asked),
     **keys("asked-genuine asked-true asked-outdated asked-had-ended", asked),
     "asked-retroactive": is_retroactive,

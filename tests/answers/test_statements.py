@@ -71,6 +71,19 @@ def test_a_licence_that_is_recorded_despite_a_conflict_is_explained_in_one_sente
     assert rule.startswith("Under EU law, a recorded exclusive licence does not bar")
 
 
+@pytest.mark.slow
+def test_a_conflict_with_a_licence_that_has_ended_is_in_the_past():
+    terms = {"right": "nova", "at_office": "EM", "from": "ann", "territory": ["EM"], "exclusive": True}
+    first = {"id": "bob", "license": terms | {"to": "bob", "term": "1 year"}}
+    second = {"id": "cem", "license": terms | {"to": "cem"}}
+    filing = {"register": MARK | {"at_office": "EM"}}
+    facts = run_steps(filing, first, second, {"jump": "2 years"}, offices=["EM"], parties=["Ann", "Bob", "Cem"])
+
+    grounds = " ".join(ground.en for ground in ask(facts, legal_effect="cem").because)
+    assert "conflicted with the exclusive licence of NOVA to Bob" in grounds
+    assert "conflicts" not in grounds
+
+
 def test_a_question_on_the_law_at_an_office_names_its_country(assigned):
     answered = ask(assigned, legal_effect={"of": "sale", "at_office": "JP"})
     assert answered.question.en == (
