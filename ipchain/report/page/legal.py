@@ -123,7 +123,7 @@ def _summarise(legal: LegalData, act: ActData | None, say: SectionLocalizer) -> 
         unverified_count = sum(row.is_unverified for row in act.rows)
         return say.sentences(
             say(
-                "least",
+                "least-extend" if act.verb == "extend" else "least",
                 step=act.step,
                 has=len(act.effective_offices),
                 of=len(act.rows),
@@ -154,7 +154,7 @@ def _build_act_details(act: ActData, anchor: str, say: SectionLocalizer, *, is_o
         return say.offices(row.office for row in act.rows if row.has_effect == has_effect) or say("nowhere")
 
     reach_summary = say(
-        "covers",
+        "covers-extend" if act.verb == "extend" else "covers",
         has=len(act.effective_offices),
         of=len(act.rows),
         share=say.format_percentage(_compute_reach(act)),
@@ -225,6 +225,8 @@ def describe_effect(act: ActData, row: EffectRow, say: SectionLocalizer) -> tupl
         tone = "stop" if standing == "ended" else "wait"
         return tone, say(f"legal.{standing}-effect")
     key, tone = EFFECT_STYLES[row.has_effect]
+    if act.verb == "extend" and row.has_effect != "unknown":
+        key = "protected-effect" if row.has_effect == "yes" else "unprotected-effect"
     # "Effective without recordal" would deny a recordal that this office did make.
     is_recorded_here = row.has_effect == "yes" and row.route == "own" and act.refused is None
     if row.validity and not is_recorded_here:

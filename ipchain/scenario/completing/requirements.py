@@ -35,6 +35,7 @@ from ipchain.scenario.sections.guarantee_words import (
 )
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
 from ipchain.scenario.sections.metric_words import ALL_METRICS, OFFICE_COST_METRICS
+from ipchain.scenario.sections.steps import Extend
 from ipchain.sentences.amounts import Unit, format_currency_amount
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -270,9 +271,10 @@ def _describe_fit(check: Fits) -> Sentence:
 
 
 def _describe_legal_effect(check: LegalEffect, names: DisplayNames) -> Sentence:
+    topic = "protection" if isinstance(names.acts.get(check.step), Extend) else "effect"
     offices_by_sentence_key = {
-        "effect-has": check.has,
-        "effect-has-none" if check.has else "effect-has-not": check.has_not,
+        f"{topic}-has": check.has,
+        f"{topic}-has-none" if check.has else f"{topic}-has-not": check.has_not,
         "effect-unknown": check.unknown,
     }
     conditions = [

@@ -48,7 +48,8 @@ def build_display_names(scenario: Scenario, language: Language = ENGLISH) -> Dis
             offices[office.code] = office.name
         else:
             offices[office.code] = office.names.get(language) or translate_text(office.name, language)
-    return DisplayNames(offices, {party.id: party.name for party in scenario.parties}, language)
+    parties = {party.id: party.name for party in scenario.parties}
+    return DisplayNames(offices, parties, language, acts={step.id: step.act for step in scenario.steps})
 
 
 def build_caption_names(scenario: Scenario, language: Language = ENGLISH) -> DisplayNames:
