@@ -60,8 +60,10 @@ def edit_scenario(text, instruction, lines):
     if match := re.fullmatch(r"# Add at the end of '(\w+)'", instruction):
         section = sections[match[1]]
         return replace_once(text, section, section + lines)
-    if instruction == "# Delete this line":
-        return replace_once(text, lines, "")
+    if instruction in {"# Delete this line", "# Delete these lines"}:
+        for line in lines.splitlines(keepends=True):
+            text = replace_once(text, line, "")
+        return text
 
     assert instruction in {"# Replace this key", "# Replace these keys"}
     for section in TOP_LEVEL_KEY.finditer(lines):
@@ -126,6 +128,13 @@ def find_missing_line(quoted_lines, output):
 def test_every_chapter_works_as_printed(tmp_path):
     for name in CHAPTERS:
         follow(read_chapter(name), tmp_path)
+
+
+@pytest.mark.slow
+def test_the_commands_for_working_groups_work_as_printed(tmp_path):
+    follow(read_chapter("working-group"), tmp_path)
+
+    assert (tmp_path / "briefing.html").exists()
 
 
 def test_no_chapter_is_left_out():
