@@ -5,7 +5,6 @@ ended before its first run. Otherwise a build server would show the green report
 """
 
 import os
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -65,7 +64,8 @@ class CiReports:
 
     def _format_junit(self, errors: Sequence[Alert]) -> bytes:
         suites = [
-            JUnitSuite(run.printable.summary, run.planned_run.scenario, run.printable.took_us) for run in self.runs
+            JUnitSuite(run.printable.summary, run.planned_run.scenario, run.printable.took_us, run.printable.reproduce)
+            for run in self.runs
         ]
         documents = [format_junit(suites), *(comparison.junit for comparison in self.comparisons)]
         if errors:
@@ -77,13 +77,7 @@ class CiReports:
         sections = [render_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
 
         if self.runs:
-            scenario_paths = {run.planned_run.scenario for run in self.runs}
-            name_counts = Counter(Path(path).name for path in scenario_paths)
-            pages = []
-            for run in self.runs:
-                path = Path(run.planned_run.scenario)
-                label = path.name if name_counts[path.name] == 1 else str(path)
-                pages.append((run.printable.summary, label))
+            pages = [(run.printable.summary, run.printable.reproduce) for run in self.runs]
             sections.append(format_runs_markdown(pages, self.runs[0].printable.language))
 
         return "\n".join([*sections, *(comparison.markdown for comparison in self.comparisons)])

@@ -22,7 +22,7 @@ from msgspec import Struct
 
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.markdown import describe_expectations, format_verdict, list_answer_lines
-from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.provenance import describe_command_folder, format_command_for_summary
 from ipchain.report.summary import CheckVerdictName, Judged, Summary, shows_violation
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.visible_text import escape_controls
@@ -63,11 +63,15 @@ class JUnitCase(Struct, frozen=True, kw_only=True):
 
 
 class JUnitSuite(Struct, frozen=True):
-    """One run: its summary, its scenario file, and optionally its wall time."""
+    """One run: its summary, its scenario file, and optionally its wall time and the command that reproduces it.
+
+    The copy in a run folder has neither, and `file` is only the file's name there.
+    """
 
     summary: Summary
     file: str
     wall_time_us: int | None = None
+    command: str = ""
 
 
 def format_junit(suites: Iterable[JUnitSuite]) -> bytes:
@@ -177,7 +181,7 @@ def _build_run_suite(suite: JUnitSuite) -> Element:
     }
     cases = [_build_check_case(check, suite) for check in summary.checks]
     for alert in find_run_alerts(summary):
-        details = (properties.get("answer", ""), f"reproduce: {format_command_for_summary(summary, suite.file)}")
+        details = (properties.get("answer", ""), *_list_reproduce_lines(suite))
         cases.append(build_alert_case(alert, suite.file, *details))
     return build_suite_element(
         f"{origin.scenario} [seed={origin.seed}]", properties, cases, _format_output(summary), suite.wall_time_us
@@ -218,4 +222,10 @@ def _explain_check(check: Judged, suite: JUnitSuite) -> Iterable[str]:
         yield f"{suite.file}:{check.line}"
     trace = f", trace {summary.trace_sha256}" if summary.trace_sha256 else ""
     yield f"seed {summary.made_from.seed}{trace}"
-    yield f"reproduce: {format_command_for_summary(summary, suite.file)}"
+    yield from _list_reproduce_lines(suite)
+
+
+def _list_reproduce_lines(suite: JUnitSuite) -> tuple[str, ...]:
+    if suite.command:
+        return (f"reproduce: {suite.command}",)
+    return f"reproduce: {format_command_for_summary(suite.summary, suite.file)}", describe_command_folder(suite.file)

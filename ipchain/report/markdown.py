@@ -27,7 +27,7 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.document.markdown import render_markdown
 from ipchain.report.measures import MeasureLine, get_topic_label
-from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.provenance import describe_command_folder, format_command_for_summary
 from ipchain.report.summary import (
     FaultStruck,
     Judged,
@@ -91,14 +91,18 @@ DIFFERENCES: Final = {
 
 
 def format_run_markdown(summary: Summary, file: str, language: Language = ENGLISH) -> str:
-    """Format one run as Markdown. `file` is the scenario file's name, and `language` that of the answer."""
-    return render_markdown(_build_run_blocks(summary, file, language))
+    """Format the summary in a run's folder. `file` is the scenario file's name, and `language` that of the answer."""
+    command = format_command_for_summary(summary, file)
+    return render_markdown(_build_run_blocks(summary, command, language, describe_command_folder(file, language)))
 
 
 def format_runs_markdown(runs: Sequence[tuple[Summary, str]], language: Language = ENGLISH) -> str:
-    """Format several runs as one document: a table first, then the details of every run that failed."""
+    """Format runs, each with the command that reproduces it, as one document.
+
+    Several runs get a table first, then the details of every run that failed.
+    """
     if len(runs) == 1:
-        return format_run_markdown(*runs[0], language)
+        return render_markdown(_build_run_blocks(*runs[0], language))
     return render_markdown(_build_overview_blocks(runs, language)) + "\n"
 
 
@@ -236,7 +240,7 @@ def _count_holding_checks(summary: Summary) -> str:
     return english("one-optional", counts=text) if unmet_count == 1 else english("several-optional", counts=text)
 
 
-def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterator[Block]:
+def _build_run_blocks(summary: Summary, command: str, language: Language, command_note: str = "") -> Iterator[Block]:
     answer = summary.answer
     yield Heading(translate_text(summary.title, language), level=1)
     if failure := describe_failed_checks(summary, language):
@@ -256,7 +260,8 @@ def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterat
 
     origin = summary.made_from
     yield Heading("How to reproduce this run", level=2)
-    yield ShellCommand(format_command_for_summary(summary, file))
+    yield Paragraph(command_note)
+    yield ShellCommand(command)
     trace = [("trace ", Code(summary.trace_sha256))] if summary.trace_sha256 else []
     yield BulletList([f"ipchain {origin.ipchain}", *trace, ("scenario file ", Code(origin.scenario_sha256))])
 
@@ -398,7 +403,7 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
     ]
     yield Table(("Scenario", "Seed", "What happened", "Verdict", "Expectations"), rows)
 
-    for summary, file in runs:
+    for summary, command in runs:
         if summary.verdict not in ("holds", "nothing-to-judge") or summary.has_failed:
             title = f"{summary.made_from.scenario}, seed {summary.made_from.seed}"
-            yield Details(title, tuple(_build_run_blocks(summary, file, language)))
+            yield Details(title, tuple(_build_run_blocks(summary, command, language)))

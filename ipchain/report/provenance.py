@@ -10,7 +10,7 @@ import platform
 import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
-from pathlib import Path
+from pathlib import Path, PurePath
 from time import monotonic_ns
 from types import MappingProxyType
 from typing import Final
@@ -22,6 +22,8 @@ from ipchain.report.build import describe_python, find_commit, find_dependency_v
 from ipchain.report.folder import PROVENANCE, FolderContents
 from ipchain.report.summary import Summary
 from ipchain.scenario.model import Scenario
+from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import VERSION, code_sha256
 
@@ -186,3 +188,13 @@ def format_command_for_summary(summary: Summary, scenario: str) -> str:
         speed="1" if summary.live is None else summary.live.speed,
         has_code=origin.has_code,
     )
+
+
+def describe_command_folder(file: str, language: Language = ENGLISH) -> str:
+    """Say where to run a stored command. Empty for a shipped scenario, whose name works in any folder.
+
+    A run folder names its scenario file without a path, so that it has the same bytes on every machine.
+    """
+    if not PurePath(file).suffix:
+        return ""
+    return Section("summaries")("command-folder", file=file).text(language)

@@ -156,3 +156,17 @@ def test_expecting_another_violation_does_not_excuse_a_fork():
     ]
     assert [alert.message[:5] for alert in warn_of_unexpected_failure("split", "holds", checks)] == ["SPLIT"]
     assert list(warn_of_unexpected_failure("broken", "holds", checks[:1])) == []
+
+
+@pytest.mark.slow
+def test_the_reports_have_the_command_that_the_terminal_prints(tmp_path):
+    (tmp_path / "scenarios").mkdir()
+    write(tmp_path / "scenarios", broken=BROKEN)
+    build = Build(tmp_path, "scenarios", "--seed", "3", "--allow-large")
+
+    command = "ipchain run scenarios/broken.ipchain.yaml --seed 3 --allow-large"
+    for report in (build.terminal, build.markdown, build.junit.find(".//failure").text):
+        assert command in report
+    for stored_file in ("summary.md", "junit.xml"):
+        stored_text = (tmp_path / "runs/broken-3" / stored_file).read_text(encoding="utf-8")
+        assert "in the folder that contains broken.ipchain.yaml" in stored_text

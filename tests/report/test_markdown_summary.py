@@ -44,7 +44,7 @@ def test_several_runs_are_a_table_and_only_failing_ones_unfold():
     text = format_runs_markdown([(kept, "a"), (summary(), "b")])
     assert "1 of 2 runs hold." in text
     assert text.count("<details>") == 1
-    assert format_runs_markdown([(kept, "a")]) == format_run_markdown(kept, "a")
+    assert format_runs_markdown([(kept, "ipchain run a --seed 7")]) == format_run_markdown(kept, "a")
 
 
 def test_without_expectations_the_guarantees_are_counted():
@@ -97,3 +97,8 @@ def test_faults_are_told_with_the_moments_of_the_run():
     assert "| crash | An office stops | EM, RU | 5:00 | the end |" in lines
     assert "| late | Nothing |  | never |  |" in lines
     assert "Planned faults" not in format_run_markdown(summary(faults=()), "x")
+
+
+def test_a_stored_command_says_where_to_run_it_unless_its_scenario_is_shipped():
+    assert wording("summaries.command-folder", file="a.yaml") in format_run_markdown(summary(), "a.yaml")
+    assert wording("summaries.command-folder", file="tour") not in format_run_markdown(summary(), "tour")

@@ -7,6 +7,7 @@ ledger, and arrows for the packets that the ledgers exchange.
 from collections.abc import Iterator
 from functools import partial
 from itertools import islice
+from pathlib import PurePath
 from typing import Final, Literal
 
 from msgspec import Struct, json
@@ -168,7 +169,7 @@ def collect_ledgers_data(
         language=language,
         authors_language=scenario.language,
         summary=summary,
-        command=format_command_for_summary(summary, "scenario.yaml"),
+        command=format_command_for_summary(summary, PurePath(scenario.path).name),
         lanes=tuple(_list_lanes(run)),
         marks=marks,
         arrows=arrows,
