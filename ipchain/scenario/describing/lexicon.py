@@ -140,7 +140,7 @@ def _collect_entries(shape: Shape, place: str, depth: int) -> Iterator[_Use]:
 
 
 def _collect_key_entries(field: Key, place: str, depth: int) -> Iterator[_Use]:
-    parts = []
+    parts = _list_keywords(field.shape)
     for subkey in _list_subkeys(field.shape):
         suffix = " (not available yet)" if is_unavailable(subkey) else ""
         parts.append((subkey.name, f"{subkey.meaning}{suffix}"))
@@ -149,6 +149,19 @@ def _collect_key_entries(field: Key, place: str, depth: int) -> Iterator[_Use]:
     entry = LexiconEntry(place, field.meaning, write, field.default, is_unavailable(field), tuple(parts))
     yield _Use(field.name, entry, depth)
     yield from _collect_entries(field.shape, f"key of '{field.name}'", depth + 1)
+
+
+def _list_keywords(shape: Shape | None) -> list[tuple[str, str]]:
+    """List the keywords that `describe_shape` names for a value, each with its meaning."""
+    match shape:
+        case OneOf() if len(shape.keywords) <= MAX_LISTED_KEYWORDS:
+            return [(word, meaning) for word, meaning in shape.keywords.items() if meaning]
+        case ListOf():
+            return _list_keywords(shape.item_shape)
+        case ShapeByYamlForm():
+            return _list_keywords(shape.scalar_shape) or _list_keywords(shape.list_shape)
+        case _:
+            return []
 
 
 def _list_subkeys(shape: Shape) -> tuple[Key, ...]:

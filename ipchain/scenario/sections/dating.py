@@ -24,6 +24,8 @@ _MODELS: Final = OneOf(
         "receipt": "it counts from the day on which the office received it",
         "order": "it counts from the ledger's day when it is ordered",
     },
+    # These are no general synonyms, because `order` is also a key of the rotating chair.
+    remedies=dict.fromkeys(("ledger", "confirmation", "confirmed", "commit", "block"), "did you mean 'order'?"),
 )
 
 

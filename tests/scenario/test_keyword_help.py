@@ -1,0 +1,27 @@
+"""A user who writes the field's ordinary word is led to the keyword, and `explain` says what each keyword means."""
+
+import pytest
+
+from ipchain.problems import ScenarioError
+from ipchain.scenario.describing.explain import explain_word
+from ipchain.scenario.loader import loads
+
+
+@pytest.mark.parametrize(
+    ("line", "keyword"),
+    [
+        ("expect: [{always: liveness}]", "registers-agree-after-faults"),
+        ("expect: [{always: safety}]", "same-ledger"),
+        ("expect: [{always: durability}]", "nothing-lost"),
+        ("dated_by: ledger", "order"),
+        ("dated_by: {model: confirmation}", "order"),
+    ],
+)
+def test_an_ordinary_word_leads_to_the_keyword(line, keyword):
+    with pytest.raises(ScenarioError, match=f"did you mean '{keyword}'"):
+        loads(f"ipchain: 1\ntitle: Words\noffices: 3\nduration: 5 s\n{line}\n")
+
+
+@pytest.mark.parametrize(("key", "keyword"), [("dated_by", "receipt"), ("dated_by", "order"), ("severity", "should")])
+def test_a_key_is_explained_with_the_meaning_of_each_value(key, keyword):
+    assert f"\n    {keyword}  " in explain_word(key)
