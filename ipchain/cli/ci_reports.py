@@ -20,7 +20,6 @@ from ipchain.report.folder import check_writable, write_atomically
 from ipchain.report.github import append_job_summary, is_github_actions
 from ipchain.report.junit import JUnitSuite, format_command_junit, format_junit, merge_junit
 from ipchain.report.markdown import format_runs_markdown
-from ipchain.scenario.sections.expectations import decides_verdict
 
 _SUGGESTED_ALTERNATIVE: Final = "another file"
 
@@ -73,7 +72,7 @@ class CiReports:
         return merge_junit(documents)
 
     def _format_markdown(self, errors: Sequence[Alert]) -> str:
-        alerts = [*(error.message for error in errors), *self._describe_failed_checks(), *self._describe_alerts()]
+        alerts = [*(error.message for error in errors), *self._describe_alerts()]
         sections = [render_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
 
         if self.runs:
@@ -81,15 +80,6 @@ class CiReports:
             sections.append(format_runs_markdown(pages, self.runs[0].printable.language))
 
         return "\n".join([*sections, *(comparison.markdown for comparison in self.comparisons)])
-
-    def _describe_failed_checks(self) -> Iterator[str]:
-        """Name the failed checks of a single run, whose page begins with its answer. Several runs have a table."""
-        if len(self.runs) != 1:
-            return
-        summary = self.runs[0].printable.summary
-        for check in summary.checks:
-            if check.verdict == "does-not-hold" and decides_verdict(check.severity, strict=summary.strict):
-                yield f"{check.id} does not hold: {check.observed}"
 
     def _describe_alerts(self) -> Iterator[str]:
         for run in self.runs:

@@ -5,8 +5,8 @@ failure. One that was not tested is an error, because a skip would pass unnotice
 does not hold or was not tested is skipped with its message, and so is a built-in guarantee with nothing to check. The
 text of a failure repeats the seed, the trace hash and the command to reproduce it, as some viewers drop properties.
 
-The run's answer is in the suite's properties and output, and begins the text of every failure. It is also the output
-of a check that holds because the register failed as expected.
+The text of a failure begins with its check. The run's answer is in the suite's properties and output, and is also the
+output of a check that holds because the register failed as expected.
 
 An alert (`report.alerts`) is one more case: an error if the exit code is not 0 because of it, else skipped.
 
@@ -20,8 +20,15 @@ from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostr
 
 from msgspec import Struct
 
+from ipchain.answers.layout import lay_out_answer
 from ipchain.report.alerts import Alert, find_run_alerts
-from ipchain.report.markdown import describe_expectations, format_verdict, list_answer_lines
+from ipchain.report.markdown import (
+    describe_expectations,
+    describe_unmet_check,
+    format_verdict,
+    list_answer_lines,
+    list_failed_checks,
+)
 from ipchain.report.provenance import describe_command_folder, format_command_for_summary
 from ipchain.report.summary import CheckVerdictName, Judged, Summary, shows_violation
 from ipchain.scenario.sections.expectations import decides_verdict
@@ -196,7 +203,10 @@ def _list_answer_properties(summary: Summary) -> dict[str, str]:
 
 
 def _format_output(summary: Summary) -> str:
-    return "\n".join((*list_answer_lines(summary), f"{format_verdict(summary)}  {describe_expectations(summary)}"))
+    failures = [escape_controls(describe_unmet_check(check)) for check in list_failed_checks(summary)]
+    return "\n".join(
+        (*failures, *list_answer_lines(summary), f"{format_verdict(summary)}  {describe_expectations(summary)}")
+    )
 
 
 def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
@@ -214,10 +224,12 @@ def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
 
 def _explain_check(check: Judged, suite: JUnitSuite) -> Iterable[str]:
     summary = suite.summary
-    if summary.answer is not None:
-        yield summary.answer.text()
+    if check.verdict == "holds":
+        return
+    yield describe_unmet_check(check)
     yield f"required: {check.required}"
-    yield f"observed: {check.observed}"
+    if summary.answer is not None and summary.has_failed:
+        yield from (text.en for text in lay_out_answer(summary.answer).failure_texts)
     if check.line:
         yield f"{suite.file}:{check.line}"
     trace = f", trace {summary.trace_sha256}" if summary.trace_sha256 else ""

@@ -135,6 +135,18 @@ def format_verdict(summary: Summary) -> str:
     return VERDICT_LABELS[summary.verdict]
 
 
+def list_failed_checks(summary: Summary) -> list[Judged]:
+    """List the required checks that do not hold."""
+    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
+    return [check for check in required_checks if check.verdict == "does-not-hold"]
+
+
+def describe_unmet_check(check: Judged, language: Language = ENGLISH) -> str:
+    """Name a check that failed or was not tested, and say what it observed."""
+    key = "does-not-hold" if check.verdict == "does-not-hold" else "not-tested"
+    return Section("summaries")(key, check=check.id, observed=check.observed).text(language)
+
+
 def describe_failed_checks(summary: Summary, language: Language = ENGLISH) -> str:
     """Say that the run failed, ahead of an answer that could be taken for a pass.
 
@@ -142,8 +154,7 @@ def describe_failed_checks(summary: Summary, language: Language = ENGLISH) -> st
     """
     if summary.answer is None or summary.has_failed:
         return ""
-    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
-    failed_count = sum(check.verdict == "does-not-hold" for check in required_checks)
+    failed_count = len(list_failed_checks(summary))
     return Section("verdict")("failed", count=failed_count).text(language) if failed_count else ""
 
 
@@ -246,7 +257,11 @@ def _build_run_blocks(summary: Summary, command: str, language: Language, comman
     if failure := describe_failed_checks(summary, language):
         yield Paragraph(Strong(failure))
     if answer is not None:
-        yield from _format_answers(answer, language)
+        layout = lay_out_answer(answer)
+        if layout.failure_texts:
+            yield Paragraph(Strong(join_sentences(layout.failure_texts, language)))
+        yield BulletList([describe_unmet_check(check, language) for check in list_failed_checks(summary)])
+        yield from _format_answers(layout.questions, language)
         if summary.timeline is not None:
             yield from format_for_markdown(summary.timeline, language)
         yield from _format_grounds(answer, language)
@@ -290,14 +305,11 @@ def _build_tables(summary: Summary, language: Language) -> Iterator[Block]:
     yield from _build_titled_table("Metrics", ("Metric", "Values", "Samples", "Definition"), metric_rows)
 
 
-def _format_answers(answer: Answer, language: Language) -> Iterator[Block]:
-    """Format any failure of the register, then each question with its answer. Of several, each has its grounds too."""
-    layout = lay_out_answer(answer)
-    if layout.failure_texts:
-        yield Paragraph(Strong(join_sentences(layout.failure_texts, language)))
-    for question in layout.questions:
+def _format_answers(questions: Sequence[QuestionLayout], language: Language) -> Iterator[Block]:
+    """Format each question with its answer. Of several, each has its grounds too."""
+    for question in questions:
         yield Paragraph(Strong(join_sentences((question.question, *question.answer), language)))
-        if len(layout.questions) > 1:
+        if len(questions) > 1:
             yield from _format_reasons(question, language)
 
 
@@ -395,7 +407,7 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
         (
             summary.made_from.scenario,
             str(summary.made_from.seed),
-            "" if summary.answer is None else summary.answer.text(language),
+            _describe_outcome(summary, language),
             format_verdict(summary),
             describe_expectations(summary, language),
         )
@@ -407,3 +419,15 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
         if summary.verdict not in ("holds", "nothing-to-judge") or summary.has_failed:
             title = f"{summary.made_from.scenario}, seed {summary.made_from.seed}"
             yield Details(title, tuple(_build_run_blocks(summary, command, language)))
+
+
+def _describe_outcome(summary: Summary, language: Language) -> str:
+    """Name the required checks that are unmet, after any failure of the ledger. Without such checks, give the answer."""
+    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
+    unmet_checks = list_failed_checks(summary) or [check for check in required_checks if check.needs_attention]
+    if not unmet_checks:
+        return "" if summary.answer is None else summary.answer.text(language)
+
+    failure_texts = () if summary.answer is None else lay_out_answer(summary.answer).failure_texts
+    check_texts = "; ".join(describe_unmet_check(check, language) for check in unmet_checks)
+    return f"{join_sentences(failure_texts, language)} {check_texts}".lstrip()

@@ -25,7 +25,9 @@ from ipchain.report.markdown import (
     describe_failed_registers,
     describe_lateness,
     describe_run_mode,
+    describe_unmet_check,
     format_verdict,
+    list_failed_checks,
 )
 from ipchain.report.measures import MeasureLine, get_topic_label
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Judged, RunVerdictName, Summary, shows_violation
@@ -107,6 +109,10 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
     summary = run.summary
     if failure := describe_failed_checks(summary, run.language):
         yield Paragraph(failure, "bad")
+        yield from (
+            HangingLine("  ", describe_unmet_check(check, run.language)) for check in list_failed_checks(summary)
+        )
+        yield BLANK
     yield from _end_section(list(format_answers(summary.answer, run.language, verbose=verbose)))
     yield from _end_section(list(_format_timeline_and_grounds(summary, run.language, verbose=verbose)))
     if summary.answer and verbose:
@@ -128,14 +134,17 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
 
 
 def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun | None = None) -> Iterator[Block]:
-    """Format one run of a batch briefly: its answer, its verdict, and the checks that need attention.
+    """Format one run of a batch briefly: its failed checks, its answer, its verdict, and other checks to look at.
 
     `before` is the previous run. If it had the same scenario, grounds, refusals and remarks, they are not repeated.
     """
     summary = run.summary
     title = f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}"
+    leading_checks: list[Judged] = []
     if failure := describe_failed_checks(summary, run.language):
+        leading_checks = list_failed_checks(summary)
         yield build_labelled_line(f"{title}: ", "faint", Paragraph(failure, "bad"))
+        yield from _format_checks(leading_checks, verbose=verbose)
     if summary.answer is not None:
         yield build_labelled_line(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
         if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):
@@ -147,7 +156,7 @@ def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun
     )
 
     checks = _select_checks(summary, verbose=verbose)
-    yield from _format_checks(checks, verbose=verbose)
+    yield from _format_checks([check for check in checks if check not in leading_checks], verbose=verbose)
     if run.diagram and verbose:
         yield from format_diagram(run.diagram, run.language)
     yield from _format_notices(summary)

@@ -86,9 +86,16 @@ def test_strict_fails_the_fork_as_the_hint_says(tmp_path, scenario):
 
 
 @pytest.mark.slow
-def test_the_job_summary_of_a_failed_run_begins_with_the_check(tmp_path):
-    build = Build(tmp_path, late=HEALTHY + "  - {id: quick, limit: {metric: time_to_final, stat: max, below: 1 ms}}\n")
-    assert build.job_summary.startswith("**quick does not hold: ")
+@pytest.mark.parametrize("seeds", ["1", "1-2"])
+def test_every_report_of_a_failed_run_names_the_check_before_any_answer(tmp_path, seeds):
+    scenario = HEALTHY + "  - {id: quick, limit: {metric: time_to_final, stat: max, below: 1 ms}}\n"
+    build = Build(tmp_path, "--seeds", seeds, late=scenario)
+
+    answer = build.junit.find(".//property[@name='answer']").get("value")
+    for element in ("failure", "system-out"):
+        assert build.junit.find(f".//{element}").text.startswith("quick does not hold: measured ")
+    assert "quick does not hold: measured " in build.job_summary.replace("\\", "").partition(answer)[0]
+    assert build.terminal.splitlines()[1].split()[:4] == ["NOT", "HELD", "quick", "measured"]
 
 
 @pytest.mark.slow
