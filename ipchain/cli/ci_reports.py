@@ -15,7 +15,7 @@ from ipchain.errors import ComputerError
 from ipchain.experiment.plan import is_archive
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.document.blocks import Paragraph, Strong
-from ipchain.report.document.markdown import render_markdown
+from ipchain.report.document.markdown import render_code_block, render_markdown
 from ipchain.report.folder import check_writable, write_atomically
 from ipchain.report.github import append_job_summary, is_github_actions
 from ipchain.report.junit import JUnitSuite, format_command_junit, format_junit, merge_junit
@@ -39,13 +39,16 @@ class CiReports:
         for path in filter(None, (self._junit_file, self._markdown_file)):
             check_writable(path, _SUGGESTED_ALTERNATIVE)
 
-    def write(self, problems: Sequence[str] = ()) -> None:
-        """Write the reports. `problems` are errors of the command that belong to no run. Raises ComputerError."""
+    def write(self, problems: Sequence[str] = (), details: str = "") -> None:
+        """Write the reports. Raises ComputerError.
+
+        `problems` are errors of the command that belong to no run, and `details` is a text of several lines about them.
+        """
         errors = [Alert("command", is_error=True, message=problem) for problem in problems]
         if self._junit_file is not None:
-            write_atomically(self._junit_file, self._format_junit(errors), _SUGGESTED_ALTERNATIVE)
+            write_atomically(self._junit_file, self._format_junit(errors, details), _SUGGESTED_ALTERNATIVE)
 
-        markdown = self._format_markdown(errors)
+        markdown = self._format_markdown(errors, details)
         if self._markdown_file is not None:
             write_atomically(self._markdown_file, markdown, _SUGGESTED_ALTERNATIVE)
         if is_github_actions(os.environ) and not self._has_job_summary:
@@ -58,22 +61,25 @@ class CiReports:
         if any(path and _is_input(path) for path in (self._junit_file, self._markdown_file)):
             return
         reason = "interrupted" if isinstance(error, KeyboardInterrupt) else str(error) or type(error).__name__
+        first_line, _, other_lines = reason.strip().partition("\n")
         with suppress(ComputerError):
-            self.write([f"The command did not finish: {' '.join(reason.split())}"])
+            self.write([f"The command did not finish: {first_line}"], other_lines)
 
-    def _format_junit(self, errors: Sequence[Alert]) -> bytes:
+    def _format_junit(self, errors: Sequence[Alert], details: str) -> bytes:
         suites = [
             JUnitSuite(run.printable.summary, run.planned_run.scenario, run.printable.took_us, run.printable.reproduce)
             for run in self.runs
         ]
         documents = [format_junit(suites), *(comparison.junit for comparison in self.comparisons)]
         if errors:
-            documents.append(format_command_junit(errors))
+            documents.append(format_command_junit(errors, details))
         return merge_junit(documents)
 
-    def _format_markdown(self, errors: Sequence[Alert]) -> str:
-        alerts = [*(error.message for error in errors), *self._describe_alerts()]
-        sections = [render_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
+    def _format_markdown(self, errors: Sequence[Alert], details: str) -> str:
+        sections = [_format_in_bold(error.message) for error in errors]
+        if details:
+            sections.append(render_code_block(details))
+        sections += map(_format_in_bold, self._describe_alerts())
 
         if self.runs:
             pages = [(run.printable.summary, run.printable.reproduce) for run in self.runs]
@@ -88,6 +94,10 @@ class CiReports:
                 yield f"{origin.scenario}, seed {origin.seed}: {alert.message}"
         for comparison in self.comparisons:
             yield from comparison.alerts
+
+
+def _format_in_bold(message: str) -> str:
+    return render_markdown([Paragraph(Strong(message))])
 
 
 def _is_input(path: Path) -> bool:

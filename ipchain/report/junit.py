@@ -86,11 +86,10 @@ def format_junit(suites: Iterable[JUnitSuite]) -> bytes:
     return serialize_suites([_build_run_suite(suite) for suite in suites])
 
 
-def format_command_junit(errors: Iterable[Alert]) -> bytes:
-    """Return a JUnit file with the errors of the command itself, which belong to no run."""
-    return serialize_suites(
-        [build_suite_element("ipchain run", {}, [build_alert_case(error, "") for error in errors], "")]
-    )
+def format_command_junit(errors: Iterable[Alert], details: str = "") -> bytes:
+    """Return a JUnit file with the errors of the command itself, which belong to no run. `details` keeps its lines."""
+    cases = [build_alert_case(error, "", *details.splitlines()) for error in errors]
+    return serialize_suites([build_suite_element("ipchain run", {}, cases, "")])
 
 
 def build_alert_case(alert: Alert, file: str, *details: str) -> JUnitCase:

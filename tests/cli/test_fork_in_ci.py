@@ -177,3 +177,14 @@ def test_the_reports_have_the_command_that_the_terminal_prints(tmp_path):
     for stored_file in ("summary.md", "junit.xml"):
         stored_text = (tmp_path / "runs/broken-3" / stored_file).read_text(encoding="utf-8")
         assert "in the folder that contains broken.ipchain.yaml" in stored_text
+
+
+@pytest.mark.slow
+def test_a_scenario_error_keeps_its_lines_in_a_code_block_that_its_text_cannot_close(tmp_path):
+    build = Build(tmp_path, typo=HEALTHY + "  - {always: same-ledger, withn: 6 s}  # ````\n")
+
+    _, source_line, caret_line, *_ = build.junit.find(".//error").text.splitlines()
+    assert caret_line.index("^^^^^") == source_line.index("withn")
+    assert f"\n`````text\n{source_line}\n{caret_line}\n" in build.markdown
+    assert build.markdown.endswith("\n`````\n")
+    assert "E202" in build.messages("command")[0]

@@ -1,5 +1,6 @@
 """Renders the blocks of a report as Markdown. Text is escaped, so that it cannot become a link, table cell or tag."""
 
+import re
 from collections.abc import Iterable, Sequence
 
 from ipchain.errors import InvariantViolation
@@ -11,6 +12,13 @@ from ipchain.sentences.visible_text import escape_controls, escape_markdown
 def render_markdown(document: Iterable[Block]) -> str:
     """Render the blocks, separated by empty lines. Raises InvariantViolation for a block that only HTML supports."""
     return "\n\n".join(filter(None, map(_draw, document))) + "\n"
+
+
+def render_code_block(text: str) -> str:
+    """Render the text with its line breaks. The fence is longer than any run of backticks, so no line can close it."""
+    longest_run = max(map(len, re.findall("`+", text)), default=0)
+    fence = "`" * max(3, longest_run + 1)
+    return "\n".join((f"{fence}text", *map(escape_controls, text.splitlines()), fence)) + "\n"
 
 
 def _draw(node: Content) -> str:
