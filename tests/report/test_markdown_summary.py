@@ -1,9 +1,13 @@
+from fractions import Fraction
+
 from results import EVERY_KIND, NASTY, check, summary
 from wording import wording
 
 from ipchain.report.markdown import EARLY_END_MESSAGES, describe_check_counts, format_run_markdown, format_runs_markdown
 from ipchain.report.summary import FaultStruck, StepTaken
+from ipchain.sentences.amounts import format_metric_value
 from ipchain.sentences.models import describe_model_caution
+from ipchain.sentences.moments import format_terminal_metric
 from ipchain.sentences.reasons import REGISTER_REASONS
 
 
@@ -102,3 +106,7 @@ def test_faults_are_told_with_the_moments_of_the_run():
 def test_a_stored_command_says_where_to_run_it_unless_its_scenario_is_shipped():
     assert wording("summaries.command-folder", file="a.yaml") in format_run_markdown(summary(), "a.yaml")
     assert wording("summaries.command-folder", file="tour") not in format_run_markdown(summary(), "tour")
+
+
+def test_the_table_of_metrics_shows_a_time_with_the_digits_that_a_check_shows():
+    assert format_terminal_metric(9_531_700, "us") == format_metric_value(Fraction(9_531_700), "time") == "9.531 s"
