@@ -2,7 +2,7 @@
 
 import shlex
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -33,6 +33,7 @@ from ipchain.report.document.terminal import BLANK, TerminalRenderer
 from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
+from ipchain.report.stored_differences import describe_stored_differences
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english, parse_language
@@ -93,25 +94,37 @@ def _find_changes(
 ) -> tuple[WhatChanged | None, list[str]]:
     """Return what changed from the first run to the second, and the lines that describe it.
 
-    For a run that is damaged or has no events, return None and the reason. That is no error, because comparing the
-    metrics needs only the summaries.
+    The changes are None if a run is damaged or has no trace. That is no error, because comparing the metrics needs
+    only the summaries.
     """
+    max_changes = None if output.verbose else _MAX_CHANGES_LISTED
     facts = []
-    for folder in folders:
-        try:
+    try:
+        for folder in folders:
             with gc_paused():
                 run_facts = restore_facts(read_run(folder))
-        except DamagedRun as error:
-            return None, [_say("damaged", why=str(error)).text(language or ENGLISH)]
-        if run_facts is None:
-            return None, [_say("no-events", run=str(folder)).text(language or ENGLISH)]
-        facts.append(run_facts)
+            if run_facts is None:
+                return None, _describe_without_trace(folders, folder, language or ENGLISH, max_changes)
+            facts.append(run_facts)
+    except DamagedRun as error:
+        return None, [_say("damaged", why=str(error)).text(language or ENGLISH)]
 
     changes = what_changed(*facts)
     language = language or language_or_english(facts[1].scenario.language)
+    return changes, _add_heading(folders, changes.lines(language, max_changes), language)
+
+
+def _describe_without_trace(
+    folders: Sequence[Path], untraced_folder: Path, language: Language, max_changes: int | None
+) -> list[str]:
+    differences = describe_stored_differences(folders[0], folders[1], language, max_changes)
+    note = Section("summaries")("no-trace", run=str(untraced_folder)).text(language)
+    return _add_heading(folders, (*differences, note), language)
+
+
+def _add_heading(folders: Sequence[Path], lines: Iterable[str], language: Language) -> list[str]:
     heading = _say("head", before=str(folders[0]), now=str(folders[1])).text(language)
-    max_changes = None if output.verbose else _MAX_CHANGES_LISTED
-    return changes, [heading, *(f"  {line}" for line in changes.lines(language, max_changes))]
+    return [heading, *(f"  {line}" for line in lines)]
 
 
 def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path | None, output: OutputOptions) -> Exit:

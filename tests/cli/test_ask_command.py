@@ -331,5 +331,6 @@ def test_compare_plays_nothing_again_and_three_runs_have_no_before(home, tmp_pat
     three = ipchain("compare", "runs/story-1", "runs/edited-1", tmp_path / "runs/latest", cwd=home)
 
     assert (bare.code, three.code) == (0, 0)
-    assert "bare/story-1 was stored without its events" in bare.out.splitlines()[0]
+    for part in ("Settings that differ:", "bare/story-1 was stored without its trace", "--trace all"):
+        assert part in " ".join(bare.out.split())
     assert "What changed" not in three.out
