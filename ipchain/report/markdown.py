@@ -40,6 +40,7 @@ from ipchain.report.summary import (
 )
 from ipchain.report.timeline.layout import format_for_markdown
 from ipchain.run_clock import RunClock
+from ipchain.scenario.reading.figures import join_with_and
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -81,8 +82,8 @@ DIFFERENCES: Final = {
     "trace": "the trace, although everything else is the same: a bug in ipchain",
     "live": "its timing: a live run is never the same twice",
     "inputs": "a file that the scenario names, such as its delay table",
-    "cells": "its cells",
-    "seeds": "its seeds",
+    "cells": "the cells",
+    "seeds": "the seeds",
     "left_over": "having unfinished runs",
     "runs_sha256": "the results of its runs",
     "unreadable": "everything: this version cannot read that folder",
@@ -108,7 +109,7 @@ def format_runs_markdown(runs: Sequence[tuple[Summary, str]], language: Language
 
 def describe_differences(names: Iterable[str]) -> str:
     """Describe the differences that a summary lists in `differs.what`."""
-    return ", ".join(DIFFERENCES.get(name, name) for name in names)
+    return join_with_and([DIFFERENCES.get(name, name) for name in names])
 
 
 def describe_run_mode(live: PlayedLive | None) -> str:

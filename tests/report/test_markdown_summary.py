@@ -3,7 +3,13 @@ from fractions import Fraction
 from results import EVERY_KIND, NASTY, check, summary
 from wording import wording
 
-from ipchain.report.markdown import EARLY_END_MESSAGES, describe_check_counts, format_run_markdown, format_runs_markdown
+from ipchain.report.markdown import (
+    EARLY_END_MESSAGES,
+    describe_check_counts,
+    describe_differences,
+    format_run_markdown,
+    format_runs_markdown,
+)
 from ipchain.report.summary import FaultStruck, StepTaken
 from ipchain.sentences.amounts import format_metric_value
 from ipchain.sentences.models import describe_model_caution
@@ -110,3 +116,7 @@ def test_a_stored_command_says_where_to_run_it_unless_its_scenario_is_shipped():
 
 def test_the_table_of_metrics_shows_a_time_with_the_digits_that_a_check_shows():
     assert format_terminal_metric(9_531_700, "us") == format_metric_value(Fraction(9_531_700), "time") == "9.531 s"
+
+
+def test_several_differences_are_joined_as_in_a_sentence():
+    assert describe_differences(("scenario_sha256", "seeds")) == "the scenario file and the seeds"
