@@ -423,7 +423,7 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
 
 
 def _describe_outcome(summary: Summary, language: Language) -> str:
-    """Name the required checks that are unmet, after any failure of the ledger. Without such checks, give the answer."""
+    """Name the unmet required checks, after any failure of the ledger. If there are none, give the answer."""
     required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
     unmet_checks = list_failed_checks(summary) or [check for check in required_checks if check.needs_attention]
     if not unmet_checks:

@@ -1,4 +1,4 @@
-"""List the settings and verdicts in which two stored runs differ. Unlike comparing their answers, this needs no trace."""
+"""List the settings and verdicts in which two stored runs differ. This needs no trace."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -120,7 +120,7 @@ def test_a_stall_is_shown_without_a_hint_that_would_not_help(tmp_path):
         ((), {"fork": NO_EXPECTATION}, 3, "verdict", "No required check was tested."),
         ((), {"unchecked": HEALTHY.partition("expect:")[0] + "built_in: off\n"}, 3, "verdict", "No required check"),
         (("--fail-fast",), {"broken": BROKEN, "healthy": HEALTHY}, 1, "command", "Not started: 1 of 2 runs."),
-        ((), {"wrong": WRONG}, 2, "command", "duration"),
+        ((), {"wrong": WRONG}, 2, "command", "'20' has no unit"),
         (("--tag", "absent"), {"healthy": HEALTHY}, 5, "command", "The command did not finish"),
     ],
 )

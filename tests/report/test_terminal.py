@@ -122,7 +122,9 @@ def test_a_changed_run_says_what_differs():
     text = spoken(format_single_run(shown(beside, "beside"), verbose=0))
     assert (
         wording(
-            "terminal.beside-run", folder="story-7", what=f"{DIFFERENCES['scenario_sha256']}, {DIFFERENCES['ipchain']}"
+            "terminal.beside-run",
+            folder="story-7",
+            what=f"{DIFFERENCES['scenario_sha256']} and {DIFFERENCES['ipchain']}",
         )
         in text
     )

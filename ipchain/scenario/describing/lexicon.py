@@ -140,8 +140,10 @@ def _collect_entries(shape: Shape, place: str, depth: int) -> Iterator[_Use]:
 
 
 def _collect_key_entries(field: Key, place: str, depth: int) -> Iterator[_Use]:
-    parts = _list_keywords(field.shape)
-    for subkey in _list_subkeys(field.shape):
+    subkeys = _list_subkeys(field.shape)
+    prefix = f"{field.name}: " if subkeys else ""  # tells the values from the keys that follow them
+    parts = [(prefix + word, meaning) for word, meaning in _list_keywords(field.shape)]
+    for subkey in subkeys:
         suffix = " (not available yet)" if is_unavailable(subkey) else ""
         parts.append((subkey.name, f"{subkey.meaning}{suffix}"))
 
