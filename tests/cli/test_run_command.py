@@ -52,7 +52,8 @@ def test_0_everything_holds(here):
 def test_1_something_does_not_hold(here):
     said = ipchain("run", "broken.ipchain.yaml", cwd=here)
     assert said.code == 1, said
-    line = next(line for line in said.out.splitlines() if "too-fast" in line)
+    opening, line = (line for line in said.out.splitlines() if "too-fast" in line)
+    assert opening == said.out.splitlines()[1]
     assert line.startswith("  NOT HELD")
     assert line.endswith(f"line {LINE}")
     assert "DOES NOT HOLD   " + wording("answer.expected-not", counts="1 of 2 expectations hold") in said.out
