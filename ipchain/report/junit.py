@@ -5,8 +5,8 @@ failure. One that was not tested is an error, because a skip would pass unnotice
 does not hold or was not tested is skipped with its message, and so is a built-in guarantee with nothing to check. The
 text of a failure repeats the seed, the trace hash and the command to reproduce it, as some viewers drop properties.
 
-The run's answer is in the suite's properties and output, and begins the text of every failure. It is also the output
-of a check that holds because the register failed as expected.
+The text of a failure begins with its check. The run's answer is in the suite's properties and output, and is also the
+output of a check that holds because the register failed as expected.
 
 An alert (`report.alerts`) is one more case: an error if the exit code is not 0 because of it, else skipped.
 
@@ -20,9 +20,16 @@ from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostr
 
 from msgspec import Struct
 
+from ipchain.answers.layout import lay_out_answer
 from ipchain.report.alerts import Alert, find_run_alerts
-from ipchain.report.markdown import describe_expectations, format_verdict, list_answer_lines
-from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.markdown import (
+    describe_expectations,
+    describe_unmet_check,
+    format_verdict,
+    list_answer_lines,
+    list_failed_checks,
+)
+from ipchain.report.provenance import describe_command_folder, format_command_for_summary
 from ipchain.report.summary import CheckVerdictName, Judged, Summary, shows_violation
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.visible_text import escape_controls
@@ -63,11 +70,15 @@ class JUnitCase(Struct, frozen=True, kw_only=True):
 
 
 class JUnitSuite(Struct, frozen=True):
-    """One run: its summary, its scenario file, and optionally its wall time."""
+    """One run: its summary, its scenario file, and optionally its wall time and the command that reproduces it.
+
+    The copy in a run folder has neither, and `file` is only the file's name there.
+    """
 
     summary: Summary
     file: str
     wall_time_us: int | None = None
+    command: str = ""
 
 
 def format_junit(suites: Iterable[JUnitSuite]) -> bytes:
@@ -75,11 +86,10 @@ def format_junit(suites: Iterable[JUnitSuite]) -> bytes:
     return serialize_suites([_build_run_suite(suite) for suite in suites])
 
 
-def format_command_junit(errors: Iterable[Alert]) -> bytes:
-    """Return a JUnit file with the errors of the command itself, which belong to no run."""
-    return serialize_suites(
-        [build_suite_element("ipchain run", {}, [build_alert_case(error, "") for error in errors], "")]
-    )
+def format_command_junit(errors: Iterable[Alert], details: str = "") -> bytes:
+    """Return a JUnit file with the errors of the command itself, which belong to no run. `details` keeps its lines."""
+    cases = [build_alert_case(error, "", *details.splitlines()) for error in errors]
+    return serialize_suites([build_suite_element("ipchain run", {}, cases, "")])
 
 
 def build_alert_case(alert: Alert, file: str, *details: str) -> JUnitCase:
@@ -177,7 +187,7 @@ def _build_run_suite(suite: JUnitSuite) -> Element:
     }
     cases = [_build_check_case(check, suite) for check in summary.checks]
     for alert in find_run_alerts(summary):
-        details = (properties.get("answer", ""), f"reproduce: {format_command_for_summary(summary, suite.file)}")
+        details = (properties.get("answer", ""), *_list_reproduce_lines(suite))
         cases.append(build_alert_case(alert, suite.file, *details))
     return build_suite_element(
         f"{origin.scenario} [seed={origin.seed}]", properties, cases, _format_output(summary), suite.wall_time_us
@@ -192,7 +202,10 @@ def _list_answer_properties(summary: Summary) -> dict[str, str]:
 
 
 def _format_output(summary: Summary) -> str:
-    return "\n".join((*list_answer_lines(summary), f"{format_verdict(summary)}  {describe_expectations(summary)}"))
+    failures = [escape_controls(describe_unmet_check(check)) for check in list_failed_checks(summary)]
+    return "\n".join(
+        (*failures, *list_answer_lines(summary), f"{format_verdict(summary)}  {describe_expectations(summary)}")
+    )
 
 
 def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
@@ -210,12 +223,20 @@ def _build_check_case(check: Judged, suite: JUnitSuite) -> JUnitCase:
 
 def _explain_check(check: Judged, suite: JUnitSuite) -> Iterable[str]:
     summary = suite.summary
-    if summary.answer is not None:
-        yield summary.answer.text()
+    if check.verdict == "holds":
+        return
+    yield describe_unmet_check(check)
     yield f"required: {check.required}"
-    yield f"observed: {check.observed}"
+    if summary.answer is not None and summary.has_failed:
+        yield from (text.en for text in lay_out_answer(summary.answer).failure_texts)
     if check.line:
         yield f"{suite.file}:{check.line}"
     trace = f", trace {summary.trace_sha256}" if summary.trace_sha256 else ""
     yield f"seed {summary.made_from.seed}{trace}"
-    yield f"reproduce: {format_command_for_summary(summary, suite.file)}"
+    yield from _list_reproduce_lines(suite)
+
+
+def _list_reproduce_lines(suite: JUnitSuite) -> tuple[str, ...]:
+    if suite.command:
+        return (f"reproduce: {suite.command}",)
+    return f"reproduce: {format_command_for_summary(suite.summary, suite.file)}", describe_command_folder(suite.file)

@@ -27,7 +27,7 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.document.markdown import render_markdown
 from ipchain.report.measures import MeasureLine, get_topic_label
-from ipchain.report.provenance import format_command_for_summary
+from ipchain.report.provenance import describe_command_folder, format_command_for_summary
 from ipchain.report.summary import (
     FaultStruck,
     Judged,
@@ -40,6 +40,7 @@ from ipchain.report.summary import (
 )
 from ipchain.report.timeline.layout import format_for_markdown
 from ipchain.run_clock import RunClock
+from ipchain.scenario.reading.figures import join_with_and
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -81,8 +82,8 @@ DIFFERENCES: Final = {
     "trace": "the trace, although everything else is the same: a bug in ipchain",
     "live": "its timing: a live run is never the same twice",
     "inputs": "a file that the scenario names, such as its delay table",
-    "cells": "its cells",
-    "seeds": "its seeds",
+    "cells": "the cells",
+    "seeds": "the seeds",
     "left_over": "having unfinished runs",
     "runs_sha256": "the results of its runs",
     "unreadable": "everything: this version cannot read that folder",
@@ -91,20 +92,24 @@ DIFFERENCES: Final = {
 
 
 def format_run_markdown(summary: Summary, file: str, language: Language = ENGLISH) -> str:
-    """Format one run as Markdown. `file` is the scenario file's name, and `language` that of the answer."""
-    return render_markdown(_build_run_blocks(summary, file, language))
+    """Format the summary in a run's folder. `file` is the scenario file's name, and `language` that of the answer."""
+    command = format_command_for_summary(summary, file)
+    return render_markdown(_build_run_blocks(summary, command, language, describe_command_folder(file, language)))
 
 
 def format_runs_markdown(runs: Sequence[tuple[Summary, str]], language: Language = ENGLISH) -> str:
-    """Format several runs as one document: a table first, then the details of every run that failed."""
+    """Format runs, each with the command that reproduces it, as one document.
+
+    Several runs get a table first, then the details of every run that failed.
+    """
     if len(runs) == 1:
-        return format_run_markdown(*runs[0], language)
+        return render_markdown(_build_run_blocks(*runs[0], language))
     return render_markdown(_build_overview_blocks(runs, language)) + "\n"
 
 
 def describe_differences(names: Iterable[str]) -> str:
     """Describe the differences that a summary lists in `differs.what`."""
-    return ", ".join(DIFFERENCES.get(name, name) for name in names)
+    return join_with_and([DIFFERENCES.get(name, name) for name in names])
 
 
 def describe_run_mode(live: PlayedLive | None) -> str:
@@ -131,6 +136,18 @@ def format_verdict(summary: Summary) -> str:
     return VERDICT_LABELS[summary.verdict]
 
 
+def list_failed_checks(summary: Summary) -> list[Judged]:
+    """List the required checks that do not hold."""
+    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
+    return [check for check in required_checks if check.verdict == "does-not-hold"]
+
+
+def describe_unmet_check(check: Judged, language: Language = ENGLISH) -> str:
+    """Name a check that failed or was not tested, and say what it observed."""
+    key = "does-not-hold" if check.verdict == "does-not-hold" else "not-tested"
+    return Section("summaries")(key, check=check.id, observed=check.observed).text(language)
+
+
 def describe_failed_checks(summary: Summary, language: Language = ENGLISH) -> str:
     """Say that the run failed, ahead of an answer that could be taken for a pass.
 
@@ -138,8 +155,7 @@ def describe_failed_checks(summary: Summary, language: Language = ENGLISH) -> st
     """
     if summary.answer is None or summary.has_failed:
         return ""
-    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
-    failed_count = sum(check.verdict == "does-not-hold" for check in required_checks)
+    failed_count = len(list_failed_checks(summary))
     return Section("verdict")("failed", count=failed_count).text(language) if failed_count else ""
 
 
@@ -236,13 +252,17 @@ def _count_holding_checks(summary: Summary) -> str:
     return english("one-optional", counts=text) if unmet_count == 1 else english("several-optional", counts=text)
 
 
-def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterator[Block]:
+def _build_run_blocks(summary: Summary, command: str, language: Language, command_note: str = "") -> Iterator[Block]:
     answer = summary.answer
     yield Heading(translate_text(summary.title, language), level=1)
     if failure := describe_failed_checks(summary, language):
         yield Paragraph(Strong(failure))
     if answer is not None:
-        yield from _format_answers(answer, language)
+        layout = lay_out_answer(answer)
+        if layout.failure_texts:
+            yield Paragraph(Strong(join_sentences(layout.failure_texts, language)))
+        yield BulletList([describe_unmet_check(check, language) for check in list_failed_checks(summary)])
+        yield from _format_answers(layout.questions, language)
         if summary.timeline is not None:
             yield from format_for_markdown(summary.timeline, language)
         yield from _format_grounds(answer, language)
@@ -256,7 +276,8 @@ def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterat
 
     origin = summary.made_from
     yield Heading("How to reproduce this run", level=2)
-    yield ShellCommand(format_command_for_summary(summary, file))
+    yield Paragraph(command_note)
+    yield ShellCommand(command)
     trace = [("trace ", Code(summary.trace_sha256))] if summary.trace_sha256 else []
     yield BulletList([f"ipchain {origin.ipchain}", *trace, ("scenario file ", Code(origin.scenario_sha256))])
 
@@ -285,14 +306,11 @@ def _build_tables(summary: Summary, language: Language) -> Iterator[Block]:
     yield from _build_titled_table("Metrics", ("Metric", "Values", "Samples", "Definition"), metric_rows)
 
 
-def _format_answers(answer: Answer, language: Language) -> Iterator[Block]:
-    """Format any failure of the register, then each question with its answer. Of several, each has its grounds too."""
-    layout = lay_out_answer(answer)
-    if layout.failure_texts:
-        yield Paragraph(Strong(join_sentences(layout.failure_texts, language)))
-    for question in layout.questions:
+def _format_answers(questions: Sequence[QuestionLayout], language: Language) -> Iterator[Block]:
+    """Format each question with its answer. Of several, each has its grounds too."""
+    for question in questions:
         yield Paragraph(Strong(join_sentences((question.question, *question.answer), language)))
-        if len(layout.questions) > 1:
+        if len(questions) > 1:
             yield from _format_reasons(question, language)
 
 
@@ -390,7 +408,7 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
         (
             summary.made_from.scenario,
             str(summary.made_from.seed),
-            "" if summary.answer is None else summary.answer.text(language),
+            _describe_outcome(summary, language),
             format_verdict(summary),
             describe_expectations(summary, language),
         )
@@ -398,7 +416,19 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
     ]
     yield Table(("Scenario", "Seed", "What happened", "Verdict", "Expectations"), rows)
 
-    for summary, file in runs:
+    for summary, command in runs:
         if summary.verdict not in ("holds", "nothing-to-judge") or summary.has_failed:
             title = f"{summary.made_from.scenario}, seed {summary.made_from.seed}"
-            yield Details(title, tuple(_build_run_blocks(summary, file, language)))
+            yield Details(title, tuple(_build_run_blocks(summary, command, language)))
+
+
+def _describe_outcome(summary: Summary, language: Language) -> str:
+    """Name the unmet required checks, after any failure of the ledger. If there are none, give the answer."""
+    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
+    unmet_checks = list_failed_checks(summary) or [check for check in required_checks if check.needs_attention]
+    if not unmet_checks:
+        return "" if summary.answer is None else summary.answer.text(language)
+
+    failure_texts = () if summary.answer is None else lay_out_answer(summary.answer).failure_texts
+    check_texts = "; ".join(describe_unmet_check(check, language) for check in unmet_checks)
+    return f"{join_sentences(failure_texts, language)} {check_texts}".lstrip()

@@ -86,9 +86,16 @@ def test_strict_fails_the_fork_as_the_hint_says(tmp_path, scenario):
 
 
 @pytest.mark.slow
-def test_the_job_summary_of_a_failed_run_begins_with_the_check(tmp_path):
-    build = Build(tmp_path, late=HEALTHY + "  - {id: quick, limit: {metric: time_to_final, stat: max, below: 1 ms}}\n")
-    assert build.job_summary.startswith("**quick does not hold: ")
+@pytest.mark.parametrize("seeds", ["1", "1-2"])
+def test_every_report_of_a_failed_run_names_the_check_before_any_answer(tmp_path, seeds):
+    scenario = HEALTHY + "  - {id: quick, limit: {metric: time_to_final, stat: max, below: 1 ms}}\n"
+    build = Build(tmp_path, "--seeds", seeds, late=scenario)
+
+    answer = build.junit.find(".//property[@name='answer']").get("value")
+    for element in ("failure", "system-out"):
+        assert build.junit.find(f".//{element}").text.startswith("quick does not hold: measured ")
+    assert "quick does not hold: measured " in build.job_summary.replace("\\", "").partition(answer)[0]
+    assert build.terminal.splitlines()[1].split()[:4] == ["NOT", "HELD", "quick", "measured"]
 
 
 @pytest.mark.slow
@@ -113,7 +120,7 @@ def test_a_stall_is_shown_without_a_hint_that_would_not_help(tmp_path):
         ((), {"fork": NO_EXPECTATION}, 3, "verdict", "No required check was tested."),
         ((), {"unchecked": HEALTHY.partition("expect:")[0] + "built_in: off\n"}, 3, "verdict", "No required check"),
         (("--fail-fast",), {"broken": BROKEN, "healthy": HEALTHY}, 1, "command", "Not started: 1 of 2 runs."),
-        ((), {"wrong": WRONG}, 2, "command", "duration"),
+        ((), {"wrong": WRONG}, 2, "command", "'20' has no unit"),
         (("--tag", "absent"), {"healthy": HEALTHY}, 5, "command", "The command did not finish"),
     ],
 )
@@ -156,3 +163,28 @@ def test_expecting_another_violation_does_not_excuse_a_fork():
     ]
     assert [alert.message[:5] for alert in warn_of_unexpected_failure("split", "holds", checks)] == ["SPLIT"]
     assert list(warn_of_unexpected_failure("broken", "holds", checks[:1])) == []
+
+
+@pytest.mark.slow
+def test_the_reports_have_the_command_that_the_terminal_prints(tmp_path):
+    (tmp_path / "scenarios").mkdir()
+    write(tmp_path / "scenarios", broken=BROKEN)
+    build = Build(tmp_path, "scenarios", "--seed", "3", "--allow-large")
+
+    command = "ipchain run scenarios/broken.ipchain.yaml --seed 3 --allow-large"
+    for report in (build.terminal, build.markdown, build.junit.find(".//failure").text):
+        assert command in report
+    for stored_file in ("summary.md", "junit.xml"):
+        stored_text = (tmp_path / "runs/broken-3" / stored_file).read_text(encoding="utf-8")
+        assert "in the folder that contains broken.ipchain.yaml" in stored_text
+
+
+@pytest.mark.slow
+def test_a_scenario_error_keeps_its_lines_in_a_code_block_that_its_text_cannot_close(tmp_path):
+    build = Build(tmp_path, typo=HEALTHY + "  - {always: same-ledger, withn: 6 s}  # ````\n")
+
+    _, source_line, caret_line, *_ = build.junit.find(".//error").text.splitlines()
+    assert caret_line.index("^^^^^") == source_line.index("withn")
+    assert f"\n`````text\n{source_line}\n{caret_line}\n" in build.markdown
+    assert build.markdown.endswith("\n`````\n")
+    assert "E202" in build.messages("command")[0]

@@ -1,9 +1,19 @@
+from fractions import Fraction
+
 from results import EVERY_KIND, NASTY, check, summary
 from wording import wording
 
-from ipchain.report.markdown import EARLY_END_MESSAGES, describe_check_counts, format_run_markdown, format_runs_markdown
+from ipchain.report.markdown import (
+    EARLY_END_MESSAGES,
+    describe_check_counts,
+    describe_differences,
+    format_run_markdown,
+    format_runs_markdown,
+)
 from ipchain.report.summary import FaultStruck, StepTaken
+from ipchain.sentences.amounts import format_metric_value
 from ipchain.sentences.models import describe_model_caution
+from ipchain.sentences.moments import format_terminal_metric
 from ipchain.sentences.reasons import REGISTER_REASONS
 
 
@@ -44,7 +54,7 @@ def test_several_runs_are_a_table_and_only_failing_ones_unfold():
     text = format_runs_markdown([(kept, "a"), (summary(), "b")])
     assert "1 of 2 runs hold." in text
     assert text.count("<details>") == 1
-    assert format_runs_markdown([(kept, "a")]) == format_run_markdown(kept, "a")
+    assert format_runs_markdown([(kept, "ipchain run a --seed 7")]) == format_run_markdown(kept, "a")
 
 
 def test_without_expectations_the_guarantees_are_counted():
@@ -97,3 +107,16 @@ def test_faults_are_told_with_the_moments_of_the_run():
     assert "| crash | An office stops | EM, RU | 5:00 | the end |" in lines
     assert "| late | Nothing |  | never |  |" in lines
     assert "Planned faults" not in format_run_markdown(summary(faults=()), "x")
+
+
+def test_a_stored_command_says_where_to_run_it_unless_its_scenario_is_shipped():
+    assert wording("summaries.command-folder", file="a.yaml") in format_run_markdown(summary(), "a.yaml")
+    assert wording("summaries.command-folder", file="tour") not in format_run_markdown(summary(), "tour")
+
+
+def test_the_table_of_metrics_shows_a_time_with_the_digits_that_a_check_shows():
+    assert format_terminal_metric(9_531_700, "us") == format_metric_value(Fraction(9_531_700), "time") == "9.531 s"
+
+
+def test_several_differences_are_joined_as_in_a_sentence():
+    assert describe_differences(("scenario_sha256", "seeds")) == "the scenario file and the seeds"
