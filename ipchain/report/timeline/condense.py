@@ -21,7 +21,10 @@ _TOPICS: Final[dict[RowKind, str]] = {
     "outage": "faults",
     "recovery": "faults",
     "agreement": "faults",
+    "attack": "attacks",
+    "evidence": "attacks",
     "election": "elections",
+    "view-wait": "elections",
     "motion": "governance",
     "membership": "governance",
 }

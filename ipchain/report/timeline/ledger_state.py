@@ -7,6 +7,7 @@ from ipchain.metrics.leadership import Leadership, LeaderTenure
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.report.timeline.conditions import OfficeConditions
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS
+from ipchain.report.timeline.view_waits import ViewWaits
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.model import Scenario
 from ipchain.trace import (
@@ -18,6 +19,8 @@ from ipchain.trace import (
     OfficeResumed,
     OfficeStarted,
     Refounded,
+    RoundEntered,
+    VoteCast,
 )
 
 _STATE_OF_CONDITION: Final = {
@@ -45,7 +48,7 @@ class LedgerState:
     """What the events observed so far say about the offices of one ledger."""
 
     watches: Final[tuple[type[Event], ...]] = (
-        *OfficeConditions.watches, *Leadership.watches, BlockCommitted, LedgerShown,
+        *OfficeConditions.watches, *Leadership.watches, BlockCommitted, LedgerShown, VoteCast,
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario) -> None:
@@ -56,6 +59,7 @@ class LedgerState:
         """True once the lead has passed on because a turn was over."""
         self.has_changed_members = False
         """True once an office was admitted or expelled, or the ledger was refounded."""
+        self.view_waits = ViewWaits()
         self._byzantine = find_byzantine_offices(scenario)
         self._conditions = OfficeConditions(scenario)
         self._leaderships = {"": Leadership()}
@@ -93,6 +97,8 @@ class LedgerState:
             self._has_recovered = True
         if isinstance(event, DecisionEnacted) and event.kind in _MEMBER_CHANGES and not event.obstacle:
             self.has_changed_members = True
+        if isinstance(event, RoundEntered | Refounded):
+            self.view_waits.end_wait(event.office)
         if isinstance(event, Refounded):
             self.has_changed_members = True
             self._branches[event.office] = event.step
@@ -130,6 +136,24 @@ class LedgerState:
         has_caught_up = self._is_catching_up and len(reachable) > 1
         self._is_catching_up = False
         return reachable if has_caught_up else ()
+
+    def take_view_waits(self, commit: BlockCommitted) -> list[tuple[OfficeId, int]]:
+        """Return the connected honest offices that have left the view in which the leader committed this block.
+
+        Each comes with the view that it waits for, and is reported once per request.
+        """
+        if not self.view_waits or commit.office not in self.leaders:
+            return []
+        branch = self._branches[commit.office]
+        current_view = self._leaderships[branch].tenures[-1].round
+
+        waits = []
+        for office, view in self.view_waits.list_bypassed(current_view, commit.height):
+            is_honest_peer = office not in self._byzantine and self._branches[office] == branch
+            if is_honest_peer and self.find_state(office) == "follows":
+                self.view_waits.end_wait(office)
+                waits.append((office, view))
+        return waits
 
     def _observe_leadership(self, now: Micros, event: Event) -> LeaderTenure | None:
         leadership = self._leaderships[self._branches.get(getattr(event, "office", ""), "")]

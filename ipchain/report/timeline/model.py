@@ -9,9 +9,14 @@ from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.sentences.localized import LocalizedText
 
 RowKind = Literal[
-    "step", "request", "fault", "outage", "recovery", "agreement", "election", "motion", "membership", "fork", "end"
+    "step", "request", "fault", "outage", "recovery", "agreement", "election", "motion", "membership", "fork", "end",
+    "attack", "evidence", "view-wait",
 ]  # fmt: skip
-"""`request` is the submission of a step that had to wait. `outage` is a stop that no `fault` row announces."""
+"""`request` is the submission of a step that had to wait. `outage` is a stop that no `fault` row announces.
+
+`attack` is the first act under a Byzantine fault, and `evidence` the first proof against an office. `view-wait` is an
+office that has left a view in which the others continue.
+"""
 
 LEADS: Final = "*"
 FOLLOWS: Final = "o"

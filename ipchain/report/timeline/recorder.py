@@ -18,12 +18,14 @@ from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.sections.faults import Crash, Pause
+from ipchain.scenario.sections.faults import Byzantine, Crash, Pause
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
+    BlockCommitted,
     CalendarJumped,
+    Contradicted,
     DecisionEnacted,
     Event,
     FaultBegan,
@@ -36,7 +38,9 @@ from ipchain.trace import (
     Requested,
     SchemaUnread,
     StepDecided,
+    VoteCast,
 )
+from ipchain.trace.events import EvidenceHeld, Lied
 
 _FAILED_OUTCOMES: Final = ("refused", "invalid", "outdated")
 _CONSEQUENCES: Final = ("membership", "fork", "agreement")
@@ -73,9 +77,10 @@ class TimelineRecorder:
     `submissions` has one for each step that was submitted; it belongs in a timeline only if the step had to wait.
     """
 
-    watches: Final[tuple[type[Event], ...]] = tuple(
-        dict.fromkeys((*LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread))
-    )
+    watches: Final[tuple[type[Event], ...]] = tuple(dict.fromkeys((
+        *LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread,
+        Lied, Contradicted, EvidenceHeld,
+    )))  # fmt: skip
 
     def __init__(self, scenario: Scenario, names: RunNames | None = None) -> None:
         self.scenario = scenario
@@ -102,6 +107,10 @@ class TimelineRecorder:
         """Apply one event. With several ledgers, `ledger` is empty for an event of the trace between them."""
         if type(event) is Requested and not event.step:
             return
+        if type(event) is VoteCast and ledger in self.ledgers:
+            # Votes are the most frequent events, and make no row of their own.
+            self.ledgers[ledger].view_waits.observe_vote(event)
+            return
         if now > self._now:
             self.flush()
             self._now = now
@@ -121,9 +130,15 @@ class TimelineRecorder:
                 self._note_office(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
                 self._note_decision(event, ledger)
+            case Lied():
+                self._note_attack(event, ledger)
+            case Contradicted() | EvidenceHeld() if event.office not in self._byzantine:
+                self._note_evidence(event, ledger)
 
         if ledger in self.ledgers and (reign := self.ledgers[ledger].observe(now, event)):
             self._note_election(reign, ledger)
+        if ledger in self.ledgers and type(event) is BlockCommitted:
+            self._note_view_waits(event, ledger)
 
     def add(self, now: Micros, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
         """Add a timeline event that no single trace event reports. It must not be earlier than the last trace event."""
@@ -217,6 +232,27 @@ class TimelineRecorder:
             return
         clause = wording.describe_fault_end(fault, targets, len(self.scenario.offices), self.names)
         self._note("recovery", clause, subject=fault_id)
+
+    def _note_attack(self, event: Lied, ledger: str) -> None:
+        """Report the first message that each Byzantine fault affects."""
+        if not event.kind:  # a second instance of the office has started, but has sent nothing yet
+            return
+        for fault_id, targets in self._active_targets.items():
+            details = self._faults[fault_id].what
+            is_cause = isinstance(details, Byzantine) and event.office in targets and event.how in details.behaviours
+            if is_cause and self._is_first_report("attack", fault_id, event.office):
+                clause = self.prefix_ledger_name(ledger, wording.describe_attack(event, self.names))
+                self._note("attack", clause, "doubt", fault_id)
+
+    def _note_evidence(self, event: Contradicted | EvidenceHeld, ledger: str) -> None:
+        if self._is_first_report("evidence", event.against):
+            clause = wording.describe_evidence(event.office, event.against, self.names)
+            self._note("evidence", self.prefix_ledger_name(ledger, clause), "doubt")
+
+    def _note_view_waits(self, commit: BlockCommitted, ledger: str) -> None:
+        for office, view in self.ledgers[ledger].take_view_waits(commit):
+            clause = wording.describe_view_wait(office, view, self.names)
+            self._note("view-wait", self.prefix_ledger_name(ledger, clause), "doubt")
 
     def _note_office(self, event: OfficeStopped | OfficeHalted | OfficeStarted | OfficeResumed | SchemaUnread) -> None:
         office = self.names.office(event.office)

@@ -31,8 +31,10 @@ from ipchain.scenario.sections.steps import Propose
 from ipchain.sentences.clauses import as_clause, join_clauses, make_literal_clause
 from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.trace import DecisionEnacted, MotionDecided
+from ipchain.trace.events import Lied
 
 say: Final = Section("timeline")
+_consensus_clause: Final = Section("timeline-consensus")
 
 _PROTOCOL_NAMES: Final = {"raft": "Raft", "pbft": "PBFT", "hotstuff": "HotStuff", "tendermint": "Tendermint"}
 _MAX_NAMED_OFFICES: Final = 5
@@ -131,6 +133,30 @@ def describe_fault_end(fault: Fault, targets: tuple[OfficeId, ...], all_offices:
         return say(f"end-broker-{details.state}")
     offices = say("all-offices") if len(targets) == all_offices > 1 else names.offices(targets)
     return say(f"end-{fault.kind}", offices=offices)
+
+
+def describe_attack(attack: Lied, names: RunNames) -> Sentence:
+    """Say what a Byzantine office did, and to which message. A message without receivers is one that it received."""
+    receivers = tuple(dict.fromkeys(attack.to))
+    if not receivers:
+        message = _consensus_clause("incoming-message", kind=attack.kind)
+    elif len(receivers) > _MAX_NAMED_OFFICES:
+        message = _consensus_clause("outgoing-message", kind=attack.kind, offices=say("offices", count=len(receivers)))
+    else:
+        message = _consensus_clause("outgoing-message", kind=attack.kind, offices=names.offices(receivers))
+    behaviour = BEHAVIOURS.get(attack.how, attack.how)
+    return _consensus_clause("attack", office=names.office(attack.office), behaviour=behaviour, message=message)
+
+
+def describe_evidence(holder: OfficeId, accused: OfficeId, names: RunNames) -> Sentence:
+    """Say that an office holds two conflicting messages that another one signed."""
+    return _consensus_clause("evidence", office=names.office(holder), accused=names.office(accused))
+
+
+def describe_view_wait(office: OfficeId, view: int, names: RunNames) -> Sentence:
+    """Say that an office no longer votes, because it waits for a view that the others have not asked for."""
+    awaited_view = _consensus_clause("view", round=view) if view < EPOCH_STRIDE else _consensus_clause("later-view")
+    return _consensus_clause("view-wait", office=names.office(office), view=awaited_view)
 
 
 def describe_decision(decision: MotionDecided, scenario: Scenario, names: RunNames) -> Sentence:
