@@ -21,7 +21,8 @@ from ipchain.report.timeline import condense, conditions, ledger_state, recorder
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, CrashBoundary
 from ipchain.search.fuzz.campaign import LEDGERS_TARGET, schedule_of
-from ipchain.trace import LeaderChosen
+from ipchain.trace import Contradicted, LeaderChosen, VoteCast
+from ipchain.trace.events import EvidenceHeld, Lied
 
 SALE = """\
 ipchain: 1
@@ -232,6 +233,58 @@ def test_a_fork_has_a_row_and_the_end_says_that_the_copies_differ():
     rows = rows_of(story)
     assert [states for kind, states, _ in rows if kind == "fork"] == ["!* o o"]
     assert rows[-1][2] == "The run ends; the copies differ."
+
+
+EQUIVOCATION = "{at: 0 s, byzantine: {office: QM, behaviour: equivocate}}"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("model", ["pbft", "tendermint"])
+def test_an_equivocation_and_its_detection_have_one_row_each(model):
+    result = result_of(filings(4, f"{{model: {model}, first_leader: QM}}", EQUIVOCATION))
+    acts = result.trace.only(Lied)
+    accusations = result.trace.only(Contradicted, EvidenceHeld)
+    proofs = [(at_us, event) for at_us, event in accusations if event.office != "QM"]
+    attack, evidence = (row for row in timeline_of(result).rows if row.kind in ("attack", "evidence"))
+
+    assert len(acts) > 1 < len(proofs)
+    assert (attack.kind, attack.at_us) == ("attack", acts[0][0])
+    assert f"({acts[0][1].kind} message to Office {acts[0][1].to[0]}" in attack.text.en
+    assert (evidence.kind, evidence.at_us) == ("evidence", proofs[0][0])
+    assert evidence.text.en.startswith(f"Office {proofs[0][1].office} detects equivocation")
+    assert find_disagreements(result) == []
+
+
+@pytest.mark.slow
+def test_each_byzantine_fault_has_its_first_act_and_silence_leaves_no_evidence():
+    faults = (
+        "{id: first, at: 1 s, for: 1 s, byzantine: {office: QP, behaviour: silent}}, "
+        "{id: second, at: 3 s, for: 1 s, byzantine: {office: QP, behaviour: silent}}"
+    )
+    rows = timeline_of(result_of(filings(4, "pbft", faults))).rows
+    assert [row.subject for row in rows if row.kind in ("attack", "evidence")] == ["first", "second"]
+
+
+@pytest.mark.slow
+def test_a_replica_that_left_its_view_alone_has_a_row_and_casts_no_further_vote():
+    story = SALE.replace("for: 10 s, crash: leader", "for: 8 s, partition: {isolate: GB}")
+    result = result_of(story)
+    (wait,) = (row for row in timeline_of(result).rows if row.kind == "view-wait")
+    later_voters = {vote.office for at_us, vote in result.trace.only(VoteCast) if at_us > wait.at_us}
+
+    assert wait.text.en.startswith("UKIPO asked for a view change")
+    assert "until view 1 begins" in wait.text.en
+    assert later_voters == {"EM", "JP", "US"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("consensus", "faults"), [("{model: pbft, rotate_after: 2}", ""), ("pbft", "{at: 1 s, crash: leader}")]
+)
+def test_nobody_is_said_to_wait_in_an_ordinary_view_change(consensus, faults):
+    story = filings(4, consensus, faults)
+    assert len(result_of(story).trace.only(LeaderChosen)) > 1
+    assert "view-wait" not in [kind for kind, _, _ in rows_of(story)]
 
 
 def test_a_shortened_timeline_keeps_each_topic_and_counts_the_rest():
