@@ -107,9 +107,10 @@ def render_framed_page(
         return section, html.render(SectionFinding(finding)), html.render(*body)
 
     rendered_sections = [render_section(section, blocks) for section, blocks in non_empty_sections]
+    header = render_template("header.html.j2", words, authors_language, top=top)
     if with_glossary:
         bodies = [body for _, _, body in rendered_sections]
-        plain_text = re.sub(r"<[^>]*>", " ", " ".join((first, *bodies)))
+        plain_text = re.sub(r"<[^>]*>", " ", " ".join((header, first, *bodies)))
         blocks: list[Block] = [
             SectionFinding(words.say("glossary.lead")),
             glossary.build_glossary(plain_text, words.language, concerns_voting=concerns_voting),
@@ -125,6 +126,7 @@ def render_framed_page(
         authors_language,
         language=get_language_tag(words.language),
         top=top,
+        header=header,
         first=first,
         sections=rendered_sections,
         made_by=made_by,

@@ -11,8 +11,6 @@ from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.glossary import load_glossary
 
 _CODE_SPAN: Final = re.compile(r"`([^`]*)`")
-_WORD_START: Final = re.compile(r"(?<![\w-])")
-_WORD_END: Final = re.compile(r"(?:s|es)?(?![\w-])")
 
 
 def build_glossary(text: str, language: Language, *, concerns_voting: bool = True) -> DescriptionList:
@@ -22,34 +20,31 @@ def build_glossary(text: str, language: Language, *, concerns_voting: bool = Tru
     `concerns_voting`. A word such as "decision" then has its everyday sense.
     """
     meanings_by_term = _load_meanings(language, concerns_voting=concerns_voting)
-    folded_text = text.casefold()
-    if get_template(language, "language", "space"):
-        used_terms = {term for term in meanings_by_term if _has_word(folded_text, term)}
-    else:
-        used_terms = _find_unspaced_terms(folded_text, (row.term for row in load_glossary(language)))
+    has_spaces = bool(get_template(language, "language", "space"))
+    used_terms = _find_terms(text, (row.term for row in load_glossary(language)), has_spaces=has_spaces)
     rows = [(term, *meanings) for term, meanings in meanings_by_term.items() if term in used_terms]
     return DescriptionList(rows, "glossary")
 
 
-def _find_unspaced_terms(folded_text: str, terms: Iterable[str]) -> set[str]:
-    """Find the terms in a text without spaces between words. A term inside a longer one does not count."""
+def _find_terms(text: str, terms: Iterable[str], *, has_spaces: bool) -> set[str]:
+    """Find the terms that occur in the text. A term inside a longer one does not count."""
+    remaining_text = text.casefold()
     used_terms = set()
-    for term in sorted(terms, key=len, reverse=True):
-        if term.casefold() in folded_text:
+    for term in sorted(dict.fromkeys(terms), key=len, reverse=True):
+        folded_term = term.casefold()
+        if folded_term not in remaining_text:
+            continue
+        remaining_text, count = re.subn(_build_pattern(folded_term, has_spaces=has_spaces), "|", remaining_text)
+        if count:
             used_terms.add(term)
-            folded_text = folded_text.replace(term.casefold(), " ")
     return used_terms
 
 
-def _has_word(folded_text: str, term: str) -> bool:
-    """Return whether the term, or its plural, occurs in the text as a whole word."""
-    folded_term = term.casefold()
-    start = folded_text.find(folded_term)
-    while start >= 0:
-        if _WORD_START.match(folded_text, start) and _WORD_END.match(folded_text, start + len(folded_term)):
-            return True
-        start = folded_text.find(folded_term, start + 1)
-    return False
+def _build_pattern(term: str, *, has_spaces: bool) -> str:
+    """Build the pattern of a term. In a language with spaces, it matches only whole words, and their plurals."""
+    literal = re.escape(term)
+    # The search is much faster if the pattern begins with the literal, so the word's start is checked afterwards.
+    return rf"{literal}(?<![\w-]{literal})(?:s|es)?(?![\w-])" if has_spaces else literal
 
 
 @cache
