@@ -145,5 +145,69 @@ def test_the_glossary_omits_meanings_that_the_report_cannot_intend():
     assert [row[0] for row in build_glossary("决定", "zh").rows] == ["决定"]
 
 
+def test_an_english_term_inside_a_longer_one_is_not_listed():
+    assert [row[0] for row in build_glossary("The date of receipt counts.", "en").rows] == ["date of receipt"]
+    assert [row[0] for row in build_glossary("A date of receipt; receipts.", "en").rows] == [
+        "date of receipt",
+        "receipt",
+    ]
+
+
+def test_the_glossary_has_the_terms_that_only_the_header_uses():
+    what_if = "ask: {owner: luna, but_for: [dated_by=receipt]}\ndated_by: order\n"
+    data = run_with(RECORDED_DURING_OUTAGE + what_if)
+    assert "date of receipt" in render_run_page(data, "en").decode().partition("</header>")[0]
+    assert "date of receipt" in texts(section_of(data, "glossary"), ".//dt")
+
+
+CHALLENGED = """\
+ipchain: 1
+title: LUNA
+offices: [EM]
+consensus: hub
+parties: [Ann, Bob]
+steps:
+  - {at: 2026-01-05, register: {right: luna, kind: trade-mark, nice_classes: [9, 25], at_office: EM, owner: Ann}}
+"""
+NON_USE = "  - {at: 2033-01-05, challenge: {right: luna, at_office: EM, by: Bob, ground: non-use}}\n"
+OPPOSITION = "  - {at: 2026-03-05, oppose: {right: luna, at_office: EM, by: Bob, grounds: earlier mark}}\n"
+SURRENDER = "  - surrender: {right: luna, at_office: EM}\n"
+
+
+def decision(upheld, part=""):
+    return f"  - decide: {{right: luna, at_office: EM, upheld: {upheld}{part}}}\n"
+
+
+@pytest.mark.parametrize(
+    ("steps", "outcomes"),
+    [
+        (NON_USE, ["pending"]),
+        (NON_USE + decision("yes"), ["upheld"]),
+        (NON_USE + decision("yes", ", part_of: [9]"), ["partly-upheld"]),
+        (OPPOSITION + decision("no"), ["dismissed"]),
+        (OPPOSITION + SURRENDER, ["moot"]),
+        (NON_USE + SURRENDER, ["pending", "pending"]),
+        (NON_USE + SURRENDER + decision("no"), ["dismissed", "stay-ended"]),
+        (NON_USE + SURRENDER + decision("yes"), ["upheld", "moot"]),
+    ],
+    ids=lambda value: "+".join(value) if isinstance(value, list) else "",
+)
+def test_a_request_that_a_later_step_decided_shows_its_final_outcome(steps, outcomes):
+    data = collect_run_data(run(scenario_of(CHALLENGED + steps)))
+    page = render_run_page(data, "en").decode()
+    is_undecided = "pending" in outcomes
+
+    assert [step.final_outcome for step in data.story.steps if step.outcome == "pending"] == outcomes
+    assert all(wording(f"story.{outcome}") in page for outcome in outcomes)
+    assert (wording("story.pending") in page) == is_undecided
+    assert ("incomplete or undecided" in page) == is_undecided
+
+
+def test_a_correction_that_a_second_office_confirmed_is_decided():
+    page = ipchain.run("one-identity").report().html
+    assert page.count(wording("story.seconded")) >= 2
+    assert wording("story.pending") not in page
+
+
 def test_a_chinese_term_inside_a_longer_one_is_not_listed():
     assert [row[0] for row in build_glossary("被许可人", "zh").rows] == ["被许可人"]

@@ -10,6 +10,7 @@ from ipchain.answers.circumstances import describe_fault_period
 from ipchain.answers.rewrites import find_missing_certified_block
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
+from ipchain.report.data.later_outcomes import LaterOutcome, find_later_outcomes
 from ipchain.report.summary import Summary
 from ipchain.rights.certificates import OUTDATED_REASONS
 from ipchain.scenario.model import Scenario
@@ -36,6 +37,12 @@ class StepData(Struct, frozen=True, kw_only=True):
     reason: str
     reason_said: LocalizedText | None
     by_office: tuple[tuple[str, str], ...]
+    later_outcome: Annotated[LaterOutcome, Meta(description="what became of a pending step; empty: it waits")] = ""
+
+    @property
+    def final_outcome(self) -> str:
+        """The outcome at the end of the run."""
+        return self.later_outcome or self.outcome
 
 
 class FaultData(Struct, frozen=True, kw_only=True):
@@ -106,6 +113,7 @@ def localize_reason(code: str, verb: str = "") -> LocalizedText | None:
 
 def _list_steps(run: RunFacts) -> Iterator[StepData]:
     right_by_step = map_steps_to_rights(run.scenario)
+    later_outcomes = find_later_outcomes(run)
     for step in run.scenario.steps:
         result = run.step_results[step.id]
         yield StepData(
@@ -121,6 +129,7 @@ def _list_steps(run: RunFacts) -> Iterator[StepData]:
             reason=result.reason,
             reason_said=localize_reason(result.reason, step.verb),
             by_office=result.by_office,
+            later_outcome=later_outcomes.get(step.id, ""),
         )
 
 

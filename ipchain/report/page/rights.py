@@ -1,6 +1,6 @@
 """The report's section on rights: for each right, its state at the end of the run and a table of its ledger entries."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from msgspec.structs import replace
@@ -35,6 +35,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks, or none if no step names a right."""
     rights = run.rights
     unverified_refusals = find_unverified_refusals(run.answer)
+    later_outcomes = {step.id: step.later_outcome for step in run.story.steps if step.later_outcome}
     if not rights.lives:
         return
     yield SectionFinding(_summarise_owners(rights.lives, rights.left_out, say))
@@ -49,7 +50,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         if right.items:
             yield BulletList(right.items)
         if right.entries or right.waiting:  # a division may have no entry of its own
-            yield _build_history_table(right, anchor, title, unverified_refusals, say)
+            yield _build_history_table(right, anchor, title, unverified_refusals, later_outcomes, say)
         if right.left_out:
             yield Paragraph(say("left-out", count=right.left_out), "note")
 
@@ -94,7 +95,12 @@ def _list_facts(right: Life, say: SectionLocalizer) -> Iterator[tuple[str, str]]
 
 
 def _build_history_table(
-    right: Life, anchor: str, title: str, unverified_refusals: frozenset[str], say: SectionLocalizer
+    right: Life,
+    anchor: str,
+    title: str,
+    unverified_refusals: frozenset[str],
+    later_outcomes: Mapping[str, str],
+    say: SectionLocalizer,
 ) -> Table:
     """Build a table of the right's entries, and of the requests that left no entry, in order of time."""
     events: list[Entered | StepWithoutEntry] = [*right.entries, *right.waiting]
@@ -103,11 +109,12 @@ def _build_history_table(
     rows = []
     row_attributes = []
     for event in events:
+        outcome = later_outcomes.get(event.step, event.outcome) if event.outcome == "pending" else event.outcome
         if isinstance(event, Entered):
-            rows.append(_build_entry_row(event, unverified_refusals, say))
+            rows.append(_build_entry_row(event, outcome, unverified_refusals, say))
         else:
             rows.append(_build_request_row(event, say))
-        _, tone = classify_outcome(event.outcome)
+        _, tone = classify_outcome(outcome)
         row_attributes.append({"class": f"row-{tone}"})
 
     head = [say(f"head-{column}") for column in _HISTORY_COLUMNS]
@@ -121,7 +128,9 @@ def _rank_by_time(event: Entered | StepWithoutEntry) -> tuple[int, ...]:
     return event.decided_us or event.due_us or 0, 1
 
 
-def _build_entry_row(entry: Entered, unverified_refusals: frozenset[str], say: SectionLocalizer) -> Sequence[Content]:
+def _build_entry_row(
+    entry: Entered, outcome: str, unverified_refusals: frozenset[str], say: SectionLocalizer
+) -> Sequence[Content]:
     details = entry.details
     action = say.sentences(
         describe_action(entry.verb, details, say),
@@ -132,7 +141,7 @@ def _build_entry_row(entry: Entered, unverified_refusals: frozenset[str], say: S
         action = say("attempt", did=action)
     grounds = (say("grounds"), " ", _translate_grounds(details.grounds, say)) if details.grounds else ""
 
-    key, tone = classify_outcome(entry.outcome)
+    key, tone = classify_outcome(outcome)
     unverified_mark = say.doubt("unverified" if entry.step in unverified_refusals else "")
     legal_date = say.format_date(entry.legal_date) if entry.legal_date else ""
     return (

@@ -280,7 +280,7 @@ class SceneDescriber:
     def _describe_result(self, step: StepData) -> tuple[str, str]:
         """Return the tone and the text of a step's result. The text is empty if the step simply succeeded."""
         say = self._say
-        key, tone = classify_outcome(step.outcome)
+        key, tone = classify_outcome(step.final_outcome)
         if step.id in self._unverified_refusals:
             return tone, say("legal.with-doubt", fact=say(key))
 

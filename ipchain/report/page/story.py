@@ -32,6 +32,8 @@ OUTCOME_TONES: Final = {
     ),
     **dict.fromkeys(("pending", "partly", "lapsed", "repeated"), "wait"),
     **dict.fromkeys(("refused", "invalid", "outdated", "evidence", "rejected"), "stop"),
+    **dict.fromkeys(("upheld", "partly-upheld", "stay-ended", "seconded"), "good"),
+    **dict.fromkeys(("dismissed", "moot"), "stop"),
 }
 """The tone (colour) for each outcome of a step. A refusal is not a failure: the law may require it."""
 
@@ -83,12 +85,16 @@ def find_unverified_refusals(answer: Answer | None) -> frozenset[str]:
 
 def _summarise_requests(story: Story, say: SectionLocalizer) -> str:
     """Say how many steps succeeded, failed or stayed open, and how many requests the background load sent."""
-    tones = [classify_outcome(step.outcome)[1] for step in story.steps if step.verb != "jump"]
+    outcomes = [step.final_outcome for step in story.steps if step.verb != "jump"]
+    tones = [classify_outcome(outcome)[1] for outcome in outcomes]
+    moot_count = outcomes.count("moot")
     sentences = []
     if tones:
         sentences.append(say("went-through", count=tones.count("good"), total=len(tones)))
-    if "stop" in tones:
-        sentences.append(say("did-not", count=tones.count("stop")))
+    if failed_count := tones.count("stop") - moot_count:
+        sentences.append(say("did-not", count=failed_count))
+    if moot_count:
+        sentences.append(say("became-moot", count=moot_count))
     if "wait" in tones:
         sentences.append(say("unfinished", count=tones.count("wait")))
 
@@ -163,11 +169,12 @@ def _describe_result(
     step: StepData, answer_line: StepLine | None, say: SectionLocalizer, *, is_unverified: bool
 ) -> Content:
     """Show a step's outcome, and below it the reason, the answer's remark, and what individual offices answered."""
-    key, tone = classify_outcome(step.outcome)
+    key, tone = classify_outcome(step.final_outcome)
     outcome = say(key)
     if step.due_us is None:
         outcome = say("never-due")
-    elif step.decided_us is not None and step.decided_us > step.due_us:
+    elif step.decided_us is not None and step.decided_us > step.due_us and not step.later_outcome:
+        # The latency is that of the ledger's entry, and says nothing about a later decision.
         outcome = say("after", result=outcome, length=say.length(say.clock.measure(step.due_us, step.decided_us)))
 
     notes: list[Content] = [step.reason_said]

@@ -1,0 +1,79 @@
+"""Finds what became of the requests that the ledger accepted as pending, and that a later step decided."""
+
+from collections.abc import Iterator
+from typing import Final, Literal
+
+from ipchain.answers.rights import has_ended
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.rights.lifecycle import State
+from ipchain.scenario.sections.identities import Correction
+from ipchain.scenario.sections.steps import Step
+
+LaterOutcome = Literal["", "upheld", "partly-upheld", "dismissed", "moot", "stay-ended", "seconded"]
+"""A request is `moot` if what it concerned ended first. `seconded`: a second office confirmed a merge or split."""
+
+_CHALLENGE_OUTCOMES: Final[dict[str, LaterOutcome]] = {
+    "upheld": "upheld",
+    "partly-upheld": "partly-upheld",
+    "dismissed": "dismissed",
+    "lapsed": "moot",
+}
+
+
+def find_later_outcomes(run: RunFacts) -> dict[str, LaterOutcome]:
+    """Map the id of each pending step to its outcome at the end of the run. It is empty if the step still waits."""
+    seconded_steps = set(_list_seconded_corrections(run))
+    outcomes: dict[str, LaterOutcome] = {}
+    for step in run.scenario.steps:
+        if run.step_results[step.id].outcome != "pending":
+            continue
+        if step.id in seconded_steps:
+            outcomes[step.id] = "seconded"
+        elif step.verb == "surrender":
+            outcomes[step.id] = _find_end_of_stay(run, step)
+        else:
+            outcomes[step.id] = _find_challenge_outcome(run, step)
+    return outcomes
+
+
+def _find_challenge_outcome(run: RunFacts, step: Step) -> LaterOutcome:
+    items = run.registered_items.get(step.right)
+    for _, reference, _, _, _, _, result, _, _ in items.challenges if items else ():
+        if reference == step.id:
+            return _CHALLENGE_OUTCOMES.get(result, "")
+    return ""
+
+
+def _find_end_of_stay(run: RunFacts, surrender: Step) -> LaterOutcome:
+    """Find the outcome of a surrender that waited for the decisions on challenges (EUTMR Art. 57(2))."""
+    right = run.legal_state.rights.get(surrender.right)
+    decisions = []
+    for challenge in right.items.challenges if right else ():
+        if challenge.office != surrender.office or challenge.surrendered is None:
+            continue
+        if challenge.decision is None or challenge.decision.hex() not in run.entries:
+            return ""
+        decisions.append(run.entries[challenge.decision.hex()])
+    if not decisions:
+        return ""
+
+    _, last_decision = max(decisions, key=lambda execution: execution[0])
+    has_ended_otherwise = (
+        has_ended(last_decision.status_after) and last_decision.status_after != State.SURRENDERED.value
+    )
+    return "moot" if has_ended_otherwise else "stay-ended"
+
+
+def _list_seconded_corrections(run: RunFacts) -> Iterator[str]:
+    """Yield the ids of the merges and splits of holders that a second office confirmed."""
+    corrections = [(step, step.act) for step in run.scenario.steps if isinstance(step.act, Correction)]
+    corrections.sort(key=lambda correction: run.step_results[correction[0].id].decided_us or 0)
+
+    waiting_steps: dict[tuple[str, frozenset[str]], str] = {}
+    for step, correction in corrections:
+        request = (step.verb, frozenset(correction.enrolments))
+        outcome = run.step_results[step.id].outcome
+        if outcome == "pending":
+            waiting_steps[request] = step.id
+        elif outcome == "final" and request in waiting_steps:
+            yield waiting_steps.pop(request)
