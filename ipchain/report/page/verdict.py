@@ -102,17 +102,9 @@ def build_answer_header(
 
 
 def add_check_warning(header: PageHeader, results: ChecksData, say: SectionLocalizer) -> PageHeader:
-    """Add a line on the checks, unless they hold and the ledger did not fail. Their own section has the details.
-
-    A failed run says so ahead of its answers, which could be taken for a pass.
-    """
+    """Add a line on the checks, unless they hold and the ledger did not fail. Their own section has the details."""
     if results.verdict == "holds" and not header.is_alarm:
         return header
-
-    required_checks = [check for check in (*results.expectations, *results.guarantees) if check.needed]
-    failed_count = _count_verdicts(required_checks, "does-not-hold")
-    if failed_count and not header.is_alarm:
-        header = replace(header, answer=(say("verdict.failed", count=failed_count), *header.answer))
     return replace(header, side_lines=[*header.side_lines, (say("verdict.expected"), summarise_checks(results, say))])
 
 
