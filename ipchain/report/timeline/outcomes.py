@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.answers.assumed import find_unmarked_clause, mark_as_assumed
-from ipchain.answers.legal_names import name_acts
 from ipchain.answers.refusals import describe_refusal_reason
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
@@ -65,15 +64,13 @@ def _get_clause(fact: object) -> Sentence:
 
 
 def _reword(run: RunFacts, step: Step, clause: Sentence) -> Sentence:
-    """Replace reason codes and step ids by words. The timeline's own template wins where it has the same key."""
+    """Replace reason codes by words. The timeline's own template wins where it has the same key."""
     facts: dict[str, object] = {}
     for name, fact in clause.arguments.items():
         if name == "code" or (name == "reason" and clause.key.startswith("crossed-due-")):
             office = _find_named_office(clause)
             codes = str(fact).split(", ")
             facts[name] = join_clauses(describe_refusal_reason(run, step, code, office) for code in codes)
-        elif name == "steps" and clause.key == "line-conflicts":
-            facts[name] = _name_conflicts(run, step)
         else:
             facts[name] = _reword_fact(run, step, fact)
     section = say if clause.key.startswith("line-") and clause.key in say else Section(clause.section)
@@ -92,7 +89,3 @@ def _reword_fact(run: RunFacts, step: Step, fact: object) -> object:
     if isinstance(fact, tuple):
         return tuple(_reword_fact(run, step, part) for part in fact)
     return fact
-
-
-def _name_conflicts(run: RunFacts, step: Step) -> Sentence:
-    return name_acts(run, (other for effect in run.legal_effects[step.id] for other in effect.conflicts))
