@@ -44,6 +44,7 @@ from ipchain.report.timeline.condense import condense_timeline
 from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal
 from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import question_clause
@@ -65,9 +66,6 @@ _SHORT_VERDICT_LABELS: Final[dict[RunVerdictName, str]] = {**VERDICT_LABELS, "do
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _TOPIC_WIDTH: Final = len("Interoperability")
 _MAX_TIMELINE_ROWS: Final = 20
-_LEGAL_QUESTION_KINDS: Final = frozenset(
-    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name"}
-)
 
 
 class PrintableRun(Struct, frozen=True):
@@ -356,7 +354,7 @@ def _states_law(summary: Summary) -> bool:
     """Return whether an answer, or a footnote of the timeline, rests on the law in the office files."""
     questions = summary.answer.questions if summary.answer else ()
     rows = summary.timeline.rows if summary.timeline else ()
-    return any(question.kind in _LEGAL_QUESTION_KINDS for question in questions) or any(row.notes for row in rows)
+    return any(question.kind in LEGAL_QUESTION_KINDS for question in questions) or any(row.notes for row in rows)
 
 
 def _format_notices(summary: Summary) -> Iterator[Block]:

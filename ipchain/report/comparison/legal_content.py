@@ -3,10 +3,9 @@
 from typing import Final
 
 from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 
-LEGAL_KINDS: Final = frozenset(
-    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name", "at_end", "deal"}
-)
+LEGAL_KINDS: Final = LEGAL_QUESTION_KINDS | {"at_end", "deal"}
 """The kinds of question and of expectation whose result follows from the law in the office files."""
 
 LEGAL_METRICS: Final = frozenset(

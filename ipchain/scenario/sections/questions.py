@@ -122,6 +122,11 @@ QUESTION_SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
 }
 """The names of the slots of each kind. A single value, as in `{owner: RIGHT}`, fills the first."""
 
+LEGAL_QUESTION_KINDS: Final = frozenset(
+    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name"}
+)
+"""The kinds of question whose answer follows from the law in the office files."""
+
 KINDS_FOR_MEMBER_STATES: Final = frozenset({"owner", "status", "ranks_from", "legal_effect"})
 """The kinds whose `at_office` may be a member state of a regional office, even if its own office takes no part."""
 
