@@ -138,6 +138,7 @@ class LedgersData(Struct, frozen=True, kw_only=True):
     story: Story | None = None
     picture: Picture | None = None
     first_sheet: FirstSheet | None = None
+    file: str = ""
 
 
 def encode_ledgers_data(data: LedgersData) -> bytes:
@@ -163,13 +164,15 @@ def collect_ledgers_data(
         len(scenario.steps) <= MAX_STEPS_DRAWN and len(faults) <= _MAX_FAULTS_DRAWN and len(titles) <= _MAX_TITLES_DRAWN
     )
 
+    file = PurePath(scenario.path).name
     assert summary.answer is not None
     data = LedgersData(
         schema="ipchain.ledgers/1",
         language=language,
         authors_language=scenario.language,
         summary=summary,
-        command=format_command_for_summary(summary, PurePath(scenario.path).name),
+        command=format_command_for_summary(summary, file),
+        file=file,
         lanes=tuple(_list_lanes(run)),
         marks=marks,
         arrows=arrows,

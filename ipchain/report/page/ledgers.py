@@ -239,5 +239,5 @@ def _build_ledger_blocks(data: LedgersData, ledger_page: str | None, say: Sectio
 
 def _build_reproduce_blocks(data: LedgersData, say: SectionLocalizer) -> Iterator[Block]:
     yield SectionFinding(say("again-finding", seed=str(data.summary.made_from.seed)))
-    yield from reproduce.build_command_blocks(data.command, say)
+    yield from reproduce.build_command_blocks(data.command, data.file, say)
     yield DescriptionList([(say("reproduce.trace"), Code(data.summary.trace_sha256, "hash"))], "rows")

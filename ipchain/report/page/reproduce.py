@@ -14,6 +14,7 @@ from ipchain.report.document.blocks import (
     ShellCommand,
 )
 from ipchain.report.page.writer import SectionLocalizer
+from ipchain.report.provenance import describe_command_folder
 
 
 def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
@@ -38,7 +39,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     )
 
     yield SectionFinding(say("lead-live" if head.live else "lead"))
-    yield from build_command_blocks(provenance.command, say)
+    yield from build_command_blocks(provenance.command, provenance.file, say)
     yield Heading(say("hashes"))
     yield DescriptionList([(name, Code(digest, "hash")) for name, digest in hashes], "rows")
     yield Heading(say("cite"))
@@ -47,7 +48,9 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     yield DescriptionList(files, "rows")
 
 
-def build_command_blocks(text: str, say: SectionLocalizer) -> Iterator[Block]:
-    """Yield the command that repeats the run, under its heading."""
+def build_command_blocks(command: str, file: str, say: SectionLocalizer) -> Iterator[Block]:
+    """Yield the command that repeats the run, under its heading, and where to run it."""
     yield Heading(say("reproduce.command"), "reproduce-command")
-    yield ShellCommand(text, "reproduce-command")
+    yield ShellCommand(command, "reproduce-command")
+    if note := describe_command_folder(file, say.language):
+        yield Paragraph(note, "note")
