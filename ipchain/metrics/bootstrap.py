@@ -30,7 +30,7 @@ Method = Literal["BCa", "percentile"]
 CONFIDENCE: Final = Fraction(95, 100)
 RESAMPLES: Final = 10_000
 MIN_BOOTSTRAP_RUNS: Final = 3
-"""With fewer runs the jackknife cannot estimate skewness, so no interval is given."""
+"""With fewer runs the jackknife cannot estimate skewness, so no confidence level gets an interval."""
 
 MAX_BOOTSTRAP_RUNS: Final = 65_536
 """Each run is picked by one 16-bit number of a random stream."""
@@ -101,13 +101,13 @@ def compute_estimate(
     """Estimate the statistic and its interval from one value per run. 0 < confidence < 1, resamples >= 1.
 
     `widened` corrects for small samples (`compute_percentile_levels`), so that thirty runs reach the nominal coverage
-    (docs/project/decisions.md, 10). There is no interval for fewer than three runs, for runs with equal values, or
-    for an estimate that the method cannot place among its resamples.
+    (docs/project/decisions.md, 10). There is no interval for too few runs (`count_runs_needed`), for runs with
+    equal values, or for an estimate that the method cannot place among its resamples.
     Raises InvariantViolation for more than 65,536 runs.
     """
     _check_arguments(len(values), confidence, resamples)
     integers, scale = scale_to_integers(values)
-    scores = score_resamples(integers, stream, statistic, resamples) if _can_resample(integers) else ()
+    scores = score_resamples(integers, stream, statistic, resamples) if _can_resample(integers, confidence) else ()
     return _build_estimate(integers, scale, statistic, scores, method, widened=widened, confidence=confidence)
 
 
@@ -131,12 +131,12 @@ def estimate_means(
         _check_arguments(size, confidence, resamples)
 
     scaled_samples = [scale_to_integers(values) for values in samples]
-    varying = [integers for integers, _ in scaled_samples if _can_resample(integers)]
+    varying = [integers for integers, _ in scaled_samples if _can_resample(integers, confidence)]
     score_lists = _resample_together(varying, stream, resamples) if varying else iter(())
 
     means = []
     for integers, scale in scaled_samples:
-        scores = next(score_lists) if _can_resample(integers) else ()
+        scores = next(score_lists) if _can_resample(integers, confidence) else ()
         means.append(_build_estimate(integers, scale, MEAN, scores, method, widened=widened, confidence=confidence))
     return tuple(means)
 
@@ -146,9 +146,19 @@ def _check_arguments(size: int, confidence: Fraction, resamples: int) -> None:
     invariant(resamples >= 1 and size <= MAX_BOOTSTRAP_RUNS, "can-resample", resamples=resamples, runs=size)
 
 
-def _can_resample(values: Sequence[int]) -> bool:
+def count_runs_needed(confidence: Fraction) -> int:
+    """Count the fewest runs that can give an interval at this confidence: six for 95 %, eight for 99 %.
+
+    A bootstrap interval never extends beyond the minimum and the maximum of the runs. Even for a symmetric
+    distribution, all of n runs lie on one side of the true value with probability 2 / 2**n.
+    """
+    min_power_of_two = ceil(2 / (1 - confidence))
+    return max(MIN_BOOTSTRAP_RUNS, (min_power_of_two - 1).bit_length())
+
+
+def _can_resample(values: Sequence[int], confidence: Fraction) -> bool:
     """Return whether there are enough runs for an interval, and their values differ."""
-    return len(values) >= MIN_BOOTSTRAP_RUNS and len(set(values)) > 1
+    return len(values) >= count_runs_needed(confidence) and len(set(values)) > 1
 
 
 def _build_estimate(
@@ -167,8 +177,8 @@ def _build_estimate(
         return Estimate(statistic.name, 0, None, NoAnswer(Why.TOO_FEW, 0))
     divisor = scale * size if statistic.is_scaled_by_size else scale
     value = Fraction(statistic.score(values), divisor)
-    if not _can_resample(values):
-        reason = Why.TOO_FEW if size < MIN_BOOTSTRAP_RUNS else Why.ALL_EQUAL
+    if not _can_resample(values, confidence):
+        reason = Why.TOO_FEW if size < count_runs_needed(confidence) else Why.ALL_EQUAL
         return Estimate(statistic.name, size, value, NoAnswer(reason, size))
 
     percentile_levels = compute_percentile_levels(confidence, size if widened else None)

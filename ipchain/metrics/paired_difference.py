@@ -18,7 +18,7 @@ from math import ceil
 from typing import Final
 
 from ipchain.errors import invariant
-from ipchain.metrics.bootstrap import CONFIDENCE, MEAN, RESAMPLES, Estimate, Method, compute_estimate
+from ipchain.metrics.bootstrap import CONFIDENCE, MEAN, RESAMPLES, Estimate, Method, compute_estimate, count_runs_needed
 from ipchain.metrics.statistics import NoAnswer, Number, Why, scale_to_integers, to_fractions
 from ipchain.random_streams import RandomStream
 
@@ -90,10 +90,9 @@ def build_comparison(
     and a few other values excludes zero although the test finds nothing.
     """
     nonzero_count = sum(value != 0 for value in paired.differences)
-    is_underpowered = nonzero_count > 0 and Fraction(2, 1 << nonzero_count) > 1 - confidence
+    is_underpowered = 0 < nonzero_count < count_runs_needed(confidence)
     if is_underpowered and not isinstance(difference.interval, NoAnswer):
-        reason = Why.TOO_FEW if nonzero_count == len(paired.differences) else Why.FEW_DIFFER
-        difference = replace(difference, interval=NoAnswer(reason, nonzero_count))
+        difference = replace(difference, interval=NoAnswer(Why.FEW_DIFFER, nonzero_count))
     return Comparison(paired, difference, run_sign_flip_test(paired.differences, stream))
 
 

@@ -158,7 +158,7 @@ def test_ranks_leave_out_as_many_resamples_below_as_above():
 @pytest.mark.slow
 @settings(max_examples=30, deadline=None)
 @given(
-    st.lists(st.integers(-100, 100), min_size=3, max_size=12).filter(lambda values: len(set(values)) > 1),
+    st.lists(st.integers(-100, 100), min_size=6, max_size=12).filter(lambda values: len(set(values)) > 1),
     st.sampled_from([MEAN, MEDIAN]),
     st.fractions(Fraction(1, 50), 50, max_denominator=50),
     st.integers(-20, 20),
@@ -236,7 +236,8 @@ def test_the_bits_of_an_interval_are_kept():
         ([4, 6], Why.TOO_FEW, 5),
         ([4, 4], Why.TOO_FEW, 4),
         ([4] * 30, Why.ALL_EQUAL, 4),
-        ([0.1] * 3, Why.ALL_EQUAL, Fraction(0.1)),
+        ([1, 2, 3, 4, 5], Why.TOO_FEW, 3),
+        ([0.1] * 6, Why.ALL_EQUAL, Fraction(0.1)),
     ],
 )
 def test_samples_without_an_interval_say_why(values, why, value):
@@ -246,9 +247,18 @@ def test_samples_without_an_interval_say_why(values, why, value):
     assert found.value == value
 
 
+@pytest.mark.parametrize(("per_cent", "runs"), [(50, 3), (90, 5), (95, 6), (99, 8)])
+def test_an_interval_needs_so_many_runs_that_their_range_reaches_its_confidence(per_cent, runs):
+    def find_interval(count):
+        return compute_estimate(range(count), dice(), confidence=Fraction(per_cent, 100), resamples=200).interval
+
+    assert find_interval(runs - 1) == NoAnswer(Why.TOO_FEW, runs - 1)
+    assert find_interval(runs).low < find_interval(runs).high
+
+
 def test_an_estimate_beyond_all_its_resamples_has_no_bca_interval():
     """With one resample, the estimate lies above it or below it."""
-    assert compute_estimate([1, 2, 4], dice(), resamples=1).interval == NoAnswer(Why.BEYOND_RESAMPLES, 3)
+    assert compute_estimate([1, 2, 4, 8, 16, 32], dice(), resamples=1).interval == NoAnswer(Why.BEYOND_RESAMPLES, 6)
 
 
 def test_a_confidence_that_skewness_does_not_allow_has_no_bca_interval():
@@ -301,8 +311,8 @@ def test_so_many_more_runs_do_bring_the_width_near_the_target():
 
 
 def test_nothing_is_relative_to_zero_or_to_an_interval_that_is_not_there():
-    assert compute_precision(compute_estimate([-1, 0, 1], dice())) == NoAnswer(Why.AROUND_ZERO, 3)
-    assert compute_precision(compute_estimate([2, 2, 2], dice())) == NoAnswer(Why.ALL_EQUAL, 3)
+    assert compute_precision(compute_estimate([-1, 0, 1] * 2, dice())) == NoAnswer(Why.AROUND_ZERO, 6)
+    assert compute_precision(compute_estimate([2] * 6, dice())) == NoAnswer(Why.ALL_EQUAL, 6)
 
 
 # ---- coverage -----------------------------------------------------------------------------------
@@ -355,6 +365,12 @@ def test_thirty_runs_cover_the_truth_in_95_of_a_hundred_experiments(shape):
 
     assert 0.935 <= found[False] <= 0.965
     assert 0.935 <= found[True] <= 0.965
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("shape", "min_coverage"), [("normal", 0.92), ("uniform", 0.92), ("exponential", 0.89)])
+def test_the_fewest_runs_that_get_an_interval_have_the_documented_coverage(shape, min_coverage):
+    assert min_coverage <= coverage(shape, 6)[True] <= 0.965
 
 
 @pytest.mark.slow

@@ -120,8 +120,10 @@ def table_of(name, data):
     return [dict(zip(table.headings, row, strict=True)) for row in table.rows]
 
 
+@pytest.mark.slow
 def test_intervals_and_tests_stand_in_a_fold():
-    figure, row = shown().summary.figures[1], table_of("figure-2", shown())[-1]
+    six_seeds = shown(seeds=(1, 2, 3, 4, 5, 6))
+    figure, row = six_seeds.summary.figures[1], table_of("figure-2", six_seeds)[-1]
     mean, change = figure.cells[-1].mean, figure.differences[-1]
     ends = [float(end) for end in re.findall(r"[\d.]+", row[wording("comparison.head-interval")])]
     assert ends == pytest.approx([mean.low, mean.high], rel=0.005)

@@ -169,7 +169,7 @@ compare:
 
 @pytest.mark.slow
 def test_the_first_section_of_summary_md_has_the_mean_and_interval_of_each_cell():
-    comparison = ipchain.compare(ipchain.load(AXES).with_seeds(range(1, 5)), jobs=1)
+    comparison = ipchain.compare(ipchain.load(AXES).with_seeds(range(1, 7)), jobs=1)
     lines = format_comparison_markdown(summarize_comparison(comparison._made), "").splitlines()
     first_heading = next(line for line in lines if line.startswith("## "))
     section = lines[lines.index(first_heading) :]
