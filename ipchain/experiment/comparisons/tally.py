@@ -25,8 +25,8 @@ class InCell:
     """The result of one check in one cell: its verdict, and the seeds grouped by what their runs found.
 
     The `skipped_seeds` were not run. In the `idle_seeds`, a built-in guarantee had nothing to check, which does not
-    count against it. `example` is the seed and finding of the first run that failed, or else of the first untested one;
-    None if there is neither.
+    count against it. `example` is the seed and finding of the first run that failed, or else of the first untested one,
+    or else, if no run passed, of the first idle one; otherwise None.
     """
 
     cell: str
@@ -201,6 +201,10 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
         verdict = "does-not-hold"
     elif seeds_by_group["untested"] or seeds_by_group["left_over"] or not seeds_by_group["held"]:
         verdict = "not-tested"
+
+    example = examples.get("broke") or examples.get("untested")
+    if example is None and not seeds_by_group["held"]:
+        example = examples.get("idle")
     return InCell(
         cell,
         verdict,
@@ -209,7 +213,7 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
         untested_seeds=tuple(seeds_by_group["untested"]),
         idle_seeds=tuple(seeds_by_group["idle"]),
         skipped_seeds=tuple(seeds_by_group["left_over"]),
-        example=examples.get("broke") or examples.get("untested"),
+        example=example,
     )
 
 

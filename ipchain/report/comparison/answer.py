@@ -22,7 +22,12 @@ from ipchain.report.comparison.contrasts import (
     find_differing_outcomes,
     find_seed_shortfall,
 )
-from ipchain.report.comparison.overview import build_answer_table, select_column_metrics
+from ipchain.report.comparison.overview import (
+    build_answer_table,
+    select_column_metrics,
+    select_listed_metrics,
+    select_measured_metrics,
+)
 from ipchain.report.comparison.questions import answer_question_over_runs
 from ipchain.report.comparison.summary import CellTold, CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
 from ipchain.report.comparison.variants import VariantNamer
@@ -114,10 +119,12 @@ def find_register_states(summary: ComparisonSummary) -> Mapping[str, RegisterSta
 
 
 def _list_table_metrics(summary: ComparisonSummary, contrasts: Sequence[VariantContrast]) -> list[FigureTold]:
-    """List the metrics that deserve a column, beginning with those that the headline names."""
+    """List the metrics that deserve a column: those in the headline, those that differ, and other listed ones."""
     _, main_shifts = _select_main_difference(summary, contrasts)
     named_metrics = [] if summary.questions else [shift.figure for shift in main_shifts]
-    return list({metric.name: metric for metric in (*named_metrics, *select_column_metrics(summary))}.values())
+    listed_metrics = select_measured_metrics(select_listed_metrics(summary))
+    metrics = (*named_metrics, *select_column_metrics(summary), *listed_metrics)
+    return list({metric.name: metric for metric in metrics}.values())
 
 
 def _select_main_difference(
@@ -150,6 +157,11 @@ def _select_main_difference(
 
 def _is_tentative(contrast: VariantContrast) -> bool:
     return not all(shift.is_significant for shift in contrast.shifts)
+
+
+def _has_partial_shift(contrast: VariantContrast, shifts: Iterable[MetricShift]) -> bool:
+    """Return whether one of these changes occurs in only some cells of the contrast."""
+    return any(len(shift.cells) < len(contrast.cells) for shift in shifts)
 
 
 def _merge_languages(sentences_by_language: Mapping[str, Sequence[str]]) -> tuple[LocalizedText, ...]:
@@ -292,6 +304,7 @@ class _AnswerWriter:
     def write_caveats(self) -> Iterator[str]:
         """Yield sentences on what these runs cannot show, other than that differences may be due to chance."""
         yield from self._describe_inconclusive_metrics()
+        yield from self._describe_unmeasured_metrics()
         yield from self._describe_opening_election()
         yield from self._describe_missed_faults()
         if self._broken_cells and self._contrasts:
@@ -353,6 +366,14 @@ class _AnswerWriter:
         if shortfall and shortfall.seeds > 1 and has_differences:
             min_p = f"{float(shortfall.min_p):.3f}"
             yield self._say("compared.too-few-seeds", seeds=shortfall.seeds, p=min_p, needed=shortfall.seeds_needed)
+
+    def _describe_unmeasured_metrics(self) -> Iterator[str]:
+        """Name the metrics that the author listed, and for which no run has a value."""
+        listed_metrics = select_listed_metrics(self._summary)
+        measured_metrics = select_measured_metrics(listed_metrics)
+        unmeasured_metrics = [metric for metric in listed_metrics if metric not in measured_metrics]
+        if unmeasured_metrics and self._summary.runs:
+            yield self._say("compared.unmeasured", figures=self._name_metrics(unmeasured_metrics))
 
     def _describe_opening_election(self) -> Iterator[str]:
         """Warn if requests waited for the first leader under some models, and a compared metric includes that wait."""
@@ -538,24 +559,34 @@ class _AnswerWriter:
     def _describe_main_difference(self) -> Iterator[str]:
         contrast, shifts = _select_main_difference(self._summary, self._contrasts)
         if contrast:
-            clauses = tuple(self._describe_shift(contrast, shift) for shift in shifts)
-            differences = format_argument(clauses, "also", self._words.language)
+            clauses = tuple(self._describe_shifts(contrast, shifts))
+            conjunction = "s" if _has_partial_shift(contrast, shifts) else "also"
+            differences = format_argument(clauses, conjunction, self._words.language)
             yield self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
 
     def _describe_contrast(self, contrast: VariantContrast) -> str:
         """Describe every metric that differs between two variants, and name those that are equal."""
-        clauses = [self._describe_shift(contrast, shift) for shift in contrast.shifts]
+        clauses = list(self._describe_shifts(contrast, contrast.shifts))
         if contrast.equal_metrics:
             clauses.append(self._say("compared.same", figures=self._name_metrics(contrast.equal_metrics)))
         differences = format_argument(tuple(clauses), "s", self._words.language) or self._say("compared.nothing-shown")
         return self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
 
-    def _describe_shift(self, contrast: VariantContrast, shift: MetricShift) -> str:
-        """Describe the change of one metric, and name its cells unless it occurs in all cells of the contrast."""
-        clause = self._describe_shift_size(shift)
-        if len(shift.cells) == len(contrast.cells):
-            return clause
-        return self._say("compared.only-under", what=clause, where=self._describe_cells(shift.cells, contrast.cells))
+    def _describe_shifts(self, contrast: VariantContrast, shifts: Sequence[MetricShift]) -> Iterator[str]:
+        """Yield a clause on the change of each metric.
+
+        If one change occurs in only some cells, every clause states its scope, so that no condition seems to be shared.
+        """
+        needs_scopes = _has_partial_shift(contrast, shifts)
+        for shift in shifts:
+            clause = self._describe_shift_size(shift)
+            if not needs_scopes:
+                yield clause
+            elif len(shift.cells) == len(contrast.cells):
+                yield self._say("compared.in-every-case", what=clause)
+            else:
+                where = self._describe_cells(shift.cells, contrast.cells)
+                yield self._say("compared.only-under", what=clause, where=where)
 
     def _describe_shift_size(self, shift: MetricShift) -> str:
         """Express a change in per cent, as a factor, or, where there is no ratio, by the values before and after."""

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ipchain.report.comparison.alerts import find_cell_alerts
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.comparison.wording import describe_check_result
+from ipchain.report.comparison.wording import explain_check_result
 from ipchain.report.github import format_annotation
 from ipchain.report.markdown import VERDICT_LABELS
 
@@ -20,7 +20,7 @@ def format_annotations(summary: ComparisonSummary, path: str) -> Iterator[str]:
         for cell_result in check.cells:
             if check.needed and cell_result.verdict != "holds" and not check.is_idle_in(cell_result):
                 title = f"{check.id}: {VERDICT_LABELS[cell_result.verdict].lower()}"
-                text = f"{cell_result.cell}: {describe_check_result(check, cell_result)} (required: {check.required})"
+                text = f"{cell_result.cell}: {explain_check_result(check, cell_result)} (required: {check.required})"
                 yield format_annotation("error", path, check.line, title, text)
 
     for cell, alerts in find_cell_alerts(summary).items():

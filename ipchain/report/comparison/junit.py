@@ -6,7 +6,7 @@ Each cell (one combination of variants) is a test suite. Each check, over all ru
 from ipchain.report.comparison.alerts import find_cell_alerts
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.summary import CheckInCell, CheckTold, ComparisonSummary
-from ipchain.report.comparison.wording import describe_check_result
+from ipchain.report.comparison.wording import describe_check_result, explain_check_result
 from ipchain.report.junit import JUnitCase, build_alert_case, build_suite_element, serialize_suites
 from ipchain.sentences.visible_text import escape_controls
 
@@ -50,6 +50,6 @@ def _build_test_case(check: CheckTold, cell_result: CheckInCell, file: str, repr
         line=check.line,
         verdict=cell_result.verdict,
         is_required=check.needed and not check.is_idle_in(cell_result),
-        observed=observed,
+        observed=explain_check_result(check, cell_result),
         why=(f"required: {check.required}", f"observed: {observed}", cell_result.example, f"reproduce: {reproduce}"),
     )

@@ -18,9 +18,9 @@ from ipchain.report.comparison.summary import (
     Spread,
 )
 from ipchain.report.comparison.wording import (
-    describe_check_result,
     describe_holm_families,
     describe_passing_cells,
+    explain_check_result,
     format_difference_row,
     format_estimate_row,
     format_interval,
@@ -146,9 +146,7 @@ def _build_check_table(summary: ComparisonSummary) -> Table:
         severity_note = "" if check.needed else " (should)"
         for cell_result in check.cells:
             verdict = f"{VERDICT_LABELS[cell_result.verdict]}{severity_note}"
-            rows.append(
-                (verdict, check.id, cell_result.cell, describe_check_result(check, cell_result), check.required)
-            )
+            rows.append((verdict, check.id, cell_result.cell, explain_check_result(check, cell_result), check.required))
     return Table(("Verdict", "Check", "Cell", "Observed", "Required"), rows)
 
 

@@ -30,9 +30,11 @@ from ipchain.report.comparison.summary import (
     ReplyInCell,
 )
 from ipchain.report.comparison.variants import VariantNamer
-from ipchain.report.comparison.wording import format_localized_amount, format_metric_title
+from ipchain.report.comparison.wording import format_localized_amount, format_metric_title, name_compared_metrics
 from ipchain.report.document.blocks import AmountBar, GridCell
 from ipchain.report.page.words import Localizer
+from ipchain.scenario.sections.comparison import DEFAULT_METRICS
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import format_argument
@@ -62,8 +64,10 @@ def build_answer_table(
     """Build the short table in every language. It takes the first `metrics` that fit. Return None if it is empty."""
     localizers = {language: Localizer(language) for language in LANGUAGES}
     variants = {language: VariantNamer(summary, words) for language, words in localizers.items()}
+    column_metrics = metrics[: _count_metric_columns(summary, registers)]
     columns = {
-        language: _build_short_columns(summary, registers, metrics, words) for language, words in localizers.items()
+        language: _build_short_columns(summary, registers, column_metrics, words)
+        for language, words in localizers.items()
     }
     if not summary.runs or not columns[ENGLISH]:
         return None
@@ -90,7 +94,8 @@ def build_answer_table(
     def write_note(language: Language) -> str:
         words = localizers[language]
         means_note = words.say("compared.means") if has_means else ""
-        return words.sentences(means_note, describe_pending_requests(summary, words))
+        omission_note = _describe_omitted_metrics(summary, registers, column_metrics, words)
+        return words.sentences(means_note, describe_pending_requests(summary, words), omission_note)
 
     note = in_every_language(write_note)
     return AnswerTable(
@@ -107,14 +112,35 @@ def _build_short_columns(
     metrics: Sequence[FigureTold],
     words: Localizer,
 ) -> list[GridColumn]:
-    answer_columns = list(build_answer_columns(summary, words))
-    status_columns = [*build_register_columns(summary, registers, words), *_build_verdict_columns(summary, words)]
+    return [
+        *build_answer_columns(summary, words),
+        *(build_metric_column(metric, summary, {}, words) for metric in metrics),
+        *build_register_columns(summary, registers, words),
+        *_build_verdict_columns(summary, words),
+    ]
 
-    free_count = _MAX_COLUMNS - len(answer_columns) - len(status_columns)
-    if not summary.questions:
-        free_count = max(free_count, _MAX_HEADLINE_METRICS)
-    metric_columns = [build_metric_column(metric, summary, {}, words) for metric in metrics[: max(0, free_count)]]
-    return [*answer_columns, *metric_columns, *status_columns]
+
+def _count_metric_columns(summary: ComparisonSummary, registers: Mapping[str, RegisterState]) -> int:
+    """Count the columns that the short table has left for metrics."""
+    other_columns = _build_short_columns(summary, registers, (), Localizer(ENGLISH))
+    min_count = 0 if summary.questions else _MAX_HEADLINE_METRICS
+    return max(min_count, _MAX_COLUMNS - len(other_columns))
+
+
+def _describe_omitted_metrics(
+    summary: ComparisonSummary,
+    registers: Mapping[str, RegisterState],
+    column_metrics: Sequence[FigureTold],
+    words: Localizer,
+) -> str:
+    """Name the measured metrics that the author listed and the short table omits, with the reason. Empty if none."""
+    listed_metrics = select_measured_metrics(select_listed_metrics(summary))
+    omitted_metrics = [metric for metric in listed_metrics if metric not in column_metrics]
+    if not omitted_metrics:
+        return ""
+    has_failed = any(register != "whole" for register in registers.values())
+    key = "compared.omitted-broken" if has_failed else "compared.omitted-no-room"
+    return words.say(key, figures=name_compared_metrics(omitted_metrics, words))
 
 
 # ---- failures -----------------------------------------------------------------------------------
@@ -213,16 +239,24 @@ def _build_numeric_fields(
 
 def select_unasked_metrics(summary: ComparisonSummary) -> list[FigureTold]:
     """Select the reported metrics that have no column as a question."""
+    return _drop_asked_metrics(select_reported_metrics(summary), summary)
+
+
+def select_listed_metrics(summary: ComparisonSummary) -> list[FigureTold]:
+    """Select the metrics that the author listed and that have no column as a question. The defaults do not count."""
+    default_metrics = [(name, ALL_METRICS[name].default_stat) for name in DEFAULT_METRICS]
+    if [(metric.metric, metric.stat) for metric in summary.figures] == default_metrics:
+        return []
+    return _drop_asked_metrics(summary.figures, summary)
+
+
+def _drop_asked_metrics(metrics: Sequence[FigureTold], summary: ComparisonSummary) -> list[FigureTold]:
     asked_metrics = {
         (question.slots["name"], find_asked_statistic(question))
         for question in summary.questions
         if asks_for_whole_metric(question)
     }
-    return [
-        metric
-        for metric in select_reported_metrics(summary)
-        if metric.except_hit_by or (metric.metric, metric.stat) not in asked_metrics
-    ]
+    return [metric for metric in metrics if metric.except_hit_by or (metric.metric, metric.stat) not in asked_metrics]
 
 
 def select_column_metrics(summary: ComparisonSummary) -> list[FigureTold]:

@@ -153,6 +153,14 @@ def format_comparison_conclusion(
     yield Paragraph(f"  Reproduce: {reproduce}        exit {exit_code}")
 
 
+def format_unmet_checks(summary: ComparisonSummary) -> Iterator[Block]:
+    """Yield the required checks that failed or were not tested, with the reasons. This is all that `--quiet` lists."""
+    for check in summary.checks:
+        results = [result for result in check.cells if _needs_attention(check, result)]
+        if check.needed and results and not _only_lacks_runs(check):
+            yield from _format_check(check, results)
+
+
 def format_register_warning(summary: ComparisonSummary) -> tuple[Block, ...]:
     """Return a last warning line if the register failed in some run, because the exit code may still be 0."""
     answer = build_comparison_answer(summary)

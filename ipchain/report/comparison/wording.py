@@ -10,6 +10,7 @@ from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.metrics.binomial import format_share_as_percent
+from ipchain.metrics.bootstrap import count_runs_needed
 from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
 from ipchain.names import HOUR, MINUTE, SECOND
 from ipchain.report.charts.formatting import format_rounded_amount
@@ -26,6 +27,7 @@ from ipchain.report.comparison.summary import (
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
+from ipchain.scenario.sections.comparison import Compared
 from ipchain.sentences.catalogue import ENGLISH, find_template
 from ipchain.sentences.sentence import Section, format_argument
 
@@ -91,8 +93,8 @@ def name_busiest_office_metric(metric: str, statistic: str, words: Localizer) ->
     return find_template(words.language, "word-busiest", metric) if statistic == "max" else None
 
 
-def name_compared_metric(metric: FigureTold, words: Localizer) -> str:
-    """Name a metric of the summary, with the offices that it leaves out."""
+def name_compared_metric(metric: FigureTold | Compared, words: Localizer) -> str:
+    """Name a compared metric, with the offices that it leaves out."""
     name = name_busiest_office_metric(metric.metric, metric.stat, words)
     name = name or name_metric(metric.metric, metric.stat, words)
     if metric.except_hit_by:
@@ -231,6 +233,14 @@ def describe_check_result(check: CheckTold, result: CheckInCell) -> str:
     return text
 
 
+def explain_check_result(check: CheckTold, result: CheckInCell) -> str:
+    """Describe a check's result in a cell on one line, with the reason if it was not tested."""
+    counts = describe_check_result(check, result)
+    if result.verdict != "not-tested" or not result.example:
+        return counts
+    return f"{counts}; {result.example}" if result.held + result.broke else result.example
+
+
 def format_estimate_row(metric: FigureTold, estimate: FigureInCell) -> tuple[str, ...]:
     """Format a metric in one cell as a table row: cell, runs, mean, interval, median, and minimum to maximum."""
     unit = metric.unit
@@ -280,6 +290,9 @@ def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
     has_intervals = any(estimate.mean.low is not None for metric in summary.figures for estimate in metric.cells)
     if has_intervals and seed_count < MIN_RELIABLE_SEEDS:
         yield say("few-seeds", count=seed_count)
+    runs_needed = count_runs_needed(Fraction(str(summary.confidence)))
+    if any(0 < estimate.runs < runs_needed for metric in summary.figures for estimate in metric.cells):
+        yield Localizer(ENGLISH).say("compared.runs-for-interval", runs=runs_needed)
     yield say("same-seeds")
     if summary.baseline_variants:
         yield say("baseline-variants", variants=summary.name_baseline())
