@@ -256,7 +256,8 @@ class Comparison:
         """Return the verdict on the required checks of one cell.
 
         Args:
-            cell: A name from `cells`, or variants by axis that select exactly one cell: `{"consensus": "raft"}`.
+            cell: A name from `cells`, or values by axis or swept path that select exactly one cell:
+                `{"consensus": "raft"}`.
 
         Returns:
             `"holds"`, `"does-not-hold"` or `"not-tested"`, or `"nothing-to-judge"` if no check applies to the cell.
@@ -298,8 +299,9 @@ class Comparison:
 
         Args:
             figure: A name from `figures`, such as `"time_to_final.p95"`.
-            baseline: The name of a cell, or variants of some axes. `{"consensus": "raft"}` compares every cell with the
-                one that differs from it in the consensus alone. If empty, it is the comparison's `baseline`.
+            baseline: The name of a cell, or values of some axes or swept paths. `{"consensus": "raft"}` or
+                `{"consensus.model": "raft"}` compares every cell with the one that differs from it in that alone. If
+                empty, it is the comparison's `baseline`.
             paired: Must be `True`. The cells share their seeds, and ignoring that would only widen the intervals.
 
         Returns:

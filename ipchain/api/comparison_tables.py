@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.api.errors import NoSuchName
 from ipchain.errors import UsageError
-from ipchain.experiment.comparisons.comparison import Comparison
+from ipchain.experiment.comparisons.comparison import Comparison, match_baselines
 from ipchain.experiment.comparisons.estimates import (
     BootstrapSettings,
     Estimates,
@@ -21,6 +21,7 @@ from ipchain.experiment.comparisons.estimates import (
     list_metric_names,
     parse_metric,
 )
+from ipchain.experiment.comparisons.swept import find_plot_settings
 from ipchain.metrics.paired_difference import adjust_by_holm
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import summarize_metrics
@@ -61,11 +62,10 @@ class BaselineSelector:
     """Selects the cell that each cell is compared with."""
 
     def __init__(self, comparison: Comparison, selector: str | Mapping[str, str]) -> None:
-        """Select a cell by name, or by the variants of some axes. An empty name selects the comparison's baseline.
+        """Select a cell by name, or by the values of some axes or swept paths, such as `consensus.model`.
 
-        Raises NoSuchName for an unknown cell, axis or variant.
+        An empty name selects the comparison's baseline. Raises NoSuchName for an unknown cell, axis, path or value.
         """
-        self._comparison = comparison
         self._variants_by_cell = {name: dict(cell.cell) for name, cell in comparison.cells.items()}
         if isinstance(selector, str):
             name = selector or comparison.baseline
@@ -74,13 +74,30 @@ class BaselineSelector:
             self._baseline_variants: dict[str, str] = self._variants_by_cell[name]
             return
 
-        for axis, variant in selector.items():
+        axes = {axis.key for axis in comparison.plan.axes}
+        setting_by_path = self._split_axes(comparison, [name for name in selector if name not in axes])
+        self._baseline_variants = {setting_by_path.get(name, name): str(value) for name, value in selector.items()}
+        for axis, variant in self._baseline_variants.items():
             known_variants = {variants[axis] for variants in self._variants_by_cell.values() if axis in variants}
             if not known_variants:
                 raise NoSuchName("axis in this comparison", axis, next(iter(self._variants_by_cell.values())))
             if variant not in known_variants:
                 raise NoSuchName(f"cell whose {axis} is", variant, sorted(known_variants))
-        self._baseline_variants = dict(selector)
+
+    def _split_axes(self, comparison: Comparison, paths: Sequence[str]) -> dict[str, str]:
+        """Replace the axes of these paths by the settings that vary on them. Return the setting of each path."""
+        if not paths:
+            return {}
+        settings, setting_by_path = find_plot_settings(comparison.scenario, comparison.cells, paths)
+        split_axes = {setting.partition(".")[0] for setting in setting_by_path.values()}
+        for setting, values_by_cell in settings.items():
+            axis = setting.partition(".")[0]
+            if axis not in split_axes:
+                continue
+            for cell, variants in self._variants_by_cell.items():
+                variants.pop(axis, None)
+                variants[setting] = values_by_cell[cell]
+        return setting_by_path
 
     def find_single_cell(self) -> str:
         """Find the name of the selected cell. Raises UsageError unless exactly one matches."""
@@ -92,7 +109,7 @@ class BaselineSelector:
 
     def list_pairs(self) -> tuple[tuple[str, str], ...]:
         """List the name of each cell that has a baseline other than itself, with the name of that baseline."""
-        return tuple(self._comparison.find_baselines(self._baseline_variants).items())
+        return tuple(match_baselines(self._variants_by_cell, self._baseline_variants).items())
 
 
 def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
@@ -112,7 +129,7 @@ def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
     figure_names = [figure.name for figure in figures]
     rows.sort(key=lambda row: figure_names.index(str(row[0])))
     columns = (*_list_key_columns(comparison), *_SUMMARY_COLUMNS)
-    return add_swept_columns(Table("summary", "figure x cell", columns, tuple(rows)), comparison)
+    return add_swept_columns(Table("summary", "metric x cell", columns, tuple(rows)), comparison)
 
 
 def build_difference_table(comparison: Comparison, figure_name: str, baseline: BaselineSelector) -> Table:

@@ -23,6 +23,7 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, encode_csv, encode_parquet
 from ipchain.sentences.amounts import format_count
+from ipchain.sentences.visible_text import escape_controls
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -31,6 +32,9 @@ if TYPE_CHECKING:
 
 MAX_NOTEBOOK_ROWS: Final = 10
 """How many rows of a table a notebook shows."""
+
+MAX_PRINTED_ROWS: Final = 60
+MAX_PRINTED_COLUMNS: Final = 20
 
 MAX_NOTEBOOK_CHARS: Final = 60
 """A notebook shortens longer values, because a full digest would leave no room for the other columns."""
@@ -48,7 +52,8 @@ class Table:
     """A table of results, which needs no data-frame library but converts to pandas, polars, Arrow and CSV.
 
     Iterating gives a dictionary for each row. `table[3]` is a row and `table["office"]` a column. A slice, a list of
-    row numbers or of column names, or a mask of booleans gives a smaller table.
+    row numbers or of column names, or a mask of booleans gives a smaller table. `print` shows the first 60 rows and
+    20 columns.
 
     Columns that end in `_us` hold microseconds, shares are fractions of 1, and an unknown value is `None`. `meanings`
     describes each column.
@@ -199,22 +204,40 @@ class Table:
         row_count = len(self)
         return f"Table({self.name}: {format_count(row_count, 'row')}, one for each {self.grain})"
 
+    def __str__(self) -> str:
+        aligned_columns = []
+        for index, column in enumerate(self._data.columns[:MAX_PRINTED_COLUMNS]):
+            values = (row[index] for row in self._data.rows[:MAX_PRINTED_ROWS])
+            texts = [escape_controls(text) for text in (column.name, *map(_format_value, values))]
+            width = max(map(len, texts))
+            align = str.rjust if column.kind in {"whole", "number"} else str.ljust
+            aligned_columns.append([align(text, width) for text in texts])
+        lines = ["  ".join(texts).rstrip() for texts in zip(*aligned_columns, strict=True)]
+
+        if len(self) > MAX_PRINTED_ROWS:
+            lines.append(f"... and {format_count(len(self) - MAX_PRINTED_ROWS, 'more row')}")
+        if len(self.columns) > MAX_PRINTED_COLUMNS:
+            lines.append(f"... and {format_count(len(self.columns) - MAX_PRINTED_COLUMNS, 'more column')}")
+        return "\n".join(lines)
+
     def _repr_html_(self) -> Markup:
         return render_notebook_html(
             "table.html.j2",
             table=self,
             columns=self._data.columns,
-            rows=[[_format_for_notebook(value) for value in row] for row in islice(self._data.rows, MAX_NOTEBOOK_ROWS)],
+            rows=[[_format_value(value) for value in row] for row in islice(self._data.rows, MAX_NOTEBOOK_ROWS)],
             more=max(0, len(self) - MAX_NOTEBOOK_ROWS),
         )
 
 
-def _format_for_notebook(value: Value) -> str:
+def _format_value(value: Value) -> str:
     """Format a bool as yes or no, and None as an empty string. Shorten a long value."""
     if value is None:
         return ""
     if isinstance(value, bool):
         return "yes" if value else "no"
+    if isinstance(value, float) and 1e6 <= abs(value) < 1e15:
+        return f"{value:.0f}"  # microseconds are hard to read with an exponent
     text = f"{value:.6g}" if isinstance(value, float) else str(value)
     return text if len(text) <= MAX_NOTEBOOK_CHARS else f"{text[: MAX_NOTEBOOK_CHARS // 3]}…"
 

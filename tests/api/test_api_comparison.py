@@ -55,7 +55,8 @@ def test_there_is_one_row_for_each_check_of_each_run(c):
 
 
 @pytest.mark.slow
-def test_estimates_are_those_of_the_summary_file(c):
+def test_estimates_are_those_of_the_summary_file(tmp_path):
+    c = ipchain.compare(two(tmp_path).with_seeds(range(1, 7)), jobs=1)
     told = {figure.name: figure for figure in summarize_comparison(c._made).figures}
 
     rows = list(c.summary())
@@ -68,6 +69,29 @@ def test_estimates_are_those_of_the_summary_file(c):
         assert row["low"] <= row["estimate"] <= row["high"]
         assert row["unit"] == told[row["figure"]].unit
     assert list(c.summary("time_to_final.p95")) == rows[:4]
+
+
+def test_four_seeds_are_too_few_for_an_interval(c):
+    assert {(row["low"], row["high"], row["no_interval"]) for row in c.summary()} == {(None, None, "too few runs")}
+
+
+@pytest.mark.slow
+def test_a_swept_path_selects_a_baseline_or_a_cell_like_an_axis():
+    load = [{"register": {"kind": "patent"}, "rate": "2 / s", "until": "2 s"}]
+    scenario = ipchain.load({"offices": 4, "duration": "4 s", "consensus": {"model": "hub"}, "load": load})
+    values = {"consensus.model": ["hub", "pbft"], "consensus.block_interval": ["10 ms", "20 ms"]}
+    swept = ipchain.compare(scenario.sweep(values, seeds=[1]), jobs=1)
+
+    def list_pairs(baseline):
+        return [(row["cell"], row["baseline"]) for row in swept.difference("throughput", baseline=baseline)]
+
+    assert list_pairs({"consensus.model": "hub"}) == [("pbft-10ms", "hub-10ms"), ("pbft-20ms", "hub-20ms")]
+    assert list_pairs({"consensus.block_interval": "20 ms"}) == [("hub-10ms", "hub-20ms"), ("pbft-10ms", "pbft-20ms")]
+    assert swept.verdict_of({"consensus.model": "hub", "consensus.block_interval": "10 ms"}) == "holds"
+    with pytest.raises(NoSuchName, match="pbft"):
+        list_pairs({"consensus.model": "pbtf"})
+    with pytest.raises(NoSuchName, match=r"network\.loss"):
+        list_pairs({"network.loss": "0 %"})
 
 
 def test_a_figure_that_the_file_does_not_compare_can_be_asked_for(c):

@@ -150,6 +150,21 @@ def test_a_file_that_cannot_be_written_is_reported(tmp_path):
         Table(WHOLE).to_csv(tmp_path / "nowhere" / "sample.csv")
 
 
+def test_print_shows_aligned_rows_and_counts_the_rest():
+    columns = (tables.Column("cell", "text", ""), tables.Column("estimate", "number", ""))
+    rows = (("raft\x1b", 2_200_000.0), ("hub", 0.5), ("pbft", None))
+    lines = str(Table(tables.Table("many", "thing", columns, rows * 21))).splitlines()
+
+    assert [line.split() for line in lines[:4]] == [
+        ["cell", "estimate"],
+        ["raft\\x1b", "2200000"],
+        ["hub", "0.5"],
+        ["pbft"],
+    ]
+    assert len(lines[0]) == len(lines[1]) == len(lines[2])
+    assert lines[61:] == ["... and 3 more rows"]
+
+
 def test_a_notebook_shows_the_first_rows_as_text():
     table = Table(tables.Table("many", "thing", COLUMNS, ROWS * 4))
     shown = table._repr_html_()

@@ -60,7 +60,8 @@ def test_python_plots_one_figure_against_another():
     (axes,) = compared().plot("time_to_final.p95", x="throughput", line="offices").axes
     assert list(axes.lines[0].get_xdata()) == pytest.approx([runs["throughput.mean"][n] for n in (1, 2, 0)])
     assert list(axes.lines[0].get_ydata()) == pytest.approx([runs["time_to_final.p95"][n] / 1e3 for n in (1, 2, 0)])
-    assert axes.get_xlabel().startswith("throughput.mean")
+    assert axes.get_xlabel().startswith("throughput")
+    assert axes.get_ylabel() == "commit latency (p95, ms)"
     with pytest.raises(UsageError, match="distribution"):
         compared().plot(x="throughput", kind="distribution")
     with pytest.raises(UsageError, match="p96"):

@@ -74,11 +74,16 @@ def choose_axis_scale(name: str, unit: str, values: Iterable[float]) -> tuple[fl
     """Choose a factor that makes these values easy to read, and return it with the label of their axis."""
     if unit == "us":
         if max(values, default=0) >= 2e6:
-            return 1e-6, f"{name} (s)"
-        return 1e-3, f"{name} (ms)"
+            return 1e-6, _add_unit(name, "s")
+        return 1e-3, _add_unit(name, "ms")
     if unit == "share":
-        return 100, f"{name} (%)"
-    return 1, f"{name} ({unit})" if unit else name
+        return 100, _add_unit(name, "%")
+    return 1, _add_unit(name, unit) if unit else name
+
+
+def _add_unit(name: str, unit: str) -> str:
+    """Append the unit in parentheses, or inside those that end the name: `commit latency (p95, ms)`."""
+    return f"{name[:-1]}, {unit})" if name.endswith(")") else f"{name} ({unit})"
 
 
 def escape_plot_text(text: str) -> str:

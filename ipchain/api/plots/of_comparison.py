@@ -21,8 +21,13 @@ from ipchain.api.plots.figure import (
 )
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
+from ipchain.experiment.comparisons.estimates import parse_metric
 from ipchain.experiment.comparisons.swept import Settings, parse_setting_numbers
+from ipchain.problems import InvalidValue
+from ipchain.report.comparison.wording import name_compared_metric
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.amounts import format_count
+from ipchain.sentences.catalogue import ENGLISH
 
 Row = Mapping[str, Any]
 SweptValues = Mapping[str, Mapping[str, float]]
@@ -53,7 +58,7 @@ def plot_comparison(
         if run.get(metric) is not None:
             samples[run["cell"]].append(run[metric])
     factor, label = choose_axis_scale(
-        metric, first_row["unit"], (value for values in samples.values() for value in values)
+        _name_metric(metric), first_row["unit"], (value for values in samples.values() for value in values)
     )
 
     if kind != "lines" and x != "":
@@ -64,7 +69,7 @@ def plot_comparison(
     x_factor, x_label = 1.0, x
     if first_x_row := next(iter(x_rows.values()), None):
         x_estimates = (row["estimate"] or 0 for row in x_rows.values())
-        x_factor, x_label = choose_axis_scale(first_x_row["figure"], first_x_row["unit"], x_estimates)
+        x_factor, x_label = choose_axis_scale(_name_metric(first_x_row["figure"]), first_x_row["unit"], x_estimates)
 
     series_by_panel = _group_cells(rows, settings, x, line)
     line_values = list(dict.fromkeys(settings[line].values())) if line else [""]
@@ -99,6 +104,12 @@ def plot_comparison(
     else:
         shared_axes.set_ylim(bottom=min(0, shared_axes.get_ylim()[0]))
     return add_labels_and_legend(figure, x_label, label, line)
+
+
+def _name_metric(name: str) -> str:
+    """Name a metric as reports do: `commit latency (p95)` for `time_to_final.p95`."""
+    metric = parse_metric(name, [name])
+    return name if isinstance(metric, InvalidValue) else name_compared_metric(metric, Localizer(ENGLISH))
 
 
 def _group_cells(cells: Iterable[str], settings: Settings, x: str, line: str) -> dict[str, dict[str, list[str]]]:

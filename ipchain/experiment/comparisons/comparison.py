@@ -129,14 +129,7 @@ class Comparison:
 
         A cell is left out if it has these variants itself, or if its baseline is not among the cells.
         """
-        choices = {name: dict(cell.cell) for name, cell in self.cells.items()}
-        baselines = {}
-        for name, choice in choices.items():
-            baseline_choice = {**choice, **variants}
-            baseline = next((candidate for candidate in choices if choices[candidate] == baseline_choice), None)
-            if baseline is not None and baseline != name:
-                baselines[name] = baseline
-        return baselines
+        return match_baselines({name: dict(cell.cell) for name, cell in self.cells.items()}, variants)
 
     def get_run_verdict(self, run: FinishedRun) -> Word:
         """Return the verdict of one run on everything that must hold in every run."""
@@ -152,6 +145,20 @@ class Comparison:
     def __repr__(self) -> str:
         size = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self.runs)} runs"
         return f"Comparison({self.scenario.name}, {size}: {self.verdict}, {self.ended})"
+
+
+def match_baselines(choices: Mapping[str, Mapping[str, str]], baseline_values: Mapping[str, str]) -> dict[str, str]:
+    """Map each cell to the other cell, if any, that has `baseline_values` and is otherwise the same.
+
+    `choices` has each cell's value for every axis or setting.
+    """
+    baselines = {}
+    for name, choice in choices.items():
+        baseline_choice = {**choice, **baseline_values}
+        baseline = next((candidate for candidate in choices if choices[candidate] == baseline_choice), None)
+        if baseline is not None and baseline != name:
+            baselines[name] = baseline
+    return baselines
 
 
 def compare(
