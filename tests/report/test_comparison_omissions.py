@@ -5,7 +5,7 @@ was not tested.
 from xml.etree import ElementTree as ET
 
 import pytest
-from comparison_story import HOLDING, comparison, shown
+from comparison_story import HOLDING, LIED_TO, comparison, shown
 from msgspec.structs import replace
 from wording import wording
 
@@ -100,3 +100,8 @@ def test_the_unmet_checks_are_the_required_ones_that_did_not_hold_with_their_rea
     assert failed_check.id in output
     assert failed_check.cells[0].example in output
     assert not [check_id for check_id in ("qqledger", "qqnever", "certificates-verify") if check_id in output]
+
+
+def test_a_listed_metric_that_was_measured_on_a_forked_ledger_is_named_below_the_table():
+    note = wording("compared.omitted-broken", figures=wording("word-figure.throughput"))
+    assert note in shown(LIED_TO).summary.answer.table.note.en
