@@ -41,6 +41,7 @@ from ipchain.report.comparison.terminal import (
     format_comparison_header,
     format_comparison_results,
     format_register_warning,
+    format_unmet_checks,
 )
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import PAGE
@@ -109,6 +110,8 @@ def run_comparison(
         elif saved.outcome == "beside":
             difference = describe_differences(saved.differences)
             printer.print_lines(["  " + _say("beside-comparison", folder=summary.beside, what=difference)])
+    if quiet:
+        draw(format_unmet_checks(summary))
     if not quiet or exit_code is not Exit.SUCCESS:
         draw(format_comparison_conclusion(summary, saved.folder, rerun_command, exit_code.value))
     if is_github_actions(os.environ):

@@ -166,6 +166,15 @@ def test_3_where_something_was_never_tested(here):
     assert "never tested" in said.out
 
 
+@pytest.mark.slow
+def test_quiet_names_the_check_that_was_not_tested_and_the_reason(here):
+    output = run(here, "untested.ipchain.yaml", "-q", "--seeds", "1").out
+    summary = json.loads((here / "runs/untested/summary.json").read_text())
+    assert "quick" in output
+    assert summary["checks"][1]["cells"][0]["example"] in output
+    assert "one-ledger" not in output
+
+
 def test_3_where_the_time_was_over(here):
     said = run(here, "compared.ipchain.yaml", "--time-budget", "0s")
     assert said.code == 3
