@@ -1,8 +1,8 @@
 """The dealings on record, the offices that each concerns, and its legal effect there.
 
 An office lists all executed dealings and extensions, including refused ones, and states their effect under its own law
-only. A licence concerns its territory, an assignment every office where the right was live, a pledge its register, and
-an extension the designated offices. The International Bureau has no territory.
+only. A licence concerns its territory, an assignment every office where the right was live when it was entered, a
+pledge its register, and an extension the designated offices. The International Bureau has no territory.
 
 Not here: the rules of legal effect (`legal_effect`), and when a status is settled (`settling`).
 """
@@ -158,12 +158,20 @@ def list_effects_at(
     refusal_reasons = _collect_refusal_reasons(office_acts)
     divisions_by_act = _map_acts_to_sold_parts(office_acts, office, context.rights)
     remainder_indexes = _find_assignments_of_remainder(office_acts, office)
+    rights_by_act = {
+        index: right
+        for index, act in office_acts
+        if (right := divisions_by_act.get(index) or context.rights.get(act.action.right))
+    }
+    extension_indexes = _find_last_extensions(office_acts, rights_by_act)
 
     views = []
     head_licences: _HeadLicences = defaultdict(list)
     for index, act in office_acts:
-        right = divisions_by_act.get(index) or context.rights.get(act.action.right)
-        if right is None or not _concerns(act, right, office):
+        right = rights_by_act.get(index)
+        if right is None:
+            continue
+        if not _concerns(act, right, office, precedes_extension=index < extension_indexes.get(right.id, 0)):
             continue
         is_part_split_off = right.id != act.action.right
         if is_part_split_off and index in remainder_indexes:
@@ -232,6 +240,15 @@ def _map_acts_to_sold_parts(
     return divisions_by_act
 
 
+def _find_last_extensions(acts: Sequence[_IndexedAct], rights_by_act: Mapping[int, Right]) -> Mapping[RightId, int]:
+    """Map each right to the index of the last entered extension among one office's acts, which opened its part."""
+    return {
+        rights_by_act[index].id: index
+        for index, act in acts
+        if isinstance(act.action, Extend) and not act.refusal and index in rights_by_act
+    }
+
+
 def _find_assignments_of_remainder(acts: Sequence[_IndexedAct], office: OfficeId) -> Collection[int]:
     """Find, by index, the assignments without a territory that follow a right's last assignment for this office.
 
@@ -285,8 +302,11 @@ def build_life_view(office: OfficeId, right: Right, profile: LegalProfile, on: d
     )
 
 
-def _concerns(act: RecordedAct, right: Right, office: OfficeId) -> bool:
-    """Return whether the act can have an effect at this office."""
+def _concerns(act: RecordedAct, right: Right, office: OfficeId, *, precedes_extension: bool) -> bool:
+    """Return whether the act can have an effect at this office.
+
+    An assignment does not concern a part that was applied for after it, even on the same day: there was none to assign.
+    """
     action = act.action
     if isinstance(action, Extend):
         return office in action.to
@@ -298,6 +318,8 @@ def _concerns(act: RecordedAct, right: Right, office: OfficeId) -> bool:
         return False
     if action.territory:
         return office in action.territory
+    if precedes_extension:
+        return False
     part = right.find_part(office, act.executed_on)
     return part is not None and _was_live(part, act.executed_on)
 

@@ -89,6 +89,16 @@ def test_a_sale_concerns_every_office_where_the_right_lived_on_its_day_but_no_la
     assert [view.verb for view in made.registers.list_effects("KR", made.today)] == ["extend"]
 
 
+def test_a_sale_does_not_concern_an_office_to_which_the_right_is_extended_later_on_the_same_day():
+    made = harness()
+    made.file("EM")
+    made.extend_to("RU")
+    made.must("EM", sale("aurora", "borealis"))
+    made.extend_to("KR")
+    assert [view.verb for view in made.registers.list_effects("RU", made.today)] == ["extend", "assign"]
+    assert [view.verb for view in made.registers.list_effects("KR", made.today)] == ["extend"]
+
+
 class TestASaleThatFurtherRegistersAreToldOf:
     def sold(self):
         """Sold at EM on 4 May, a right that RU and KR have too."""
