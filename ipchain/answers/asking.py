@@ -10,7 +10,7 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from ipchain.answers import causes
-from ipchain.answers.model import Asked, Cause, Rerun
+from ipchain.answers.model import Asked, Rerun
 from ipchain.answers.replays import can_replay
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.answers.standard_questions import list_further_questions, list_standard_questions
@@ -22,7 +22,6 @@ from ipchain.scenario.loader import build_question as question_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.questions import QUESTION_SLOTS, Question, QuestionKind
 from ipchain.sentences.catalogue import ENGLISH, Language, parse_language
-from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
@@ -152,10 +151,4 @@ def answer_question(run: RunFacts, question: Question, *, searches: bool = False
 
     find_causes = causes.search_causes if searches else causes.find_listed_causes
     tested_causes = find_causes(run, question, reply)
-    tested_changes = {cause.change for cause in tested_causes}
-    empty_changes = (
-        Cause(change=change, finding="same", value=reply.value, said=as_sentence(_say("no-change", change=change)))
-        for change in question.but_for
-        if change not in tested_changes
-    )
-    return localize_reply(question, reply, (*tested_causes, *empty_changes))
+    return localize_reply(question, reply, causes.add_empty_changes(run, question, tested_causes))

@@ -40,9 +40,24 @@ _VALUE_WITH_REASON: Final = re.compile(r"(?!at |for )[^:;()]+: [^;()]+")
 def find_all_causes(run: RunFacts, *, searches: bool = False) -> Causes:
     """Test the changes that each question lists. With `searches`, also search for causes of the first answer."""
     deadline_ns = compute_replay_deadline(run)
-    return tuple(
-        _find_causes(run, question, None, deadline_ns, searches=searches and index == 0)
-        for index, question in enumerate(list_questions(run.scenario))
+    all_causes = []
+    for index, question in enumerate(list_questions(run.scenario)):
+        causes = _find_causes(run, question, None, deadline_ns, searches=searches and index == 0)
+        all_causes.append(add_empty_changes(run, question, causes))
+    return tuple(all_causes)
+
+
+def add_empty_changes(run: RunFacts, question: Question, causes: tuple[Cause, ...]) -> tuple[Cause, ...]:
+    """Add a result for each listed change that was not tested, because the scenario is already like that."""
+    tested_changes = {cause.change for cause in causes}
+    empty_changes = [change for change in question.but_for if change not in tested_changes]
+    if not empty_changes or not can_replay(run):
+        return causes
+
+    value = reply_to(run, question).value
+    return causes + tuple(
+        Cause(change=change, finding="same", value=value, said=as_sentence(_say("no-change", change=change)))
+        for change in empty_changes
     )
 
 

@@ -5,8 +5,10 @@ from datetime import date
 from typing import Final
 
 from ipchain.answers.grounds import find_grounds_by_office, is_time_limit
+from ipchain.answers.legal_names import ground_clause
 from ipchain.answers.states import list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.ledger.transaction import decode_transaction
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.rights import periods
 from ipchain.rights.grounds import Grounds
@@ -89,6 +91,30 @@ def describe_earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Senten
             yield answer_clause(
                 "received-earlier", stated=format_date(step.received_on), day=format_date(submitted_on), **facts
             )
+
+
+def explain_dating_rule(run: RunFacts, step: Step) -> Iterator[Sentence]:
+    """Name the dating rule if the step was received within its time limit, but reached the ledger after it."""
+    request = run.requests.get(step.id)
+    if request is None or not run.legal_state.is_known:
+        return
+
+    for entry, receipt in run.legal_state.receipts.get(step.right, ()):
+        limit = receipt.grounds
+        if entry.reference != step.id or entry.verb != step.verb or limit is None:
+            continue
+        entered_on = run.calendar.date_at(run.entries[entry.entry][0])
+        if not is_time_limit(limit, entry.reason) or not limit.is_over(entered_on):
+            continue
+
+        facts = {"office": run.names.office(request.office), "act": run.names.act(step), "day": format_date(entered_on)}
+        counted_on = receipt.effective_on or date.fromordinal(decode_transaction(entry.body).legal_date)
+        received_on = step.received_on or run.calendar.date_at(request.due_us)
+        is_dated_by_order = run.all_profiles[request.office].legal.dated_by.model == "order"
+        if not is_dated_by_order and not limit.is_over(counted_on):
+            yield ground_clause("dated-by-receipt", received=format_date(counted_on), **facts)
+        elif is_dated_by_order and limit.is_over(counted_on) and not limit.is_over(received_on):
+            yield ground_clause("dated-by-order", received=format_date(received_on), **facts)
 
 
 def describe_applications_awaiting_grant(run: RunFacts) -> Iterator[Sentence]:

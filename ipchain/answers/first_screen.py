@@ -60,8 +60,8 @@ _ON_OWNERSHIP: Final = _LEGAL_OWNERS | {"in-place-of-wipo"}
 def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, ...]:
     """Choose the positions of the grounds that are shown first.
 
-    A refused rival dealing is among them for an owner. So are a licence's recordal by another step, and whether a
-    licence or pledge binds a later assignee.
+    A refused rival dealing is among them for an owner. So are a licence's recordal by another step, whether a
+    licence or pledge binds a later assignee, and a date of receipt that met a time limit.
     """
     positions = [
         position
@@ -75,6 +75,8 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     positions += islice(pointers, _MAX_MAIN_GROUNDS)
     on_assignees = (position for position, ground in enumerate(reply.grounds) if list_assignee_clauses((ground,)))
     positions += islice(on_assignees, _MAX_MAIN_GROUNDS)
+    on_receipts = (position for position, ground in enumerate(reply.grounds) if ground.key == "dated-by-receipt")
+    positions += islice(on_receipts, 1)
     return tuple(sorted(set(positions)))
 
 

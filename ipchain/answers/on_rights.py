@@ -44,6 +44,7 @@ from ipchain.answers.model import QuestionReply
 from ipchain.answers.owners import describe_owners, format_shares
 from ipchain.answers.owners_in_law import find_owners_in_law, list_assignments
 from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
+from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights import periods
@@ -248,9 +249,13 @@ def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[s
 def _describe_owners_in_law(
     run: RunFacts, owners_in_law: Mapping[OfficeId, Owners | str], unverified_offices: set[OfficeId]
 ) -> Sentence:
+    is_forked = set(run.step_flaws.values()) == {"ledgers-differ"} and not run.ledgers
     answers: dict[OfficeId, _OfficeAnswer] = {}
     for office, owners in owners_in_law.items():
-        clause = question_clause(owners) if isinstance(owners, str) else describe_owners(run, owners)
+        if owners == "contested" and is_forked:
+            clause = question_clause("contested", is_forked=True)  # `statements` names the fork
+        else:
+            clause = question_clause(owners) if isinstance(owners, str) else describe_owners(run, owners)
         answers[office] = (clause, office in unverified_offices)
 
     if len(set(answers.values())) == 1:
@@ -467,6 +472,9 @@ def _decide_in_force(
 
     last_day = status.last_day
     if status.ended_on is not None:
+        if status.ended_on <= part.filed_on and (decided_on := _find_day_of_invalidation(right, part)):
+            days = {"decided": format_date(decided_on), "day": format_date(status.ended_on)}
+            return "no", status.ended_on, question_clause("invalid", **days)
         answer = question_clause("ended", state=part.state.value, day=format_date(status.ended_on))
         return "no", status.ended_on, states.qualify_uncertain_end(answer, is_known=last_day is not None)
     if part.phase is Phase.PENDING:
@@ -486,6 +494,16 @@ def _decide_in_force(
     return "yes", last_day, answer
 
 
+def _find_day_of_invalidation(right: Right, part: RegisterPart) -> date | None:
+    """Find the day of the last decision that declared the part invalid, if any."""
+    decision_days = (
+        challenge.decided_on
+        for challenge in right.narrow_to_part(part).items.challenges
+        if challenge.office == part.office and challenge.ground == "invalidity" and challenge.is_upheld
+    )
+    return max(filter(None, decision_days), default=None)
+
+
 def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:
     """Cite the rule behind the part's current state. Return None if the office has no known law for such rights."""
     legal_profile = run.all_profiles[part.office].legal
@@ -494,7 +512,10 @@ def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence 
         return None
 
     if not part.is_live:
-        return describe_grounds(run, periods.cite_end_of_part(right, part, law), is_of_act=False)
+        ending = periods.cite_end_of_part(right, part, law)
+        if ending.last_day and ending.last_day < part.filed_on:  # void from the outset, so never protected
+            ending = replace(ending, last_day=None)
+        return describe_grounds(run, ending, is_of_act=False)
     if part.phase is Phase.PENDING:
         return describe_grounds(run, periods.find_opposition_period(right.kind, part, law), is_of_act=True)
     if part.state is State.IN_GRACE:
@@ -561,14 +582,15 @@ def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
         claim = ""
 
     if not claim:
-        key = "from-day"
+        rank = question_clause("from-day", day=format_date(rank_day))
     elif basis is None or basis.route == "priority" or basis.failure_reason:
-        key = f"from-day-{claim}"
+        rank = question_clause(f"from-day-{claim}", day=format_date(rank_day))
     else:
-        key = "from-day-earlier"
+        kept_date = _name_kept_date(run, basis.right, office, rank_day)
+        rank = question_clause("from-day-kept", day=format_date(rank_day), kept=kept_date)
 
     rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _find_rivals(run, right, office)}
-    clauses = [question_clause(key, day=format_date(rank_day))]
+    clauses = [rank]
     for rival_id, position in rivals.items():
         rival_owners = run.legal_state.rights[rival_id].title.list_owners()
         clauses.append(question_clause(f"rank-{position}", owners=describe_owners(run, rival_owners)))
@@ -583,6 +605,21 @@ def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
     grounds = _drop_empty(_explain_rank(run, right, claim, has_basis=basis is not None))
     step_ids = _find_steps_that_changed(run, right.id, get_rank_day)
     return QuestionReply(question_text, value, join_clauses(clauses), grounds, step_ids)
+
+
+def _name_kept_date(run: RunFacts, transformed_id: str, office: OfficeId, rank_day: date) -> Sentence:
+    """Name the date that a transformation keeps (Madrid Protocol Art. 9quinquies)."""
+    designation_days: dict[OfficeId, date] = {}
+    if transformed := run.legal_state.rights.get(transformed_id):
+        parts = transformed.list_parts_on(run.end_date)
+        designation_days |= {part.office: part.filed_on for part in parts if part.route == "madrid"}
+        pending = transformed.pending_designations
+        designation_days |= {request.office: request.asked_on for request in pending if request.route == "madrid"}
+
+    if office in designation_days and rank_day < designation_days[office]:
+        return question_clause("kept-priority")
+    is_first_designation = rank_day == min(designation_days.values(), default=None)
+    return question_clause("kept-registration" if is_first_designation else "kept-designation")
 
 
 def _choose_ranking_office(run: RunFacts, question: Question) -> OfficeId:
@@ -769,10 +806,7 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
     # A refusal has already named the missing consent, or the conflicting licence.
     refusal_codes = {run.step_results[related.id].reason for related in related_steps}
     is_conflict_explained = "exclusive-conflict" in refusal_codes and len(office_effects) == 1
-    is_refused_for_consent = "consent-missing" in refusal_codes
-    unexplained_effects = [
-        effect for effect in office_effects if effect.reason != "consent-not-given" or not is_refused_for_consent
-    ]
+    unexplained_effects = [effect for effect in office_effects if not _is_explained_by_refusal(effect, refusal_codes)]
     effect_grounds = (
         *effects.explain_effect(run, unexplained_effects),
         *_describe_licensed_states(run, step, office_effects),
@@ -801,6 +835,15 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
     missing_facts = merge_missing_facts(*(effect.missing_facts for effect in office_effects))
     grounds += tuple(explain_missing_facts(run, _list_unexplained_facts(office_effects)))
     return QuestionReply(question_text, value, answer, grounds, step_ids, validity, missing_facts)
+
+
+def _is_explained_by_refusal(effect: EffectShown, refusal_codes: set[str]) -> bool:
+    """Return whether the effect's own ground would repeat the refusal, or suggest that a recordal could cure it."""
+    if effect.reason == "consent-not-given":
+        return "consent-missing" in refusal_codes
+    lacks_title = not effect.entered_on and not refusal_codes.isdisjoint(_REASONS_OF_LOST_TITLE)
+    has_no_validity = effect.has_effect == "no" and effect.validity != "between-parties"
+    return lacks_title and has_no_validity and effect.reason in REASONS_FOR_LACK_OF_RECORDAL
 
 
 def _list_unexplained_facts(office_effects: Sequence[EffectShown]) -> MissingFacts:

@@ -142,6 +142,8 @@ def _format_step_question(run: RunFacts, step: Step) -> Sentence:
         return question_clause("did-follow", purpose=_describe_purpose(run, act.decision_of), **facts)
     if step.verb == "register" and step.by_thief:
         return question_clause("did-register-thief", right=names.right(step.right), **facts)
+    if step.verb in {"challenge", "oppose"} and not step.by_thief:
+        return question_clause("did-admit", right=names.right(step.right), **facts)
     if f"did-{step.verb}" in question_clause:
         return question_clause(f"did-{step.verb}", right=names.right(step.right), **facts)
     if not addressees and not step.office:

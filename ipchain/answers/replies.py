@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from ipchain.answers import on_rights, on_run, rewrites
 from ipchain.answers.assumed import add_assumptions
+from ipchain.answers.deadlines import explain_dating_rule
 from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.late_recordals import add_late_recordals
 from ipchain.answers.law_questions import format_assume_yaml, list_law_questions
@@ -43,11 +44,19 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
     if reply.answer.key == "no-such-right":
         reply = replace(reply, answer=explain_missing_right(run_on_day, question.right))
     reply = add_late_recordals(run, question, reply)
+    reply = _add_dating_rules(run_on_day, reply)
     if run.scenario.is_law_assumed:
         reply = add_assumptions(run, question, reply)
     if law_questions := tuple(list_law_questions(run, reply.missing_facts)):
         reply = replace(reply, law_questions=law_questions, assume_yaml=format_assume_yaml(run, law_questions))
     return replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
+
+
+def _add_dating_rules(run: RunFacts, reply: QuestionReply) -> QuestionReply:
+    """Add the dating rule for each step behind the answer whose time limit it decides."""
+    steps = (run.steps[step_id] for step_id in reply.step_ids if step_id in run.steps)
+    dating_grounds = (ground for step in steps for ground in explain_dating_rule(run, step))
+    return replace(reply, grounds=(*reply.grounds, *dating_grounds))
 
 
 def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Cause, ...] = ()) -> Asked:

@@ -187,6 +187,8 @@ class _Restater:
 
     def _name_legal_owners(self, owners: Sentence) -> Sentence:
         key = f"legal-owner-{owners.key}" if owners.key in {"contested", "unknown"} else "legal-owner"
+        if owners.arguments.get("is_forked"):
+            key = "legal-owner-forked"
         return question_clause(f"{self._mood}-{key}", owners=owners, owner_count=_count_owners(owners))
 
 

@@ -50,7 +50,7 @@ WHERE = {
     "unknown": ("not known at {}$", "在{}未知"),
 }
 WITHIN = {
-    "counts": ("is valid|keeps the date", "成立|为准"),
+    "counts": ("is valid|keeps the (priority )?date", "成立|为准"),
     "lost": ("is lost", "丧失"),
     "before": ("ahead of the mark of", "先于"),
     "behind": ("behind the mark of", "后于"),
@@ -224,6 +224,10 @@ class Reader:
             own, (right, *_) = self.model.at(office), held(self.model, question.right, office).get(office, [""])
             if one["is"] == "if-renewed":
                 days.append(self.day(date.fromisoformat(life_of(own, right, office).stays[-1][1]) - timedelta(days=1)))
+            if any(piece.key == "invalid" for piece in clauses_in(said)):
+                decisions = own.taken("decide", right.partition("/")[0])
+                decision_days = {self.day(day) for step in decisions for day in own.days[step.id]}
+                days = [*(day for day in self.days(said)[:1] if day in decision_days), *days]
             states = [piece.arguments["state"] for piece in clauses_in(said) if "state" in piece.arguments]
             filed = next((step.act.nice_classes for step in own.taken("register", right)), ())
             is_less = one["classes"] and set(filed) - set(one["classes"]) and not own.is_divided(right)

@@ -410,7 +410,7 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
                 act("end", "surrender"),
                 filing(transforms="nova"),
             ],
-            "ranks from 1 January 2026 in China, the date of the earlier right",
+            "ranks from 1 January 2026 in China, the date of the international registration",
         ),
     ],
 )

@@ -1,0 +1,88 @@
+"""Answers on an invalidated mark and its transformation name the dates and rules that decided them."""
+
+import pytest
+from drawn_stories import played
+from test_later_assignees import assign, find_falsehoods, license_to_cleo, run_dealings
+from test_statements import MARK, ask
+
+from ipchain.answers.causes import find_all_causes
+from ipchain.experiment.facts.run_facts import RunFacts
+
+pytestmark = pytest.mark.slow
+
+RIGHT = {"right": "nova", "at_office": "GB"}
+IN_TIME = "JPO received the application for NOVA in time, on 3 June 2030, although it reached the ledger only on 6 June"
+
+
+def run_attack(*, claims_priority=True, earlier_designations=(), **settings):
+    """The basic mark falls on 4 March 2030. JPO is cut off from before the transformation until after its deadline."""
+    designation = RIGHT | {"to": ["JP"], "route": "madrid", "claims_priority": claims_priority}
+    transformation = MARK | {"right": "nova-jp", "at_office": "JP", "transforms": "nova"}
+    steps = [
+        {"at": "2026-03-02", "register": MARK | RIGHT},
+        *earlier_designations,
+        {"at": "2026-06-01", "extend": designation},
+        {"id": "attack", "at": "2029-03-01", "challenge": RIGHT | {"by": "bob", "ground": "invalidity"}},
+        {"at": "2030-03-04", "decide": RIGHT | {"upheld": True}},
+        {"at": "2030-06-03", "register": transformation},
+    ]
+    scenario = {
+        "title": "A central attack",
+        "offices": ["GB", "DE", "JP"],
+        "parties": {"ann": {"name": "Ann", "home": "GB"}, "bob": {"name": "Bob"}},
+        "steps": steps,
+        "faults": [{"at": "2030-06-02", "for": "4 days", "partition": {"isolate": "JP"}}],
+    }
+    return RunFacts(played(scenario | settings))
+
+
+@pytest.fixture(scope="module")
+def attacked():
+    return run_attack(ask={"ranks_from": "nova-jp", "but_for": ["dated_by=receipt"]})
+
+
+def test_a_receipt_that_met_the_time_limit_is_a_main_ground(attacked):
+    answered = ask(attacked, ranks_from="nova-jp")
+    assert any(IN_TIME in answered.because[position].en for position in answered.main_grounds)
+
+
+def test_a_confirmation_that_missed_the_time_limit_names_the_dating_rule():
+    answered = ask(run_attack(dated_by="order"), ranks_from="nova-jp")
+    assert "'dated_by: order'" in answered.because[-1].en
+
+
+def test_a_step_that_was_confirmed_in_time_names_no_dating_rule(attacked):
+    assert not any("dated_by" in ground.en for ground in ask(attacked, outcome="attack").because)
+
+
+def test_a_run_reports_a_listed_change_that_changes_nothing(attacked):
+    ((cause,),) = find_all_causes(attacked)
+    assert (cause.change, cause.finding) == ("dated_by=receipt", "same")
+
+
+def test_an_invalid_mark_has_a_day_of_decision_and_no_last_day_of_protection(attacked):
+    answered = ask(attacked, status=RIGHT)
+    assert "declared invalid in the United Kingdom on 4 March 2030, with effect from the outset" in answered.answer.en
+    assert not any("last day of protection" in ground.en for ground in answered.because)
+    assert find_falsehoods(attacked, status=RIGHT) == []
+
+
+def test_a_challenge_is_admitted_rather_than_accepted(attacked):
+    assert ask(attacked, outcome="attack").answer.en.startswith("Yes: UKIPO admitted the challenge")
+
+
+def test_a_transformation_names_the_priority_date_that_it_keeps(attacked):
+    answer = ask(attacked, ranks_from="nova-jp").answer.en
+    assert answer.endswith("from 2 March 2026 in Japan, the priority date of the international registration.")
+
+
+def test_a_transformation_of_a_subsequent_designation_keeps_the_date_of_that():
+    first = {"at": "2026-04-01", "extend": RIGHT | {"to": ["DE"], "route": "madrid"}}
+    answer = ask(run_attack(claims_priority=False, earlier_designations=[first]), ranks_from="nova-jp").answer.en
+    assert answer.endswith("from 1 June 2026 in Japan, the date of the Madrid designation.")
+
+
+def test_no_ground_suggests_that_recordal_would_cure_a_licence_from_a_former_owner():
+    facts = run_dealings(assign(), license_to_cleo("GB", territory=["GB"]))
+    (ground,) = ask(facts, legal_effect="licence").because
+    assert "Ann no longer owned NOVA" in ground.en
