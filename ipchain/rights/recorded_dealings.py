@@ -241,12 +241,21 @@ def _map_acts_to_sold_parts(
 
 
 def _find_last_extensions(acts: Sequence[_IndexedAct], rights_by_act: Mapping[int, Right]) -> Mapping[RightId, int]:
-    """Map each right to the index of the last entered extension among one office's acts, which opened its part."""
-    return {
-        rights_by_act[index].id: index
-        for index, act in acts
-        if isinstance(act.action, Extend) and not act.refusal and index in rights_by_act
-    }
+    """Map each right to the index of the last entered extension among one office's acts, which opened its part.
+
+    A right that moved here from another ledger has only the office's answer on record. So has a division, but its part
+    is older.
+    """
+    indexes: dict[RightId, int] = {}
+    for index, act in acts:
+        right = rights_by_act.get(index)
+        if right is None or act.refusal:
+            continue
+        if isinstance(act.action, Extend):
+            indexes[right.id] = index
+        elif isinstance(act.action, Answer) and not right.divided_from:
+            indexes.setdefault(right.id, index)
+    return indexes
 
 
 def _find_assignments_of_remainder(acts: Sequence[_IndexedAct], office: OfficeId) -> Collection[int]:
