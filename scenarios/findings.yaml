@@ -48,7 +48,7 @@ findings:
       kind: offices
       rows:
         - label: Binds third parties
-          note: "{binds} of {asked}"
+          note: "{binds} of {asked} sampled"
           tone: good
           value: binding
           of: offices
