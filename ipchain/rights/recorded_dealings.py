@@ -163,7 +163,7 @@ def list_effects_at(
         for index, act in office_acts
         if (right := divisions_by_act.get(index) or context.rights.get(act.action.right))
     }
-    extension_indexes = _find_last_extensions(office_acts, rights_by_act)
+    extension_indexes = _find_opening_acts(office_acts, rights_by_act, office)
 
     views = []
     head_licences: _HeadLicences = defaultdict(list)
@@ -240,22 +240,28 @@ def _map_acts_to_sold_parts(
     return divisions_by_act
 
 
-def _find_last_extensions(acts: Sequence[_IndexedAct], rights_by_act: Mapping[int, Right]) -> Mapping[RightId, int]:
-    """Map each right to the index of the last entered extension among one office's acts, which opened its part.
+def _find_opening_acts(
+    acts: Sequence[_IndexedAct], rights_by_act: Mapping[int, Right], office: OfficeId
+) -> Mapping[RightId, int]:
+    """Map each right to the index of the extension that opened its part at this office: the last one answered.
 
     A right that moved here from another ledger has only the office's answer on record. So has a division, but its part
     is older.
     """
     indexes: dict[RightId, int] = {}
+    earlier_indexes: dict[RightId, int] = {}
     for index, act in acts:
         right = rights_by_act.get(index)
         if right is None or act.refusal:
             continue
         if isinstance(act.action, Extend):
+            if any(designation.office == office for designation in right.pending_designations):
+                earlier_indexes[right.id] = indexes.get(right.id, 0)
             indexes[right.id] = index
         elif isinstance(act.action, Answer) and not right.divided_from:
             indexes.setdefault(right.id, index)
-    return indexes
+    # While the last extension awaits its answer, the part is still that of the one before.
+    return indexes | earlier_indexes
 
 
 def _find_assignments_of_remainder(acts: Sequence[_IndexedAct], office: OfficeId) -> Collection[int]:
