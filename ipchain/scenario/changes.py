@@ -193,6 +193,10 @@ def parse_change(text: str, scenario: Scenario, question: Question, reread: Scen
         raise InvalidChange("E209", "a change names one step by its id", "write it like 'assignment.at_office=EM'")
 
     altered = _read_edited_fields(text, scenario, lambda tree, report: apply_overrides(tree, (text,), report), reread)
+    if setting == "seed" and not altered:
+        # The change names the file's seed, which the run may have replaced.
+        file_seed = reread(scenario, None).seed
+        altered = {} if file_seed == scenario.seed else {"seed": file_seed}
     return CounterfactualChange(text, "setting", key=path, value=value, changed_fields=altered)
 
 
