@@ -66,3 +66,10 @@ def test_pending_requests_are_not_mentioned_if_no_latency_is_compared(file):
     file.write_text(SCENARIO.replace("[time_to_final]", "[throughput]"), encoding="utf-8")
 
     assert ipchain.compare(file, jobs=1).answer.table.note is None
+
+
+def test_pending_requests_are_not_blamed_on_the_latency_of_one_office(file):
+    question = "ask: {metric: {name: time_to_final, at_office: QM}}"
+    file.write_text(SCENARIO.replace("[time_to_final]", "[throughput]") + question, encoding="utf-8")
+
+    assert ipchain.compare(file, jobs=1).answer.table.note is None

@@ -44,7 +44,8 @@ def _list_metric_keys(summary: ComparisonSummary) -> Iterator[str]:
     for metric in summary.figures:
         yield format_pending_key(metric.metric, metric.except_hit_by)
     for question in summary.questions:
-        if question.kind == "metric":
+        # The counts cover all requests, so they say nothing about a latency with another filter.
+        if question.kind == "metric" and question.slots.keys() <= {"name", "stat", "except_hit_by"}:
             yield format_pending_key(question.slots["name"], question.slots.get("except_hit_by", ""))
 
 
