@@ -5,12 +5,13 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.experiment.facts.records import FaultSpan
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, list_electorates_by_turn
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import Measurement
-from ipchain.metrics.requests import AVAILABILITY_LIMIT_US
+from ipchain.metrics.requests import AVAILABILITY_LIMIT_US, RequestTimeline
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.faults import Broker, Crash, Partition, Pause
@@ -113,16 +114,22 @@ def _describe_availability(run: RunFacts, metrics: Mapping[str, Measurement]) ->
 
 
 def _measure_longest_unsampled_outage(run: RunFacts) -> Micros:
-    """Measure the longest fault that stopped or cut off an office while no request was due; 0 if there was none."""
+    """Measure the longest fault that stopped or cut off an office while no request was open; 0 if there was none."""
     longest_us = 0
     for span in run.faults:
         fault = span.fault.what
         is_outage = isinstance(fault, Crash | Pause | Partition) or (
             isinstance(fault, Broker) and fault.state == "down"
         )
-        if is_outage and not any(span.is_active_at(request.due_at) for request in run.request_timings):
+        if is_outage and not any(_is_open_during(request, span) for request in run.request_timings):
             longest_us = max(longest_us, run.clock.measure(span.from_us, span.until_us))
     return longest_us
+
+
+def _is_open_during(request: RequestTimeline, span: FaultSpan) -> bool:
+    is_due_before_end = span.ended_us is None or request.due_at < span.ended_us
+    is_undecided_at_start = request.decided_at is None or request.decided_at > span.from_us
+    return is_due_before_end and is_undecided_at_start
 
 
 def _describe_consensus(run: RunFacts) -> Sentence:

@@ -35,8 +35,9 @@ ONE_FILING = IDLE.replace("3 s", "8 s") + "parties: [Ann, Bob]\nsteps:\n" + FILI
     ("faults", "remark"),
     [
         ("", ""),
-        ("{at: 3 s, for: 2 s, crash: all}", " (not uptime: none was due during a fault of 2 s)"),
+        ("{at: 3 s, for: 2 s, crash: all}", " (not uptime: no request was due during a fault of 2 s)"),
         ("{at: 500 ms, for: 2 s, crash: US}", ""),
+        ("{at: 1001 ms, for: 2 s, crash: all}", ""),
     ],
 )
 def test_availability_has_its_number_of_requests_and_names_an_outage_that_it_missed(faults, remark):
