@@ -138,8 +138,11 @@ def format_verdict(summary: Summary) -> str:
 
 def list_failed_checks(summary: Summary) -> list[Judged]:
     """List the required checks that do not hold."""
-    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
-    return [check for check in required_checks if check.verdict == "does-not-hold"]
+    return [check for check in _list_required_checks(summary) if check.verdict == "does-not-hold"]
+
+
+def _list_required_checks(summary: Summary) -> list[Judged]:
+    return [check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict)]
 
 
 def describe_unmet_check(check: Judged, language: Language = ENGLISH) -> str:
@@ -424,7 +427,7 @@ def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Langua
 
 def _describe_outcome(summary: Summary, language: Language) -> str:
     """Name the unmet required checks, after any failure of the ledger. If there are none, give the answer."""
-    required_checks = (check for check in summary.checks if decides_verdict(check.severity, strict=summary.strict))
+    required_checks = _list_required_checks(summary)
     unmet_checks = list_failed_checks(summary) or [check for check in required_checks if check.needs_attention]
     if not unmet_checks:
         return "" if summary.answer is None else summary.answer.text(language)

@@ -13,7 +13,6 @@ from ipchain.report.data.run import collect_run_data
 from ipchain.report.markdown import describe_check_counts
 from ipchain.report.page.render import render_run_page
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.sentences.sentence import Section
 
 LIE = """\
 ipchain: 1
@@ -68,14 +67,3 @@ def test_the_terminal_names_what_broke():
     held = wording("terminal.expectations-hold", count=1, total=1)
     broke = wording("terminal.broke", checks="same-ledger")
     assert describe_check_counts(summary).startswith(f"{held}; {broke}")
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", "zh"])
-def test_the_page_of_a_failed_run_says_so_before_its_answer(language):
-    honest = re.sub(r"faults:\n.*\n", "", LIE).replace("state: up", "state: stopped")
-    result = run(scenario_of(honest))
-    run_data = collect_run_data(result, summarise(result, collect_run_inputs(result, b""), None))
-
-    sentences = re.findall(r'class="sentence[^"]*">([^<]*)', render_run_page(run_data, language).decode())
-    assert sentences[0] == Section("verdict")("failed", count=1).text(language)

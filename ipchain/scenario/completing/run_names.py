@@ -48,7 +48,7 @@ def build_display_names(scenario: Scenario, language: Language = ENGLISH) -> Dis
             offices[office.code] = office.name
         else:
             offices[office.code] = office.names.get(language) or translate_text(office.name, language)
-    parties = {party.id: party.name for party in scenario.parties}
+    parties: dict[str, str] = {party.id: party.name for party in scenario.parties}
     return DisplayNames(offices, parties, language, acts={step.id: step.act for step in scenario.steps})
 
 
