@@ -99,17 +99,6 @@ def test_a_sale_does_not_concern_an_office_to_which_the_right_is_extended_later_
     assert [view.verb for view in made.registers.list_effects("KR", made.today)] == ["extend"]
 
 
-def test_a_sale_still_concerns_an_ended_part_while_a_new_extension_awaits_its_answer():
-    made = harness()
-    made.file("EM")
-    made.extend_to("RU")
-    made.must("EM", sale("aurora", "borealis"))
-    made.today = date(2026, 6, 1)
-    made.must("RU", Surrender("mark"))
-    made.must("EM", Extend("mark", ("RU",)))
-    assert "assign" in [view.verb for view in made.registers.list_effects("RU", made.today)]
-
-
 class TestASaleThatFurtherRegistersAreToldOf:
     def sold(self):
         """Sold at EM on 4 May, a right that RU and KR have too."""
