@@ -27,7 +27,9 @@ from ipchain.workbench.loading import load_edited
 
 NAMES = [name.rpartition("/")[2] for name, _ in list_shipped_scenarios()]
 SEEDS = 1
-DATE_OR_VALIDITY = re.compile(r"\d+ [A-Z][a-z]+ \d{4}|between the parties|without recordal|not taken effect|not passed")
+DATE_OR_VALIDITY = re.compile(
+    r"\d+ [A-Z][a-z]+ \d{4}|between the parties|with notice|without recordal|not taken effect|not passed"
+)
 BOUND_ASSIGNEE = re.compile(r"(?:binds|does not bind) the (?:later assignee|later owner|heir) \w+")
 
 
