@@ -94,9 +94,14 @@ def describe_earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Senten
 
 
 def explain_dating_rule(run: RunFacts, step: Step) -> Iterator[Sentence]:
-    """Name the dating rule if the step was received within its time limit, but reached the ledger after it."""
+    """Say that the date of receipt counts, if the step met its time limit only for that reason.
+
+    Under `dated_by: order`, the ground on the missed time limit already gives both dates.
+    """
     request = run.requests.get(step.id)
     if request is None or not run.legal_state.is_known:
+        return
+    if run.all_profiles[request.office].legal.dated_by.model == "order":
         return
 
     for entry, receipt in run.legal_state.receipts.get(step.right, ()):
@@ -107,14 +112,15 @@ def explain_dating_rule(run: RunFacts, step: Step) -> Iterator[Sentence]:
         if not is_time_limit(limit, entry.reason) or not limit.is_over(entered_on):
             continue
 
-        facts = {"office": run.names.office(request.office), "act": run.names.act(step), "day": format_date(entered_on)}
         counted_on = receipt.effective_on or date.fromordinal(decode_transaction(entry.body).legal_date)
-        received_on = step.received_on or run.calendar.date_at(request.due_us)
-        is_dated_by_order = run.all_profiles[request.office].legal.dated_by.model == "order"
-        if not is_dated_by_order and not limit.is_over(counted_on):
-            yield ground_clause("dated-by-receipt", received=format_date(counted_on), **facts)
-        elif is_dated_by_order and limit.is_over(counted_on) and not limit.is_over(received_on):
-            yield ground_clause("dated-by-order", received=format_date(received_on), **facts)
+        if not limit.is_over(counted_on):
+            yield ground_clause(
+                "dated-by-receipt",
+                office=run.names.office(request.office),
+                act=run.names.act(step),
+                received=format_date(counted_on),
+                day=format_date(entered_on),
+            )
 
 
 def describe_applications_awaiting_grant(run: RunFacts) -> Iterator[Sentence]:

@@ -46,9 +46,10 @@ def test_a_receipt_that_met_the_time_limit_is_a_main_ground(attacked):
     assert any(IN_TIME in answered.because[position].en for position in answered.main_grounds)
 
 
-def test_a_confirmation_that_missed_the_time_limit_names_the_dating_rule():
+def test_a_confirmation_that_missed_the_time_limit_gives_both_dates():
     answered = ask(run_attack(dated_by="order"), ranks_from="nova-jp")
-    assert "'dated_by: order'" in answered.because[-1].en
+    assert any("submitted" in ground.en and "the ledger" in ground.en for ground in answered.because)
+    assert not any(IN_TIME in ground.en for ground in answered.because)
 
 
 def test_a_step_that_was_confirmed_in_time_names_no_dating_rule(attacked):
