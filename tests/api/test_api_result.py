@@ -111,7 +111,7 @@ def test_a_metric_has_its_statistics_as_attributes():
     assert metric.p99 is None, "589 samples are too few"
     assert metric.samples == exact.samples
     assert metric.detail["EM"] == exact.detail["EM"]
-    assert f"p95 {metric.p95 / 1e6:.3f} s" in repr(metric)
+    assert f"p95 {metric.p95 // 1000 / 1000:.3f} s" in repr(metric)
 
 
 def test_a_statistic_that_a_metric_does_not_have_is_reported():
