@@ -159,7 +159,7 @@ def describe_failed_checks(summary: Summary, language: Language = ENGLISH) -> st
     if summary.answer is None or summary.has_failed:
         return ""
     failed_count = len(list_failed_checks(summary))
-    return Section("verdict")("failed", count=failed_count).text(language) if failed_count else ""
+    return Section("summaries")("failed", count=failed_count).text(language) if failed_count else ""
 
 
 def describe_expectations(summary: Summary, language: Language = ENGLISH) -> str:
