@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
 FIRST_RELEASE = "e59e4f6"
-LAST_RELEASE = "a5fcb29b"
+LAST_RELEASE = "48a63052"
 
 PHASES_FILE = "phases.json"
 """A command may leave the processor time of its phases in this file."""

@@ -1,11 +1,13 @@
 """Freeze the office files as the newest edition of the law: write its rows in nodes/law-editions.csv anew.
 
-Add the edition to `EDITIONS` first. Run this again after every change of the files, until its hashes are pinned:
+Add the edition to `EDITIONS` first. Run this again after every change of the files, until the edition is released:
 
     python tests/campaign/freeze_law.py
 """
 
 import csv
+import runpy
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -36,6 +38,8 @@ def newest_rows() -> Iterator[tuple[str, ...]]:
 
 
 if __name__ == "__main__":
+    if NEWEST in runpy.run_path(Path(__file__).parents[1] / "released" / "releases.py")["LAWS"].values():
+        sys.exit(f"the edition {NEWEST} is released and closed; add a new one to EDITIONS first")
     lines = FILE.read_text(encoding="utf-8").splitlines(keepends=True)
     # Only the header and the older rows stay, so this also mends a merge conflict.
     FILE.write_text("".join(one for one in lines if one.startswith(("edition,", *EDITIONS[:-1]))), encoding="utf-8")

@@ -4,6 +4,7 @@ Add the commit to `LAWS` in `releases.py` first. This needs Mosquitto, and Node.
 
 - `scenarios`: `scenarios.tar.xz`, the shipped scenarios and cases.
 - `names`: `names.json`, the public names and gateway routes, as far as no earlier release has the same row.
+- `types`: `types.json.xz`, the members of every class that those names lead to.
 - `pickles`: `pickles.json.xz`, what users can pickle.
 - `samples`: `samples.tar.xz`, one small sample of everything else that users store or write.
 - `link`: `link.json`, a link of the workbench.
@@ -32,12 +33,14 @@ from unittest import mock
 import draws
 import pickled
 import public_names
+import public_types
 from releases import LAWS, RELEASED, pack
 
 from ipchain.cli.app import main
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
 from ipchain.version import PACKAGE
+from ipchain.workbench.calls import Workbench
 
 CHECKOUT = PACKAGE.parent
 LEFT_OUT = (
@@ -103,6 +106,38 @@ steps:
 expect:
   - {id: sold, outcome: {step: sale, is: final}}
 """
+DATED = """\
+ipchain: 1
+title: A mark is sold during an outage of two weeks
+offices: [EM, JP, PL, US]
+parties:
+  ann: {name: Ann (invented), home: PL}
+  bob: {name: Bob (invented), home: JP}
+steps:
+  - {id: filing, at: 2026-01-12, register: {right: mark, kind: trade-mark, at_office: JP, owner: ann}}
+  - {id: sale, at: 2026-09-08 09:30, assign: {right: mark, at_office: JP, from: ann, to: bob}}
+  - {id: licence, at: 2026-10-05, license: {right: mark, at_office: JP, from: bob, to: ann, territory: [JP]}}
+faults:
+  - {id: outage, at: 2026-09-01, until: 2026-09-15, partition: {isolate: JP}}
+ask: {legal_effect: sale}
+expect:
+  - {id: sold, outcome: {step: sale, is: final}}
+  - {id: owned, at_end: {right: mark, owner: bob}}
+"""
+ASSUMED_LAW = """\
+ipchain: 1
+title: A mark is sold in Kenya, under rules that the user states
+duration: 10 s
+offices: [EM, JP, KE]
+parties:
+  ann: {name: Ann (invented), home: KE}
+  bob: {name: Bob (invented), home: JP}
+steps:
+  - {id: filing, at: 3 s, register: {right: mark, kind: trade-mark, at_office: KE, owner: ann}}
+  - {id: sale, at: 6 s, assign: {right: mark, at_office: KE, from: ann, to: bob}}
+ask: {legal_effect: sale}
+"""
+ASSUMPTION = "assume: {KE: {transfer.effect: {value: declaratory, source: An invented statute}}}\n"
 NEEDS = """\
 title: Do three offices need a ledger?
 filings: {EM: 3000000, EP: 900000, MT: 0}
@@ -138,6 +173,8 @@ columns:
 statuses: {In force: registered, With the examiner: examination}
 """
 IMPORT = "import gazette.xml --office DE --calendar 2026-03-02 --mapping gazette.mapping.yaml --json"
+IMPORT_REGISTER = "import register.csv --office MT --calendar 2026-03-02"
+IMPORT_TABLE = "import table.csv --office MT --calendar 2026-03-02 --json"
 BRIDGE_PLUGIN = """\
 import sys
 
@@ -204,9 +241,9 @@ COMMANDS = (
 )
 
 
-def run(command):
+def run(command, exit_code=0):
     sys.argv = ["ipchain", *command.split()]  # runs record it
-    assert main() == 0, command
+    assert main() == exit_code, command
 
 
 def write_scenarios(folder):
@@ -219,6 +256,12 @@ def write_names(folder):
     (folder / "names.json").write_text("[\n" + ",\n".join(rows) + "\n]\n")
 
 
+def write_types(folder):
+    releases = [*takewhile(folder.name.__ne__, LAWS), folder.name]
+    rows = [row for release in releases for row in public_names.released(release)]
+    public_types.write_types(folder, public_names.find_python_roots(rows))
+
+
 def write_pickles(folder):
     objects = pickled.objects().items()
     stored = {kind: (b64encode(pickle.dumps(one)).decode(), pickled.facts(kind, one)) for kind, one in objects}
@@ -228,7 +271,7 @@ def write_pickles(folder):
 def write_runs():
     texts = {"sale": pickled.SCENARIO, "two": pickled.SCENARIO + pickled.COMPARED}
     shutil.copy(CHECKOUT / "scenarios/use-cases/office-joins.csv", "register.csv")
-    for name, text in (texts | {"ledgers": LEDGERS, "holdings": HOLDINGS}).items():
+    for name, text in (texts | {"ledgers": LEDGERS, "holdings": HOLDINGS, "dated": DATED}).items():
         Path(f"{name}.ipchain.yaml").write_text(text)
         run(f"run {name}.ipchain.yaml --jobs 1" + " --trace all" * (name != "two"))
     run("archive runs/holdings-1 --out study.zip --author Nobody")
@@ -242,6 +285,21 @@ def write_mapping():
     Path("gazette.mapping.yaml").write_text(MAPPING)
     reading = public_names.printed(*IMPORT.split())
     Path("gazette.reading.json").write_text(json.dumps({"command": IMPORT, "reading": reading}, indent=1))
+
+
+def write_table():
+    """Write the table that users correct in a spreadsheet, and what `ipchain import` reads back from it."""
+    run(f"{IMPORT_REGISTER} --write-table table.csv", exit_code=1)  # one row is unreadable on purpose
+    reading = public_names.printed(*IMPORT_TABLE.split())
+    Path("table.reading.json").write_text(json.dumps({"command": IMPORT_TABLE, "reading": reading}, indent=1))
+
+
+def write_office_file():
+    """Save stated rules as the workbench does, and run a scenario that names the saved file."""
+    answer = Workbench().play("assumed", ASSUMED_LAW + ASSUMPTION, {}).answer
+    Path("KE.yaml").write_text(answer.law.office_files["KE"], encoding="utf-8")
+    Path("assumed.ipchain.yaml").write_text(ASSUMED_LAW + "assume: {KE: KE.yaml}\n")
+    run("run assumed.ipchain.yaml")
 
 
 def write_bridge():
@@ -301,7 +359,9 @@ def write_network():
 def write_samples(folder):
     with mock.patch("platform.platform", return_value="Linux"):
         write_runs()
+        write_office_file()
     write_mapping()
+    write_table()
     write_bridge()
     write_columns()
     write_lock()
@@ -315,9 +375,9 @@ def write_link(folder):
     source = CHECKOUT / "workbench/src/link.ts"
     subprocess.run([esbuild, source, "--bundle", "--format=esm", "--outfile=link.mjs"], check=True)
     script = f"""
-        import {{ linkTo }} from "./link.mjs";
+        import {{ buildLink }} from "./link.mjs";
         globalThis.location = {{ href: "https://example.org/" }};
-        console.log(await linkTo(...{json.dumps([name, text])}));
+        console.log(await buildLink(...{json.dumps([name, text])}));
     """
     link = subprocess.check_output(["node", "--input-type=module", "--eval", script], text=True).strip()
     stored = {"link": link, "name": name, "text": text}
@@ -336,6 +396,7 @@ def write_draws(folder):
 PARTS = {
     "scenarios": write_scenarios,
     "names": write_names,
+    "types": write_types,
     "pickles": write_pickles,
     "samples": write_samples,
     "link": write_link,

@@ -7,16 +7,15 @@ import json
 import pkgutil
 import re
 import sys
-import typing
-from collections import deque
-from contextlib import redirect_stdout, suppress
+from contextlib import redirect_stdout
 from enum import Enum
-from functools import cache, reduce
+from functools import reduce
 from importlib import import_module
 from pathlib import Path
 
 import msgspec
 from cyclopts import App
+from public_types import list_parameters
 
 import ipchain
 from ipchain import extend
@@ -68,27 +67,12 @@ INTERNAL = "ipchain.office.confidential_request:seal_confidential_request"
 """Only offices call this, and no document names it."""
 
 LISTS = ("offices", "models", "faults", "checks", "metrics", "reasons", "examples", "languages", "mappings")
-DEEPEST_FIELD = 4
-"""As in `Scenario.value.steps.act`."""
-
-
-def parameters(function):
-    """Parameter names; `*` in front marks keyword-only, `=` behind marks optional."""
-    try:
-        found = inspect.signature(function).parameters.values()
-    except (TypeError, ValueError):
-        return []
-    return [
-        "*" * (one.kind is one.KEYWORD_ONLY) + one.name + "=" * (one.default is not one.empty)
-        for one in found
-        if one.name != "self"
-    ]
 
 
 def python_surface(name):
     """The parameters of the function or class `module:name`, and of its public members."""
     value = pkgutil.resolve_name(name)
-    found = {name: [] if isinstance(value, type) and issubclass(value, Enum) else parameters(value)}
+    found = {name: [] if isinstance(value, type) and issubclass(value, Enum) else list_parameters(value)}
     for owner in getattr(value, "__mro__", ()):
         if owner.__module__.startswith("ipchain"):
             init = vars(owner).get("__init__")
@@ -96,7 +80,7 @@ def python_surface(name):
             assigned = re.findall(r"self\.(\w+)(?::.*)? = ", inspect.getsource(init)) if has_source else ()
             for member in (*vars(owner), *assigned):
                 if not member.startswith("_"):
-                    found[f"{name}.{member}"] = parameters(getattr(value, member, None))
+                    found[f"{name}.{member}"] = list_parameters(getattr(value, member, None))
     return found
 
 
@@ -183,51 +167,6 @@ def documented_names():
                 yield f"ipchain.{module}:{name}"
 
 
-def our_classes(annotation):
-    if isinstance(annotation, type) and annotation.__module__.startswith("ipchain"):
-        return [annotation]
-    return [kind for part in typing.get_args(annotation) for kind in our_classes(part)]
-
-
-@cache
-def members(kind):
-    """The public members of a class, each with those of our classes that it holds or returns."""
-    found = {}
-    for name in dir(kind):
-        value = inspect.getattr_static(kind, name)
-        function = getattr(value, "fget", None) or getattr(value, "func", value)
-        if any(name in vars(owner) for owner in kind.__mro__ if owner.__module__.startswith("ipchain")):
-            found[name] = hints(function).get("return") if inspect.isfunction(function) else None
-    return {name: our_classes(hint) for name, hint in (found | hints(kind)).items() if not name.startswith("_")}
-
-
-def hints(value):
-    with suppress(NameError):  # a type of an optional library
-        return typing.get_type_hints(value)
-    return {}
-
-
-def fields_at(path):
-    """The members of what a path such as `Result.answer.steps` leads to. The names of the classes may change."""
-    first, *rest = path.split(".")
-    kinds = [getattr(ipchain, first)]
-    for name in rest:
-        kinds = [held for kind in kinds for held in members(kind).get(name, ())]
-    return sorted({name for kind in kinds for name in members(kind)})
-
-
-def field_paths():
-    """The shortest path to each class that users reach from a result, a comparison or a scenario."""
-    waiting = deque((name, getattr(ipchain, name)) for name in ("Result", "Comparison", "Scenario"))
-    seen = {kind for _, kind in waiting}
-    while waiting:
-        path, kind = waiting.popleft()
-        yield path
-        for name, kinds in members(kind).items() if path.count(".") + 1 < DEEPEST_FIELD else ():
-            waiting.extend((f"{path}.{name}", held) for held in kinds if held not in seen)
-            seen.update(kinds)
-
-
 def printed(*words):
     with redirect_stdout(io.StringIO()) as output:
         assert main(words) == 0
@@ -286,6 +225,12 @@ def gateway_offers():
     return found
 
 
+def gateway_schemas():
+    """The fields of each named schema. Generated clients expose these names."""
+    schemas = openapi(("AU", "EM"), reads_need_token=False)["components"]["schemas"]
+    return {name: sorted(schema.get("properties", ())) for name, schema in schemas.items()}
+
+
 def gateway_requirements():
     """The parameters and top-level fields that a client must send, and whether it needs the token."""
     found = {}
@@ -304,18 +249,23 @@ def released(release):
     return json.loads((Path(__file__).parent / release / "names.json").read_bytes())
 
 
+def find_python_roots(rows):
+    """The functions and classes among these rows, without their members."""
+    return {re.match(r"[^:]+:\w+", name)[0] for part, name, _ in rows if part == "python"}
+
+
 def rows():
     """The rows of the running version."""
     python = {name: found for one in documented_names() for name, found in python_surface(one).items()}
     parts = {
         "python": {name: found for name, found in python.items() if not name.startswith(INTERNAL)},
-        "fields": {path: fields_at(path) for path in field_paths()},
         "vocabulary": vocabulary(),
         "commands": command_line(),
         "forms": written_forms(),
         "words": written_words(),
         "sentences": verdict_facts(),
         "gateway": gateway_offers(),
+        "gateway schemas": gateway_schemas(),
         "gateway requirements": gateway_requirements(),
     }
     return [[part, name, value] for part, found in parts.items() for name, value in sorted(found.items())]

@@ -8,7 +8,13 @@ from pathlib import Path
 from ipchain.scenario.loader import load_all_cells
 
 RELEASED = Path(__file__).parent
-LAWS = {"e59e4f6": "2026-11", "1de8584b": "2026-12", "02b1c81b": "2027-01", "a5fcb29b": "2027-02"}
+LAWS = {
+    "e59e4f6": "2026-11",
+    "1de8584b": "2026-12",
+    "02b1c81b": "2027-01",
+    "a5fcb29b": "2027-02",
+    "48a63052": "2027-03",
+}
 """The releases, oldest first, each with the edition that it gave to a file without `law`."""
 
 NEWEST = list(LAWS)[-1]

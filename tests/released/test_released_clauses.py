@@ -10,7 +10,6 @@ from stored_ledgers import find_divergences
 
 from ipchain.rights import clauses
 
-RELEASE = "a5fcb29b"
 CLAUSES = {clause.name: clause for clause in vars(clauses).values() if isinstance(clause, clauses.Clause)}
 
 DETECTED_BY_LEDGER = {
@@ -46,6 +45,10 @@ DETECTED_BY_LEDGER = {
     "restoration-of-priority": "clauses/restoration-of-priority",
     "stated-days": "cases/duties/us-declaration-lapse-day",
     "transitional-law": "cases/periods/ca-mark-registered-in-2010",
+    # 2027-03
+    "change-of-name": "cases/interests/madrid-change-of-name",
+    "correction-of-owner": "cases/interests/de-applicant-corrected",
+    "corrections-2027-03": "cases/interests/jp-co-owner-dies",
 }
 DETECTED_BY_OUTCOME = {
     "forged-sale": "cases/challenges/de-forged-sale-undone",
@@ -61,6 +64,20 @@ NOT_PLANTED = {
     "time-to-refuse": "decides what a client submits, not how it is executed",
     "unique-references": "no stored ledger repeats a reference",
 }
+CITED_BY_CORRECTIONS = (
+    "central-change-of-name",
+    "international-register",
+    "joint-priority",
+    "recordal-period",
+    "unitary-right",
+)
+"""These only name the grounds of a ruling, which `change-of-name` or `corrections-2027-03` switches on."""
+
+
+def find_release(clause):
+    """Name the release whose scenarios exercise the clause. Those for older editions were chosen from 0.3.0."""
+    edition = max(CLAUSES[clause].first_edition, clauses.EDITION_2027_02)
+    return next(release for release, law in LAWS.items() if law == edition)
 
 
 @contextmanager
@@ -78,13 +95,13 @@ def test_every_clause_that_a_released_edition_added_is_listed():
     later_editions = set(LAWS.values()) - {clauses.FIRST_EDITION}
     added = [name for name, clause in CLAUSES.items() if clause.first_edition in later_editions]
 
-    assert sorted([*DETECTED_BY_LEDGER, *DETECTED_BY_OUTCOME, *NOT_PLANTED]) == sorted(added)
+    assert sorted([*DETECTED_BY_LEDGER, *DETECTED_BY_OUTCOME, *NOT_PLANTED, *CITED_BY_CORRECTIONS]) == sorted(added)
     assert all(CLAUSES[name].first_edition < clauses.EDITION_2027_02 for name in NOT_PLANTED)
 
 
 @pytest.mark.parametrize(("clause", "name"), DETECTED_BY_LEDGER.items(), ids=DETECTED_BY_LEDGER)
 def test_a_stored_ledger_needs_the_clause(scenarios_of, clause, name):
-    witness = {name: scenarios_of(RELEASE)[name]}
+    witness = {name: scenarios_of(find_release(clause))[name]}
     assert list(find_divergences(witness)) == []
 
     with disabled(clause):
@@ -93,8 +110,8 @@ def test_a_stored_ledger_needs_the_clause(scenarios_of, clause, name):
 
 @pytest.mark.parametrize(("clause", "name"), DETECTED_BY_OUTCOME.items(), ids=DETECTED_BY_OUTCOME)
 def test_an_outcome_needs_the_clause(scenarios_of, clause, name):
-    witness = scenarios_of(RELEASE)[name]
-    expected = read_snapshot()[RELEASE][name]
+    witness = scenarios_of(find_release(clause))[name]
+    expected = read_snapshot()[find_release(clause)][name]
     assert describe_outcome(witness) == expected
 
     with disabled(clause):

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from releases import LAWS, NEWEST, RELEASED, unpack
+from releases import LAWS, NEWEST, RELEASED, state_law, unpack
 
 import ipchain
 from ipchain.cli.app import main
@@ -34,7 +34,7 @@ from ipchain.workbench.calls import Workbench
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "PL", "US")
 
-VERSIONS = {"1de8584b": "0.1.0", "02b1c81b": "0.2.0", "a5fcb29b": "0.3.0"}
+VERSIONS = {"1de8584b": "0.1.0", "02b1c81b": "0.2.0", "a5fcb29b": "0.3.0", "48a63052": "0.4.0"}
 """The releases with an archive, a lock and columns, and the version that they wrote into them."""
 
 TITLES = {
@@ -46,9 +46,12 @@ TITLES = {
 RUNS = {
     **{("e59e4f6", run): "A design is filed in Poland" for run in ("design-7", "two")},
     **{(release, run): title for release in VERSIONS for run, title in TITLES.items()},
+    ("48a63052", "dated-1"): "A mark is sold during an outage of two weeks",
+    ("48a63052", "assumed-1"): "A mark is sold in Kenya, under rules that the user states",
 }
 NETWORKS = [*(("e59e4f6", model) for model in MODELS), ("1de8584b", "raft"), *((name, "pbft") for name in VERSIONS)]
-SINCE_0_2 = ("02b1c81b", "a5fcb29b")
+SINCE_0_3 = ("a5fcb29b", "48a63052")
+SINCE_0_2 = ("02b1c81b", *SINCE_0_3)
 
 
 def by_tier(rows):
@@ -133,7 +136,7 @@ def test_a_stored_comparison_opens_in_python_with_its_means():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("release", "runs"), [("1de8584b", 4), ("02b1c81b", 1), ("a5fcb29b", 1)])
+@pytest.mark.parametrize(("release", "runs"), [("1de8584b", 4), *((release, 1) for release in SINCE_0_2)])
 def test_an_archive_is_reproduced_and_names_its_version(command, release, runs):
     output = " ".join(command("run study.zip --jobs 1 --runs again").split())
 
@@ -150,7 +153,9 @@ def test_a_stored_run_gives_its_tables(command, run):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("run", ["sale-1", "holdings-1", "two"])
-@pytest.mark.parametrize(("release", "runs"), [*((name, "runs") for name in VERSIONS), ("a5fcb29b", "again")])
+@pytest.mark.parametrize(
+    ("release", "runs"), [*((name, "runs") for name in VERSIONS), *((name, "again") for name in SINCE_0_3)]
+)
 def test_exported_tables_begin_with_the_released_columns(command, runs, run):
     if runs == "again":
         command(f"run {run.removesuffix('-1')}.ipchain.yaml --jobs 1 --trace all --runs again")
@@ -226,18 +231,34 @@ def test_the_scenario_in_a_link_runs_and_holds(release):
     assert answer.trace_hash == result.trace_hash
 
 
-@of("a5fcb29b")
-def test_a_mapping_file_reads_its_register_as_before(command):
-    stored = read("gazette.reading.json")
+@pytest.mark.parametrize(
+    ("release", "sample", "record_count"),
+    by_tier([*((release, "gazette", 2) for release in SINCE_0_3), ("48a63052", "table", 19)]),
+)
+def test_a_mapping_file_or_a_written_table_is_read_as_before(command, sample, record_count):
+    stored = read(f"{sample}.reading.json")
     reading = json.loads(command(stored["command"]))
 
     assert reading["refused"] == []
-    assert len(reading["taken"]) == 2
+    assert len(reading["taken"]) == record_count
     for record, before in zip(reading["taken"], stored["reading"]["taken"], strict=True):
         assert {field: record.get(field) for field in before} == before
 
 
-@of("a5fcb29b")
+@of("48a63052")
+@pytest.mark.parametrize("name", ["assumed", "dated"])
+def test_a_scenario_with_a_saved_office_file_or_with_dates_gives_its_stored_answer(command, release, name):
+    state_law(Path(f"{name}.ipchain.yaml"), release)
+    command(f"run {name}.ipchain.yaml --runs again")
+
+    (before,) = read(f"runs/{name}-1/summary.json")["answer"]["questions"]
+    (now,) = read("again/latest/summary.json")["answer"]["questions"]
+    assert "in-effect" in before["value"].values()
+    assert now["value"] == before["value"]
+    assert read_verdicts("again/latest") == read_verdicts(f"runs/{name}-1")
+
+
+@of(*SINCE_0_3)
 def test_a_program_that_speaks_version_1_of_the_bridge_protocol_still_runs(command):
     command("run bridge.ipchain.yaml --allow-code --runs again")
 

@@ -1,10 +1,10 @@
 """Commands, flags, Python names, gateway routes and written forms of all releases still exist. Additions are fine."""
 
-import re
 from contextlib import suppress
 
 import public_names
 import pytest
+from public_types import accepts_old_calls
 from releases import LAWS
 
 from ipchain.gateway.routes import ROUTES
@@ -26,20 +26,6 @@ def broken(before, now, is_compatible):
     ]
 
 
-def accepts_old_calls(old, new):
-    def positional(names):
-        return [name.rstrip("=") for name in names if name[0] != "*"]
-
-    def required(names):
-        return {name.lstrip("*") for name in names if name[-1] != "="}
-
-    return old is None or (
-        starts_with(positional(old), positional(new))
-        and {name.strip("*=") for name in old} <= {name.strip("*=") for name in new}
-        and required(new) <= required(old)
-    )
-
-
 def starts_with(old, new):
     return new[: len(old)] == old
 
@@ -51,7 +37,7 @@ def contains(old, new):
 def python_names():
     """By the module paths of the releases, so this also tests `ipchain.old_names`."""
     now = {}
-    for name in {re.match(r"[^:]+:\w+", name)[0] for name, _ in released("python")}:
+    for name in public_names.find_python_roots(row for release in LAWS for row in public_names.released(release)):
         with suppress(ImportError, AttributeError):  # it is reported as gone
             now |= public_names.python_surface(name)
     return now
@@ -59,13 +45,13 @@ def python_names():
 
 PARTS = {
     "python": (python_names, accepts_old_calls),
-    "fields": (lambda: {path: public_names.fields_at(path) for path, _ in released("fields")}, contains),
     "vocabulary": (public_names.vocabulary, contains),
     "commands": (public_names.command_line, contains),
     "forms": (public_names.written_forms, starts_with),
     "sentences": (public_names.verdict_facts, lambda old, new: contains(new, old)),
     "words": (public_names.written_words, contains),
     "gateway": (public_names.gateway_offers, contains),
+    "gateway schemas": (public_names.gateway_schemas, contains),
     "gateway requirements": (public_names.gateway_requirements, lambda old, new: contains(new, old)),
 }
 """How each part is read today, and when a value of today keeps a released one."""

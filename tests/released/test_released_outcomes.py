@@ -49,6 +49,7 @@ def test_released_scenarios_keep_their_outcomes(scenarios_of, pytestconfig, rele
 
 
 @pytest.mark.slow
-def test_the_large_scenarios_still_load(scenarios_of):
-    large = [released for name, released in scenarios_of("a5fcb29b").items() if name.startswith("scenarios/large/")]
+@pytest.mark.parametrize("release", ["a5fcb29b", "48a63052"])
+def test_the_large_scenarios_still_load(scenarios_of, release):
+    large = [released for name, released in scenarios_of(release).items() if name.startswith("scenarios/large/")]
     assert [len(released.runs) for released in large] == [1, 1]

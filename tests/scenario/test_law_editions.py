@@ -5,12 +5,13 @@ import json
 import shutil
 
 import pytest
+from releases import LAWS
 
 import ipchain
 from ipchain.cli.app import main
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.data import law_editions, offices
-from ipchain.scenario.data.law_editions import EDITIONS, format_installed_law, load_profiles_under, with_non_members
+from ipchain.scenario.data.law_editions import format_installed_law, load_profiles_under, with_non_members
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText, find_shipped_folder
@@ -48,13 +49,13 @@ expect:
 
 def test_the_rows_of_a_frozen_edition_never_change():
     rows = (find_shipped_folder("nodes") / "law-editions.csv").read_bytes().splitlines()
-    frozen = EDITIONS[: EDITIONS.index("2027-02") + 1]
-    digests = [hashlib.sha256(b"".join(row for row in rows if row.startswith(one.encode()))) for one in frozen]
+    digests = [hashlib.sha256(b"".join(row for row in rows if row.startswith(law.encode()))) for law in LAWS.values()]
     assert [digest.hexdigest()[:16] for digest in digests] == [
         "362451310f75d3e7",
         "7419efe02a69f217",
         "a5f42719499a76b4",
         "db8cc02e2974cbe8",
+        "d295e9b5199892a5",
     ]
 
 

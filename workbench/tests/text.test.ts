@@ -135,11 +135,13 @@ void test("switches that are turned off and on again give every shipped text bac
   }
 });
 
-void test("a link of a release gives its story", async () => {
-  const stored = JSON.parse(readFileSync("../tests/released/02b1c81b/link.json", "utf8")) as Record<string, string>;
-  const [, version, packed = ""] = new URL(stored.link ?? "").hash.split("/");
-  assert.deepEqual([version, await unpackLink(packed)], ["1", stored.text]);
-});
+for (const release of ["02b1c81b", "a5fcb29b", "48a63052"]) {
+  void test(`a link of the release ${release} gives its story`, async () => {
+    const stored = JSON.parse(readFileSync(`../tests/released/${release}/link.json`, "utf8")) as Record<string, string>;
+    const [, version, packed = ""] = new URL(stored.link ?? "").hash.split("/");
+    assert.deepEqual([version, await unpackLink(packed)], ["1", stored.text]);
+  });
+}
 
 void test("a fault or a step goes with the changes that name it", () => {
   const story = "steps: [{id: a}, {id: b}]\nask: ";
