@@ -4,13 +4,13 @@ Python compiles six methods for each frozen dataclass, at every start. For the v
 of `ipchain check`. A struct has these methods already. Only values that users can reach need this; the others are
 changed with `msgspec.structs.replace`.
 
-Also here: dataclasses that load from the pickles of a release that had fewer fields.
+Also here: dataclasses that load from the pickles of a release that had fewer fields, and released names of fields.
 """
 
 import dataclasses
 from typing import Any, Final, TypeVar
 
-from msgspec import NODEFAULT, Struct
+from msgspec import NODEFAULT, Struct, StructMeta
 
 Kind = TypeVar("Kind", bound=type[Struct])
 Dataclass = TypeVar("Dataclass", bound=type)
@@ -32,6 +32,32 @@ def reads_old_pickles(kind: Dataclass) -> Dataclass:
     # A decorator, because before Python 3.11.4 `dataclass` replaces a method of this name.
     type.__setattr__(kind, "__setstate__", _set_state)
     return kind
+
+
+class Renamed:
+    """The released name of an attribute that is called `current_name` today."""
+
+    def __init__(self, current_name: str) -> None:
+        self.current_name = current_name
+
+    def __get__(self, value: object, _owner: object = None) -> Any:
+        return self if value is None else getattr(value, self.current_name)
+
+
+class AcceptsReleasedKeywords(type):
+    """The metaclass of a class whose constructor also takes its `Renamed` fields as keywords."""
+
+    def __call__(cls, *arguments: Any, **keywords: Any) -> Any:
+        """Let a released keyword replace today's, which `dataclasses.replace` passes beside it."""
+        for keyword in tuple(keywords):
+            attribute = getattr(cls, keyword, None)
+            if isinstance(attribute, Renamed):
+                keywords[attribute.current_name] = keywords.pop(keyword)
+        return super().__call__(*arguments, **keywords)
+
+
+class StructAcceptsReleasedKeywords(AcceptsReleasedKeywords, StructMeta):
+    """`AcceptsReleasedKeywords` for a struct."""
 
 
 def _set_state(value: Any, state: list[object]) -> None:

@@ -67,13 +67,7 @@ def show(
         if on is not None and on < response.on:
             raise UsageError(f"--on {on} is over: the registers stand at {response.on}, and cannot show earlier dates")
         if json:
-            document = {
-                "on": response.on,
-                "height": response.height,
-                "right": response.view,
-                "entries": response.entries,
-            }
-            print_json(msgspec.json.encode(document))
+            print_json(format_right_as_json(response))
         elif response.view is None:
             print(escape_controls(f"{office} knows no right '{right}'; its ledger has {_format_block_count(response)}"))
         else:
@@ -88,6 +82,16 @@ def show(
         raise ComputerError(
             f"{office} has not answered for {TIMEOUT_S} s; see {format_status_advice(data_folder)}"
         ) from None
+
+
+def format_right_as_json(response: RightTold) -> bytes:
+    """Encode the reply. A ground has its path under the released key `leaf` too."""
+    view = msgspec.to_builtins(response.view)
+    for deal in view["rival_deals"] if view else ():
+        for ground in deal["grounds"]:
+            ground["leaf"] = ground["path"]
+    document = {"on": response.on, "height": response.height, "right": view, "entries": response.entries}
+    return msgspec.json.encode(document)
 
 
 def _format_block_count(response: RightTold) -> str:

@@ -152,6 +152,9 @@ class Diagram(Struct, frozen=True, kw_only=True):
     def __repr__(self) -> str:
         return self.text()
 
+    # The released name.
+    table = format_table
+
 
 def _wrap_row(row: Row, language: Language, width: int) -> list[str]:
     lines = wrap(row.text.in_language(language), width, subsequent_indent="   ", break_on_hyphens=False)

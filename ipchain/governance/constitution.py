@@ -106,6 +106,9 @@ class RotatingChair(Struct, frozen=True):
         """Return the office that has the chair at this moment (>= 0) of ledger time."""
         return self.order[moment // self.turn_us % len(self.order)]
 
+    # The released name.
+    chair_at = find_chair_at
+
 
 Model = OneOfficeOneVote | Weighted | TwoChamber | LeadOffice | RotatingChair | PluginRule
 

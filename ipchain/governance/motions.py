@@ -70,6 +70,9 @@ class ChangeRules(Struct, frozen=True, array_like=True, tag=104):
         present = _to_fraction(*self.present) if isinstance(self, ChangeRulesWithQuorum) else Fraction(0)
         return Rule(quota, cast("QuotaBase", self.quota_of), self.more_than, self.veto, self.period_us, present)
 
+    # The released name.
+    rule = build_rule
+
 
 class ChangeRulesWithQuorum(ChangeRules, frozen=True, array_like=True, tag=448):
     """A change of rules that also sets the quorum, `Rule.present`, as numerator and denominator.

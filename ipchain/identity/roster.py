@@ -78,6 +78,9 @@ class Membership:
 
         return Membership(tuple(map(update_key, self.members)), tuple(map(update_key, self.observers)))
 
+    # The released name.
+    seating = with_members
+
 
 class Roster:
     """The membership at each height, as far as decisions on the ledger have determined it.
@@ -149,6 +152,9 @@ class Roster:
             if all(member is not previous for previous in previous_members):
                 return True
         return False
+
+    # The released name.
+    change = change_membership
 
 
 @lru_cache(maxsize=16)  # all offices check the signers of one certificate at about the same time

@@ -17,17 +17,21 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence
 from ipchain.rights.lifecycle import State
 from ipchain.rights.right import Right
+from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 YES = "yes"
 NO = "no"
 EXCLUSIVE = "licence_exclusive"
 
 
-class FieldKey(Struct, frozen=True, order=True):
+class FieldKey(Struct, frozen=True, order=True, metaclass=StructAcceptsReleasedKeywords):
     """A field of a record. `licence_number` is that of the licence it belongs to, or 0 for the right itself."""
 
     field: str
     licence_number: int = 0
+
+    # The released name.
+    licence = Renamed("licence_number")
 
 
 class OfficeRecord(Struct, frozen=True):
@@ -103,3 +107,8 @@ def _list_licence_fields(licence: Licence) -> Iterator[tuple[str, str]]:
 
 def _format_day(day: date | None) -> str:
     return "" if day is None else day.isoformat()
+
+
+# The released names.
+Key = FieldKey
+Record = OfficeRecord

@@ -11,6 +11,7 @@ from ipchain.ledger.cached_field import cached_field, drop_cached
 from ipchain.ledger.merkle import compute_merkle_root
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, Micros, OfficeId
+from ipchain.structs import Renamed
 
 
 class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
@@ -51,6 +52,9 @@ class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
         """The entries' digests in hexadecimal, in their order."""
         return tuple(entry.name for entry in self.entries)
 
+    # The released name.
+    entry_names = Renamed("entry_hex_digests")
+
 
 class Header(Struct, frozen=True, array_like=True, tag=4, dict=True):
     """A block's header. `state_root` is the register's digest after the block was executed."""
@@ -77,6 +81,9 @@ class Header(Struct, frozen=True, array_like=True, tag=4, dict=True):
             hexadecimal(self.batch),
             self.state_root.hex(),
         )
+
+    # The released name.
+    names = Renamed("hex_digests")
 
 
 class Block(Struct, frozen=True, array_like=True, tag=5, gc=False):

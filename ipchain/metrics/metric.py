@@ -265,6 +265,10 @@ class Folds:
         self.show(records)
         return fold
 
+    # The released names.
+    of = get_or_create
+    filled = get_filled
+
 
 RuleFactory = Callable[[Folds], Callable[[str, SampleFilter], ValueAndCount]]
 """Binds the rule of a metric to folds that other metrics may share."""

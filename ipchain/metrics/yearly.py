@@ -66,3 +66,7 @@ def forecast(
                     idle[metric_name].detail[office], busy_rate, scale
                 )
     return forecasts
+
+
+# The released name.
+Yearly = YearlyUsage

@@ -684,3 +684,12 @@ def short_address(path: Path) -> Iterator[str]:
         yield f"/proc/self/fd/{folder}/{path.name}"
     finally:
         os.close(folder)
+
+
+# The released names.
+BlockTold = BlockInfo
+BlocksTold = BlocksReply
+EntryTold = RegisterEntryInfo
+MemberTold = MemberInfo
+MembersTold = MembersReply
+RightsTold = RightsReply

@@ -50,6 +50,9 @@ class Endorsed(Struct, frozen=True, array_like=True, tag=442):
         signatures = dict(self.endorsements) | {office: signature}
         return Endorsed(self.verb, self.payload, tuple(sorted(signatures.items())))
 
+    # The released name.
+    signed_by = with_signature
+
 
 class Refounding(Struct, frozen=True, array_like=True, tag=443):
     """A request to continue the ledger with these `members`, after the block whose hash is `head`.

@@ -30,6 +30,7 @@ from ipchain.rights.parts import open_part
 from ipchain.rights.right import CrossLedgerState, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import ShareToken, Title, build_sole_title
+from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 Cargo = Literal["extension", "licence", "title"]
 
@@ -40,7 +41,7 @@ _EVENT_BY_CARGO: Final = {"extension": Event.EXTEND, "licence": Event.LICENSE, "
 _KIND_BY_VALUE: Final = {kind.value: kind for kind in Kind}
 
 
-class LicenceTerms(Struct, frozen=True, array_like=True):
+class LicenceTerms(Struct, frozen=True, array_like=True, metaclass=StructAcceptsReleasedKeywords):
     """A licence as the sender recorded it. Dates are ordinals; an `until` of 0 means as long as the right lasts."""
 
     entry: Digest
@@ -52,6 +53,9 @@ class LicenceTerms(Struct, frozen=True, array_like=True):
     may_sublicense: bool
     is_sublicence: bool
     goods: tuple[int, ...]
+
+    # The released name.
+    begins = Renamed("begins_on")
 
 
 class Dossier(Struct, frozen=True, array_like=True):

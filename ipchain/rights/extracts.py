@@ -24,6 +24,7 @@ from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.status import find_status
 from ipchain.rights.view import Owners
+from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 UNKNOWN_OFFICE: Final = "XX"
 """The WIPO ST.3 code for an unknown office."""
@@ -37,7 +38,7 @@ class ReferencedFiling(Struct, frozen=True, array_like=True, gc=False):
     filed_on: date | None
 
 
-class RegisterExtract(Struct, frozen=True, array_like=True, gc=False):
+class RegisterExtract(Struct, frozen=True, array_like=True, gc=False, metaclass=StructAcceptsReleasedKeywords):
     """One right in one register. It has been in `state` since `state_since`.
 
     `last_day` is the last day of the paid term. `licences` are recorded in this register or cover its territory, each
@@ -87,6 +88,9 @@ class RegisterExtract(Struct, frozen=True, array_like=True, gc=False):
         """List the owners as this register names them: by a new name, else as in `party_names`, else by their id."""
         new_names = dict(self.new_names)
         return [new_names.get(party) or party_names.get(party, party) for party, _, _ in self.owners]
+
+    # The released name.
+    since = Renamed("state_since")
 
 
 def list_extracts(
@@ -219,3 +223,8 @@ def _describe_earlier_filing(
     if len(prefix) == 2:
         return ReferencedFiling(prefix, number, None)
     return ReferencedFiling(office or UNKNOWN_OFFICE, right_id, None)
+
+
+# The released names.
+Earlier = ReferencedFiling
+Extract = RegisterExtract

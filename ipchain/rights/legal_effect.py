@@ -35,7 +35,7 @@ from ipchain.rights.dealing_law import (
     merge_missing_facts,
 )
 from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalProfile, OptOut, Term
-from ipchain.structs import replaceable
+from ipchain.structs import Renamed, StructAcceptsReleasedKeywords, replaceable
 
 INTERNATIONAL_BUREAU: Final = OfficeId("IB")
 """The keeper of the international register (WIPO ST.3: IB). It has no territory of its own."""
@@ -128,7 +128,7 @@ class Dealing(Struct, frozen=True):
 
 
 @replaceable
-class CitedFact(Struct, frozen=True):
+class CitedFact(Struct, frozen=True, metaclass=StructAcceptsReleasedKeywords):
     """A fact of the profile that an answer relies on, with its path in the office file."""
 
     path: str
@@ -137,6 +137,9 @@ class CitedFact(Struct, frozen=True):
     as_of: date
     confidence: Confidence
     note: str
+
+    # The released name.
+    leaf = Renamed("path")
 
 
 @replaceable
@@ -545,3 +548,7 @@ def _format_value(value: object) -> str:
             return " ".join(f"{count} {unit}{'' if count == 1 else 's'}" for count, unit in parts if count)
         case _:
             return str(value)
+
+
+# The released name.
+Ground = CitedFact

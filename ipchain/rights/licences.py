@@ -16,6 +16,7 @@ from msgspec.structs import replace
 
 from ipchain.names import Digest, OfficeId, PartyId
 from ipchain.rights.calendar import ends_by, spans_overlap, to_last_day
+from ipchain.structs import Renamed, StructAcceptsReleasedKeywords
 
 NO_ENTRY = Digest(b"")
 """The `entry` of a licence that is not on a ledger."""
@@ -26,7 +27,7 @@ Regions = Mapping[OfficeId, Collection[OfficeId]]
 NO_REGIONS: Regions = MappingProxyType({})
 
 
-class Licence(Struct, frozen=True, array_like=True):
+class Licence(Struct, frozen=True, array_like=True, metaclass=StructAcceptsReleasedKeywords):
     """A licence recorded in the register of `office`. `number` counts the licences of the right from 1.
 
     `until` is the first day without it, or None if it lasts as long as the right. `parent_number` is that of the
@@ -66,6 +67,12 @@ class Licence(Struct, frozen=True, array_like=True):
     def is_running_on(self, on: date) -> bool:
         """Return whether the day lies within the licence's term."""
         return self.begins_on <= on and (self.until is None or on < self.until)
+
+    # The released names.
+    begins = Renamed("begins_on")
+    parent = Renamed("parent_number")
+    conflicts = Renamed("conflicting_numbers")
+    runs = is_running_on
 
 
 def clip_sublicences(licences: Sequence[Licence]) -> tuple[Licence, ...]:

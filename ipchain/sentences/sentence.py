@@ -20,6 +20,7 @@ from ipchain.errors import InvariantViolation
 from ipchain.sentences.amounts import Amount, format_readable_time, translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language, find_template, get_template, load_section, translate_word
 from ipchain.sentences.localized import LocalizedText, in_every_language
+from ipchain.structs import Renamed
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -72,6 +73,10 @@ class Sentence(str):
     def localize(self) -> LocalizedText:
         """Render the sentence in every language, to be stored in a run's folder."""
         return in_every_language(self.text)
+
+    # The released names.
+    facts = Renamed("arguments")
+    stored = localize
 
 
 class Section(Mapping[str, Sentence]):

@@ -108,6 +108,9 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
         """True when the run reached its deterministic end."""
         return self.ended in {"completed", "halted"}
 
+    # The released name.
+    finding = find_check_result
+
 
 class DamagedRecord(IpchainError):
     """A stored run is unusable and will be repeated. Carries its position and the reason."""

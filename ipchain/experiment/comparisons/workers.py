@@ -39,6 +39,9 @@ class WorkerPool(Struct, frozen=True):
         """The number of concurrent runs on this machine."""
         return self.jobs or os.cpu_count() or 1
 
+    # The released name.
+    processes = process_count
+
 
 TaskResult = tuple[RunTask, FinishedRun | IpchainError]
 """A task with its run, or with the error that prevented it."""

@@ -68,6 +68,10 @@ class BrokerPlan:
         """The names that get a client certificate."""
         return (*self.offices, OPERATOR)
 
+    # The released names.
+    reached_here = local_address
+    clients = client_names
+
 
 def format_config_path(path: Path) -> str:
     """Format a path for a configuration file. Raises UsageError if it has a quote or an unprintable character."""
@@ -80,3 +84,8 @@ def format_config_path(path: Path) -> str:
 def credentials_of(folder: Path, office: OfficeId) -> Credentials:
     """Locate an office's credentials in a network's folder."""
     return Credentials(folder / OPERATOR if office == OPERATOR else folder / "offices" / office / "credentials")
+
+
+# The released names.
+Neighbour = BridgedBroker
+Plan = BrokerPlan

@@ -344,6 +344,9 @@ class Fault(Struct, frozen=True):
         """Whether the target is `minority`, which is empty if the protocol tolerates no failure."""
         return self.target == TargetRole("minority")
 
+    # The released name.
+    may_mean_nobody = may_target_no_office
+
 
 @replaceable
 class Chaos(Struct, frozen=True):
