@@ -6,21 +6,43 @@ Give each fact as it should be printed: `wording("observed.too-early", end="2 mi
 import re
 
 from ipchain.sentences.catalogue import get_template
-from ipchain.sentences.sentence import PLACEHOLDER
+from ipchain.sentences.sentence import PLACEHOLDER, format_argument
+
+_ANY_TEXT = re.compile("(.*?)")
 
 
 def wording(key, language="en", /, **facts):
     """The whole sentence."""
-    return PLACEHOLDER.sub(lambda place: str(facts[place[1]]), _template(key, language, facts))
+    return PLACEHOLDER.sub(lambda place: _format_fact(facts[place[1]], place[2]), _template(key, language, facts))
+
+
+def as_sentence(clause):
+    """The English clause with a capital letter and a full stop."""
+    return wording("answer.sentence", clause=_format_fact(clause, "capital"))
 
 
 def pattern(key, language="en", /, **facts):
-    """A regular expression for the sentence. A fact that is not given matches any text."""
+    """A regular expression for the sentence. A fact may itself be a pattern; one that is not given matches any text.
+
+    The first letter matches in either case, because a clause may begin a sentence.
+    """
     first, *rest = PLACEHOLDER.split(_template(key, language, facts))
     source = re.escape(first)
-    for name, after in zip(rest[::3], rest[2::3], strict=True):
-        source += (re.escape(str(facts[name])) if name in facts else "(.*?)") + re.escape(after)
-    return re.compile(source)
+    for name, spec, after in zip(rest[::3], rest[1::3], rest[2::3], strict=True):
+        source += _match_fact(facts.get(name, _ANY_TEXT), spec) + re.escape(after)
+    return re.compile(re.sub(r"^[a-z]", lambda letter: f"[{letter[0]}{letter[0].upper()}]", source))
+
+
+def _match_fact(fact, spec):
+    return fact.pattern if isinstance(fact, re.Pattern) else re.escape(_format_fact(fact, spec))
+
+
+def _format_fact(fact, spec):
+    """Apply the two formats that belong to the template's grammar: a capital letter, and singular or plural."""
+    is_plural_choice = isinstance(fact, int) and "|" in (spec or "")
+    if is_plural_choice or spec == "capital":
+        return format_argument(fact, spec, "en")
+    return str(fact)
 
 
 def _template(key, language, facts):
