@@ -3,6 +3,7 @@
 import pytest
 from test_later_assignees import MONTH, PARTIES, assign, find_falsehoods, license_to_cleo
 from test_statements import ask, run_steps
+from wording import pattern
 
 from ipchain.answers.later_assignees import list_assignee_clauses
 from ipchain.answers.replies import reply_to
@@ -84,7 +85,7 @@ def test_a_licence_that_is_recorded_between_the_contract_of_assignment_and_its_r
     assert list_rulings(facts, office) == [f"Bob {expected}"]
 
     grounds = ask(facts, legal_effect={"of": "licence", "at_office": office}).because
-    is_explained = any(ground.en.endswith("; the assignment was concluded before the recordal.") for ground in grounds)
+    is_explained = any(pattern("law-grounds.assigned-before-recordal").search(ground.en) for ground in grounds)
     assert is_explained == (expected == "unaware")
 
 

@@ -6,7 +6,7 @@ from typing import get_args
 
 import pytest
 from msgspec import structs
-from wording import wording
+from wording import pattern, wording
 
 import ipchain
 from ipchain.answers import replays
@@ -174,7 +174,7 @@ def test_figures_differ_only_if_their_ranges_lie_a_tenth_apart():
 
 @pytest.mark.slow
 def test_a_figure_that_hardly_moves_is_about_the_same():
-    assert causes(load("late-upgrade"))["central=DE"].said.en.endswith(" would be about the same.")
+    assert pattern("but-for.same-figure").search(causes(load("late-upgrade"))["central=DE"].said.en)
 
 
 @pytest.mark.slow

@@ -4,6 +4,7 @@ import pytest
 from drawn_stories import played
 from test_later_assignees import assign, find_falsehoods, license_to_cleo, run_dealings
 from test_statements import MARK, ask
+from wording import pattern, wording
 
 from ipchain.answers.causes import find_all_causes
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -11,7 +12,13 @@ from ipchain.experiment.facts.run_facts import RunFacts
 pytestmark = pytest.mark.slow
 
 RIGHT = {"right": "nova", "at_office": "GB"}
-IN_TIME = "JPO received the application for NOVA in time, on 3 June 2030, although it reached the ledger only on 6 June"
+IN_TIME = pattern(
+    "law-grounds.dated-by-receipt",
+    office="JPO",
+    act=wording("answer.act-register", right="NOVA"),
+    received="3 June 2030",
+    day="6 June 2030",
+)
 
 
 def run_attack(*, claims_priority=True, earlier_designations=(), **settings):
@@ -43,13 +50,13 @@ def attacked():
 
 def test_a_receipt_that_met_the_time_limit_is_a_main_ground(attacked):
     answered = ask(attacked, ranks_from="nova-jp")
-    assert any(IN_TIME in answered.because[position].en for position in answered.main_grounds)
+    assert any(IN_TIME.search(answered.because[position].en) for position in answered.main_grounds)
 
 
 def test_a_confirmation_that_missed_the_time_limit_gives_both_dates():
     answered = ask(run_attack(dated_by="order"), ranks_from="nova-jp")
-    assert any("submitted" in ground.en and "the ledger" in ground.en for ground in answered.because)
-    assert not any(IN_TIME in ground.en for ground in answered.because)
+    assert any(pattern("law-grounds.submitted-in-time").search(ground.en) for ground in answered.because)
+    assert not any(IN_TIME.search(ground.en) for ground in answered.because)
 
 
 def test_a_step_that_was_confirmed_in_time_names_no_dating_rule(attacked):
@@ -63,8 +70,10 @@ def test_a_run_reports_a_listed_change_that_changes_nothing(attacked):
 
 def test_an_invalid_mark_has_a_day_of_decision_and_no_last_day_of_protection(attacked):
     answered = ask(attacked, status=RIGHT)
-    assert "declared invalid in the United Kingdom on 4 March 2030, with effect from the outset" in answered.answer.en
-    assert not any("last day of protection" in ground.en for ground in answered.because)
+    assert pattern("ask.full-invalid", where=" in the United Kingdom", decided="4 March 2030").search(
+        answered.answer.en
+    )
+    assert not any(pattern("answer.right-last-day").search(ground.en) for ground in answered.because)
     assert find_falsehoods(attacked, status=RIGHT) == []
 
 
@@ -74,7 +83,8 @@ def test_a_challenge_is_admitted_rather_than_accepted(attacked):
 
 def test_a_transformation_names_the_priority_date_that_it_keeps(attacked):
     answer = ask(attacked, ranks_from="nova-jp").answer.en
-    assert answer.endswith("from 2 March 2026 in Japan, the priority date of the international registration.")
+    rank = pattern("ask.full-from-day-kept", day="2 March 2026", where=" in Japan", kept=wording("ask.kept-priority"))
+    assert pattern("answer.sentence", clause=rank).fullmatch(answer)
 
 
 def test_a_transformation_of_a_subsequent_designation_keeps_the_date_of_that():

@@ -3,11 +3,15 @@
 import re
 
 import pytest
+from wording import pattern, wording
 
 import ipchain
 from ipchain.scenario.files import find_shipped_folder
 
 pytestmark = pytest.mark.slow
+
+LICENCE = pattern("answer.act-licence")
+PLEDGE = pattern("answer.act-pledge")
 
 
 def run_case(name, *replacements):
@@ -25,28 +29,52 @@ def list_grounds(question):
 @pytest.mark.parametrize(
     ("case", "fact", "citation"),
     [
-        ("interests/em-second-buyer-knew", "Umbra knew of", "(EUTMR Art. 27(1))"),
-        ("interests/gb-second-buyer-unaware", "Umbra did not know of", "(Trade Marks Act 1994 s. 25(3))"),
-        ("interests/us-second-buyer-had-notice", "Umbra knew of", "(35 U.S.C. § 261)"),
-        ("interests/em-buyer-knew-of-licence", "Borealis knew of the licence", "(EUTMR Art. 27(1))"),
-        ("interests/stale-licensor-em", "Borealis did not know of the licence", "(EUTMR Art. 27(1))"),
-        ("interests/ch-two-pledges", "Umbra did not know of the pledge", "19(2))"),
-        ("interests/fr-co-owner", "Lumen consented to", "(CPI Art. L. 613-29(d))"),
-        ("interests/kr-surrender-licensed", "Vesta consented to", "(Trademark Act Art. 102(1))"),
-        ("interests/madrid-buyer-not-entitled", "connected with a contracting party", "Madrid Protocol Arts. 2(1), 9"),
-        ("restoration/us-patent-restored", "USPTO restored it on 9 June 2037", "(37 C.F.R. § 1.378)"),
-        ("routes/madrid-five-years", "only if the basic mark ends by 10 March 2031", "(Madrid Protocol Art. 6(3))"),
-        ("routes/madrid-basic-mark-loses-a-class", "lost the classes", "(Madrid Protocol Art. 6(3))"),
+        ("interests/em-second-buyer-knew", pattern("ask.had-notice", party="Umbra"), "(EUTMR Art. 27(1))"),
+        (
+            "interests/gb-second-buyer-unaware",
+            pattern("ask.had-no-notice", party="Umbra"),
+            "(Trade Marks Act 1994 s. 25(3))",
+        ),
+        ("interests/us-second-buyer-had-notice", pattern("ask.had-notice", party="Umbra"), "(35 U.S.C. § 261)"),
+        (
+            "interests/em-buyer-knew-of-licence",
+            pattern("ask.had-notice", party="Borealis", act=LICENCE),
+            "(EUTMR Art. 27(1))",
+        ),
+        (
+            "interests/stale-licensor-em",
+            pattern("ask.had-no-notice", party="Borealis", act=LICENCE),
+            "(EUTMR Art. 27(1))",
+        ),
+        ("interests/ch-two-pledges", pattern("ask.had-no-notice", party="Umbra", act=PLEDGE), "19(2))"),
+        ("interests/fr-co-owner", pattern("ask.consented", parties="Lumen"), "(CPI Art. L. 613-29(d))"),
+        ("interests/kr-surrender-licensed", pattern("ask.consented", parties="Vesta"), "(Trademark Act Art. 102(1))"),
+        ("interests/madrid-buyer-not-entitled", pattern("clauses.entitlement"), "Madrid Protocol Arts. 2(1), 9"),
+        (
+            "restoration/us-patent-restored",
+            pattern("ask.right-restored", office="USPTO", day="9 June 2037"),
+            "(37 C.F.R. § 1.378)",
+        ),
+        (
+            "routes/madrid-five-years",
+            pattern("ask.outlives-basic-mark", day="10 March 2031"),
+            "(Madrid Protocol Art. 6(3))",
+        ),
+        (
+            "routes/madrid-basic-mark-loses-a-class",
+            pattern("ask.classes-lost-with-basic-mark"),
+            "(Madrid Protocol Art. 6(3))",
+        ),
         (
             "routes/us-transformation-after-expiry",
-            "transformed into a national application",
+            pattern("clauses.transformation"),
             "(Madrid Protocol Art. 9quinquies)",
         ),
     ],
 )
 def test_the_deciding_fact_is_named_with_its_article(case, fact, citation):
     grounds = list_grounds(run_case(case).answer.questions[0])
-    assert any(fact in ground and citation in ground for ground in grounds), grounds
+    assert any(fact.search(ground) and citation in ground for ground in grounds), grounds
 
 
 @pytest.mark.parametrize(
@@ -79,22 +107,24 @@ def test_the_search_for_causes_adds_and_removes_notice(case, change, finding, wo
 
 def test_a_consent_is_told_apart_from_the_refused_attempt_without_it():
     grounds = list_grounds(run_case("interests/kr-surrender-licensed").answer.questions[0])
-    (consent,) = (ground for ground in grounds if "consented to" in ground)
+    (consent,) = (ground for ground in grounds if pattern("ask.consented").search(ground))
     assert "was refused" in grounds[0]
-    assert "it has been on the ledger since 1 March 2027" in consent
+    assert pattern("ask.consented", day="1 March 2027").search(consent)
 
 
 def test_a_licence_that_loses_to_a_buyer_cites_no_rule_of_the_model():
     answer = run_case("interests/stale-licensor-em").answer
     line = answer.steps[-1].became.en
     assert "EUTMR Art. 27(1)" in line
-    assert not any("assumed by the simulator" in text for text in (line, *list_grounds(answer.questions[0])))
+    texts = (line, *list_grounds(answer.questions[0]))
+    assert not any(wording("answer.rule-of-the-model") in text for text in texts)
 
 
 def test_a_restored_priority_is_explained_by_its_restoration():
     grounds = list_grounds(run_case("restoration/ep-priority-restored").ask("ranks_from", "drill-ep"))
-    assert "EPO restored its priority on 15 March 2027 (EPC Rule 136(1))" in grounds[0]
-    assert not any("within the priority period" in ground for ground in grounds)
+    assert pattern("ask.priority-restored", office="EPO", day="15 March 2027").search(grounds[0])
+    assert "(EPC Rule 136(1))" in grounds[0]
+    assert not any(pattern("clauses.priority").search(ground) for ground in grounds)
 
 
 def test_a_patent_is_not_explained_by_trade_mark_law():

@@ -1,7 +1,10 @@
 """A first screen has the facts that decide an answer and the notes that bear on it. Nothing else is lost."""
 
+import re
+
 import pytest
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
+from wording import pattern
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -59,16 +62,28 @@ def test_a_right_without_words_is_named_with_its_kind():
 @pytest.mark.parametrize(
     ("name", "shown", "collapsed"),
     [
-        ("more-signatures", "UKIPO was cut off from the other offices for 40 s", "block 5"),
-        ("licence-before-the-sale", "was submitted at UKIPO, not at EUIPO", "only WIPO records"),
-        ("two-of-five", "only after EUIPO and UKIPO had re-established", "central database"),
-        ("court-order", "elsewhere nothing would change", "belongs to Lumen Works"),
+        (
+            "more-signatures",
+            pattern("answer.was-cut-off", offices="UKIPO", count=1, period="for 40 s"),
+            re.compile("block 5"),
+        ),
+        (
+            "licence-before-the-sale",
+            pattern("answer.submitted-elsewhere", office="UKIPO", other="EUIPO"),
+            pattern("answer.in-place-of-wipo"),
+        ),
+        (
+            "two-of-five",
+            pattern("answer.waited-for-refounding", offices="EUIPO and UKIPO"),
+            re.compile("central database"),
+        ),
+        ("court-order", pattern("but-for.elsewhere-same"), pattern("law.in-law", owners="Lumen Works")),
     ],
 )
 def test_the_deciding_event_is_shown_and_the_rest_is_collapsed(name, shown, collapsed):
     result = ipchain.run(name)
     screen = format_screen(result.answer)
-    assert shown in screen
-    assert collapsed not in screen
-    assert collapsed in format_screen(result.answer, verbose=1)
-    assert collapsed in result.report().html
+    assert shown.search(screen)
+    assert not collapsed.search(screen)
+    assert collapsed.search(format_screen(result.answer, verbose=1))
+    assert collapsed.search(result.report().html)

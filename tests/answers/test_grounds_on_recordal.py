@@ -4,29 +4,35 @@ import pytest
 from test_assignee_law_cases import PATENT, run_in
 from test_later_assignees import MONTH, assign, license_to_cleo, run_dealings
 from test_statements import ask
+from wording import as_sentence, pattern, wording
 
 pytestmark = pytest.mark.slow
 
-UNRECORDABLE = "the licence is of a type that cannot be recorded, and binds third parties without recordal"
+UNRECORDABLE = wording("law-grounds.unrecordable", places="Japan", act=wording("law-effects.the-license"))
 
 
 def list_pointers(facts, slots):
     answered = ask(facts, legal_effect=slots)
     grounds = (answered.because[position].en for position in answered.main_grounds)
-    return [ground for ground in grounds if "same parties" in ground]
+    return [ground for ground in grounds if pattern("law-grounds.recorded-by-other-step").search(ground)]
 
 
 @pytest.mark.parametrize("submitted_to", ["CH", "JP"])
 def test_a_licence_that_cannot_be_recorded_has_no_declaratory_recordal(submitted_to):
     facts = run_in("JP", PATENT, license_to_cleo(submitted_to, territory=["JP"]))
-    assert ask(facts, legal_effect="licence").because[0].en == f"In Japan, {UNRECORDABLE} (Patent Act Art. 99)."
+    assert ask(facts, legal_effect="licence").because[0].en == as_sentence(f"{UNRECORDABLE} (Patent Act Art. 99)")
 
 
 def test_an_answer_on_a_licence_points_to_the_step_that_had_it_recorded():
     facts = run_dealings(license_to_cleo(), MONTH, license_to_cleo("GB", "again", territory=["GB"]))
-    pointer = (
-        "UKIPO recorded a licence between the same parties on 2 April 2027, which is effective against third parties "
-        'in the United Kingdom; ask about that step, "again".'
+    pointer = as_sentence(
+        wording(
+            "law-grounds.recorded-by-other-step",
+            office="UKIPO",
+            day="2 April 2027",
+            places="the United Kingdom",
+            step="again",
+        )
     )
     assert list_pointers(facts, "licence") == [pointer]
     assert list_pointers(facts, {"of": "licence", "at_office": "GB"}) == [pointer]
@@ -62,6 +68,5 @@ def test_an_answer_points_only_to_a_licence_for_some_of_the_same_member_states(s
 def test_the_ground_for_an_unrecorded_owner_says_that_title_has_passed():
     answered = ask(run_dealings(assign(office="DE")), owner={"right": "nova", "at_office": "GB"})
     assert answered.answer.en.startswith("Bob owns NOVA")
-    assert (
-        "to Bob passes title, but binds third parties only if they have notice, until UKIPO" in answered.because[0].en
-    )
+    sale = pattern("answer.act-sale", to="Bob")
+    assert pattern("law-grounds.title-passed-with-notice", act=sale, offices="UKIPO").search(answered.because[0].en)

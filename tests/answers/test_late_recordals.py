@@ -3,6 +3,7 @@
 import pytest
 from test_later_assignees import find_falsehoods
 from test_statements import ask
+from wording import pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -37,17 +38,17 @@ def facts():
 
 
 @pytest.mark.parametrize(
-    ("day", "fragment"),
+    ("day", "key"),
     [
-        ("2027-04-01", "only on 3 April 2027; this answer ignores it"),
-        ("2027-04-02", "only on 3 April 2027; this answer ignores it"),
-        ("2027-04-03", "counts from that day, although it reached the ledger only on 3 April 2027"),
+        ("2027-04-01", "law-grounds.recordal-ignored"),
+        ("2027-04-02", "law-grounds.recordal-ignored"),
+        ("2027-04-03", "law.recordal-backdated"),
     ],
 )
-def test_the_answers_before_and_after_the_entry_give_both_days(facts, day, fragment):
+def test_the_answers_before_and_after_the_entry_give_both_days(facts, day, key):
     ground = ask(facts, legal_effect=IN_THE_UK | {"as_of": day}).because[1].en
-    assert ground.startswith("UKIPO received the request to record the assignment of LUNA to Bob on 1 April 2027")
-    assert fragment in ground
+    sale = wording("answer.act-sale", right="LUNA", to="Bob")
+    assert pattern(key, office="UKIPO", act=sale, received="1 April 2027", day="3 April 2027").match(ground)
     assert ground in [text.en for text in ask(facts, owner={"right": "luna", "as_of": day}).because]
 
 

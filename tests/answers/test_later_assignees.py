@@ -1,6 +1,7 @@
 """The effect of a licence or pledge says whether it binds a later assignee. The oracle checks each claim too."""
 
 import random
+import re
 from collections import Counter
 from unittest.mock import patch
 
@@ -8,6 +9,7 @@ import pytest
 from legal_model import Model
 from legal_properties import wrong_in
 from test_statements import MARK, ask, run_steps
+from wording import pattern, wording
 
 from ipchain.answers import later_assignees
 from ipchain.answers.compose import build_answer
@@ -17,6 +19,8 @@ from ipchain.scenario.loader import build_question
 
 PARTIES = ["Ann", "Bob", "Cleo", "Dan"]
 MONTH = {"jump": "1 month"}
+BOB_KNEW = pattern("law.assignee-knew", party="Bob")
+UNAWARE = pattern("law.assignee-unaware")
 UK_RULE = "(Trade Marks Act 1994 s. 25(3))"
 
 
@@ -64,13 +68,32 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
 @pytest.mark.parametrize(
     ("steps", "office", "fragments"),
     [
-        ([assign(knew_of="licence")], "GB", [f"binds the later assignee Bob, because Bob knew of it {UK_RULE}"]),
-        ([assign(inherited=True)], "GB", ["the licence lacks recordal, but nevertheless binds the heir Bob"]),
-        ([assign(office="JP", knew_of="licence")], "JP", ["has not taken effect, so it does not bind the later owner"]),
-        ([assign(knew_of="licence"), assign("bob", "dan")], "GB", ["Bob knew of it", "not state that Dan knew"]),
-        ([assign(), assign("bob", "dan")], "GB", ["not state", "an owner whom it did not bind"]),
-        ([assign(), assign("bob", "dan", inherited=True)], "GB", ["not state", "an owner whom it did not bind"]),
-        ([assign(), assign("bob", "dan", knew_of="licence")], "GB", ["not state", "Dan in the United Kingdom is not"]),
+        ([assign(knew_of="licence")], "GB", [re.compile(f"{BOB_KNEW.pattern} {re.escape(UK_RULE)}")]),
+        (
+            [assign(inherited=True)],
+            "GB",
+            [
+                pattern(
+                    "law.assignee-heir",
+                    dealing=wording("law-effects.the-license"),
+                    nevertheless=wording("law-grounds.nevertheless"),
+                    party="Bob",
+                )
+            ],
+        ),
+        ([assign(office="JP", knew_of="licence")], "JP", [pattern("law.assignee-not-created")]),
+        (
+            [assign(knew_of="licence"), assign("bob", "dan")],
+            "GB",
+            [BOB_KNEW, pattern("law.assignee-unaware", party="Dan")],
+        ),
+        ([assign(), assign("bob", "dan")], "GB", [UNAWARE, pattern("law.assignee-after-free")]),
+        ([assign(), assign("bob", "dan", inherited=True)], "GB", [UNAWARE, pattern("law.assignee-after-free")]),
+        (
+            [assign(), assign("bob", "dan", knew_of="licence")],
+            "GB",
+            [UNAWARE, pattern("law.assignee-unknown", party="Dan", places="the United Kingdom")],
+        ),
         ([assign()], "JP", []),  # the title has not passed there
         ([assign(part_of=[25])], "GB", []),
         ([license_to_cleo("GB", "again", territory=["GB"]), assign()], "GB", []),
@@ -81,7 +104,7 @@ def test_an_unrecorded_licence_binds_by_the_law_of_the_office(steps, office, fra
     facts = run_dealings(license_to_cleo(exclusive=is_exclusive, part_of=[9]), MONTH, *steps)
     grounds = list_main_grounds_on_assignees(facts, office)
     assert len(grounds) == len(fragments), grounds
-    assert all(fragment in ground for fragment, ground in zip(fragments, grounds, strict=True)), grounds
+    assert all(fragment.search(ground) for fragment, ground in zip(fragments, grounds, strict=True)), grounds
 
 
 @pytest.mark.slow

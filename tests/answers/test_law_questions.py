@@ -4,6 +4,7 @@ import json
 import re
 
 import pytest
+from wording import wording
 
 import ipchain
 from ipchain.answers.law_questions import list_replies
@@ -118,7 +119,8 @@ def test_a_reply_holds_for_its_kind_of_right_only_and_keeps_the_earlier_citation
     story = f"{STORY}{SALE.replace('mark', 'drill')}ask: {{legal_effect: deal}}\n"
     answered = ask(story + assume)
 
-    assert "专利的转让是否必须登记" in "\n".join(print_lines(answered, "zh"))
+    question = wording("law-questions.transfer-effect", "zh", kind=wording("word-kind.patent", "zh"))
+    assert question in "\n".join(print_lines(answered, "zh"))
     assumptions = ipchain.load_text(story + paste(answered), "kenya").value.assume
     assert [(fact.value, fact.citation) for fact in assumptions] == [
         ("third_party", "s. 28: <b> #1"),

@@ -171,16 +171,24 @@ def test_a_planted_mistake_is_found(name):
 @pytest.mark.parametrize(
     ("name", "said"),
     [
-        ("licence-after-its-term", "licence has not been in force in the EU since 1 January 2027"),
-        ("licence-of-expired-mark", "which has not been in force in the EU since"),
-        ("forged-sale-has-effect", "was forged with a stolen key"),
+        (
+            "licence-after-its-term",
+            pattern(
+                "law-effects.licence-ended",
+                act=wording("law-effects.the-license"),
+                places="the EU",
+                on="1 January 2027",
+            ),
+        ),
+        ("licence-of-expired-mark", pattern("law-effects.ended-with-right", places="the EU")),
+        ("forged-sale-has-effect", pattern("law-effects.signed-by-thief")),
     ],
 )
 def test_what_has_ended_or_was_forged_has_no_effect_under_any_edition(name, said, law):
     result = result_of(name, law)
     answer = answer_to(result)
     (step,) = (one.id for one in result.scenario.steps if one.verb in {"assign", "license"})
-    assert said in answer.law.en
+    assert said.search(answer.law.en)
     assert reply(result, legal_effect=step).value == {"EM": "contested" if "forged" in name else "ended"}
     (shown,) = collect_run_data(result).legal.acts
     assert shown.effective_offices == ()
@@ -202,7 +210,7 @@ def test_designations_fall_with_the_basic_mark_and_wipo_has_no_territory():
 @pytest.mark.slow
 def test_an_old_edition_says_that_it_lacks_the_dependency_and_check_says_so_beforehand(capsys, tmp_path):
     answer = answer_to(result_of("central-attack", "2026-12"))
-    assert "the dependency of Madrid designations" in answer.left_out[0].en
+    assert wording("left-out.dependency") in answer.left_out[0].en
     assert "WIPO" not in answer.law.en
     assert (
         answer.left_out[0].en.partition("(")[0]
@@ -211,7 +219,10 @@ def test_an_old_edition_says_that_it_lacks_the_dependency_and_check_says_so_befo
     old = tmp_path / "old.ipchain.yaml"
     old.write_text(Path(path_of("central-attack")).read_text(encoding="utf-8") + "law: 2026-12\n", encoding="utf-8")
     assert check(str(old), strict=True) == 0
-    assert answer.left_out[0].en.replace("the decision on AURORA", '"cancel"') in capsys.readouterr().out
+    assert (
+        answer.left_out[0].en.replace(wording("answer.act-decide", right="AURORA"), '"cancel"')
+        in capsys.readouterr().out
+    )
 
 
 @pytest.mark.slow
@@ -314,6 +325,9 @@ def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office,
 # ---- what drawn stories seldom reach -------------------------------------------------------------
 
 
+TOO_LATE = wording("reasons.priority-too-late").lower().removesuffix(".")
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "step", "said"),
@@ -321,22 +335,22 @@ def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office,
         (
             [licence(part_of=[9]), {"jump": "1 year"}, act("less", "surrender", part_of=[9], consent=["bob"])],
             "licence",
-            "ended with the right in the EU (last day: 31 December 2026)",
+            wording("law.line-right-ended", places="the EU", day="31 December 2026"),
         ),
         (
             [{"jump": "7 months"}, filing(priority_of="nova")],
             "later",
-            "priority lost, because the priority period had expired; it ranks from 1 August 2026",
+            wording("law.line-priority-lost", reason=TOO_LATE, day="1 August 2026"),
         ),
         (
             [filing("rival", owner="bob", nice_classes=[9]), act("abroad", "extend", to=["CN"])],
             "abroad",
-            "class 9 is not protected at CNIPA",
+            wording("law.line-classes-lost", count=1, classes=9, office="CNIPA"),
         ),
         (
             [act("pledge", "pledge", from_="ann", to="bob"), {"jump": "1 year"}, act("paid", "discharge", by="bob")],
             "pledge",
-            "ended in the EU (last day: 31 December 2026)",
+            wording("law.line-act-ended", places="the EU", day="31 December 2026"),
         ),
         (
             [
@@ -346,9 +360,16 @@ def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office,
                 sale("first", to="cem", signed="2026-06-01"),
             ],
             "first",
-            (
-                "noted as a competing claim; rule: an assignment generally binds third parties only from recordal "
-                "(EUTMR Art. 27(1)); effective against third parties in Germany"
+            "; ".join(
+                [
+                    wording("law.line-claim"),
+                    wording(
+                        "answer.rule",
+                        words=wording("law-statements.transfer-effect", value=wording("law-values.effect-third_party")),
+                        sources="EUTMR Art. 27(1)",
+                    ),
+                    wording("law.line-effect-yes", places="Germany"),
+                ]
             ),
         ),
     ],
@@ -361,20 +382,29 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
 @pytest.mark.parametrize(
     ("steps", "said"),
     [
-        ([act("one", "oppose", by="bob"), act("two", "oppose", by="cem")], "by Bob to NOVA at EUIPO is pending"),
-        ([{"jump": "1 year"}, act("late", "oppose", by="bob")], "deadline: 1 April 2026"),
-        ([{"jump": "10 years"}, act("again", "renew")], "until 1 January 2046"),
+        (
+            [act("one", "oppose", by="bob"), act("two", "oppose", by="cem")],
+            pattern(
+                "law.challenge-pending",
+                challenge=pattern("answer.challenge-of-opposition", party="Bob", right="NOVA", office="EUIPO"),
+            ),
+        ),
+        ([{"jump": "1 year"}, act("late", "oppose", by="bob")], pattern("answer.last-day", day="1 April 2026")),
+        ([{"jump": "10 years"}, act("again", "renew")], re.compile("until 1 January 2046")),
         (
             [
                 filing(),
                 {"jump": "7 years"},
                 act("late", "challenge", "CN", right="later", by="bob", ground="invalidity"),
             ],
-            "CNIPA sets no time limit for absolute grounds",
+            pattern("answer.absolute-open", office="CNIPA"),
         ),
-        ([{"jump": "121 months"}], "ended on 1 January 2036, and it can still be renewed until 1 July 2036"),
-        ([{"jump": "11 years"}], "ended on 1 January 2036, and it was not renewed by 1 July 2036"),
-        ([licence(), {"jump": "11 years"}], "which has not been in force in the EU since 2 January 2036"),
+        ([{"jump": "121 months"}], pattern("law.term-in-grace", day="1 January 2036", last="1 July 2036")),
+        ([{"jump": "11 years"}], pattern("law.term-not-renewed", day="1 January 2036", last="1 July 2036")),
+        (
+            [licence(), {"jump": "11 years"}],
+            pattern("law-effects.ended-with-right", places="the EU", on="2 January 2036"),
+        ),
         (
             [
                 {"jump": "1 year"},
@@ -384,16 +414,16 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
                 {"jump": "1 year"},
                 act("verdict", "decide", upheld=True),
             ],
-            "ended with the right in the EU (last day: 31 December 2032)",
+            pattern("law.line-right-ended", places="the EU", day="31 December 2032"),
         ),
-        ([{"jump": "11 years"}, act("late", "renew")], "deadline: 1 July 2036"),
+        ([{"jump": "11 years"}, act("late", "renew")], pattern("answer.last-day", day="1 July 2036")),
         (
             [
                 filing(at_office="DE", kind="patent"),
                 {"jump": "4 years"},
                 act("late", "extend", "DE", right="later", to=["CN"]),
             ],
-            "deadline: 1 September 2028",
+            pattern("answer.last-day", day="1 September 2028"),
         ),
         (
             [
@@ -401,7 +431,7 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
                 filing("rival", owner="bob", nice_classes=[9]),
                 filing(priority_of="nova", nice_classes=[9]),
             ],
-            "ranks from 1 January 2026 in China, because its priority claim is valid",
+            pattern("ask.full-from-day-counts", day="1 January 2026", where=" in China"),
         ),
         (
             [
@@ -410,13 +440,15 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
                 act("end", "surrender"),
                 filing(transforms="nova"),
             ],
-            "ranks from 1 January 2026 in China, the date of the international registration",
+            pattern(
+                "ask.full-from-day-kept", day="1 January 2026", where=" in China", kept=wording("ask.kept-registration")
+            ),
         ),
     ],
 )
 def test_an_answer_names_the_days_that_decided_it(steps, said):
     told = all_of(answer_to(played(story(*steps))))
-    assert said in told
+    assert said.search(told)
     assert "holidays" not in told
 
 
@@ -428,7 +460,7 @@ def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_
     fact = json.dumps({"EM": {"calendar.weekend": ["saturday and sunday", "Invented", "2026-01-01", confidence, ""]}})
     steps = {"jump": day}, act("attack", "oppose", by="bob")
     answer = answer_to(played(story(*steps, calendar="2026-02-02", law=f"2027-01 {fact}")))
-    assert lines_of(answer)["attack"] == "on the ledger; now opposed"
+    assert lines_of(answer)["attack"] == wording("answer.line-status", state="opposed")
     said = pattern("answer.moved-by-weekend", office=wording("answer.unverified", what="EUIPO"), day="4 May 2026")
     assert bool(said.search(all_of(answer))) == (is_marked and confidence == "unverified")
 
@@ -447,9 +479,9 @@ def test_an_answer_begins_with_the_owner_beside_a_claim_and_with_the_classes_tha
     rivals = story({"jump": "1 year"}, sale(), sale("first", to="cem", signed="2026-06-01"))
     answer = answer_to(played(rivals))
     assert answer.questions[0].value["nova"]["record"] == {"bob": "1/1"}
-    assert "noted as a competing claim" in lines_of(answer)["first"]
+    assert wording("law.line-claim") in lines_of(answer)["first"]
     clash = story(filing("rival", owner="bob", nice_classes=[9]), filing(nice_classes=[9, 25]))
-    assert "for class 25 only" in answer_to(played(clash)).text()
+    assert pattern("ask.only-classes", classes=25, count=1).search(answer_to(played(clash)).text())
 
 
 @pytest.mark.slow
@@ -503,7 +535,8 @@ def test_a_certificate_is_checked_against_the_step_before_unless_the_office_is_c
     steps = act("paper", "certify"), act("end", "surrender") | {"at": "20 s"}, customs
     result = played(story(*steps, faults=faults, consensus={"model": "raft", "first_leader": "EM"}))
     assert RunFacts(result).get_step_outcome("customs") == outcome
-    assert ("CNIPA did not know that" in lines_of(answer_to(result))["customs"]) == (outcome == "valid")
+    is_unaware = wording("answer.line-unaware", office="CNIPA") in lines_of(answer_to(result))["customs"]
+    assert is_unaware == (outcome == "valid")
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 import pytest
 from test_later_assignees import MONTH, assign, find_falsehoods, license_to_cleo, run_dealings
 from test_statements import EXTENSION, FILING, ask, run_steps
+from wording import pattern, wording
 
 from ipchain.answers.asking import answer_question, build_question
 
@@ -21,14 +22,13 @@ def test_the_headline_states_the_exception_only_where_the_law_has_it():
     assert find_falsehoods(facts, legal_effect="licence") == []
 
     answered = ask(facts, legal_effect="licence")
-    assert answered.answer.en.endswith(
-        "in the United Kingdom, it binds only the parties and third parties with notice; "
-        "in Japan, it is valid only between the parties."
-    )
+    with_notice = wording("ask.full-where-with-notice", offices="in the United Kingdom", subject=wording("ask.it"))
+    between_parties = wording("ask.full-where-between-parties", offices="in Japan", subject=wording("ask.it"))
+    assert answered.answer.en.endswith(f"{with_notice}; {between_parties}.")
     assert answered.validity["GB"] == answered.validity["JP"] == "between-parties"
 
     at_office = ask(facts, legal_effect={"of": "licence", "at_office": "GB"})
-    assert at_office.answer.en.endswith("only on the parties and on third parties with notice.")
+    assert pattern("answer.sentence", clause=pattern("ask.full-effect-with-notice")).fullmatch(at_office.answer.en)
 
 
 def test_the_exception_follows_the_office_file():
@@ -44,33 +44,41 @@ def test_a_dealing_that_binds_those_with_notice_is_not_effective_nowhere():
 def test_the_owner_answer_states_the_exception_for_assignments_and_licences():
     facts = run_dealings(license_to_cleo(), MONTH, assign(office="DE"))
     grounds = " ".join(ground.en for ground in ask(facts, owner="nova").because)
-    assert "passes title, but binds third parties only if they have notice, until UKIPO records it" in grounds
-    assert "to Cleo is binding on third parties in the United Kingdom only with notice" in grounds
+    assert pattern("law-grounds.title-passed-with-notice", offices="UKIPO", count=1).search(grounds)
+    assert f"to Cleo is {wording('law.line-with-notice', places='the United Kingdom')}" in grounds
 
 
 def test_a_licence_that_yields_to_an_unaware_assignee_says_so():
     facts = run_dealings(assign(), license_to_cleo("GB", **SIGNED_EARLIER))
     answer = ask(facts, legal_effect="licence").answer.en
-    assert answer.endswith("but does not bind the later acquirer, who had no notice of it.")
+    assert pattern("answer.sentence", clause=pattern("ask.full-where-lost-for-lack-of-notice")).fullmatch(answer)
 
 
 @pytest.mark.parametrize(
     ("kind", "subject", "reason"),
     [
-        ("legal_effect", "licence", "to Cleo was not concluded before the assignment of NOVA to Bob"),
-        ("outcome", "licence", "not what the registers accept or show"),
-        ("owner", "nova", "notice of a licence or pledge does not affect ownership"),
+        (
+            "legal_effect",
+            "licence",
+            pattern(
+                "but-for.notice-of-later",
+                act=pattern("answer.act-licence", to="Cleo"),
+                later=wording("answer.act-sale", right="NOVA", to="Bob"),
+            ),
+        ),
+        ("outcome", "licence", pattern("but-for.notice-not-on-record")),
+        ("owner", "nova", pattern("but-for.notice-not-on-title")),
     ],
 )
 def test_a_what_if_on_notice_says_why_the_answer_stays(kind, subject, reason):
     facts = run_dealings(assign(), license_to_cleo("GB", territory=["GB"]))
-    assert reason in state_what_if(facts, kind, subject, "to-bob.knew_of=licence")
+    assert reason.search(state_what_if(facts, kind, subject, "to-bob.knew_of=licence"))
 
 
 def test_notice_does_not_cure_a_refusal():
     facts = run_dealings(license_to_cleo("GB", territory=["GB"], **{"from": "dan"}), MONTH, assign())
     what_if = state_what_if(facts, "legal_effect", "licence", "to-bob.knew_of=licence")
-    assert "was refused on a ground that notice does not cure" in what_if
+    assert pattern("but-for.notice-of-refused").search(what_if)
 
 
 def test_an_extension_is_described_as_a_basis_of_protection():

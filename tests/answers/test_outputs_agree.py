@@ -8,6 +8,7 @@ from dealing_stories import draw_dealing_story
 from drawn_stories import played
 from legal_statements import Statements, find_contradictions, list_copies, read_offices, read_st96, read_tables
 from planted_contradictions import PLANTED_BUGS, finds_planted_bug, keep_sold_designation_in_force
+from wording import as_sentence, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -112,12 +113,18 @@ def test_the_line_of_a_recognised_licence_says_since_when_it_is_effective():
     result = ipchain.run("two-registers", keep_messages=False)
     lines = {line.step: line.became.en for line in result.answer.steps}
 
-    assert result.answer.questions[0].answer.en == (
-        "Yes: the licence of AURORA to Volga Trading has been effective against third parties in Russia "
-        "since 1 January 2026."
+    licence = wording("answer.act-licence", right="AURORA", to="Volga Trading")
+    effect = wording(
+        "ask.full-effect-in-effect",
+        subject=licence,
+        effective=wording("ask.effective"),
+        where=" in Russia",
+        day="1 January 2026",
     )
-    assert "Rospatent" in lines["licence"]
-    assert "effective against third parties there since 1 January 2026" in lines["licence"]
+    assert result.answer.questions[0].answer.en == as_sentence(
+        wording("ask.verdict", verdict=wording("ask.yes"), what=effect)
+    )
+    assert wording("law.line-recognised", office="Rospatent", day="1 January 2026") in lines["licence"]
     assert "recognised" not in lines["second-licence"]
 
 

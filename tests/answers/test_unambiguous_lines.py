@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
+from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -89,10 +90,18 @@ def test_a_first_screen_gives_the_date_of_a_jump_and_the_rule_of_a_refusal_once(
 @pytest.mark.slow
 def test_an_unverified_answer_names_its_rule_and_a_footnote_that_is_no_ground_stays():
     screen = print_case("challenges/br-invalidity-five-years")
-    assert "until 17 March 2036 (legal basis unverified)." in screen
-    assert "an unverified rule: a time limit is extended if it ends on a Saturday or Sunday." in screen
-    assert "Time advances by 1879 days: now 7 March 2031." in screen
-    assert "Rule: a challenge for invalidity is possible within 5 years" in screen
+    assert f"{wording('answer.unverified', what='until 17 March 2036')}." in screen
+    weekend = wording("law-statements.calendar-weekend", value=wording("law-values.weekend-saturday-and-sunday"))
+    assert pattern("answer.sentence", clause=pattern("law-grounds.unverified-rules", count=1, rules=weekend)).search(
+        screen
+    )
+    assert (
+        f"{wording('caption.jumps', term='1879 days')}: {wording('timeline.legal-date', day='7 March 2031')}." in screen
+    )
+    time_limit = wording(
+        "law-statements.challenges-within", ground="invalidity", value=wording("law-values.within", value="5 years")
+    )
+    assert pattern("answer.rule", words=time_limit).search(screen)
 
 
 def test_the_date_of_a_note_on_an_ended_term_belongs_to_the_status():
@@ -122,7 +131,9 @@ def test_a_counterfactual_effect_begins_from_a_date():
 @pytest.mark.slow
 def test_a_note_on_an_unknown_date_of_effect_names_the_decision_once():
     notes = [note.en for note in build_answer(RunFacts(run("holders-key", measured=False))).remarks]
-    assert "The simulator does not know from which date the decision on AURORA takes effect under German law." in notes
+    decision = wording("answer.act-decide", right="AURORA")
+    note = wording("law-grounds.effective-date-missing", acts=decision, count=1, laws=wording("word-legal-system.DE"))
+    assert as_sentence(note) in notes
 
 
 @pytest.mark.slow

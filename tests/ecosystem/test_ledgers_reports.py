@@ -8,7 +8,7 @@ from itertools import combinations
 
 import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, scenario_of, steps, text_of
-from wording import with_grounds, wording
+from wording import pattern, with_grounds, wording
 
 import ipchain
 from ipchain.errors import UsageError
@@ -68,25 +68,31 @@ def test_a_network_of_real_offices_refuses_several_ledgers(tmp_path):
 @pytest.mark.parametrize(
     ("pieces", "said"),
     [
-        ((steps(FILED, EXTENDED, LICENSED, "{freeze: {right: mark, at_office: JP}}", SHOWN),), "JPO refused"),
+        (
+            (steps(FILED, EXTENDED, LICENSED, "{freeze: {right: mark, at_office: JP}}", SHOWN),),
+            pattern("answer.link-refused", office="JPO"),
+        ),
         (
             ("faults: [{after: licence, for: 30 s, crash: all, ledger: east}]", "duration: 30 s"),
-            "JPO had not responded",
+            pattern("answer.link-waiting", offices="JPO"),
         ),
-        (("faults: [{at: 0 s, relay: {link: bridge, what: silent}}]",), "was never sent to JPO"),
+        (
+            ("faults: [{at: 0 s, relay: {link: bridge, what: silent}}]",),
+            pattern("answer.link-never-due", offices="JPO"),
+        ),
         (
             (
                 "links: [{id: bridge, between: [west, east], expires: 5 s}]",
                 "faults: [{after: licence, for: 10 s, relay: {link: bridge, what: silent}}]",
             ),
-            "reached JPO too late",
+            pattern("answer.link-late", office="JPO"),
         ),
     ],
 )
 def test_the_answer_says_why_a_licence_did_not_count(pieces, said):
     result = ipchain.run(scenario_of(ASKED, *pieces))
 
-    assert said in with_grounds(result.answer)
+    assert said.search(with_grounds(result.answer))
     assert "<svg" in result.report("zh").html
 
 
@@ -148,6 +154,6 @@ def test_a_licence_that_was_refused_at_home_is_told_with_that_reason_and_not_as_
     stranger = LICENSED.replace("from: ann, to: ben", "from: ben, to: ann")
     answer = ipchain.run(scenario_of(steps(FILED, EXTENDED, stranger, SHOWN))).answer
 
-    assert "never left" in with_grounds(answer)
-    assert "Ben was neither the recorded owner nor a licensee" in answer.law.en
+    assert pattern("answer.link-not-sent").search(with_grounds(answer))
+    assert pattern("law-refusals.not-owner-license", party="Ben").search(answer.law.en)
     assert answer.remarks == ()

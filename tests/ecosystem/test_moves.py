@@ -6,7 +6,7 @@ import re
 import pytest
 from test_ledgers_reports import command
 from two_ledgers import FILED, outcomes, played, scenario_of, seen, steps, text_of
-from wording import with_grounds
+from wording import pattern, with_grounds, wording
 
 import ipchain
 from ipchain.answers.compose import build_answer
@@ -122,8 +122,8 @@ def test_the_title_goes_home_when_the_receiver_stands_still(proof):
 
     assert (result.ok, outcomes(result)["out"], keepers(result)) == (True, ("refused", "too-late"), ["west"])
     assert 16 * SECOND <= transit_us < 20 * SECOND if proof == "hash-lock" else transit_us > 20 * SECOND
-    reason = "its time lock expired" if proof == "hash-lock" else "responded that it had arrived too late"
-    assert reason in with_grounds(answer(result))
+    reason = pattern("answer.move-lapsed" if proof == "hash-lock" else "answer.move-late")
+    assert reason.search(with_grounds(answer(result)))
 
 
 @pytest.mark.slow
@@ -252,7 +252,7 @@ def test_an_order_that_is_undone_under_authority_rotation_stops_the_link():
     assert "same-ledger" in broken(result)
     assert [one.number for _, _, one in seen(result, PacketSent)] == [0, 0]
     assert (len(seen(result, PacketTaken)), "two-stories" in refusals(result)) == (1, True)
-    assert "only a vote can reopen the link" in remarks(result)
+    assert pattern("answer.closed-still").search(remarks(result))
 
 
 @pytest.mark.slow
@@ -306,7 +306,7 @@ def test_a_motion_releases_such_a_title_and_the_report_names_the_danger(moment, 
 
     assert (outcomes(result)["out"], outcomes(result)["sale"]) == (("refused", "released"), ("final", ""))
     assert broken(result) == breaks
-    assert "There is a risk of duplicate titles" in remarks(result)
+    assert pattern("answer.move-danger").search(remarks(result))
 
 
 BAD = [
@@ -374,12 +374,15 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
     folder = tmp_path / "runs" / "short"
 
     assert code == 0
-    assert said.startswith("With an automatic timeout (hash time lock) and a halt of the sending ledger, two ledgers ")
-    assert re.match(r".* recorded the title to the same right: .* took it back after the transfer expired", said)
+    variants = wording(
+        "compared.with", variants="an automatic timeout (hash time lock) and a halt of the sending ledger"
+    )
+    assert pattern("compared.where-what", where=variants, what=pattern("compared.lock-hole")).match(said)
     rows = json.loads((folder / "summary.json").read_bytes())["answer"]["table"]["rows"]
     owners = {row["cell"]: row["fields"][1]["text"]["en"] for row in rows}
-    assert owners["notaries+sender"] == "Kaze Instruments, on the ledger and in law"
-    assert {owners[cell] for cell in owners if "receiver" in cell} == {"Aurora Foods, on the ledger and in law"}
+    assert owners["notaries+sender"] == wording("ask.owner-alike", owners="Kaze Instruments")
+    after_receiver_halts = {owners[cell] for cell in owners if "receiver" in cell}
+    assert after_receiver_halts == {wording("ask.owner-alike", owners="Aurora Foods")}
     for report in (said, *((folder / name).read_text(encoding="utf-8") for name in REPORTS)):
         assert TERRITORIAL_NOTE in report
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import same_law
 from two_ledgers import EXTENDED, FILED, outcomes, played, scenario_of, seen, steps
-from wording import wording
+from wording import pattern, wording
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -53,7 +53,7 @@ def test_a_patent_that_has_ceased_does_not_come_to_life_by_moving():
     result = found("ceased-patent-lives-on")
 
     assert (outcomes(result)["m"], outcomes(result)["s"][0]) == (("refused", "life-cycle"), "refused")
-    assert "the right has ended" in result.answer.text()
+    assert pattern("ask.full-owner-of-ended").search(result.answer.text())
 
 
 @pytest.mark.slow
@@ -83,10 +83,10 @@ def test_a_sale_against_an_order_is_refused_or_else_contested():
 
     assert outcomes(later)["s"] == ("refused", "frozen")
     assert (later.metrics["crossed"].total, at_once.metrics["crossed"].total) == (0, 1)
-    assert "legal ownership is contested" in at_once.answer.text()
-    assert "EUIPO accepted the assignment" in said(at_once)
-    assert "before it learned of the freezing order issued by Patent Court" in said(at_once)
-    order = "the freezing order issued by Patent Court"
+    assert wording("ask.full-legal-owner-contested") in at_once.answer.text()
+    order = wording("answer.news-freeze", office="Patent Court")
+    acceptance = pattern("answer.crossed-entered", office="EUIPO", act=pattern("answer.act-sale"))
+    assert pattern("answer.crossed-same-block", did=acceptance, news=order).search(said(at_once))
     assert wording("answer.line-crossed", news=order, outcome="refused: frozen") in lines(at_once)["s"]
     assert "contested" in lines(at_once)["s"]
 

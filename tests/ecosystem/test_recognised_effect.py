@@ -2,6 +2,7 @@
 
 import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, played, steps
+from wording import pattern
 
 from ipchain.answers.on_rights import answer_legal_effect
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -35,7 +36,7 @@ def test_every_part_of_the_output_gives_a_licence_the_effect_of_its_recognition(
     summary = summarise(result, collect_run_inputs(result, b""), None)
     (row,) = (row for row in summary.timeline.rows if row.subject == "licence")
     (note,) = row.notes
-    assert ("recognised by JPO, and effective against third parties" in note.en) == (has_effect == "yes")
+    assert bool(pattern("law.line-recognised", office="JPO").search(note.en)) == (has_effect == "yes")
 
     (act,) = (act for act in gather_legal(facts, gather_story(facts, summary)).acts if act.step == "licence")
     assert (act.recorded_at, [(row.office, row.has_effect) for row in act.rows]) == ("EM", [("JP", has_effect)])

@@ -19,7 +19,7 @@ from test_moves import (
     remarks,
 )
 from two_ledgers import EXTENDED, FILED, outcomes, played, scenario_of, seen, steps, text_of
-from wording import pattern
+from wording import pattern, wording
 
 import ipchain
 from ipchain.api.export import table
@@ -30,6 +30,14 @@ from ipchain.scenario.loader import examine, load, parse
 from ipchain.trace import EntryExecuted, MembersBelieved, PacketTaken
 
 FOUND = Path(__file__).parent / "found"
+STALLED = pattern("answer.still-waits")
+CLOCK_AHEAD = pattern("answer.still-clock", ledger="east")
+
+
+def join_patterns(first, separator, second):
+    return re.compile(first.pattern + separator + second.pattern)
+
+
 LATER = MOVED.replace("id: out", "id: out, at: 20 s")
 EXPELLED = motion("expel", "at: 5 s", "decision: expel-office, office: EE", "EM", "MT", "EE")
 
@@ -67,9 +75,10 @@ def test_under_an_earlier_edition_they_still_are_and_the_check_says_so():
 def test_a_link_that_fell_asleep_again_waits_for_a_motion():
     said = remarks(run(found("note-says-reopened-link-is-asleep")))
 
-    assert 'the link "ab" timed out again at the ledger "a": its end at the ledger "b" was closed' in said
-    assert "none of the link's relayers was working; a vote reopened the link" in said
-    assert said.endswith("only a vote can reopen the link.")
+    timeout = pattern("answer.closed-asleep-again", link="ab", ledger="a")
+    assert join_patterns(timeout, ": ", pattern("answer.still-other-end", sender="b")).search(said)
+    assert pattern("answer.closed-reopened", clause=wording("answer.still-relayers")).search(said)
+    assert pattern("answer.sentence", clause=pattern("answer.closed-still")).fullmatch(said)
 
 
 @pytest.mark.slow
@@ -80,7 +89,7 @@ def test_a_release_is_refused_while_its_packet_can_arrive():
     assert [one.code for one in problems] == ["W620"]
     assert (result.ok, keepers(result), outcomes(result)["s1"]) == (True, ["b"], ("refused", "title-in-transit"))
     assert "not-expired" in {one.reason for _, one in result.parts["a"].trace.only(EntryExecuted)}
-    assert "refused to reclaim the title" in remarks(result)
+    assert pattern("answer.still-not-released").search(remarks(result))
 
 
 @pytest.mark.slow
@@ -89,26 +98,29 @@ def test_a_release_is_refused_while_its_packet_can_arrive():
     [
         (
             (link(more=", signatures: 3"), faults("{at: 1 s, crash: EE}")),
-            "has stalled.*too few signers were available, with Estonian",
+            join_patterns(STALLED, ".*", pattern("answer.still-signers-down", offices=re.compile("Estonian.*"))),
         ),
-        ((link("notaries"), faults("{at: 1 s, for: 20 s, pause: MT}")), "was delayed.*too few signers were available"),
+        (
+            (link("notaries"), faults("{at: 1 s, for: 20 s, pause: MT}")),
+            join_patterns(pattern("answer.still-waited"), ".*", pattern("answer.still-signers-down")),
+        ),
         (
             (link(), faults("{at: 1 s, relay: {link: bridge, what: silent}}")),
-            "has stalled.*none of the link's relayers",
+            join_patterns(STALLED, ".*", pattern("answer.still-relayers")),
         ),
-        ((link(), faults("{at: 1 s, crash: [KR, SG]}")), 'too few offices of the ledger "east" were running'),
+        ((link(), faults("{at: 1 s, crash: [KR, SG]}")), pattern("answer.still-no-blocks", ledger="east")),
         (
             (link(), faults("{at: 1 s, ledger: east, skew: {office: all, by: 1 min}}")),
-            'treated as late: the clock of "east"',
+            join_patterns(pattern("answer.still-too-late"), ": ", CLOCK_AHEAD),
         ),
         (
             (link(more=", heard_within: 25 s"), faults("{at: 1 s, ledger: east, skew: {office: all, by: 1 min}}")),
-            'timed out.*: the clock of "east"',
+            join_patterns(pattern("answer.closed-link-asleep"), ".*: ", CLOCK_AHEAD),
         ),
     ],
 )
 def test_a_link_that_stands_still_names_its_cause(pieces, cause):
-    assert re.search(cause, remarks(played(MOVES, *pieces)))
+    assert cause.search(remarks(played(MOVES, *pieces)))
 
 
 @pytest.mark.slow

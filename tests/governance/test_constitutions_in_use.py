@@ -7,7 +7,7 @@ from math import comb, sqrt
 from random import Random
 
 import pytest
-from wording import with_grounds
+from wording import pattern, with_grounds
 
 import ipchain
 from ipchain.checkers.governance import ballot_recount
@@ -170,7 +170,8 @@ def test_a_quorum_of_the_sender_does_not_make_the_rules_fit(tmp_path):
 @pytest.mark.slow
 def test_a_follower_that_misses_its_quorum_says_so(tmp_path):
     result = followed(tmp_path, "0", "{quota: 3/5, present: 4/5}", "LT: abstain")
-    assert '3 of 5 offices voted for or against, and "south" requires a quorum of 4' in with_grounds(result.answer)
+    ground = pattern("answer.follows-no-quorum", voted=3, members=5, receiver="south", needed=4)
+    assert ground.search(with_grounds(result.answer))
 
 
 def test_a_quorum_lets_an_office_block_by_absence_and_changes_no_share_of_power(tmp_path):

@@ -5,6 +5,7 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace
+from wording import as_sentence, pattern, wording
 
 import ipchain
 from ipchain.rights import chain_of_title, dealing, interests
@@ -293,8 +294,8 @@ def test_a_decision_on_the_title_settles_the_owner_and_voids_the_losers_pledge()
     steps = (file_right("DE", "trade-mark"), {"jump": "2027-03-02"}, *dealings, *decision)
     result = run(["DE"], *steps, law=law)
     assert (judge(result, "pledge", "DE"), find_owner(result, "DE")) == (("no", "grantor-undone"), "a")
-    assert "(recorded, but not effective)" in result.answer.questions[0].answer.en
-    assert "(contested)" in run(["DE"], *steps, law="2027-02").answer.questions[0].answer.en
+    assert pattern("ask.ineffective-burden").search(result.answer.questions[0].answer.en)
+    assert pattern("ask.contested-burden").search(run(["DE"], *steps, law="2027-02").answer.questions[0].answer.en)
 
 
 def designate(origin, *offices):
@@ -414,8 +415,9 @@ def test_the_answer_on_an_outranked_licence_claims_no_more_than_its_ground():
     assert judge(result, "second", "KR") == ("no", "licence-outranked")
     assert find_effect(result, "second", "KR").validity == ""
     (question,) = result.answer.questions
-    assert question.answer.en == (
-        "In the Republic of Korea, the licence of NOVA to B does not bind the licensee whose licence prevails."
+    licence = wording("answer.act-licence", right="NOVA", to="B")
+    assert question.answer.en == as_sentence(
+        wording("ask.full-where-outranked", offices="in the Republic of Korea", subject=licence)
     )
 
 

@@ -1,7 +1,7 @@
 """Duties and deposits as a lawyer writes them: after a vote, on two ledgers, and what the first lines say."""
 
 import pytest
-from wording import with_grounds
+from wording import pattern, with_grounds
 
 import ipchain
 from ipchain.scenario.loader import parse
@@ -75,7 +75,7 @@ def test_a_licence_that_a_ledger_under_the_older_law_recognises_has_its_effect_a
     steps = (PATENT, *vote("DE: yes"), ABROAD, LICENCE, "recognise: {entry_of: licence, at_office: US}", "jump: 1 year")
     answer = played(*steps, top=OLD + TWO)
     assert answer.questions[0].value["US"] == "in-effect"
-    assert "takes effect by contract" in with_grounds(answer)
+    assert pattern("law-effects.by-contract").search(with_grounds(answer))
 
 
 def test_a_refused_erasure_is_told_before_the_day_of_the_deposit():

@@ -11,6 +11,7 @@ import pytest
 from msgspec.structs import replace
 from rights_harness import RightsHarness, filing, licence, sale
 from rights_stories import act, decided, filed, holds, named, played, text_of
+from wording import pattern
 
 from ipchain.checkers import second_reading
 from ipchain.checkers.second_reading import deposits
@@ -354,7 +355,8 @@ def test_an_entry_that_is_taken_despite_this_reason_is_found(reason):
     event = events[place]
     taken = replace(event, outcome="final", reason="", changed=(scenario.courts.get(event.signer, event.signer),))
 
-    assert f"had to refuse it as {reason}" in breach(scenario, enumerate([*events[:place], taken]))
+    alarm = breach(scenario, enumerate([*events[:place], taken]))
+    assert pattern("observed.register-rules.taken", reason=reason).search(alarm)
 
 
 @pytest.mark.sampled(16)

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from rights_stories import act, filed
 from test_rights_2027_02 import at_end, claiming, text_of
 from test_rights_2027_02 import holds as holds_under
+from wording import pattern, wording
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -376,7 +377,7 @@ def test_an_assignment_that_was_signed_before_the_filing_leaves_the_rank_unknown
     (verdict,) = (verdict for verdict in run(parse(text, "story")[0], measured=False).verdicts if verdict.id == "rank")
 
     assert (question.value == "unknown") is is_unknown
-    assert ("may have been successor in title in time" in grounds_of(question)) is is_unknown
+    assert bool(pattern("law-grounds.signed-before-claim").search(grounds_of(question))) is is_unknown
     assert verdict.finding is (Finding.NOT_TESTED if is_unknown else Finding.DOES_NOT_HOLD)
 
 
@@ -393,7 +394,7 @@ def test_without_the_rule_on_co_owners_the_rank_is_not_known():
     (verdict,) = (verdict for verdict in run(parse(text, "story")[0], measured=False).verdicts if verdict.id == "rank")
 
     assert question.value == "unknown"
-    assert "whether one co-owner may claim the priority alone" in grounds_of(question)
+    assert wording("answer.point-priority-of-co-owners") in grounds_of(question)
     assert verdict.finding is Finding.NOT_TESTED
     assert "registers.patent.priority.co_owners" in verdict.observed
 

@@ -54,36 +54,52 @@ def last_line(offices, steps, language="en", **other):
         (
             "GB",
             [filed("GB"), "jump: 2037-01-15", act("assign", "from: a, to: b", "GB")],
-            ["the term is 10 years", "s. 42(1)", wording("answer.right-last-day", day="13 January 2036")],
+            [
+                wording("law-statements.protection-term", value="10 years"),
+                "s. 42(1)",
+                wording("answer.right-last-day", day="13 January 2036"),
+            ],
         ),
         (
             "GB",
             [PATENT, act("grant", office="GB"), "jump: 2030-09-03", act("pay", "for: annual-fee", "GB")],
-            ["deadline: 31 July 2030"],
+            [wording("answer.last-day", day="31 July 2030")],
         ),
-        ("EM", [filed("EM"), "jump: 2026-06-02", act("oppose", "by: b", "EM")], ["Art. 46", "deadline: 13 April 2026"]),
+        (
+            "EM",
+            [filed("EM"), "jump: 2026-06-02", act("oppose", "by: b", "EM")],
+            ["Art. 46", wording("answer.last-day", day="13 April 2026")],
+        ),
         (
             "EM",
             [filed("EM"), "jump: 2028-01-11", act("challenge", "by: b, ground: non-use", "EM")],
-            ["Art. 58", "earliest date: 15 April 2031"],
+            ["Art. 58", wording("answer.first-day", day="15 April 2031")],
         ),
-        ("DE, EM", [filed(), "jump: 2026-08-04", claiming("m")], ["Paris Convention Art. 4", "deadline: 13 July 2026"]),
+        (
+            "DE, EM",
+            [filed(), "jump: 2026-08-04", claiming("m")],
+            ["Paris Convention Art. 4", wording("answer.last-day", day="13 July 2026")],
+        ),
         (
             "DE, US",
             [filed(kind="patent"), "jump: 2029-01-09", act("extend", "to: [US]")],
-            ["PCT Art. 22", "deadline: 13 July 2028"],
+            ["PCT Art. 22", wording("answer.last-day", day="13 July 2028")],
         ),
         (
             "DE, US, EP",
             [filed(kind="patent"), "jump: 2028-08-01", act("extend", "to: [US, EP]")],
-            ["refused by USPTO", "PCT Art. 22", "deadline: 13 July 2028"],
+            ["refused by USPTO", "PCT Art. 22", wording("answer.last-day", day="13 July 2028")],
         ),
         (
             "DE, CH",
             [filed(), act("extend", "to: [CH]"), act("surrender"), act("assign", "from: a, to: b", "CH")],
             ["Madrid Protocol Art. 6(3)"],
         ),
-        ("DE", [filed(), act("assign", "from: b, to: v")], ["only the owner may assign", "assumed by the simulator"]),
+        (
+            "DE",
+            [filed(), act("assign", "from: b, to: v")],
+            [wording("clauses.title"), wording("answer.rule-of-the-model")],
+        ),
     ],
 )
 def test_a_refusal_tells_its_rule_its_article_and_its_day(offices, steps, said):

@@ -10,6 +10,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 from rights_stories import act, decided, filed, named
+from wording import pattern
 
 import ipchain
 from ipchain.checkers.verdict import Finding
@@ -229,7 +230,11 @@ def test_a_request_is_refused_and_the_checker_notices_if_it_is_not(reason):
             break
         events.append(event)
 
-    assert any(f"had to refuse it as {reason}" in alarm for alarm in find_alarms(scenario, events))
+    alarms = "\n".join(find_alarms(scenario, events))
+    assert any(
+        pattern(f"observed.{checker}.taken", reason=reason).search(alarms)
+        for checker in ("register-rules", "due-dates")
+    )
 
 
 def test_no_correction_reaches_behind_a_decision_on_the_title():
