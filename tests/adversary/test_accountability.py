@@ -2,6 +2,7 @@
 
 import pytest
 from liars import broken, lies, play, refusals, story
+from wording import as_sentence, wording
 
 from ipchain.checkers.consensus.accusations import SoundAccusationsGuarantee
 from ipchain.identity.keys import IdealSignatures
@@ -75,8 +76,11 @@ def test_an_expectation_can_ask_for_the_proof():
     result = play(story("pbft", "equivocate", falls=False, first="QX", more=more), keep_messages=False)
     verdicts = {one.id: one for one in result.verdicts}
     assert verdicts["proven"].finding.name == "HOLDS"
-    assert verdicts["proven"].required == (
-        'Within 20 s of the start of "QX-lies", at least five of the other offices can prove that QXland equivocated.'
+    proof = wording(
+        "required.proven", count=wording("word-number.5"), liar="QXland", lied=wording("required.said-two-things")
+    )
+    assert verdicts["proven"].required == as_sentence(
+        wording("required.soon-after-start", time="20 s", name="QX-lies", what=proof)
     )
     assert verdicts["never"].finding.name == "DOES_NOT_HOLD"
 

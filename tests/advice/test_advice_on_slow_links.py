@@ -6,12 +6,13 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+from wording import pattern, wording
 
 import ipchain
 from ipchain.experiment.advice.tuning import TimerSearch
 from ipchain.names import SECOND, YEAR
-from ipchain.report.advice import wording
 from ipchain.report.advice.sheet import render_advice_lines, render_advice_page
+from ipchain.report.advice.wording import describe_need_result, describe_recommendation, list_key_facts
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs import model
 from ipchain.scenario.needs.model import MODELS_BY_PREFERENCE, CandidateDesign, Trial
@@ -108,16 +109,10 @@ def test_nothing_fits_because_of_the_links_and_only_after_longer_timeouts():
     hotstuff = advice.register.rows[1]
     wait = hotstuff.results[0]
 
-    assert (
-        wording.describe_recommendation(advice)
-        .text()
-        .startswith("No configuration meets all needs, because the links are too slow")
-    )
-    assert (
-        "0.064 Mbit/s, sending one filing to all other offices takes 15 s"
-        in wording.list_key_facts(advice)[0][1].text()
-    )
-    assert wording.describe_need_result(wait).text().endswith(" s, links too slow")
+    assert pattern("advice.nothing-fits-links").match(describe_recommendation(advice).text())
+    bandwidth = pattern("advice.links-bandwidth", speed="0.064 Mbit/s", duration="15 s")
+    assert bandwidth.search(list_key_facts(advice)[0][1].text())
+    assert describe_need_result(wait).text().endswith(f" s, {wording('advice.limit-bandwidth')}")
     assert {"long", "longer"} <= {*hotstuff.remedies, *hotstuff.also_tried}
     assert f"pacemaker_timeout: {hotstuff.timeouts['pacemaker_timeout']}" in advice.replays[wait.replay]
     assert list(against_replays(advice)) == []

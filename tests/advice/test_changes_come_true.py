@@ -7,12 +7,13 @@ from pathlib import Path
 
 import pytest
 from ruamel.yaml import YAML
+from wording import wording
 
 from ipchain.experiment.advice import trial_runs
 from ipchain.experiment.advice.choice import Adviser
 from ipchain.experiment.advice.register import RegisterChooser, choose_register
 from ipchain.names import SECOND
-from ipchain.report.advice import wording
+from ipchain.report.advice.wording import describe_sensitivity
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.needs import model
 from ipchain.scenario.needs.model import CandidateDesign, Trial
@@ -105,9 +106,9 @@ def test_a_need_is_dropped_together_with_the_one_that_depends_on_it(monkeypatch)
     file = {"filings": {"EM": 9_000_000, "JP": 9_000_000}, "needs": {"cut_off": ["JP"], "region_goes_on": True}}
     advice = advise(file)
 
-    assert "No region cut off (a region that is cut off may wait) → one central database." in [
-        sentence.text() for sentence in wording.describe_sensitivity(advice)
-    ]
+    needs = f"{wording('advice.without-cut_off')} ({wording('advice.without-region_goes_on')})"
+    change = wording("advice.change", need=needs, name=wording("advice.name-hub"))
+    assert change in [sentence.text() for sentence in describe_sensitivity(advice)]
     assert list(against_changes(file, advice.register.changes)) == []
 
 

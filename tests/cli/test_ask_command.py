@@ -8,6 +8,7 @@ import shutil
 import pytest
 from commands import HEALTHY, ipchain, write
 from releases import RELEASED, unpack
+from wording import wording
 
 import ipchain as api
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
@@ -331,6 +332,6 @@ def test_compare_plays_nothing_again_and_three_runs_have_no_before(home, tmp_pat
     three = ipchain("compare", "runs/story-1", "runs/edited-1", tmp_path / "runs/latest", cwd=home)
 
     assert (bare.code, three.code) == (0, 0)
-    for part in ("Settings that differ:", "bare/story-1 was stored without its trace", "--trace all"):
+    for part in ("Settings that differ:", wording("summaries.no-trace", run="bare/story-1"), "--trace all"):
         assert part in " ".join(bare.out.split())
     assert "What changed" not in three.out

@@ -4,6 +4,7 @@ import json
 
 import pytest
 from commands import HEALTHY, ipchain, write
+from wording import wording
 
 from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
@@ -58,7 +59,7 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
 
     refused = ipchain("node", "file", "EM", "renew", "right=mark-2", "--reference", "no", cwd=cwd)
     assert refused.code == 1, refused
-    assert "The right is not on the ledger. (unknown-right)" in refused.out
+    assert f"{wording('reasons.unknown-right')} (unknown-right)" in refused.out
     repeated = ipchain("node", "file", "EM", "renew", "right=mark-2", "--reference", "no", cwd=cwd)
     assert (repeated.code, "unknown-right" in repeated.out) == (1, True), repeated
 

@@ -4,9 +4,11 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from commands import BROKEN, HEALTHY, WRONG, ipchain, write
+from wording import wording
 
 from ipchain.report.alerts import CheckResult, warn_of_unexpected_failure
 
+NOTHING_TESTED = wording("terminal.alert-nothing-tested")
 NO_EXPECTATION = """\
 ipchain: 1
 title: The ledger forks
@@ -117,8 +119,8 @@ def test_a_stall_is_shown_without_a_hint_that_would_not_help(tmp_path):
 @pytest.mark.parametrize(
     ("words", "scenarios", "code", "case", "message"),
     [
-        ((), {"fork": NO_EXPECTATION}, 3, "verdict", "No required check was tested."),
-        ((), {"unchecked": HEALTHY.partition("expect:")[0] + "built_in: off\n"}, 3, "verdict", "No required check"),
+        ((), {"fork": NO_EXPECTATION}, 3, "verdict", NOTHING_TESTED),
+        ((), {"unchecked": HEALTHY.partition("expect:")[0] + "built_in: off\n"}, 3, "verdict", NOTHING_TESTED),
         (("--fail-fast",), {"broken": BROKEN, "healthy": HEALTHY}, 1, "command", "Not started: 1 of 2 runs."),
         ((), {"wrong": WRONG}, 2, "command", "'20' has no unit"),
         (("--tag", "absent"), {"healthy": HEALTHY}, 5, "command", "The command did not finish"),
@@ -176,7 +178,7 @@ def test_the_reports_have_the_command_that_the_terminal_prints(tmp_path):
         assert command in report
     for stored_file in ("summary.md", "junit.xml"):
         stored_text = (tmp_path / "runs/broken-3" / stored_file).read_text(encoding="utf-8")
-        assert "in the folder that contains broken.ipchain.yaml" in stored_text
+        assert wording("summaries.command-folder", file="broken.ipchain.yaml") in stored_text
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from commands import HEALTHY, ipchain, write
+from wording import pattern
 
 import ipchain as api
 from ipchain.random_streams import RandomStream
@@ -117,14 +118,14 @@ def test_but_for_answers_with_a_note_if_the_outcomes_repeat(old, tmp_path):
 
     assert answer["but_for"][0]["value"]["nova"]["record"] == {"cyd": "1/1"}
     assert (answer["rerun"]["made_by"], answer["rerun"]["differences"]) == (OLD, [])
-    assert "step outcomes and verdicts are the same" in answer["rerun"]["note"]["en"]
+    assert pattern("rerun.same").fullmatch(answer["rerun"]["note"]["en"])
 
 
 @pytest.mark.slow
 def test_why_prints_the_note_in_the_language_of_the_answer(old, tmp_path):
     output = succeed("ask", "old", "owner", "nova", "--why", "--lang", "zh", cwd=tmp_path)
 
-    assert output.out.startswith("old 由 ipchain 的另一构建版本")
+    assert pattern("rerun.same", "zh", folder="old").match(output.out)
     assert "假设" in output.out
 
 
@@ -170,7 +171,7 @@ def test_python_reports_the_new_run_that_stands_in_for_a_folder(old, home):
     changes = api.what_changed(old, home / "old/sale-1")
 
     assert [(rerun.made_by, rerun.differences) for rerun in changes.reruns] == [(OLD, ())]
-    assert "another build of ipchain" in str(changes).splitlines()[0]
+    assert pattern("rerun.same").search(str(changes).splitlines()[0])
     assert changes.changed == ()
 
 

@@ -5,13 +5,14 @@ import re
 
 import pytest
 from commands import ipchain
+from wording import pattern
 
 import ipchain as api
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 
-NOTE = "it is not known whether"
+NOTE = pattern("answer.entitlement-unknown")
 SALE = """\
 ipchain: 1
 title: A right is extended, then sold
@@ -34,7 +35,7 @@ def write_sale(folder, *, alice=", home: EM", bob="", kind="trade-mark", route="
 
 
 def find_notes(result):
-    return [remark.en for remark in result.answer.remarks if NOTE in remark.en]
+    return [remark.en for remark in result.answer.remarks if NOTE.search(remark.en)]
 
 
 def test_a_missing_home_stays_missing_in_the_resolved_scenario(tmp_path):
@@ -58,7 +59,8 @@ def test_a_missing_home_stays_missing_in_the_resolved_scenario(tmp_path):
 )
 def test_only_holders_of_a_designation_without_a_home_are_named(tmp_path, changes, named):
     notes = find_notes(api.run(write_sale(tmp_path, **changes)))
-    assert [re.search(r"no home office for (.*), so", note)[1] for note in notes] == ([named] if named else [])
+    assert len(notes) == (1 if named else 0)
+    assert all(pattern("answer.entitlement-unknown", parties=named).match(note) for note in notes)
 
 
 @pytest.mark.slow
@@ -68,7 +70,7 @@ def test_the_sale_is_accepted_and_every_report_has_the_note(tmp_path):
     assert output.code == 0, output
     assert json.loads((folder / "summary.json").read_bytes())["steps"][-1]["outcome"] == "final"
     for report in (output.out, (folder / "summary.md").read_text(), (folder / "report.html").read_text()):
-        assert NOTE in " ".join(report.split())
+        assert NOTE.search(" ".join(report.split()))
     assert "same trace hash" in ipchain("run", "runs/sale-1", cwd=tmp_path).out
 
 

@@ -1,6 +1,7 @@
 """A comparison shows pending requests beside the latency, so that a variant that stalls does not just look fastest."""
 
 import pytest
+from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -50,8 +51,8 @@ def test_the_terminal_and_the_page_show_the_pending_requests_of_a_stalled_varian
     page = next(tmp_path.glob("runs/*/report.html")).read_text(encoding="utf-8")
 
     for output in (terminal, page):
-        assert f"({count_undecided()} pending)" in output
-        assert "still pending at the end" in " ".join(output.split())
+        assert wording("compared.with-pending", value="", count=count_undecided()).strip() in output
+        assert pattern("compared.pending").search(" ".join(output.split()))
     assert terminal.count(" pending)") == 1
 
 

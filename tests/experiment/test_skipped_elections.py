@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from wording import wording
 
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
@@ -92,4 +93,4 @@ def test_an_hour_on_lossy_links_has_its_elections_and_says_why_nothing_was_skipp
 
     assert result.finding is Finding.DOES_NOT_HOLD
     assert not result.trace.only(QuietSkipped)
-    assert "can start an election" in notice
+    assert wording("observed.quiet.refused") in notice

@@ -278,7 +278,7 @@ def test_a_split_never_reads_as_a_success_although_the_verdict_holds(text):
 
     lines = terminal(one)
     assert lines[0].startswith(split)
-    assert lines[-1] == f"Ledger failure (details above): {split}"
+    assert lines[-1] == wording("run-summary.repeated-failure", failure=split)
     several = terminal(one, shown(played(FILED)))
     assert says(several[-1], "runs-split", count=1)
     markdown = format_run_markdown(one.summary, "x")

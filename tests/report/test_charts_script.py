@@ -5,6 +5,7 @@ import re
 import pytest
 from charted import result
 from page_reader import Reading, opened_browser
+from wording import wording
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.messages import gather_messages
@@ -96,7 +97,7 @@ def test_buttons_move_and_zoom_and_lead_back(browser, file):
 def test_an_office_or_a_kind_that_is_hidden_is_not_drawn(browser, file):
     with Reading(browser, file) as reading:
         opened = reading.page
-        opened.get_by_text("Choose what is shown").click()
+        opened.get_by_text(wording("charts.control_which")).click()
         before = shafts(opened)
         opened.get_by_label("RU", exact=True).uncheck()
         wait_for_frame(opened)

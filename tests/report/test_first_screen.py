@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 from results import summary
-from wording import wording
+from wording import as_sentence, wording
 
 import ipchain
 from ipchain.answers.model import Cause
@@ -21,28 +21,91 @@ from ipchain.scenario.loader import load
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import make_literal_clause
 
+
+def ask_wording(key, **facts):
+    return wording(f"ask.{key}", **facts)
+
+
+def word_verdict(verdict, clause):
+    return as_sentence(ask_wording("verdict", verdict=ask_wording(verdict), what=clause))
+
+
+def word_owners(right, recorded_owner, in_law):
+    return as_sentence(
+        ask_wording("full-owner-apart", right=right, owners=recorded_owner, owner_count=1, in_law=in_law)
+    )
+
+
+def word_clauses(*clauses):
+    return as_sentence("; ".join(clauses))
+
+
+IT = ask_wording("it")
+EFFECTIVE = ask_wording("effective")
 ANSWERS = {
-    "cable-cut": "The ledger shows Borealis Trading as the owner of AURORA; in Russia, the legal owner is Aurora",
-    "double-sale": (
-        'The ledger shows Umbra Systems as the owner of the patent "drill"; the legal owner is Borealis Trading.'
+    "cable-cut": word_owners(
+        "AURORA",
+        "Borealis Trading",
+        ask_wording(
+            "legal-owner-in",
+            places="Russia",
+            what=ask_wording("full-legal-owner", owners="Aurora Foods", owner_count=1),
+        ),
     ),
-    "stolen-key": "The ledger shows Nightly Trade as the owner of AURORA; legal ownership is contested.",
-    "asia-cut-off": "No: KAZE has not been in force since 15 January 2036 (status: expired).",
-    "recorded-use": "Yes: NOVA is in force until 13 January 2036, for class 25 only.",
-    "priority-race": "WOMBAT has lost its priority, and ranks only from 16 July 2026 in Japan.",
-    "opposition-mix": "In Russia, NOVA was safe at once; in the Republic of Korea, it was safe after 31 days;",
-    "court-order": (
-        "The court-ordered transfer of NOVA to Umbra Systems is effective against third parties in the EU; in Germany, "
-        "it is effective against third parties without recordal; in Japan, it has not transferred ownership."
+    "double-sale": word_owners(
+        'the patent "drill"', "Umbra Systems", ask_wording("full-legal-owner", owners="Borealis Trading", owner_count=1)
     ),
-    "royalty-in-grace": "Umbra Systems owes nothing for ORBIT; it has overpaid by 1,000 EUR.",
-    "cross-office-transfer": "No: only 4 of its 5 parts were accepted, at EUIPO, CNIPA, USPTO and JPO.",
-    "basic-mark-falls": "Yes: JPO accepted the certificate for NOVA, although it was outdated.",
-    "confidential-licence": "EUIPO and UKIPO can read the confidential text.",
-    "who-may-join": "Meridia, Norland, Pacifica and Examplia can each block it alone.",
-    "two-votes": "Yes: the motion to suspend Examplia was adopted.",
-    "lying-office": "No: the offices' copies came into conflict.",
-    "late-upgrade": "The slowest request at DPMA took 50 s.",
+    "stolen-key": word_owners("AURORA", "Nightly Trade", ask_wording("full-legal-owner-contested")),
+    "asia-cut-off": word_verdict(
+        "no", ask_wording("full-ended", subject="KAZE", where="", day="15 January 2036", state="expired")
+    ),
+    "recorded-use": word_verdict(
+        "yes",
+        ask_wording(
+            "only-classes",
+            what=ask_wording("full-in-force", subject="NOVA", where="", day="13 January 2036"),
+            classes=25,
+            count=1,
+        ),
+    ),
+    "priority-race": as_sentence(
+        ask_wording("full-from-day-lost", subject="WOMBAT", day="16 July 2026", where=" in Japan")
+    ),
+    "opposition-mix": word_clauses(
+        ask_wording("full-at-what", offices="in Russia", what=ask_wording("full-safe-at-once", subject="NOVA")),
+        ask_wording(
+            "full-at-what", offices="in the Republic of Korea", what=ask_wording("full-safe-after", subject=IT, days=31)
+        ),
+    ).removesuffix("."),
+    "court-order": word_clauses(
+        ask_wording(
+            "full-where-in-effect",
+            subject=wording("answer.act-ordered-transfer", right="NOVA", to="Umbra Systems"),
+            effective=EFFECTIVE,
+            offices="in the EU",
+        ),
+        ask_wording("full-where-without-recordal", subject=IT, effective=EFFECTIVE, offices="in Germany"),
+        ask_wording("full-where-not-passed", subject=IT, offices="in Japan"),
+    ),
+    "royalty-in-grace": word_clauses(
+        ask_wording("frame-owed", party="Umbra Systems", right="ORBIT", value=ask_wording("nothing")),
+        ask_wording("overpaid", amount="1,000 EUR"),
+    ),
+    "cross-office-transfer": as_sentence(
+        ask_wording("deal-part", count=4, total=5, offices="EUIPO, CNIPA, USPTO and JPO")
+    ),
+    "basic-mark-falls": word_verdict(
+        "yes", ask_wording("full-yes-but-outdated", holds=ask_wording("holds-did-verify", office="JPO", right="NOVA"))
+    ),
+    "confidential-licence": as_sentence(ask_wording("frame-readers", value="EUIPO and UKIPO")),
+    "who-may-join": as_sentence(
+        ask_wording("full-block-alone", offices="Meridia, Norland, Pacifica and Examplia", count=4)
+    ),
+    "two-votes": word_verdict(
+        "yes", ask_wording("full-motion-adopted", motion=ask_wording("motion", purpose="suspend Examplia"))
+    ),
+    "lying-office": word_verdict("no", ask_wording("fails-always-same-ledger")),
+    "late-upgrade": as_sentence(ask_wording("frame-slowest", where=" at DPMA", when="", value="50 s")),
 }
 
 STORY = """\

@@ -6,6 +6,7 @@ import re
 
 import pytest
 from msgspec.structs import replace
+from wording import wording
 
 from ipchain.report.findings.harmonisation.scenarios import list_table_offices
 from ipchain.report.findings.harmonisation.search import Cell, Trial, compute_shipped_table, compute_table
@@ -42,9 +43,9 @@ def test_a_cell_cites_todays_rule_and_shows_what_each_amendment_changes():
         ("With B", True),
         ("With A + B", True),
     ]
-    assert cell.trials[1].outcome == "It binds, but the unrecorded earlier assignee prevails."
-    assert cell.trials[0].outcome == "It does not bind third parties, and the unrecorded earlier assignee prevails."
-    assert cell.trials[3].outcome == "It binds, and prevails over the unrecorded earlier assignee."
+    assert cell.trials[1].outcome == wording("harmonisation.outcome-prevails-no")
+    assert cell.trials[0].outcome == wording("harmonisation.outcome-outranked")
+    assert cell.trials[3].outcome == wording("harmonisation.outcome-prevails-yes")
 
 
 @pytest.mark.slow

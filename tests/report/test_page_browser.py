@@ -14,6 +14,7 @@ from page_reader import (
     serious_findings,
     without_scripts,
 )
+from wording import wording
 
 pytestmark = pytest.mark.slow
 
@@ -246,9 +247,9 @@ def test_the_checks_can_be_narrowed_to_what_needs_attention(browser, files):
         page, rows = reading.page, reading.page.locator("#must-hold table").first.locator("tbody tr:visible")
         everything_open(page)
         before = rows.count()
-        page.get_by_role("button", name="Show only what does not hold").click()
+        page.get_by_role("button", name=wording("must-hold.show-attention")).click()
         assert {row.get_attribute("data-tone") for row in rows.all()} == {"does-not-hold"}
-        page.get_by_role("button", name="Show all").click()
+        page.get_by_role("button", name=wording("must-hold.show-all")).click()
         assert rows.count() == before
 
 

@@ -86,7 +86,7 @@ def test_both_scores_are_told(dossier):
 def test_a_layer_that_saw_nothing_leaves_no_score(dossier):
     unseen = {"strict": None, "weakest": None, "link": ""}
     assert grid(dossier, "layers", **unseen).before == wording("interop.no-score")
-    assert "there is no score" in finding_of(told(dossier, **unseen))
+    assert pattern("interop.some-layer-unseen").search(finding_of(told(dossier, **unseen)))
 
 
 @pytest.mark.slow

@@ -211,4 +211,4 @@ def test_a_long_table_is_cut_and_says_how_much_is_missing():
     grid = TableRead(section_of(replace(made, legal=many), "legal"), "legal-settled")
     missing = len(many.lives) - legal.MAX_TABLE_ROWS
     assert len(grid.rows) == legal.MAX_TABLE_ROWS
-    assert f"{missing} more are not shown here" in grid.after
+    assert pattern("page.more-left-out", count=missing).search(grid.after)

@@ -5,15 +5,20 @@ from functools import cache
 
 import pytest
 from page_reader import TableRead, finding_of, section_of, tables_of
-from wording import wording
+from wording import pattern, wording
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load
 
-CONTESTED = {"en": "with a stolen key", "zh": "以被盗密钥签署"}
-GROUNDS = {"en": "Grounds: entered with a stolen key", "zh": "理由\N{FULLWIDTH COLON} 系用被盗密钥载入"}
+LANGUAGES = ("en", "zh")
+GROUNDS = {"en": "entered with a stolen key", "zh": "系用被盗密钥载入"}
+
+
+def mentions_stolen_key(text, language):
+    keys = ("legal.stolen", *(f"{section}.signed-by-thief" for section in ("legal", "rights", "law", "law-effects")))
+    return any(pattern(key, language).search(text) for key in keys)
 
 
 @cache
@@ -27,33 +32,36 @@ def actions(name, right, language):
     return [row[2].text for row in next(one for one in tables if right in one.caption).row_elements]
 
 
-@pytest.mark.parametrize("language", CONTESTED)
+@pytest.mark.parametrize("language", LANGUAGES)
 class TestTheForgedSale:
     @pytest.mark.slow
     def test_the_law_says_that_it_can_be_contested_and_that_dealings_are_stopped(self, language):
         told = section_of(dossier("stolen-key"), "legal", language)
         (sale,) = (one for one in tables_of(told) if one.tones)
-        assert CONTESTED[language] in finding_of(told)
-        assert CONTESTED[language] in sale.before
+        assert wording("legal.stolen", language) in finding_of(told)
+        assert wording("legal.stolen", language) in sale.before
         assert wording("legal.stopped-by-order", language, offices="Meridia") in sale.before
         assert sale.tones == ["wait"]
         assert wording("legal.no-leaf", language) not in told
 
     def test_of_the_entries_about_the_right_it_alone_is_marked(self, language):
-        marked = [CONTESTED[language] in did for did in actions("stolen-key", "AURORA", language)]
+        marked = [
+            wording("rights.signed-by-thief", language) in did for did in actions("stolen-key", "AURORA", language)
+        ]
         assert marked == [False, True, False]
 
     @pytest.mark.slow
     def test_free_text_of_the_order_is_announced_as_its_grounds(self, language):
-        assert GROUNDS[language] in re.sub(r"<[^>]+>", "", render_run_page(dossier("stolen-key"), language).decode())
+        grounds = f"{wording('rights.grounds', language)} {GROUNDS[language]}"
+        assert grounds in re.sub(r"<[^>]+>", "", render_run_page(dossier("stolen-key"), language).decode())
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", CONTESTED)
+@pytest.mark.parametrize("language", LANGUAGES)
 def test_an_honest_sale_is_not_marked(language):
     told = section_of(dossier("confidential-licence"), "legal", language)
     sale = TableRead(told, "legal-act-1")
-    assert CONTESTED[language] not in finding_of(told) + sale.before
+    assert not mentions_stolen_key(finding_of(told) + sale.before, language)
     assert sale.tones == ["good"]
 
 

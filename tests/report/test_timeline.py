@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from timeline_oracle import find_disagreements, print_timeline, timeline_of
+from wording import pattern, wording
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
@@ -215,7 +216,7 @@ def test_a_suspended_office_keeps_its_role_in_consensus():
     )
     ((states, text),) = ((states, text) for kind, states, text in rows_of(story) if kind == "membership")
     assert states == "* o o"
-    assert "takes part in consensus" in text
+    assert wording("run-summary.suspension") in text
 
 
 def test_a_fault_on_a_role_names_the_office_that_it_hit():
@@ -272,8 +273,8 @@ def test_a_replica_that_left_its_view_alone_has_a_row_and_casts_no_further_vote(
     (wait,) = (row for row in timeline_of(result).rows if row.kind == "view-wait")
     later_voters = {vote.office for at_us, vote in result.trace.only(VoteCast) if at_us > wait.at_us}
 
-    assert wait.text.en.startswith("UKIPO asked for a view change")
-    assert "until view 1 begins" in wait.text.en
+    view = wording("timeline-consensus.view", round=1)
+    assert pattern("timeline-consensus.view-wait", office="UKIPO", view=view).match(wait.text.en)
     assert later_voters == {"EM", "JP", "US"}
 
 

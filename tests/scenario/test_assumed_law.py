@@ -6,6 +6,7 @@ import shutil
 import textwrap
 
 import pytest
+from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -220,7 +221,8 @@ def test_the_shared_entry_ranks_as_an_own_recordal(tmp_path):
 
     assert "acacia" in today.answer.en.lower()
     assert MARK not in today.answer.en
-    assert reformed.answer.en.startswith("borealis owns NOVA in Japan, both on the ledger and in law")
+    owner = wording("ask.full-owner-alike", owners="borealis", owner_count=1, right="NOVA", where=" in Japan")
+    assert reformed.answer.en.startswith(owner)
 
 
 @pytest.mark.slow
@@ -260,15 +262,21 @@ def test_every_output_is_marked_and_the_office_file_travels(tmp_path, monkeypatc
     )
 
     terminal = command("run", "a.yaml", "--junit", "junit.xml")
-    assert f"is effective against third parties in the EU, Japan, China and Kenya ({MARK})." in terminal
-    assert "Without the assumptions, the answer would be at EUIPO;" in terminal
-    assert f"for a trade mark, an assignment takes effect only on recordal (citing {CITATION})" in terminal
-    assert "entry on the ledger counts as recordal" in terminal
+    effect = pattern(
+        "ask.full-where-in-effect", effective=wording("ask.effective"), offices="in the EU, Japan, China and Kenya"
+    )
+    assert pattern("answer.sentence", clause=pattern("assumed.marked", what=effect)).search(terminal)
+    at_euipo = wording("ask.where-in-effect", offices="EUIPO")
+    assert pattern("but-for.would-be", change=wording("assumed.without"), answer=f"{at_euipo};").search(terminal)
+    rule = wording("law-statements.transfer-effect", value=wording("law-values.effect-constitutive"))
+    fact = wording("law-statements.of-kind", kind="trade mark", what=rule)
+    assert pattern("assumed.ground-citing", fact=fact, text=CITATION).search(terminal)
+    assert wording("law-statements.ledger-counts_as_recordal", value=wording("law-values.counts-yes")) in terminal
     assert MARK in command("run", "a.yaml", "-q")
 
     (tmp_path / "KE.yaml").unlink()
     folder = shutil.copytree("runs/a-1", "elsewhere")
-    assert "依假定的法律" in command("ask", folder, "status", "nova", "--lang", "zh")
+    assert pattern("assumed.marked", "zh").search(command("ask", folder, "status", "nova", "--lang", "zh"))
     command("export", folder, "--out", "tables")
     command("export", folder, "--to", "st96", "--out", "tables")
     assert MARK in command("certify", folder, "--right", "nova", "--out", "certificates")

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from small_scenario import whole
+from wording import as_sentence, wording
 
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
@@ -50,6 +51,10 @@ Also checked by default: eleven more built-in invariants (expectation 1 above is
 """
 
 
+def required(key, **facts):
+    return wording(f"required.{key}", **facts)
+
+
 def sentences(piece):
     scenario, problems = parse(whole(piece), "x")
     assert problems == ()
@@ -86,58 +91,113 @@ def test_under_a_hub_it_is_said_which_office_all_depends_on(consensus, hub):
 @pytest.mark.parametrize(
     ("check", "sentence"),
     [
-        ("never: fork", "It never happens that two honest offices hold different entries at the same position."),
+        ("never: fork", as_sentence(required("never", what=wording("breaches.fork")))),
         (
             "violates: same-ledger",
-            (
-                "This invariant is violated, as expected: honest offices hold the same ledger, "
-                "though one may lag behind another."
-            ),
+            as_sentence(required("breaks", what=wording("guarantees.same-ledger"))),
         ),
         (
             "always: one-owner\n    during: file-mark",
-            'During "file-mark", at all times and at every office, a right has exactly one owner of record.',
+            as_sentence(
+                required(
+                    "while", name="file-mark", what=required("at-every-moment", what=wording("guarantees.one-owner"))
+                )
+            ),
         ),
         (
             "always: votes-once\n    after: file-mark starts",
-            (
-                'Once "file-mark" has begun, at all times and at every office, '
-                "no honest office votes twice in one round of the protocol."
+            as_sentence(
+                required(
+                    "once-begun",
+                    name="file-mark",
+                    what=required("at-every-moment", what=wording("guarantees.votes-once")),
+                )
             ),
         ),
-        ("eventually: {leader: any}", "Eventually there is a leader."),
+        ("eventually: {leader: any}", as_sentence(required("sooner-or-later", what=required("somebody-leads")))),
         (
             "eventually: {leader: EM}\n    after: file-mark ends\n    within: 5 s",
-            'Within 5 s of the end of "file-mark", EUIPO is the leader.',
+            as_sentence(
+                required("soon-after-end", time="5 s", name="file-mark", what=required("leads", offices="EUIPO"))
+            ),
         ),
         (
             "eventually: {entry: file-mark, at_offices: [RU, AU]}",
-            'Eventually "file-mark" is confirmed at Rospatent and IP Australia.',
+            as_sentence(
+                required(
+                    "sooner-or-later",
+                    what=required("entry-final", entry="file-mark", offices="Rospatent and IP Australia"),
+                )
+            ),
         ),
         (
             "eventually: {entry: file-mark}\n    within: 5 s",
-            '"file-mark" is confirmed at all offices within 5 s of submission.',
+            as_sentence(
+                required(
+                    "within-of-handing-in",
+                    time="5 s",
+                    what=required("entry-final", entry="file-mark", offices=required("all-offices")),
+                )
+            ),
         ),
         (
             "at_end: {right: aurora-mark, licensees: [], at_offices: [EM]}",
-            'At the end, "aurora-mark" has no licensee at EUIPO.',
+            as_sentence(
+                required(
+                    "at-the-end",
+                    what=required("right-at", right="aurora-mark", facts=required("no-licensee"), where="EUIPO"),
+                )
+            ),
         ),
         (
             "at_end: {right: aurora-mark, status: registered}",
-            'At the end, "aurora-mark" has the status "registered" at all offices.',
+            as_sentence(
+                required(
+                    "at-the-end",
+                    what=required(
+                        "right-at",
+                        right="aurora-mark",
+                        facts=required("has-status", state="registered"),
+                        where=required("all-offices"),
+                    ),
+                )
+            ),
         ),
-        ("at_end: {office: RU, state: up}", "At the end, Rospatent is up."),
+        (
+            "at_end: {office: RU, state: up}",
+            as_sentence(required("at-the-end", what=required("runs", office="Rospatent"))),
+        ),
         (
             "limit: {metric: throughput, at_least: 60 % of before}\n    during: file-mark",
-            'During "file-mark", the throughput is at least 60 % of its earlier value.',
+            as_sentence(
+                required(
+                    "while",
+                    name="file-mark",
+                    what=required(
+                        "figure-is", what=required("metric-throughput"), bound=required("at-least-before", share="60 %")
+                    ),
+                )
+            ),
         ),
         (
             "limit: {metric: office_lag, stat: p99, between: [1, 5]}",
-            "The 99th percentile of the replication lag in entries is between 1 and 5.",
+            as_sentence(
+                required(
+                    "figure-is",
+                    what=required("stat-of", stat=required("stat-p99"), figure=required("metric-office_lag")),
+                    bound=required("between", low=1, high=5),
+                )
+            ),
         ),
         (
             "limit: {metric: availability, at_office: EM, above: 99 %}",
-            "The share of requests decided within 10 s at EUIPO is above 99 %.",
+            as_sentence(
+                required(
+                    "figure-is",
+                    what=required("at-office", what=required("metric-availability"), office="EUIPO"),
+                    bound=required("above", low="99 %"),
+                )
+            ),
         ),
         ("outcome: {step: file-mark, is: pending}\n    say: It waits", "It waits"),
     ],

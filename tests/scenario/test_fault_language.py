@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from wording import pattern
 
 from ipchain.names import SECOND
 from ipchain.scenario.completing.captions import format_fault_caption
@@ -13,46 +14,50 @@ from ipchain.scenario_driver.random_faults import expand_random_faults
 
 HEAD = "ipchain: 1\ntitle: Faults\noffices: [EM, RU, AU, JP]\nduration: 5 min\nfaults:\n"
 
+
+def caption(key, **facts):
+    return pattern(f"caption.{key}", **facts)
+
+
+LEADER = caption("leader")
+DISK_FAULTS = (
+    "full", "slow", "failing", "lying", "lose-last-writes", "rolled-back", "corrupt", "zeroed", "stale",
+    "misdirected", "unwitnessed", "unreadable", "lost",
+)  # fmt: skip
 FAULTS = {
-    "partition: [[EM, RU], [AU, JP]]": "EM and RU are cut off from AU and JP",
-    "partition: {isolate: AU}": "AU is cut off from all other offices",
-    "partition: {isolate: leader, every: 2 s}": "The leader is cut off from all other offices, alternating every 2 s",
-    "partition: {groups: [[EM, RU], [AU, JP]], every: 2 s}": "alternating every 2 s",
-    "partition: {from: EM, to: [AU]}": "No message from EM reaches AU",
-    "partition: {from: EM}": "No message from EM reaches any other office",
-    "partition: {bridge: RU}": "only RU reaches both sides",
-    "partition: {ring: yes}": "Each office reaches only its two neighbours",
-    "crash: all": "All offices crash",
-    "crash: {office: leader, when: before-persist}": "The leader crashes just before a write to disk",
-    "crash: {office: EM, when: after-persist}": "EM crashes after a write to disk, before acknowledging it",
-    "crash: {office: EM, when: half-sent}": "EM crashes halfway through a broadcast",
-    "crash: {office: EM, when: before-apply}": "EM crashes before applying a committed block",
-    "crash: {office: EM, when: after-apply}": "EM crashes after applying a block, before reporting it",
-    "busy: {office: EM, each: 50 ms}": "EM needs 50 ms to process each message",
-    "slow: {office: EM, delay: +200 ms, uneven: yes}": "delayed by 200 ms on average, with a long tail",
-    "lose: {share: 10 %, burst: 300 ms}": "10 % of the messages are lost, in bursts of 300 ms",
-    "garble: {share: 5 %, office: EM}": "5 % of the messages to and from EM are corrupted in transit and rejected",
-    "clog: {link: [EM, AU]}": "Messages between EM and AU are held up in transit",
-    "clog: {office: random 3, in_turns: yes}": "3 random offices are held up in transit, on the links in turn",
-    "insist: {office: EM, every: 500 ms}": "Each applicant at EM resubmits there every 500 ms",
-    "insist: {office: all, every: 2 s, elsewhere: yes}": "resubmits at all offices every 2 s",
-    "skew: {office: EM, frozen: yes}": "The clock of EM is frozen",
-    "skew: {office: EM, coarse: 1 s}": "The clock of EM has a resolution of only 1 s",
-    "skew: {office: EM, drift: -10 %}": "runs 100000 ppm too slow",
-    "skew: {office: EM, by: +3650 days}": "is 87600 h ahead",
-    "disk: {office: AU, what: full}": "The disk of AU is full",
-    "disk: {office: AU, what: slow}": "take a hundred times as long",
-    "disk: {office: AU, what: failing}": "Writes to the disk of AU fail",
-    "disk: {office: AU, what: lying}": "acknowledges writes without persisting them",
-    "disk: {office: AU, what: lose-last-writes}": "loses its latest writes",
-    "disk: {office: AU, what: rolled-back}": "is rolled back to an earlier copy",
-    "disk: {office: AU, what: corrupt}": "Bits are flipped on the disk of AU",
-    "disk: {office: AU, what: zeroed}": "A sector of the disk of AU is zeroed",
-    "disk: {office: AU, what: stale}": "holds stale data",
-    "disk: {office: AU, what: misdirected}": "writes to the wrong sector",
-    "disk: {office: AU, what: unwitnessed}": "witness file",
-    "disk: {office: AU, what: unreadable}": "cannot be read",
-    "disk: {office: AU, what: lost}": "The disk of AU is lost",
+    "partition: [[EM, RU], [AU, JP]]": caption("no-message", target="EM and RU", number=2, offices="AU and JP"),
+    "partition: {isolate: AU}": caption("cut-off", target="AU", number=1),
+    "partition: {isolate: leader, every: 2 s}": caption(
+        "every", fault=caption("cut-off", target=LEADER, number=1), time="2 s"
+    ),
+    "partition: {groups: [[EM, RU], [AU, JP]], every: 2 s}": caption("every", time="2 s"),
+    "partition: {from: EM, to: [AU]}": caption("unheard", target="EM", offices="AU"),
+    "partition: {from: EM}": caption("unheard-anywhere", target="EM"),
+    "partition: {bridge: RU}": caption("bridge", target="RU", number=1),
+    "partition: {ring: yes}": caption("ring"),
+    "crash: all": caption("stopped", target=caption("all"), number=4),
+    "crash: {office: leader, when: before-persist}": caption("stopped-before-persist", target=LEADER, number=1),
+    "crash: {office: EM, when: after-persist}": caption("stopped-after-persist", target="EM", number=1),
+    "crash: {office: EM, when: half-sent}": caption("stopped-half-sent", target="EM", number=1),
+    "crash: {office: EM, when: before-apply}": caption("stopped-before-apply", target="EM", number=1),
+    "crash: {office: EM, when: after-apply}": caption("stopped-after-apply", target="EM", number=1),
+    "busy: {office: EM, each: 50 ms}": caption("busy", target="EM", number=1, time="50 ms"),
+    "slow: {office: EM, delay: +200 ms, uneven: yes}": caption("slow-uneven", time="200 ms"),
+    "lose: {share: 10 %, burst: 300 ms}": caption(
+        "bursts", fault=caption("lose", share="10 %", where=""), time="300 ms"
+    ),
+    "garble: {share: 5 %, office: EM}": caption("garble", share="5 %", where=caption("from-and-to", target="EM")),
+    "clog: {link: [EM, AU]}": caption("clog", where=caption("between", first="EM", second="AU")),
+    "clog: {office: random 3, in_turns: yes}": caption(
+        "clog-in-turns", where=caption("from-and-to", target=caption("drawn", count=3))
+    ),
+    "insist: {office: EM, every: 500 ms}": caption("insist", target="EM", time="500 ms"),
+    "insist: {office: all, every: 2 s, elsewhere: yes}": caption("insist-elsewhere", time="2 s"),
+    "skew: {office: EM, frozen: yes}": caption("clock", target="EM", errors=caption("clock-frozen")),
+    "skew: {office: EM, coarse: 1 s}": caption("clock", target="EM", errors=caption("clock-coarse", time="1 s")),
+    "skew: {office: EM, drift: -10 %}": caption("clock-slow", drift=100000),
+    "skew: {office: EM, by: +3650 days}": caption("clock-ahead", time="87600 h"),
+    **{f"disk: {{office: AU, what: {what}}}": caption(f"disk-{what}", target="AU") for what in DISK_FAULTS},
 }
 
 
@@ -68,7 +73,7 @@ def read(text):
 def test_a_fault_is_read_captioned_and_written_again(written):
     fault = read(f"{HEAD}  - {{id: it, at: 1 min, for: 30 s, {written}}}\n")
 
-    assert FAULTS[written] in format_fault_caption(fault, DisplayNames())
+    assert FAULTS[written].search(format_fault_caption(fault, DisplayNames()))
     assert any("\u4e00" <= sign <= "\u9fff" for sign in format_fault_caption(fault, DisplayNames(language="zh")))
     again = read(HEAD + "\n".join(line.text for line in write_fault_lines(fault)) + "\n")
     assert (again.kind, again.what, again.say) == (fault.kind, fault.what, fault.say)

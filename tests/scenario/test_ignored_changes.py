@@ -1,6 +1,7 @@
 """An option or change is honoured, or reported as W621."""
 
 import pytest
+from wording import as_sentence, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -48,7 +49,8 @@ def test_another_check_is_still_run_with_the_central_database(tmp_path, monkeypa
     assert main() == 0
 
     output = capsys.readouterr()
-    assert "With a central database at DPMA, the answer would still be no." in output.out
+    change = wording("but-for.central", office="DPMA")
+    assert as_sentence(wording("but-for.same-verdict", change=change, answer=wording("ask.no"))) in output.out
     assert "W621  the change 'step-9' is not run" in output.err
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 from small_scenario import whole
+from wording import as_sentence, wording
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
@@ -29,6 +30,14 @@ def read(check):
     return parse(whole(f"{STEPS}expect:\n  - {check}\n"), "x")
 
 
+def required(key, **facts):
+    return wording(f"required.{key}", **facts)
+
+
+def join_clauses(*clauses):
+    return f"{', '.join(clauses[:-1])} and {clauses[-1]}"
+
+
 def problem(check):
     scenario, problems = read(check)
     assert scenario is None
@@ -38,38 +47,49 @@ def problem(check):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("check", "sentence"),
+    ("check", "clause"),
     [
         (
             "legal_effect: {of: sale, in: [EM], not_in: [RU], unknown_in: [AU], coverage: 1/3, gap_days: {EM: 8}}",
-            (
-                '"sale" is effective against third parties at EUIPO, not at Rospatent, has an unknown effect at '
-                "IP Australia, is effective at 1/3 of the offices concerned and takes effect at EUIPO 8 days after the "
-                "contract."
+            required(
+                "effect-of",
+                step="sale",
+                facts=join_clauses(
+                    required("effect-has", offices="EUIPO"),
+                    required("effect-has-none", offices="Rospatent"),
+                    required("effect-unknown", offices="IP Australia"),
+                    required("effect-coverage", share="1/3"),
+                    required("effect-gap", office="EUIPO", days=8),
+                ),
             ),
         ),
         (
             "legal_effect: {of: licence, not_in: [AU]}",
-            '"licence" is not effective against third parties at IP Australia.',
+            required("effect-of", step="licence", facts=required("effect-has-not", offices="IP Australia")),
         ),
         (
             "deal: {name: both, is: half-done}",
-            'The transaction "both" is completed in part: some steps are confirmed, others refused.',
+            required("deal-half-done", deal="both"),
         ),
         (
             "settles: {right: aurora-mark, days: {RU: 0, EM: 90}, open_at: [AU]}",
-            (
-                'The status of "aurora-mark" is settled at Rospatent on the day of filing or designation, '
-                "is settled at EUIPO 90 days after filing or designation and is still unsettled at IP Australia."
+            required(
+                "settles",
+                right="aurora-mark",
+                facts=join_clauses(
+                    required("settles-at-once", office="Rospatent"),
+                    required("settles-after", office="EUIPO", days=90),
+                    required("settles-open", offices="IP Australia"),
+                ),
             ),
         ),
     ],
 )
-def test_each_check_is_read_and_said_and_written_again(check, sentence):
+def test_each_check_is_read_and_said_and_written_again(check, clause):
     scenario, problems = read(check)
     assert problems == ()
     (one,) = scenario.expect
-    assert one.required == sentence
+    assert one.required == as_sentence(clause)
     again, problems = parse(dump_resolved_yaml(scenario), "x")
     assert problems == ()
     assert (again.expect[0].check, again.steps) == (one.check, tuple_with_lines(again, scenario))

@@ -5,6 +5,7 @@ import json
 import shutil
 
 import pytest
+from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
@@ -128,7 +129,7 @@ def test_the_report_says_where_both_marks_stand(tmp_path, monkeypatch):
         {"office": "EM", "later": "second-em", "earlier": "first-em", "words": "<b>Nova", "classes": [9]}
     ]
     page = (tmp_path / "runs/new-1/report.html").read_text(encoding="utf-8")
-    assert "different owners hold identical marks in the same class" in page
+    assert pattern("legal.both-stand").search(page)
     assert "<b>Nova" not in page
 
 
@@ -159,7 +160,8 @@ def test_a_file_without_law_is_told_what_has_changed_and_where_it_still_holds(tm
     file = tmp_path / "old.ipchain.yaml"
     file.write_text(LAST_DAY + more)
     assert main(["check", "--strict", str(file)]) == 0
-    assert ('"late": the opposition period includes its last day' in capfd.readouterr().out) is is_told
+    change = wording("law-changes.oppose")
+    assert (f'"late": {change}' in capfd.readouterr().out) is is_told
     result = ipchain.run(file)
     assert (result.verdict == "holds") is (more == "law: 2026-12")
     assert ("too-late holds under 'law: 2026-12'" in result.answer.expected.en) is is_told

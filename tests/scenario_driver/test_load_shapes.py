@@ -6,6 +6,7 @@ from fractions import Fraction
 from itertools import pairwise
 
 import pytest
+from wording import pattern
 
 import ipchain
 from ipchain.problems import ScenarioError
@@ -122,8 +123,7 @@ def test_the_dates_of_a_table_move_the_calendar_and_the_page_counts_every_act(mo
     assert result.requests["outcome"] == ("final", "final", "final", "refused")
     assert result.ok
     page = result.report().html
-    assert "1 of 2 renewals, submitted at " in page
-    assert "reached the ledger only after the right had expired, and was refused" in page
+    assert pattern("answer.load-renewals-late", count=1, total=2).search(page)
     assert "2 renewals, 1 filing, 1 assignment" in page
     at_office = ipchain.load(self_contained(scenario.value)).value
     assert (at_office.calendar, find_latest_start_date(at_office)) == (

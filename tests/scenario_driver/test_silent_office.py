@@ -1,6 +1,7 @@
 """A designated office that stays silent, and the facts that the periods of a run lack."""
 
 import pytest
+from wording import wording
 
 import ipchain
 
@@ -43,13 +44,13 @@ expect: [{{outcome: {{step: abroad, is: {outcome}}}}}]
             "DE",
             "registers.trade-mark.protection.renewal_opens",
             "[{jump: 9 years 9 months}, {renew: {right: nova, at_office: DE}}]",
-            "how early a renewal may be requested",
+            wording("answer.point-renewal_opens"),
         ),
         (
             "DE",
             "registers.trade-mark.protection.ends",
             "[{jump: 10 years}, {freeze: {right: nova, at_office: DE}}]",
-            "includes its anniversary",
+            wording("answer.point-ends"),
         ),
     ],
 )

@@ -1,6 +1,7 @@
 """Every order of events among a few offices: nothing breaks, and known mistakes of published protocols are found."""
 
 import pytest
+from wording import pattern
 
 from ipchain.consensus.core import Observe
 from ipchain.consensus.pbft import committee
@@ -56,10 +57,8 @@ def test_an_answer_from_an_old_copy_is_found_with_reads(monkeypatch):
     found = explored.run(1, 5_000)
 
     assert found.violation.startswith("old-answer")
-    assert (
-        "is asked for the latest"
-        in list(format_story_diagram(explored.next_steps, explored.offices, found.counterexample))[-1]
-    )
+    *_, last_line = format_story_diagram(explored.next_steps, explored.offices, found.counterexample)
+    assert pattern("messages.asked").search(last_line)
 
 
 def test_a_model_without_reads_refuses_them():
@@ -99,7 +98,7 @@ def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     assert found.violation.startswith("same-ledger")
     assert explored.search.replay(found.counterexample) == found.violation
     picture = "\n".join(format_story_diagram(explored.next_steps, explored.offices, found.counterexample))
-    assert "are cut off from each other" in picture
+    assert pattern("messages.cut-off").search(picture)
     assert "o------>*" in picture
 
 

@@ -1,6 +1,7 @@
 """Confidential texts in a simulation: only named offices read them, and they do not influence the trace."""
 
 import pytest
+from wording import wording
 
 from ipchain.experiment.runner import run
 from ipchain.identity.confidential import IdealCiphers, make_placeholder_text
@@ -54,12 +55,9 @@ def test_offices_that_are_shown_a_text_check_it_themselves(played):
 @pytest.mark.slow
 def test_the_page_says_who_confirmed_the_text_and_why_another_office_had_nothing_to_show(played):
     dossier = collect_run_data(played)
-    for language, sentence in {
-        "en": "The office is not authorised to read the text.",
-        "zh": "该局不在可以阅读该文本的各局之列。",
-    }.items():
+    for language in ("en", "zh"):
         told = render_run_page(dossier, language).decode()
-        assert sentence in told
+        assert wording("unread.not-named", language) in told
         assert "Royalty" not in told
     (shown,) = [step for step in dossier.story.steps if step.by_office]
     assert shown.by_office == (("DE", "valid"), ("CH", "valid"))

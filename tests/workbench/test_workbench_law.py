@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from wording import as_sentence, wording
 
 import ipchain
 from ipchain.workbench.calls import Workbench
@@ -56,10 +57,13 @@ def test_an_assumption_has_its_switch_and_keeps_its_row_while_it_is_off():
     row = view.law.rows[2]
 
     assert (row.state, row.value_on_file, view.law.office_files) == ("assumed", "no", {})
-    assert view.questions[0].unmarked_short.en == "At EUIPO, JPO and DPMA"
-    assert workbench.hint(row.switch, "x", text, {}).difference.en == "Not at JPO"
+    assert view.questions[0].unmarked_short.en == as_sentence(
+        wording("ask.where-in-effect", offices="EUIPO, JPO and DPMA")
+    ).removesuffix(".")
+    not_at_jpo = wording("but-for.now-no-effect", offices="JPO")
+    assert workbench.hint(row.switch, "x", text, {}).difference.en == as_sentence(not_at_jpo).removesuffix(".")
     hint = workbench.hint("assume", "x", text, {})
-    assert hint.said.en == "Under current law, as the simulator has it: not at JPO."
+    assert hint.said.en == as_sentence(f"{wording('but-for.under-law-on-file')}: {not_at_jpo}")
 
     switched_off = answer(f"{text}switched_off: [{row.switch}]\n")
     assert [row for row in list_rows(switched_off) if row[1] == SHARED] == [("JP", SHARED, "off", "yes")]
