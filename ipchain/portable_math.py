@@ -1,4 +1,4 @@
-"""Logarithm, exponential and the normal distribution, computed with only + - * / and the square root.
+"""Logarithm, exponential, arctangent and the normal distribution, computed with only + - * / and the square root.
 
 IEEE 754 specifies those five operations to the last bit, so the results are the same on every platform and Python
 version. `math.log`, `math.exp` and `math.erf` depend on the platform's C library. Every such value in a trace, a
@@ -116,6 +116,19 @@ def artanh(z: float) -> float:
         divisor += 2.0
         total += term / divisor
     return total
+
+
+def arctan(x: float) -> float:
+    """Return the arctangent, by halving the angle three times and using the power series."""
+    for _ in range(3):
+        x /= 1.0 + sqrt(1.0 + x * x)
+    term = total = x
+    divisor = 1.0
+    while abs(term) > 1e-18:
+        term *= -x * x
+        divisor += 2.0
+        total += term / divisor
+    return 8.0 * total
 
 
 def exp(x: float) -> float:

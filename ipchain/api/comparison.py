@@ -288,6 +288,7 @@ class Comparison:
         Returns:
             One row for each statistic and cell. `estimate` is the mean of `n` runs, `low` and `high` bound its
             interval, and `median`, `least` and `greatest` describe the runs. Values are in the row's `unit`.
+            For three to five runs, `interval_method` is `student-t`, which assumes roughly normal values.
 
         Raises:
             UsageError: No run has this statistic.

@@ -56,6 +56,11 @@ _DIFFERENCE_COLUMNS: Final = (
     Column("p", "number", "two-sided sign-flip test"),
     Column("adjusted_p", "number", "Holm's, over the rows of this table"),
 )
+_METHOD_COLUMN: Final = Column(
+    "interval_method",
+    "text",
+    "student-t, which assumes roughly normal values, or bca-bootstrap; empty without an interval",
+)
 
 
 class BaselineSelector:
@@ -119,17 +124,20 @@ def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
     """
     figures = (_find_figure(comparison, figure_name),) if figure_name else comparison.plan.figures
     rows: list[tuple[Value, ...]] = []
+    methods = {}
     for cell in comparison.cells:
         # One cell at a time: differences between cells are not needed here, and would take most of the time.
         estimates = estimate_metrics({cell: comparison.list_runs(cell)}, figures, cell, _build_bootstrap(comparison))
         for summary in summarize_metrics(estimates):
             values = _list_summary_values(summary.cells[0], summary.unit, comparison)
             rows.append((summary.name, *_list_cell_keys(comparison, cell), *values))
+            methods[summary.name, cell] = summary.cells[0].mean.interval_method
 
     figure_names = [figure.name for figure in figures]
     rows.sort(key=lambda row: figure_names.index(str(row[0])))
     columns = (*_list_key_columns(comparison), *_SUMMARY_COLUMNS)
-    return add_swept_columns(Table("summary", "metric x cell", columns, tuple(rows)), comparison)
+    table = add_swept_columns(Table("summary", "metric x cell", columns, tuple(rows)), comparison)
+    return _add_method_column(table, [methods[str(name), str(cell)] for name, cell, *_ in rows])
 
 
 def build_difference_table(comparison: Comparison, figure_name: str, baseline: BaselineSelector) -> Table:
@@ -147,7 +155,14 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
         rows.append((summary.name, *_list_cell_keys(comparison, difference.cell), *values))
 
     columns = (*_list_key_columns(comparison), *_DIFFERENCE_COLUMNS)
-    return add_swept_columns(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
+    table = add_swept_columns(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
+    return _add_method_column(table, [difference.mean.interval_method for difference in summary.differences])
+
+
+def _add_method_column(table: Table, methods: Sequence[str]) -> Table:
+    """Append the method of each row's interval. It follows the swept settings, so released columns keep their place."""
+    rows = tuple((*row, method) for row, method in zip(table.rows, methods, strict=True))
+    return Table(table.name, table.grain, (*table.columns, _METHOD_COLUMN), rows)
 
 
 def _estimate_differences(

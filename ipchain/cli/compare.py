@@ -20,6 +20,7 @@ from ipchain.experiment.comparisons.estimates import describe_how_to_measure, li
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.folder import is_comparison, read_comparison, write_analysis
+from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.side_by_side import compare_stored_runs, format_cell_verdict_lines
 from ipchain.report.comparison.terminal import (
     format_comparison_answer,
@@ -30,6 +31,7 @@ from ipchain.report.comparison.terminal import (
 from ipchain.report.data.stored import restore_facts
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK, TerminalRenderer
+from ipchain.report.page.words import Localizer
 from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.report.run_lookup import DEFAULT_RUNS, find_run_folder
@@ -84,6 +86,8 @@ def compare(
     if not output.quiet:
         terminal.print_blocks(format_cell_verdict_lines(table))
         terminal.print_blocks(format_metric_tables(table.figures, table.baseline, table.confidence))
+        if assumption := describe_student_t(find_interval_methods(table.figures), table.confidence, Localizer(ENGLISH)):
+            terminal.print_blocks([Paragraph(f"  {assumption}", "faint")])
     if output.json:
         print_json(encode_json_file(table))
     return Exit.SUCCESS

@@ -1,8 +1,10 @@
-"""Bootstrap confidence intervals over runs, and the number of further runs that would narrow them.
+"""Confidence intervals over runs, and the number of further runs that would narrow them.
 
 Runs are resampled with replacement. The interval is the percentile interval or, by default, the bias-corrected and
 accelerated one (BCa). Sums are integers, so the bounds are exact fractions. Only the two levels are floats, from
 portable arithmetic, so equal runs and an equal stream give equal results everywhere.
+
+With too few runs for a bootstrap, a mean gets Student's t interval instead (`student_t`).
 
 `estimate_means` resamples several metrics of the same runs together. That costs little more than one metric, and gives
 the same intervals. docs/project/decisions.md has the coverage for small samples.
@@ -13,7 +15,7 @@ of the resamples after Efron and Tibshirani 1993, section 12.5.
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from itertools import accumulate
 from math import ceil, floor, sqrt
@@ -22,15 +24,20 @@ from typing import Final, Literal
 
 from ipchain.errors import invariant
 from ipchain.metrics.statistics import NoAnswer, Number, Why, scale_to_integers
+from ipchain.metrics.student_t import compute_margin, forecast_runs
 from ipchain.portable_math import normal_probability, normal_quantile
 from ipchain.random_streams import RandomStream
 
 Method = Literal["BCa", "percentile"]
+STUDENT_T: Final = "student-t"
 
 CONFIDENCE: Final = Fraction(95, 100)
 RESAMPLES: Final = 10_000
-MIN_BOOTSTRAP_RUNS: Final = 3
-"""With fewer runs the jackknife cannot estimate skewness, so no confidence level gets an interval."""
+MIN_INTERVAL_RUNS: Final = 3
+"""Two runs say too little about their spread, so no method gives them an interval."""
+
+MIN_BOOTSTRAP_RUNS: Final = 6
+"""Fewer runs have so few distinct resamples that Student's t is used at every confidence level."""
 
 MAX_BOOTSTRAP_RUNS: Final = 65_536
 """Each run is picked by one 16-bit number of a random stream."""
@@ -67,13 +74,14 @@ MEDIAN: Final = Statistic("median", _find_median, is_scaled_by_size=False)
 class Interval:
     """A confidence interval from `low` to `high`, both included, in the unit of the metric.
 
-    Its `method` covers the true value in about `confidence` of all experiments.
+    Its `method` covers the true value in about `confidence` of all experiments. Student's t does so only for
+    roughly normal values, and has no `resamples`.
     """
 
     low: Fraction
     high: Fraction
     confidence: Fraction
-    method: Method
+    method: Method | Literal["student-t"]
     widened: bool
     resamples: int
 
@@ -101,8 +109,9 @@ def compute_estimate(
     """Estimate the statistic and its interval from one value per run. 0 < confidence < 1, resamples >= 1.
 
     `widened` corrects for small samples (`compute_percentile_levels`), so that thirty runs reach the nominal coverage
-    (docs/project/decisions.md, 10). There is no interval for too few runs (`count_runs_needed`), for runs with
-    equal values, or for an estimate that the method cannot place among its resamples.
+    (docs/project/decisions.md, 10). Below `count_bootstrap_runs`, a mean gets Student's t interval whatever the
+    `method`, and another statistic gets none. Nor is there an interval for fewer than three runs, for runs with equal
+    values, or for an estimate that the method cannot place among its resamples.
     Raises InvariantViolation for more than 65,536 runs.
     """
     _check_arguments(len(values), confidence, resamples)
@@ -147,18 +156,23 @@ def _check_arguments(size: int, confidence: Fraction, resamples: int) -> None:
 
 
 def count_runs_needed(confidence: Fraction) -> int:
-    """Count the fewest runs that can give an interval at this confidence: six for 95 %, eight for 99 %.
+    """Count the fewest runs whose range covers the true value at this confidence: six for 95 %, eight for 99 %.
 
     A bootstrap interval never extends beyond the minimum and the maximum of the runs. Even for a symmetric
     distribution, all of n runs lie on one side of the true value with probability 2 / 2**n.
     """
     min_power_of_two = ceil(2 / (1 - confidence))
-    return max(MIN_BOOTSTRAP_RUNS, (min_power_of_two - 1).bit_length())
+    return max(MIN_INTERVAL_RUNS, (min_power_of_two - 1).bit_length())
+
+
+def count_bootstrap_runs(confidence: Fraction) -> int:
+    """Count the fewest runs whose interval comes from the bootstrap."""
+    return max(MIN_BOOTSTRAP_RUNS, count_runs_needed(confidence))
 
 
 def _can_resample(values: Sequence[int], confidence: Fraction) -> bool:
-    """Return whether there are enough runs for an interval, and their values differ."""
-    return len(values) >= count_runs_needed(confidence) and len(set(values)) > 1
+    """Return whether there are enough runs for a bootstrap, and their values differ."""
+    return len(values) >= count_bootstrap_runs(confidence) and len(set(values)) > 1
 
 
 def _build_estimate(
@@ -177,9 +191,15 @@ def _build_estimate(
         return Estimate(statistic.name, 0, None, NoAnswer(Why.TOO_FEW, 0))
     divisor = scale * size if statistic.is_scaled_by_size else scale
     value = Fraction(statistic.score(values), divisor)
+    min_runs = MIN_INTERVAL_RUNS if statistic == MEAN else count_bootstrap_runs(confidence)
+    if size < min_runs:
+        return Estimate(statistic.name, size, value, NoAnswer(Why.TOO_FEW, size))
+    if len(set(values)) == 1:
+        return Estimate(statistic.name, size, value, NoAnswer(Why.ALL_EQUAL, size))
     if not _can_resample(values, confidence):
-        reason = Why.TOO_FEW if size < count_runs_needed(confidence) else Why.ALL_EQUAL
-        return Estimate(statistic.name, size, value, NoAnswer(reason, size))
+        margin = compute_margin(values, confidence) / scale
+        interval = Interval(value - margin, value + margin, confidence, STUDENT_T, widened=False, resamples=0)
+        return Estimate(statistic.name, size, value, interval)
 
     percentile_levels = compute_percentile_levels(confidence, size if widened else None)
     levels = (
@@ -191,6 +211,21 @@ def _build_estimate(
         return Estimate(statistic.name, size, value, NoAnswer(levels, size))
     low, high = (Fraction(score, divisor) for score in select_interval_scores(scores, levels))
     return Estimate(statistic.name, size, value, Interval(low, high, confidence, method, widened, len(scores)))
+
+
+def clip_interval(estimate: Estimate, minimum: int | None, maximum: int | None) -> Estimate:
+    """Cut Student's t interval off at the limits of the quantity; None is no limit.
+
+    The true mean lies within the limits, so the coverage stays the same. A bootstrap interval never exceeds them.
+    """
+    interval = estimate.interval
+    if isinstance(interval, NoAnswer) or interval.method != STUDENT_T or estimate.value is None:
+        return estimate
+    if minimum is not None and minimum <= estimate.value:
+        interval = replace(interval, low=max(interval.low, Fraction(minimum)))
+    if maximum is not None and estimate.value <= maximum:
+        interval = replace(interval, high=min(interval.high, Fraction(maximum)))
+    return replace(estimate, interval=interval)
 
 
 def score_resamples(values: Sequence[int], stream: RandomStream, statistic: Statistic, resamples: int) -> list[int]:
@@ -349,5 +384,11 @@ def compute_precision(result: Estimate, target: Fraction = TARGET_HALF_WIDTH) ->
     if not result.value:
         return NoAnswer(Why.AROUND_ZERO, result.samples)
     relative_half_width = (result.interval.high - result.interval.low) / 2 / abs(result.value)
-    runs_needed = ceil(result.samples * (relative_half_width / target) ** 2)
-    return Precision(relative_half_width, target, max(0, runs_needed - result.samples))
+    excess = relative_half_width / target
+    if excess <= 1:
+        return Precision(relative_half_width, target, more_runs=0)
+    if result.interval.method == STUDENT_T:
+        runs_needed = forecast_runs(result.samples, result.interval.confidence, excess)
+    else:
+        runs_needed = ceil(result.samples * excess**2)
+    return Precision(relative_half_width, target, max(1, runs_needed - result.samples))

@@ -18,7 +18,16 @@ from math import ceil
 from typing import Final
 
 from ipchain.errors import invariant
-from ipchain.metrics.bootstrap import CONFIDENCE, MEAN, RESAMPLES, Estimate, Method, compute_estimate, count_runs_needed
+from ipchain.metrics.bootstrap import (
+    CONFIDENCE,
+    MEAN,
+    RESAMPLES,
+    STUDENT_T,
+    Estimate,
+    Method,
+    compute_estimate,
+    count_runs_needed,
+)
 from ipchain.metrics.statistics import NoAnswer, Number, Why, scale_to_integers, to_fractions
 from ipchain.random_streams import RandomStream
 
@@ -86,12 +95,13 @@ def build_comparison(
 ) -> Comparison:
     """Combine the pairs and their estimated mean difference with the test, which draws from the stream if it must.
 
-    The interval is dropped if so few pairs differ that no sign pattern could be significant: a bootstrap of many zeros
-    and a few other values excludes zero although the test finds nothing.
+    A bootstrap interval is dropped if so few pairs differ that no sign pattern could be significant: a bootstrap of
+    many zeros and a few other values excludes zero although the test finds nothing.
     """
     nonzero_count = sum(value != 0 for value in paired.differences)
     is_underpowered = 0 < nonzero_count < count_runs_needed(confidence)
-    if is_underpowered and not isinstance(difference.interval, NoAnswer):
+    is_bootstrap = not isinstance(difference.interval, NoAnswer) and difference.interval.method != STUDENT_T
+    if is_underpowered and is_bootstrap:
         difference = replace(difference, interval=NoAnswer(Why.FEW_DIFFER, nonzero_count))
     return Comparison(paired, difference, run_sign_flip_test(paired.differences, stream))
 

@@ -71,8 +71,10 @@ def test_estimates_are_those_of_the_summary_file(tmp_path):
     assert list(c.summary("time_to_final.p95")) == rows[:4]
 
 
-def test_four_seeds_are_too_few_for_an_interval(c):
-    assert {(row["low"], row["high"], row["no_interval"]) for row in c.summary()} == {(None, None, "too few runs")}
+def test_four_seeds_have_an_interval_unless_their_values_are_equal(c):
+    assert "student-t" in c.summary()["interval_method"]
+    for row in c.summary():
+        assert (row["low"] is None) == (row["least"] == row["greatest"])
 
 
 @pytest.mark.slow

@@ -41,7 +41,8 @@ def compared():
 def test_every_table_ends_with_the_swept_numbers_in_one_unit():
     c = compared()
     for table in (c.runs, c.expectations, c.summary(), c.difference("throughput")):
-        assert list(next(iter(table)))[-3:] == ["offices_count", "load.f.rate_per_s", "load.f.until_us"]
+        names = [name for name in next(iter(table)) if name != "interval_method"]  # newer, so it follows them
+        assert names[-3:] == ["offices_count", "load.f.rate_per_s", "load.f.until_us"]
     assert list(c.runs["offices_count"]) == [3, 3, 3, 4, 4, 4]
     assert list(c.runs["load.f.rate_per_s"]) == [9, 2, 5] * 2
     assert list(c.runs["load.f.until_us"]) == [3e6, None, 3.5e6] * 2

@@ -99,7 +99,7 @@ def test_the_summary_fits_its_schema_and_says_what_was_counted(here):
     assert [part.bound for part in ledger.cells] == ["0 of 3: at most 63.2 %"] * 2
     assert [part.cell for part in summary.checks[1].cells] == ["near"]
     assert [(one.axis, one.before, one.after) for one in summary.only] == [("network", "near", "far")] * 2
-    assert {one.mean.no_interval for figure in summary.figures for one in figure.cells} == {"too few runs"}
+    assert {cell.mean.interval_method for figure in summary.figures for cell in figure.cells[1:]} == {"student-t"}
 
 
 @pytest.mark.slow

@@ -236,7 +236,7 @@ def test_the_bits_of_an_interval_are_kept():
         ([4, 6], Why.TOO_FEW, 5),
         ([4, 4], Why.TOO_FEW, 4),
         ([4] * 30, Why.ALL_EQUAL, 4),
-        ([1, 2, 3, 4, 5], Why.TOO_FEW, 3),
+        ([4, 4, 4], Why.ALL_EQUAL, 4),
         ([0.1] * 6, Why.ALL_EQUAL, Fraction(0.1)),
     ],
 )
@@ -247,13 +247,13 @@ def test_samples_without_an_interval_say_why(values, why, value):
     assert found.value == value
 
 
-@pytest.mark.parametrize(("per_cent", "runs"), [(50, 3), (90, 5), (95, 6), (99, 8)])
-def test_an_interval_needs_so_many_runs_that_their_range_reaches_its_confidence(per_cent, runs):
+@pytest.mark.parametrize(("per_cent", "runs"), [(50, 6), (90, 6), (95, 6), (99, 8)])
+def test_the_bootstrap_needs_six_runs_and_so_many_that_their_range_reaches_its_confidence(per_cent, runs):
     def find_interval(count):
         return compute_estimate(range(count), dice(), confidence=Fraction(per_cent, 100), resamples=200).interval
 
-    assert find_interval(runs - 1) == NoAnswer(Why.TOO_FEW, runs - 1)
-    assert find_interval(runs).low < find_interval(runs).high
+    assert find_interval(runs - 1).method == "student-t"
+    assert find_interval(runs).method == "BCa"
 
 
 def test_an_estimate_beyond_all_its_resamples_has_no_bca_interval():

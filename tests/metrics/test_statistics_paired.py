@@ -58,10 +58,10 @@ def test_so_few_pairs_that_differ_give_no_interval(differ):
 
 
 def test_too_few_pairs_are_called_that_when_all_of_them_differ():
-    cell = {seed: 13 + seed for seed in range(5)}
-    found = compare_paired(cell, dict.fromkeys(range(5), 10), dice(), resamples=500)
+    cell = {seed: 13 + seed for seed in range(2)}
+    found = compare_paired(cell, dict.fromkeys(range(2), 10), dice(), resamples=500)
 
-    assert found.difference.interval == NoAnswer(Why.TOO_FEW, 5)
+    assert found.difference.interval == NoAnswer(Why.TOO_FEW, 2)
 
 
 def test_six_pairs_that_differ_are_enough():

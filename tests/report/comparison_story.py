@@ -2,7 +2,9 @@
 
 from functools import cache
 
-from ipchain.experiment.comparisons.comparison import compare
+from msgspec.structs import replace
+
+from ipchain.experiment.comparisons.comparison import compare, rebuild_comparison
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
@@ -91,3 +93,24 @@ def shown(text=COMPARED, seeds=None):
 @cache
 def html(language="en", text=COMPARED, seeds=None):
     return render_comparison_page(shown(text, seeds), language)
+
+
+def summarize_planted(metrics, find_value, seeds=1):
+    """Summarize runs in which each metric has the value `find_value(metric, cell, seed)`, unless that is None."""
+    real = comparison(HOLDING)
+    runs = []
+    for run in real.runs:
+        for seed in range(1, seeds + 1) if run.seed == 1 else ():
+            values = {metric.name: find_value(metric, run.cell, seed) for metric in metrics}
+            figures = {name: str(value) for name, value in values.items() if value is not None}
+            runs.append(replace(run, seed=seed, figures=figures))
+    planted = rebuild_comparison(
+        real.scenario,
+        runs,
+        cells=list(real.cells),
+        seeds=range(1, seeds + 1),
+        signatures="ideal",
+        strict=False,
+        ended="completed",
+    )
+    return summarize_comparison(planted, figures=metrics)

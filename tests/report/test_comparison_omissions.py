@@ -5,12 +5,9 @@ was not tested.
 from xml.etree import ElementTree as ET
 
 import pytest
-from comparison_story import HOLDING, LIED_TO, comparison, shown
-from msgspec.structs import replace
+from comparison_story import LIED_TO, comparison, shown, summarize_planted
 from wording import wording
 
-from ipchain.experiment.comparisons.comparison import rebuild_comparison
-from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.junit import format_comparison_junit
 from ipchain.report.comparison.terminal import format_unmet_checks
 from ipchain.report.comparison.wording import list_assumptions
@@ -20,27 +17,6 @@ from ipchain.scenario.sections.comparison import Compared
 pytestmark = pytest.mark.slow
 
 LATENCIES = [Compared("time_to_final", stat) for stat in ("median", "p90", "p95", "max", "min")]
-
-
-def summarize_planted(metrics, find_value, seeds=1):
-    """Summarize runs in which each metric has the value `find_value(metric, cell, seed)`, unless that is None."""
-    real = comparison(HOLDING)
-    runs = []
-    for run in real.runs:
-        for seed in range(1, seeds + 1) if run.seed == 1 else ():
-            values = {metric.name: find_value(metric, run.cell, seed) for metric in metrics}
-            figures = {name: str(value) for name, value in values.items() if value is not None}
-            runs.append(replace(run, seed=seed, figures=figures))
-    planted = rebuild_comparison(
-        real.scenario,
-        runs,
-        cells=list(real.cells),
-        seeds=range(1, seeds + 1),
-        signatures="ideal",
-        strict=False,
-        ended="completed",
-    )
-    return summarize_comparison(planted, figures=metrics)
 
 
 def test_a_listed_metric_has_a_column_although_it_does_not_differ():
@@ -76,10 +52,10 @@ def test_beside_a_conditional_difference_every_difference_states_its_scope():
     assert answer.differences[0].en.endswith(clauses)
 
 
-@pytest.mark.parametrize("seeds", [5, 6])
+@pytest.mark.parametrize("seeds", [2, 3])
 def test_the_assumptions_say_how_many_runs_an_interval_needs_if_they_are_fewer(seeds):
     summary = summarize_planted(LATENCIES[:1], lambda _metric, _cell, seed: 1000 + seed, seeds)
-    assert (wording("compared.runs-for-interval", runs=6) in list_assumptions(summary)) == (seeds < 6)
+    assert (wording("compared.runs-for-interval", runs=3) in list_assumptions(summary)) == (seeds < 3)
 
 
 def test_junit_gives_the_reason_that_a_single_run_gives_for_an_untested_check():

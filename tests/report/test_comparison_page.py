@@ -145,7 +145,7 @@ def test_runs_that_broke_lead_to_their_pages_and_commands():
 
 def test_it_says_what_it_rests_on():
     text = text_of(html())
-    for said in ("The unit is the run", "BCa bootstrap", "sign-flip", "Clopper and Pearson", "Not modelled"):
+    for said in ("The unit is the run", "normally distributed", "sign-flip", "Clopper and Pearson", "Not modelled"):
         assert said in text
     assert wording("comparison.warm-up-too-short", count=16, total=16, seconds=50) in text
 

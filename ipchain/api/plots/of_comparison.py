@@ -23,6 +23,7 @@ from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.estimates import parse_metric
 from ipchain.experiment.comparisons.swept import Settings, parse_setting_numbers
+from ipchain.metrics.bootstrap import STUDENT_T
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.wording import name_compared_metric
 from ipchain.report.page.words import Localizer
@@ -74,7 +75,9 @@ def plot_comparison(
     series_by_panel = _group_cells(rows, settings, x, line)
     line_values = list(dict.fromkeys(settings[line].values())) if line else [""]
     failed_cells = {str(run["cell"]) for run in runs if run["verdict"] == "does-not-hold"}
-    figure, all_axes = create_panels(len(series_by_panel), _format_footer(list(rows.values()), runs, kind))
+    figure, all_axes = create_panels(
+        len(series_by_panel), _format_footer(list(rows.values()), list(x_rows.values()), runs, kind)
+    )
     for axes, (title, series) in zip(all_axes, series_by_panel.items(), strict=True):
         axes.set_title(title, fontsize="medium")
         for line_value, cells in series.items():
@@ -214,7 +217,7 @@ def _draw_two_metrics(
             axes.plot(x, y, "kx", markersize=10, label="a run does not hold")
 
 
-def _format_footer(rows: Sequence[Row], runs: Table, kind: str) -> str:
+def _format_footer(rows: Sequence[Row], x_rows: Sequence[Row], runs: Table, kind: str) -> str:
     min_seeds = min(row["n"] for row in rows)
     max_seeds = max(row["n"] for row in rows)
     seeds = format_count(max_seeds, "seed") if min_seeds == max_seeds else f"{min_seeds} to {max_seeds} seeds"
@@ -224,6 +227,13 @@ def _format_footer(rows: Sequence[Row], runs: Table, kind: str) -> str:
         failures = f"; {failed_count} runs do not hold" if failed_count else ""
         return f"{seeds} in each cell{failures}."
 
+    methods = {row["interval_method"] for row in (*rows, *x_rows)}
+    if not any(methods):
+        return f"Means of {seeds}; no intervals."
+
     missing_count = sum(row["low"] is None for row in rows)
     exceptions = f", none for {missing_count} cells" if missing_count else ""
-    return f"Means of {seeds}; {rows[0]['confidence']:.0%} intervals{exceptions}."
+    footer = f"Means of {seeds}; {rows[0]['confidence']:.0%} intervals{exceptions}."
+    if STUDENT_T in methods:
+        return f"{footer}\nIntervals of few runs use Student's t, which assumes roughly normal values."
+    return footer

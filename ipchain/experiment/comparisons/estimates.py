@@ -14,7 +14,15 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
-from ipchain.metrics.bootstrap import CONFIDENCE, RESAMPLES, Estimate, Precision, compute_precision, estimate_means
+from ipchain.metrics.bootstrap import (
+    CONFIDENCE,
+    RESAMPLES,
+    Estimate,
+    Precision,
+    clip_interval,
+    compute_precision,
+    estimate_means,
+)
 from ipchain.metrics.paired_difference import Comparison as Paired
 from ipchain.metrics.paired_difference import adjust_by_holm, build_comparison, pair_by_seed
 from ipchain.metrics.statistics import NoAnswer, Number, RunStatistics, summarise_runs
@@ -126,9 +134,17 @@ def compute_differences(
     results = []
     for (figure, cell, baseline), sample, mean in zip(contrasts, samples, means, strict=True):
         stream = RandomStream(bootstrap.seed, f"signs:{cell}:{baseline}:{figure.name}")
-        paired = build_comparison(sample, mean, stream, bootstrap.confidence)
+        paired = build_comparison(sample, _clip_difference(mean, figure), stream, bootstrap.confidence)
         results.append(PairedDifference(cell, baseline, figure, get_metric_unit(figure), paired, adjusted_p=None))
     return tuple(results)
+
+
+def _clip_difference(difference: Estimate, figure: Compared) -> Estimate:
+    """Cut the interval off at the greatest difference that the metric's range allows, if it has one."""
+    minimum, maximum = ALL_METRICS[figure.metric].value_range
+    if minimum is None or maximum is None:
+        return difference
+    return clip_interval(difference, minimum - maximum, maximum - minimum)
 
 
 def list_metric_names(runs: Iterable[FinishedRun]) -> tuple[str, ...]:
@@ -155,8 +171,8 @@ def _estimate_cells(
             values=values_by_seed,
             seeds_without_sample=tuple(run.seed for run in runs[cell] if run.seed not in values_by_seed),
             summary=summarise_runs(tuple(values_by_seed.values())),
-            estimate=mean,
-            precision=compute_precision(mean),
+            estimate=clip_interval(mean, *ALL_METRICS[figure.metric].value_range),
+            precision=compute_precision(mean),  # clipping makes an estimate no more precise
         )
         for (figure, cell), values_by_seed, mean in zip(keys, samples, means, strict=True)
     )

@@ -30,10 +30,11 @@ from ipchain.experiment.comparisons.tally import Check, InCell
 from ipchain.experiment.facts.bottlenecks import Bottleneck
 from ipchain.experiment.facts.overload import Overload
 from ipchain.metrics.binomial import BinomialCount, compute_bounds, describe_bounds
-from ipchain.metrics.bootstrap import Estimate, Precision
+from ipchain.metrics.bootstrap import STUDENT_T, Estimate, Precision
 from ipchain.metrics.packets import PROPAGATION_RULES
 from ipchain.metrics.statistics import NoAnswer
 from ipchain.report.comparison.answer import build_comparison_answer
+from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_interval_methods, name_interval_methods
 from ipchain.report.comparison.summary import (
     FORMAT,
     AxisTold,
@@ -67,8 +68,6 @@ from ipchain.sentences.clauses import make_literal_clause
 from ipchain.sentences.models import describe_model_caution
 from ipchain.version import VERSION
 
-INTERVAL_METHOD = "BCa bootstrap over runs, widened for few runs, {resamples:,} resamples"
-
 
 def summarize_comparison(
     comparison: Comparison,
@@ -100,6 +99,9 @@ def summarize_comparison(
         expectation.id: expectation for expectation in list_distinct_expectations(comparison.cells.values())
     }
     captions = {step.id: " ".join(step.say.split()) for cell in comparison.cells.values() for step in cell.steps}
+    metric_summaries = summarize_metrics(estimates)
+    effects = tuple(_list_single_axis_effects(comparison, estimates, bootstrap))
+    methods = find_interval_methods(metric_summaries, effects)
     summary = ComparisonSummary(
         schema=FORMAT,
         note=build_disclaimer(comparison.cells.values(), is_live=comparison.transport != "simulated"),
@@ -115,11 +117,11 @@ def summarize_comparison(
         baseline=estimates.baseline,
         cells=tuple(_summarize_cell(comparison, name, cell) for name, cell in comparison.cells.items()),
         checks=tuple(_summarize_check(check, expectations.get(check.id), captions) for check in comparison.checks),
-        figures=summarize_metrics(estimates),
-        only=tuple(_list_single_axis_effects(comparison, estimates, bootstrap)),
+        figures=metric_summaries,
+        only=effects,
         warm_up=_summarize_warm_up(comparison),
         confidence=float(settings.confidence),
-        interval=INTERVAL_METHOD.format(resamples=settings.resamples),
+        interval=name_interval_methods(methods, settings.confidence, settings.resamples),
         runs_sha256=_hash_runs(comparison.runs),
         beside=beside,
         questions=tuple(_summarize_questions(comparison)),
@@ -420,7 +422,13 @@ def _summarize_estimate(estimate: Estimate) -> Spread:
     interval = estimate.interval
     if isinstance(interval, NoAnswer):
         return Spread(value=value, low=None, high=None, no_interval=interval.why.value)
-    return Spread(value=value, low=to_json_number(interval.low), high=to_json_number(interval.high), no_interval="")
+    return Spread(
+        value=value,
+        low=to_json_number(interval.low),
+        high=to_json_number(interval.high),
+        no_interval="",
+        interval_method=STUDENT_T if interval.method == STUDENT_T else BOOTSTRAP,
+    )
 
 
 def _to_optional_number(value: Fraction | None) -> Number | None:

@@ -8,6 +8,7 @@ from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
+from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.summary import (
     AnswerTable,
@@ -62,8 +63,10 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     answer = build_comparison_answer(summary)
     yield from _build_answer_blocks(summary, answer)
     if summary.figures:
-        yield Heading(f"Means with {100 * summary.confidence:g} % intervals", level=2)
+        methods = find_interval_methods(summary.figures, summary.only)
+        yield Heading(f"Means with {100 * summary.confidence:g} % intervals" if methods else "Means", level=2)
         yield _build_interval_table(summary)
+        yield Paragraph(describe_student_t(methods, summary.confidence, Localizer(ENGLISH)))
     yield from _build_titled_list(say("differences"), answer.list_firm_differences())
     yield from _build_titled_list(say("tentative-differences"), answer.tentative)
     yield Paragraph(describe_holm_families(summary, Localizer(ENGLISH)))

@@ -19,6 +19,7 @@ from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.data import ComparisonPageData
+from ipchain.report.comparison.interval_methods import BOOTSTRAP, describe_student_t, find_interval_methods
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.overview import build_answer_columns
 from ipchain.report.comparison.pending import describe_pending_requests
@@ -85,9 +86,12 @@ def build_comparison_sheet(page_data: ComparisonPageData, language: Language) ->
         *_build_titled_list("comparison.ask-unknown", overflow_caveats, words),
     )
 
+    has_intervals = bool(find_interval_methods(summary.figures))
+    metrics_title_key = "comparison.title-figures" if has_intervals else "comparison.title-figures-without-intervals"
+
     sections: tuple[tuple[str, str, Iterable[Block]], ...] = (
         ("differences", "compared.title-differences", difference_blocks),
-        ("figures", "comparison.title-figures", page_figures.build_metric_section(page_data, words)),
+        ("figures", metrics_title_key, page_figures.build_metric_section(page_data, words)),
         ("only", "comparison.title-only", page_figures.build_single_axis_section(page_data, words)),
         ("checks", "comparison.title-checks", page_checks.build_check_section(page_data, words)),
         ("broken", "comparison.title-seeds", page_checks.build_failed_runs_section(page_data, words)),
@@ -220,7 +224,7 @@ def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tup
     """Explain the statistical assumptions, and which faults the consensus model of each cell tolerates."""
     summary = page_data.summary
     assumptions = (
-        words.say("comparison.rests-interval", sure=words.format_percentage(Fraction(str(summary.confidence)))),
+        *_describe_interval_methods(summary, words),
         *map(words.say, ("comparison.rests-seeds", "comparison.rests-test", "comparison.rests-bounds")),
         *_describe_warm_up(summary, words),
         *map(words.say, ("comparison.rests-not-modelled", "comparison.rests-order")),
@@ -240,6 +244,14 @@ def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tup
         Heading(words.say("comparison.head-withstands")),
         DescriptionList(tolerance_rows, "rows"),
     )
+
+
+def _describe_interval_methods(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
+    methods = find_interval_methods(summary.figures, summary.only)
+    if assumption := describe_student_t(methods, summary.confidence, words):
+        yield assumption
+    if BOOTSTRAP in methods:
+        yield words.say("comparison.rests-interval", sure=words.format_percentage(Fraction(str(summary.confidence))))
 
 
 def _describe_warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:

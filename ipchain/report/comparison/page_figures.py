@@ -7,10 +7,13 @@ A new metric needs no code here: its name comes from the sentence catalogue, and
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from msgspec.structs import replace
+
 from ipchain.metrics.statistics import Why
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.scatter import MeanWithInterval, ScatterAxis, ScatterPoint, draw_scatter
 from ipchain.report.comparison.data import ComparisonPageData, PlotSpec
+from ipchain.report.comparison.interval_methods import BOOTSTRAP, describe_student_t, find_interval_methods
 from ipchain.report.comparison.overview import (
     GridColumn,
     build_metric_column,
@@ -101,7 +104,10 @@ def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[Char
         if lines:
             title = words.say("compared.against", after=format_metric_title(y_metric, words), before=x_name)
             y_axis = ScatterAxis(format_metric_title(y_metric, words), y_metric.unit, plot.log)
-            yield draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
+            chart = draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
+            methods = find_interval_methods(metrics[name] for name in (plot.x, plot.y) if name in metrics)
+            assumption = describe_student_t(methods, summary.confidence, words)
+            yield replace(chart, note=words.sentences(chart.note, assumption))
 
 
 def _collect_means(metric: FigureTold) -> dict[str, MeanWithInterval]:
@@ -168,8 +174,8 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
     metrics = select_measured_metrics(summary.figures)
     if not metrics:
         return
-    confidence = words.localize_units(f"{100 * summary.confidence:g} %")
-    yield SectionFinding(words.say("comparison.figures-finding", count=len(metrics), sure=confidence))
+    methods = find_interval_methods(metrics)
+    yield SectionFinding(_announce_metrics(len(metrics), methods, summary.confidence, words))
 
     tables = [[_format_row(metric, estimate, words) for estimate in metric.cells] for metric in metrics]
     column_keys = _select_columns(tables, metrics, len(summary.made_from.seeds))
@@ -184,7 +190,7 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
         ]
         yield Table(headings, body, f"figure-{number}", title, styles)
 
-    notes = []
+    notes = [describe_student_t(methods, summary.confidence, words)]
     if len(display_names) > 1:
         baseline = display_names[summary.baseline]
         if summary.baseline_variants:
@@ -193,6 +199,15 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
     if "comparison.head-more" in column_keys:
         notes.append(words.say("comparison.more-runs"))
     yield Paragraph(words.sentences(*notes, _explain_missing_intervals(metrics, words)), "note")
+
+
+def _announce_metrics(count: int, methods: set[str], confidence: float, words: Localizer) -> str:
+    if not methods:
+        return words.say("comparison.figures-without-intervals", count=count)
+    percentage = words.localize_units(f"{100 * confidence:g} %")
+    if BOOTSTRAP in methods:
+        return words.say("comparison.figures-finding", count=count, sure=percentage)
+    return words.say("comparison.figures-student-t", count=count, sure=percentage)
 
 
 def _select_columns(tables: list[list[dict[str, str]]], metrics: Sequence[FigureTold], seed_count: int) -> list[str]:
@@ -246,6 +261,8 @@ def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -
     headings = [words.say(key) for key in heading_keys]
     yield SectionFinding(words.say("comparison.only-lead"))
     yield Table(headings, rows, "changes", words.say("comparison.title-only"), ("named", "named"))
+    if assumption := describe_student_t(find_interval_methods((), summary.only), summary.confidence, words):
+        yield Paragraph(assumption, "note")
 
 
 def _format_difference(difference: DifferenceTold | None, unit: str, words: Localizer) -> dict[str, str]:

@@ -140,6 +140,10 @@ class Spread(Struct, frozen=True, kw_only=True):
     low: Number | None
     high: Number | None
     no_interval: str
+    interval_method: Annotated[
+        str,
+        Meta(description="student-t, which assumes roughly normal values, or bca-bootstrap; empty without an interval"),
+    ] = ""
 
 
 class FigureInCell(Struct, frozen=True, kw_only=True):

@@ -11,6 +11,7 @@ from ipchain.answers.model import RegisterState
 from ipchain.experiment.plan import PlannedComparison
 from ipchain.names import Micros
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
+from ipchain.report.comparison.interval_methods import find_interval_methods
 from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, ComparisonSummary, FigureTold
 from ipchain.report.comparison.terminal_table import format_answer_table
 from ipchain.report.comparison.wording import (
@@ -103,7 +104,8 @@ def format_comparison_results(
 
     yield from _format_differences_and_caveats(summary, shows_differences=bool(shows_tables))
     if summary.figures and not shows_tables:
-        yield Paragraph("  " + say("more-tables"), "faint")
+        hint = say("more-tables") if find_interval_methods(summary.figures) else say("more-tables-without-intervals")
+        yield Paragraph(f"  {hint}", "faint")
     yield BLANK
 
 

@@ -10,11 +10,12 @@ from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.metrics.binomial import format_share_as_percent
-from ipchain.metrics.bootstrap import count_runs_needed
+from ipchain.metrics.bootstrap import MIN_INTERVAL_RUNS
 from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
 from ipchain.names import HOUR, MINUTE, SECOND
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.comparison.contrasts import find_holm_families, find_seed_shortfall
+from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_interval_methods
 from ipchain.report.comparison.summary import (
     CheckInCell,
     CheckTold,
@@ -34,7 +35,7 @@ from ipchain.sentences.sentence import Section, format_argument
 say: Final = Section("terminal")
 
 MIN_RELIABLE_SEEDS: Final = 20
-"""With fewer seeds, confidence intervals are known to be too narrow; see docs/reference/options.md."""
+"""With fewer seeds, bootstrap intervals are known to be too narrow; see docs/reference/options.md."""
 
 MIN_FACTOR: Final = 1.25
 """A smaller ratio is not given as a factor."""
@@ -285,14 +286,14 @@ def describe_holm_families(summary: ComparisonSummary, words: Localizer) -> str:
 
 def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
     """Yield what a reader must know before relying on the metrics, one sentence at a time."""
-    yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
+    methods = find_interval_methods(summary.figures, summary.only)
+    if methods:
+        yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
     seed_count = len(summary.made_from.seeds)
-    has_intervals = any(estimate.mean.low is not None for metric in summary.figures for estimate in metric.cells)
-    if has_intervals and seed_count < MIN_RELIABLE_SEEDS:
+    if BOOTSTRAP in methods and seed_count < MIN_RELIABLE_SEEDS:
         yield say("few-seeds", count=seed_count)
-    runs_needed = count_runs_needed(Fraction(str(summary.confidence)))
-    if any(0 < estimate.runs < runs_needed for metric in summary.figures for estimate in metric.cells):
-        yield Localizer(ENGLISH).say("compared.runs-for-interval", runs=runs_needed)
+    if any(0 < estimate.runs < MIN_INTERVAL_RUNS for metric in summary.figures for estimate in metric.cells):
+        yield Localizer(ENGLISH).say("compared.runs-for-interval", runs=MIN_INTERVAL_RUNS)
     yield say("same-seeds")
     if summary.baseline_variants:
         yield say("baseline-variants", variants=summary.name_baseline())

@@ -65,6 +65,13 @@ class Metric(Struct, frozen=True):
         return is_traffic or self.unit in {"time", "per second"} or self.name in {"busy_share", "office_lag"}
 
     @property
+    def value_range(self) -> tuple[int | None, int | None]:
+        """The lowest and the highest possible value; None where there is no limit, or a plugin's is not known."""
+        if self.is_plugin:
+            return None, None
+        return {"share": (0, 1), "kappa": (-1, 1)}.get(self.unit, (0, None))
+
+    @property
     def stored_unit(self) -> str:
         """The name of the unit in stored measurements and in tables."""
         return self.counted_noun or {"time": "us", "per second": "1/s"}.get(self.unit, self.unit)
