@@ -264,7 +264,7 @@ def _drop_repeated_grounds(reply: QuestionReply, earlier_text: str) -> QuestionR
 
 
 def _find_caveat(run: RunFacts, failure: TopicStatement | None) -> Sentence | None:
-    """Say why the answers may be incomplete: the run ended early, requests still wait, or a fault hit nothing."""
+    """Say why the answers may be incomplete: the run ended early, requests still wait, or a fault was not tested."""
     if run.result.ended != "completed":
         if run.clock.is_dated:
             return answer_clause("cut-short-on", at=run.clock.to_datetime(run.end_us))

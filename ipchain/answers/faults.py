@@ -7,13 +7,14 @@ from ipchain.answers.circumstances import describe_active_fault, find_waiting_da
 from ipchain.answers.failures import describe_waiting_requests
 from ipchain.answers.model import TopicStatement
 from ipchain.checkers.verdict import Finding, observation_sentence
-from ipchain.experiment.facts.missed_faults import list_missed_faults
+from ipchain.experiment.facts.missed_faults import find_unstarted_faults, list_missed_faults
 from ipchain.experiment.facts.records import Request
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
 from ipchain.metrics.requests import AVAILABILITY_LIMIT_US
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
+from ipchain.scenario.sections.faults import Busy, LinkFault, RelayFault
 from ipchain.sentences.clauses import (
     answer_clause,
     as_clause,
@@ -97,7 +98,7 @@ def describe_lost_votes(run: RunFacts) -> TopicStatement | None:
 
 
 def describe_untested_fault(run: RunFacts) -> Sentence | None:
-    """Warn that a fault hit nothing, so that the run does not show how the register copes with it. Otherwise None."""
+    """Warn that a fault could not be applied, so that the run does not show its effect. Otherwise None."""
     verdict = next((check for check in run.result.verdicts if check.built_in and check.id == FAULTS_TAKE_EFFECT), None)
     if verdict is None or not verdict.checks or verdict.finding is not Finding.NOT_TESTED or not run.result.is_complete:
         return None
@@ -106,8 +107,19 @@ def describe_untested_fault(run: RunFacts) -> Sentence | None:
 
 def describe_missed_faults(run: RunFacts) -> Iterator[Sentence]:
     """Name the faults that hit nothing, also where that does not change the verdict."""
-    if missed_ids := list_missed_faults(run):
-        yield answer_clause("fault-missed", what=as_clause(observation_sentence("strikes.missed", faults=missed_ids)))
+    missed_ids = list_missed_faults(run)
+    if not missed_ids:
+        return
+
+    unstarted_ids = find_unstarted_faults(run)
+    if unstarted := tuple(fault_id for fault_id in missed_ids if fault_id in unstarted_ids):
+        yield answer_clause("fault-missed", what=as_clause(observation_sentence("strikes.missed", faults=unstarted)))
+
+    applied = [fault for fault in run.scenario.faults if fault.id in missed_ids and fault.id not in unstarted_ids]
+    if on_messages := tuple(fault.id for fault in applied if isinstance(fault.what, LinkFault | Busy | RelayFault)):
+        yield answer_clause("fault-met-no-message", faults=on_messages, count=len(on_messages))
+    if on_offices := tuple(fault.id for fault in applied if fault.id not in on_messages):
+        yield answer_clause("fault-without-effect", faults=on_offices, count=len(on_offices))
 
 
 def describe_progress_since(run: RunFacts, since_us: Micros) -> Sentence:

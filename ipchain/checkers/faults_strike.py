@@ -1,10 +1,14 @@
-"""Checks that every fault had an effect: a fault that hit nothing was not tested.
+"""Checks that every fault had an effect, and decides which misses leave the run not tested.
 
-A fault that can miss reports its number of hits when it ends. A fault also misses if no office has its target role,
-such as the minority of two offices, or if it affects only messages to an office that is down throughout.
+A fault that was applied as asked and met nothing, such as a partition of an idle link, is only noted: that the protocol
+did not need the link is a result. A fault that could not be applied leaves the run not tested:
 
-The other kinds of fault nearly always hit, and report only a miss (`FaultMissed`). Random and overlapping faults are
-often redundant, so such a miss leaves the run untested only if no fault hit anything, on any ledger.
+- No office had its target role, such as the minority of two offices.
+- It had no opportunity to act: a Byzantine behaviour, a crash point, a faulty disk or a resubmission.
+- It waited for a step and never began. That is excused if another fault hit, on any ledger, because the fuzzer's
+  scenarios wait for stages that a run need not reach.
+
+A scenario that names the guarantee is not tested after any miss.
 """
 
 from typing import Final
@@ -17,7 +21,10 @@ from ipchain.scenario.sections.expectations import Always
 from ipchain.trace import Event, FaultBegan, FaultHit, FaultMissed, FaultRecounted, OfficeStarted, OfficeStopped
 
 _MESSAGE_FAULT_KINDS: Final = frozenset({"busy", "clog", "garble"})
-"""Faults that affect messages, and so miss an office that is down. A disk fault can hit such an office."""
+"""The faults that count affected messages. They miss an office that is down, and are applied even without a hit.
+
+Every other `FaultHit` counts the fault's own actions, so zero means that it was never applied.
+"""
 
 
 def requests_fault_check(scenario: Scenario) -> bool:
@@ -35,10 +42,11 @@ class FaultImpactGuarantee:
         "_begun_faults",
         "_byzantine_by_fault",
         "_is_requested",
+        "_message_faults",
         "_missed_faults",
         "_stopped_offices",
         "_targets_down",
-        "_uncounted_misses",
+        "_unapplied_faults",
         "has_hit_elsewhere",
         "tally",
     )
@@ -55,10 +63,12 @@ class FaultImpactGuarantee:
     def __init__(self, *, is_requested: bool = False) -> None:
         self.tally = CheckTally()
         self.has_hit_elsewhere = False
-        """Whether a fault hit on another ledger of the run, or between the ledgers. Set it before `close`."""
+        """Whether a fault hit on another ledger of the run. Set it before `close`."""
         self._is_requested = is_requested
         self._begun_faults: set[str] = set()
-        self._uncounted_misses: set[str] = set()
+        self._message_faults: set[str] = set()
+        self._unapplied_faults: set[str] = set()
+        """Faults that began, but had no target or no opportunity to act."""
         self._missed_faults: dict[str, None] = {}
         self._byzantine_by_fault: dict[str, OfficeId] = {}
         self._stopped_offices: set[OfficeId] = set()
@@ -69,6 +79,17 @@ class FaultImpactGuarantee:
     def has_hit(self) -> bool:
         """Whether any fault hit on this ledger. Valid once the run has ended."""
         return bool(self._begun_faults.difference(self._missed_faults))
+
+    @property
+    def applied_misses(self) -> tuple[str, ...]:
+        """The faults that were applied, but met nothing. Valid once the run has ended."""
+        applied_faults = self._begun_faults - self._unapplied_faults
+        return tuple(fault for fault in self._missed_faults if fault in applied_faults)
+
+    @property
+    def unstarted_faults(self) -> tuple[str, ...]:
+        """The faults that never began. Valid once the run has ended."""
+        return tuple(fault for fault in self._missed_faults if fault not in self._begun_faults)
 
     def observe(self, _now: Micros, event: Event) -> None:
         """Handle the start of a fault, its count of hits, or an office that stops or restarts."""
@@ -84,37 +105,57 @@ class FaultImpactGuarantee:
         if isinstance(event, FaultMissed):
             self.tally.evaluation_count += 1
             self._missed_faults[event.fault] = None
-            self._uncounted_misses.add(event.fault)
-            return
-        if isinstance(event, FaultBegan):
-            self._begun_faults.add(event.fault)
-            if event.kind == "byzantine":
-                self._byzantine_by_fault[event.fault] = event.targets[0]
-            if not event.targets:
-                self.tally.evaluation_count += 1
-                self._missed_faults[event.fault] = None
-            elif event.kind in _MESSAGE_FAULT_KINDS and self._stopped_offices.issuperset(event.targets):
+        elif isinstance(event, FaultBegan):
+            self._observe_start(event)
+        else:
+            assert isinstance(event, FaultHit | FaultRecounted)
+            self._observe_count(event)
+
+    def _observe_start(self, event: FaultBegan) -> None:
+        self._begun_faults.add(event.fault)
+        if event.kind == "byzantine":
+            self._byzantine_by_fault[event.fault] = event.targets[0]
+        if not event.targets:
+            self.tally.evaluation_count += 1
+            self._missed_faults[event.fault] = None
+            self._unapplied_faults.add(event.fault)
+        elif event.kind in _MESSAGE_FAULT_KINDS:
+            self._message_faults.add(event.fault)
+            if self._stopped_offices.issuperset(event.targets):
                 self._targets_down[event.fault] = frozenset(event.targets)
-            return
-        assert isinstance(event, FaultHit | FaultRecounted)
+
+    def _observe_count(self, event: FaultHit | FaultRecounted) -> None:
         self.tally.evaluation_count += isinstance(event, FaultHit)
         if not event.times or event.fault in self._targets_down:
             self._missed_faults[event.fault] = None
+            if event.fault not in self._message_faults:
+                self._unapplied_faults.add(event.fault)
         elif isinstance(event, FaultRecounted):
             self._missed_faults.pop(event.fault, None)
 
     def close(self, _end: Micros) -> None:
-        """Report faults that missed as not tested, never as a violation."""
+        """Report faults that missed as not tested, never as a violation. Excuse those that are only noted."""
         if self._is_requested:
-            self.tally.evaluation_count = max(self.tally.evaluation_count, len(self._begun_faults))
+            # A ledger without faults of its own must not leave the expectation unchecked.
+            check_count = len(self._begun_faults) or int(self.has_hit_elsewhere)
+            self.tally.evaluation_count = max(self.tally.evaluation_count, check_count)
         if not self._missed_faults:
             return
 
-        faults = tuple(self._missed_faults)
-        has_any_hit = self.has_hit or self.has_hit_elsewhere
-        self.tally.is_gap_excused = has_any_hit and self._uncounted_misses.issuperset(faults)
+        untested_faults = self._list_untested_faults()
+        self.tally.is_gap_excused = not untested_faults
+        faults = untested_faults or tuple(self._missed_faults)
         if all(fault in self._byzantine_by_fault for fault in faults):
             offices = tuple(dict.fromkeys(self._byzantine_by_fault[fault] for fault in faults))
             self.tally.coverage_gap = observation_sentence("strikes.never-lied", faults=faults, offices=offices)
         else:
             self.tally.coverage_gap = observation_sentence("strikes.missed", faults=faults)
+
+    def _list_untested_faults(self) -> tuple[str, ...]:
+        """List the missed faults that leave the run not tested."""
+        if self._is_requested:
+            return tuple(self._missed_faults)
+        excused_faults = set(self.applied_misses)
+        if self.has_hit or self.has_hit_elsewhere:
+            excused_faults.update(self.unstarted_faults)
+        return tuple(fault for fault in self._missed_faults if fault not in excused_faults)

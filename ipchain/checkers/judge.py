@@ -138,18 +138,21 @@ def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None =
 
 
 def build_standby_checkers(scenario: Scenario, checkers: Sequence[Checker]) -> tuple[GuaranteeChecker, ...]:
-    """Build the checkers whose verdict is listed only if they find a `coverage_gap`.
+    """Build the checkers whose verdict is listed only if they find a `coverage_gap` that is not excused.
 
     That is `faults-strike`, in a scenario whose faults nearly always hit and which `checkers` therefore omits.
     """
     is_checked = requests_fault_check(scenario) or any(checker.id == FAULTS_TAKE_EFFECT for checker in checkers)
-    if is_checked or not (scenario.built_in and scenario.faults):
+    if is_checked or not (scenario.built_in and scenario.whole.faults):
         return ()
     return (GuaranteeChecker(FaultImpactGuarantee()),)
 
 
-def share_fault_hits(checkers: Iterable[Checker], *, has_relay_hit: bool) -> None:
-    """Tell `faults-strike` on each ledger whether any fault of the whole run hit. Call it before any verdict."""
+def share_fault_hits(checkers: Iterable[Checker], relay_events: Sequence[TimedEvent]) -> None:
+    """Tell `faults-strike` on each ledger about the faults of relayers, and whether any fault of the whole run hit.
+
+    Call it before any verdict.
+    """
     guarantees: list[FaultImpactGuarantee] = []
     for checker in checkers:
         guarantee = checker.guarantee if isinstance(checker, GuaranteeChecker) else None
@@ -158,7 +161,11 @@ def share_fault_hits(checkers: Iterable[Checker], *, has_relay_hit: bool) -> Non
         if isinstance(guarantee, FaultImpactGuarantee):
             guarantees.append(guarantee)
 
-    has_any_hit = has_relay_hit or any(guarantee.has_hit for guarantee in guarantees)
+    for guarantee in guarantees:
+        for now, event in relay_events:
+            guarantee.observe(now, event)
+
+    has_any_hit = any(guarantee.has_hit for guarantee in guarantees)
     for guarantee in guarantees:
         guarantee.has_hit_elsewhere = has_any_hit
 

@@ -1,26 +1,31 @@
-"""Finds the faults of relayers that hit something, from the packets and proofs in the trace between the ledgers."""
+"""Finds out which faults of relayers hit something, from the packets and proofs in the trace between the ledgers."""
 
 from ipchain.metrics.packets import PacketJourneys
 from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
-from ipchain.trace import FaultBegan, FaultEnded, MembersListed, OnLedger, ProofCarried, Trace
+from ipchain.trace import Event, FaultBegan, FaultEnded, FaultMissed, MembersListed, OnLedger, ProofCarried, Trace
 
 
-def find_relay_hits(scenario: Scenario, trace: Trace) -> set[str]:
-    """Find the ids of the `relay` faults that hit something."""
+def list_relay_fault_events(scenario: Scenario, trace: Trace) -> list[tuple[Micros, Event]]:
+    """List the starts and misses of the `relay` faults, as a ledger would record them for a fault on all offices."""
     links = {fault.id: fault.what.link for fault in scenario.faults if isinstance(fault.what, RelayFault)}
     if not links:
-        return set()
+        return []
 
     end_us, _ = trace.compact[-1]
     began_us = {event.fault: at_us for at_us, event in trace.only(FaultBegan) if type(event) is FaultBegan}
     ended_us = {event.fault: at_us for at_us, event in trace.only(FaultEnded) if type(event) is FaultEnded}
-    return {
-        fault_id
-        for fault_id, link in links.items()
-        if fault_id in began_us and _has_hit(trace, link, began_us[fault_id], ended_us.get(fault_id, end_us + 1))
-    }
+    offices = tuple(office.code for office in scenario.offices)
+
+    events: list[tuple[Micros, Event]] = []
+    for fault_id, link in links.items():
+        if fault_id in began_us:
+            events.append((began_us[fault_id], FaultBegan(fault_id, "relay", offices)))
+            if _has_hit(trace, link, began_us[fault_id], ended_us.get(fault_id, end_us + 1)):
+                continue
+        events.append((end_us, FaultMissed(fault_id)))
+    return events
 
 
 def _has_hit(trace: Trace, link: str, from_us: Micros, until_us: Micros) -> bool:

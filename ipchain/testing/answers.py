@@ -43,6 +43,7 @@ class _RunAnswer:
     expected: str = ""
     first_lines: str = ""
     alert: str = ""
+    missed_faults: str = ""
 
     @property
     def has_failed(self) -> bool:
@@ -92,7 +93,7 @@ def _read_answers(report: pytest.TestReport) -> Iterator[_RunAnswer]:
     """The answers among the properties of a test's call. Each has an `answer` and ends with `register`."""
     fields: dict[str, str] = {}
     for name, value in getattr(report, "user_properties", ()) if report.when == "call" else ():
-        if name in ("answer", "law", "expected", "first_lines", "alert"):
+        if name in ("answer", "law", "expected", "first_lines", "alert", "missed_faults"):
             fields[name] = str(value)
         elif name == "register" and "answer" in fields and value in ("whole", *_COUNTED_AS):
             yield _RunAnswer(report, register=str(value), **fields)
@@ -115,6 +116,8 @@ def _format_file_answers(file: str, answers: Sequence[_RunAnswer], limit: int | 
 
     if limit is not None and len(runs) > limit:
         yield f"{file}: {len(runs) - limit} more; -v shows them"
+    for note, count in Counter(run.missed_faults for run in runs if run.missed_faults).items():
+        yield f"{file}, {count} of {len(runs)} runs: {note}" if len(runs) > 1 else f"{file}: {note}"
     failures = Counter(run.register for run in runs if run.has_failed)
     if len(runs) > 1 and failures:
         yield f"{file}: {describe_failure_counts(failures, len(runs))}"

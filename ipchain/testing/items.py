@@ -14,6 +14,7 @@ from typing import Any, Final
 
 import pytest
 
+from ipchain.answers.faults import describe_missed_faults
 from ipchain.api.failure_messages import describe_comparison_failure, describe_failure, describe_unmet_should_checks
 from ipchain.errors import IpchainError, NothingToRun
 from ipchain.experiment import runner
@@ -21,6 +22,7 @@ from ipchain.experiment.comparisons import comparison
 from ipchain.experiment.comparisons.tally import find_worst_verdict
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explain_violation
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import is_stored_input, parse_seeds, select_cells
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.comparison.build_summary import summarize_comparison
@@ -32,6 +34,7 @@ from ipchain.scenario.files import SUFFIX, CodeAccess
 from ipchain.scenario.loader import load, load_cell, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
+from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.testing.answers import build_answer_properties
 from ipchain.testing.lock import describe_difference, format_update_command
@@ -156,6 +159,7 @@ class RunItem(_ScenarioItem):
             ("verdict", verdict),
             ("trace_sha256", summary.trace_sha256),
             *(("alert", alert.message) for alert in find_run_alerts(summary, "--ipchain-strict") if not alert.is_error),
+            *_build_fault_properties(result),
             *build_answer_properties(summary.answer),
         ]
         command = format_command_for_summary(summary, self.scenario.path)
@@ -171,6 +175,12 @@ class RunItem(_ScenarioItem):
                 raise MustCheckFailed(f"{mismatch}\nTo inspect this run: {command}")
         for wish in describe_unmet_should_checks(summary):
             self.warn(WishUnmet(f"{wish}\nReproduce: {command}"))
+
+
+def _build_fault_properties(result: runner.Result) -> list[tuple[str, object]]:
+    """Build the property that names the faults without effect. A run without any has none."""
+    notes = [as_sentence(note).en for note in describe_missed_faults(RunFacts(result))]
+    return [("missed_faults", escape_controls(" ".join(notes)))] if notes else []
 
 
 class TogetherItem(_ScenarioItem):

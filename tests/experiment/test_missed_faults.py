@@ -1,11 +1,15 @@
-"""Every kind of fault is reported if it hit nothing."""
+"""A fault that was applied and met nothing is a note. One that could not be applied leaves the run not tested."""
 
+import re
 from pathlib import Path
 
 import pytest
+from wording import pattern
 
 import ipchain
+from ipchain.answers.faults import describe_missed_faults
 from ipchain.checkers.verdict import Finding
+from ipchain.cli.app import main
 from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.facts.missed_faults import list_missed_faults
@@ -13,6 +17,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.scenario.loader import load, parse
+from ipchain.trace import Sent
 from ipchain.trace.events import PeersAwaited
 
 INPUTS = Path(__file__).parent / "misleading"
@@ -44,6 +49,7 @@ steps:
 """
 DURING = "at: 1 s, for: 4 s"
 UNUSED_LINK_IS_CUT = f"{{id: cut, {DURING}, partition: {{from: KR, to: [JP]}}}}"
+EVERY_FAULT_MUST_HIT = "expect: [{always: faults-strike}]"
 JP_IS_DOWN = "{at: 500 ms, for: 6 s, crash: JP}"
 
 
@@ -57,11 +63,71 @@ def list_missed(result):
     return list_missed_faults(RunFacts(result))
 
 
-def test_a_loss_on_an_unused_link_is_not_tested():
-    result = ipchain.run(INPUTS / "loss-that-hits-nothing.ipchain.yaml")
-    assert result.verdict == "not-tested"
-    assert "loss had no effect" in result.answer.text()
-    assert not result.answer.remarks
+def has_note(text, key, fault_id):
+    return bool(re.search(pattern(f"answer.{key}", faults=fault_id).pattern, text, re.IGNORECASE))
+
+
+@pytest.mark.sampled(5)
+@pytest.mark.parametrize("seed", range(1, 11))
+def test_an_idle_link_holds_with_a_note_exactly_if_no_message_used_it(seed):
+    result = ipchain.run(INPUTS / "idle-link.ipchain.yaml", seed=seed, strict=True)
+    is_used = any(
+        isinstance(event, Sent) and event.sender == "JP" and "US" in event.receivers and 5e6 <= at_us < 10e6
+        for at_us, event in result.trace
+    )
+    remarks = " ".join(remark.en for remark in result.answer.remarks)
+
+    assert result.verdict == "holds"
+    assert has_note(remarks, "fault-met-no-message", "fault-1") == (not is_used)
+
+
+@pytest.mark.slow
+def test_the_terminal_and_junit_show_the_note_and_pass(tmp_path, capsys):
+    junit = tmp_path / "junit.xml"
+    file = INPUTS / "loss-that-hits-nothing.ipchain.yaml"
+    assert main(["run", str(file), "--strict", "--runs", str(tmp_path), "--junit", str(junit)]) == 0
+
+    assert has_note(" ".join(capsys.readouterr().out.split()), "fault-met-no-message", "loss")
+    assert has_note(junit.read_text(), "fault-met-no-message", "loss")
+    assert "faults-strike" not in junit.read_text()
+
+
+@pytest.mark.sampled(5)
+@pytest.mark.parametrize(
+    ("fault", "note"),
+    [
+        (f"{DURING}, garble: {{link: [JP, KR], share: 100 %}}", "fault-met-no-message"),
+        (f"{DURING}, clog: {{link: [JP, KR]}}", "fault-met-no-message"),
+        (f"{DURING}, partition: {{from: KR, to: [JP]}}", "fault-met-no-message"),
+        ("at: 1111 ms, for: 1 us, busy: {office: JP, each: 1 ms}", "fault-met-no-message"),
+        ("at: 1111 ms, for: 1 us, broker: slow", "fault-met-no-message"),
+        ("at: 5 s, for: 2 s, disk: {office: JP, what: full}", "fault-without-effect"),
+    ],
+)
+def test_an_applied_fault_that_meets_nothing_is_a_note_unless_every_fault_must_hit(fault, note):
+    result = run_faults(f"{{id: idle, {fault}}}", strict=True)
+    assert result.finding is Finding.HOLDS
+    assert [remark.key for remark in describe_missed_faults(RunFacts(result))] == [note]
+    assert run_faults(f"{{{fault}}}", extra=EVERY_FAULT_MUST_HIT).finding is Finding.NOT_TESTED
+
+
+@pytest.mark.sampled(4)
+@pytest.mark.parametrize(
+    "fault",
+    [
+        f"{DURING}, crash: minority",
+        f"{DURING}, clog: {{office: minority}}",
+        "at: 5 s, for: 1 s, crash: {office: JP, when: before-apply}",
+        "at: 5 s, for: 1 s, disk: {office: JP, what: slow}",
+        "at: 0 s, for: 1 s, insist: {office: JP, every: 100 ms}",
+    ],
+)
+def test_a_fault_that_could_not_be_applied_leaves_the_run_untested(fault):
+    result = run_faults(UNUSED_LINK_IS_CUT, f"{{id: unapplied, {fault}}}")
+    (verdict,) = (verdict for verdict in result.verdicts if verdict.id == "faults-strike")
+
+    assert (list_missed(result), result.finding) == (("cut",), Finding.NOT_TESTED)
+    assert verdict.observed.arguments["faults"] == ("unapplied",)
 
 
 @pytest.mark.sampled(3)
@@ -79,9 +145,9 @@ def test_a_fault_on_links_misses_where_no_message_passes(fault):
     unused = run_faults(f"{{id: cut, {DURING}, {fault.replace('PEER', 'KR')}}}")
     used = run_faults(f"{{id: cut, {DURING}, {fault.replace('PEER', 'EM')}}}")
 
-    assert (list_missed(unused), unused.finding) == (("cut",), Finding.NOT_TESTED)
+    assert (list_missed(unused), unused.finding) == (("cut",), Finding.HOLDS)
     assert (list_missed(used), used.finding) == ((), Finding.HOLDS)
-    assert "faults-strike" not in {verdict.id for verdict in used.verdicts}
+    assert "faults-strike" not in {verdict.id for verdict in (*used.verdicts, *unused.verdicts)}
 
 
 @pytest.mark.sampled(3)
@@ -138,7 +204,13 @@ def test_a_fault_on_an_office_that_is_down_throughout_misses(fault):
 
 def test_a_fault_that_never_begins_misses():
     result = run_faults("{at: 1 s, crash: EM}", "{id: later, after: file, crash: JP}")
-    assert list_missed(result) == ("later",)
+    assert (list_missed(result), result.finding) == (("later",), Finding.HOLDS)
+
+
+def test_a_fault_that_never_begins_leaves_the_run_untested_if_no_other_fault_hit():
+    text = HUB.replace("at: 2 s", "at: 7999 ms").replace("at_office: EM", "at_office: JP")
+    result = run_faults(UNUSED_LINK_IS_CUT, "{id: later, after: file, crash: JP}", text=text)
+    assert result.finding is Finding.NOT_TESTED
 
 
 def test_a_scenario_that_names_the_guarantee_needs_every_fault_to_hit():
@@ -153,37 +225,37 @@ def test_a_miss_beside_a_hit_is_a_note(tmp_path):
     file.write_text(f"{HUB}faults: [{JP_IS_DOWN}, {{id: second, {DURING}, pause: JP}}]")
     result = ipchain.run(file)
     assert result.ok
-    assert "second had no effect" in result.answer.remarks[0].en
+    assert has_note(result.answer.remarks[0].en, "fault-without-effect", "second")
 
 
 @pytest.mark.slow
 def test_a_live_run_reports_the_miss():
     result = run(load(INPUTS / "loss-that-hits-nothing.ipchain.yaml"), transport="memory", speed="max", measured=False)
-    assert (list_missed(result), result.finding) == (("loss",), Finding.NOT_TESTED)
+    assert (list_missed(result), result.finding) == (("loss",), Finding.HOLDS)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("other", "missed", "finding"),
+    ("fault", "missed"),
     [
-        (f"{DURING}, crash: AU", ("cut",), Finding.HOLDS),
-        (f"{DURING}, clog: {{link: [US, AU]}}", ("cut",), Finding.HOLDS),
-        (f"{DURING}, relay: {{link: bridge, what: silent, relayers: 1}}", ("cut",), Finding.HOLDS),
-        (f"{DURING}, partition: {{from: AU, to: [CA]}}", ("cut", "other"), Finding.NOT_TESTED),
-        ("at: 0 s, for: 1 s, relay: {link: bridge, what: silent}", ("cut", "other"), Finding.NOT_TESTED),
+        (f"{DURING}, crash: AU", ()),
+        (f"{DURING}, clog: {{link: [US, AU]}}", ()),
+        (f"{DURING}, relay: {{link: bridge, what: silent, relayers: 1}}", ()),
+        (f"{DURING}, partition: {{from: AU, to: [CA]}}", ("tried",)),
+        ("at: 1111 ms, for: 1 us, clog: {link: [AU, CA]}", ("tried",)),
+        ("at: 0 s, for: 1 s, relay: {link: bridge, what: silent}", ("tried",)),
     ],
 )
-def test_a_miss_is_a_note_if_a_fault_hit_anywhere_in_a_run_of_several_ledgers(other, missed, finding):
-    result = run_faults(UNUSED_LINK_IS_CUT, f"{{id: other, {other}}}", text=TWO_HUBS)
-    (verdict,) = (verdict for verdict in result.verdicts if verdict.id == "faults-strike")
+def test_with_several_ledgers_a_miss_is_a_note_unless_every_fault_must_hit(fault, missed):
+    result = run_faults(f"{{id: tried, {fault}}}", text=TWO_HUBS)
+    assert (list_missed(result), result.finding) == (missed, Finding.HOLDS)
 
-    assert (list_missed(result), result.finding, result.parts["west"].finding) == (missed, finding, finding)
-    assert verdict.finding is Finding.NOT_TESTED
-    assert "cut had no effect" in verdict.observed
+    strict_result = run_faults(f"{{{fault}}}", text=TWO_HUBS, extra=EVERY_FAULT_MUST_HIT)
+    assert strict_result.finding is (Finding.NOT_TESTED if missed else Finding.HOLDS)
 
 
 @pytest.mark.slow
-def test_a_lie_on_another_ledger_counts_as_a_hit():
+def test_a_byzantine_fault_on_another_ledger_leaves_a_miss_a_note():
     offices = "{EM: {}, JP: {}, KR: {}, US: {}, AU: {}, CA: {}, QM: {name: Meridia, near: US}}"
     text = TWO_HUBS.replace("[EM, JP, KR, US, AU, CA]", offices)
     text = text.replace("CA]", "CA, QM]").replace("hub, first_leader: US", "pbft, first_leader: QM")
@@ -207,16 +279,14 @@ def test_a_silent_relayer_misses_while_nothing_crosses(overrides, missed):
 
 
 @pytest.mark.slow
-def test_a_comparison_is_untested_only_in_the_seeds_in_which_the_fault_missed(tmp_path):
+def test_a_comparison_holds_and_counts_the_seeds_in_which_the_fault_missed(tmp_path):
     file = tmp_path / "rare.ipchain.yaml"
     file.write_text(f"""{HUB}faults: [{{id: rare, {DURING}, lose: {{share: 5 %}}}}]
 variants: {{network: {{near: {{delay: 10 ms}}}}}}
 compare: {{axes: {{network: [near]}}, seeds: 1-12}}
 """)
     summary = summarize_comparison(compare(load(file), where=WorkerPool(1)))
-    (check,) = (check for check in summary.checks if check.id == "faults-strike")
-    (tally,) = check.cells
 
-    assert 0 < tally.untested == summary.cells[0].missed_faults["rare"] < 12
-    assert (tally.idle, tally.left_over) == (12 - tally.untested, 0)
+    assert summary.verdict == "holds"
+    assert 0 < summary.cells[0].missed_faults["rare"] < 12
     assert any("rare" in caveat.en for caveat in summary.answer.unknown)

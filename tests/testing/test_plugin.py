@@ -10,6 +10,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from ruamel.yaml import YAML
+from wording import pattern
 
 import ipchain
 from ipchain.testing import items, plugin  # noqa: F401 - `items` now: else every inner run would import it anew
@@ -404,3 +405,13 @@ def test_the_fixture_follows_the_strict_option(tests, pytester):
     strict = tests("test_own.py", "--ipchain-strict")
     strict.assert_outcomes(failed=1)
     assert re.search(r"DoesNotHold: [a-z-]+ does not hold: ", strict.stdout.str())
+
+
+@pytest.mark.slow
+def test_a_fault_that_met_no_message_passes_with_a_note(pytester):
+    scenario = ROOT / "tests" / "experiment" / "misleading" / "loss-that-hits-nothing.ipchain.yaml"
+    pytester.makefile(".ipchain.yaml", loss=scenario.read_text())
+    result = pytester.runpytest("--ipchain-strict")
+
+    result.assert_outcomes(passed=1)
+    assert re.search(pattern("answer.fault-met-no-message", faults="loss").pattern, result.stdout.str(), re.IGNORECASE)

@@ -1,22 +1,41 @@
-"""Lists the faults that hit nothing, among those that do not count their own hits.
+"""Lists the faults that hit nothing, as `faults-strike` classifies them, also where a run does not check it."""
 
-The scenario driver reports the faults of each ledger. Those of relayers are judged in `experiment.relay_hits`.
-"""
+from collections.abc import Iterator
 
+from ipchain.checkers.faults_strike import FaultImpactGuarantee
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.relay_hits import find_relay_hits
-from ipchain.scenario.sections.faults import RelayFault
-from ipchain.trace import FaultMissed
+from ipchain.experiment.relay_hits import list_relay_fault_events
 
 
 def list_missed_faults(run: RunFacts) -> tuple[str, ...]:
-    """List the ids of the faults that hit nothing, in the order of the scenario file."""
-    if not run.scenario.faults:
-        return ()
-    ledgers = run.ledgers.values() or (run,)
-    missed_ids = {event.fault for ledger in ledgers for _, event in ledger.list_events(FaultMissed)}
+    """List the ids of the faults that met nothing or never began, in the order of the scenario file.
 
-    if run.ledgers and run.result.is_complete:
-        relay_ids = {fault.id for fault in run.scenario.faults if isinstance(fault.what, RelayFault)}
-        missed_ids |= relay_ids - find_relay_hits(run.scenario, run.trace)
+    Those without a target or an opportunity are left out, because the verdict names them.
+    """
+    missed_ids = {
+        fault_id
+        for guarantee in _replay_faults(run)
+        for fault_id in (*guarantee.applied_misses, *guarantee.unstarted_faults)
+    }
     return tuple(fault.id for fault in run.scenario.faults if fault.id in missed_ids)
+
+
+def find_unstarted_faults(run: RunFacts) -> set[str]:
+    """Find the ids of the faults that never began."""
+    return {fault_id for guarantee in _replay_faults(run) for fault_id in guarantee.unstarted_faults}
+
+
+def _replay_faults(run: RunFacts) -> Iterator[FaultImpactGuarantee]:
+    """Yield the guarantee's view of each ledger and of the relayers. A run that was cut short shows no miss."""
+    if not run.scenario.faults or not run.result.is_complete:
+        return
+    ledgers = run.ledgers.values() or (run,)
+    histories = [ledger.trace.only(*FaultImpactGuarantee.watches) for ledger in ledgers]
+    if run.ledgers:
+        histories.append(list_relay_fault_events(run.scenario, run.trace))
+
+    for history in histories:
+        guarantee = FaultImpactGuarantee()
+        for now, event in history:
+            guarantee.observe(now, event)
+        yield guarantee
