@@ -411,7 +411,7 @@ def test_the_fixture_follows_the_strict_option(tests, pytester):
 def test_a_fault_that_met_no_message_passes_with_a_note(pytester):
     scenario = ROOT / "tests" / "experiment" / "misleading" / "loss-that-hits-nothing.ipchain.yaml"
     pytester.makefile(".ipchain.yaml", loss=scenario.read_text())
-    result = pytester.runpytest("--ipchain-strict")
+    result = pytester.runpytest("-p", "no:asyncio", "--ipchain-strict")
 
     result.assert_outcomes(passed=1)
     assert re.search(pattern("answer.fault-met-no-message", faults="loss").pattern, result.stdout.str(), re.IGNORECASE)
