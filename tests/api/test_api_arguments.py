@@ -1,8 +1,5 @@
 """The API accepts the values of NumPy, pandas and polars, and explains invalid arguments."""
 
-import numpy as np
-import pandas as pd
-import polars as pl
 import pytest
 
 import ipchain
@@ -22,14 +19,20 @@ def result(scenario):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [np.int64(3), np.uint8(3), np.float64(3), np.array(3)], ids=repr)
-def test_a_numpy_seed_gives_the_same_run(scenario, result, seed):
+@pytest.mark.parametrize("constructor", ["int64", "uint8", "float64", "array"])
+def test_a_numpy_seed_gives_the_same_run(scenario, result, constructor):
+    import numpy as np
+
+    seed = getattr(np, constructor)(3)
     assert ipchain.run(scenario, seed=seed).trace_hash == result.trace_hash
     assert ipchain.run(ipchain.load(scenario.path, seed=seed)).trace_hash == result.trace_hash
     assert scenario.set("seed", seed).seed == 3
 
 
+@pytest.mark.slow
 def test_other_numpy_arguments_give_a_run_that_can_be_saved(scenario, tmp_path):
+    import numpy as np
+
     loaded = ipchain.load(np.str_(scenario.path), overrides=np.array(["seed=2"]))
     changed = loaded.set("offices", np.array(["EM", "US", "AU"])).set("consensus.block_size", np.int32(5))
     how = {"strict": np.True_, "progress": np.False_, "signatures": np.str_("ideal"), "speed": np.float32(1)}
@@ -38,13 +41,21 @@ def test_other_numpy_arguments_give_a_run_that_can_be_saved(scenario, tmp_path):
     assert played.at(np.int64(5)).at_us == played.at(np.float64(5.5)).at_us == 5
 
 
+@pytest.mark.slow
 def test_seeds_may_be_an_array_or_a_series():
+    import numpy as np
+    import pandas as pd
+    import polars as pl
+
     comparison = ipchain.load("two-stories")
     for kind in (np.array, pd.Series, pl.Series):
         assert repr(comparison.with_seeds(kind([1, 2])).seeds) == "(1, 2)"
 
 
+@pytest.mark.slow
 def test_tables_take_slices_lists_and_masks(result):
+    import numpy as np
+
     table = result.offices
     rows = list(table)
     assert list(table[:2]) == list(table[np.arange(2)]) == list(table[np.arange(3) < 2]) == rows[:2]

@@ -82,6 +82,7 @@ def test_every_view_keeps_its_kinds_also_where_nothing_is_known():
         assert table.to_pandas().shape == table.to_polars().shape == table.to_arrow().shape == (len(table), 4)
 
 
+@pytest.mark.slow
 def test_the_arrow_view_says_what_a_row_stands_for():
     schema = Table(WHOLE).to_arrow().schema
 

@@ -3,9 +3,7 @@
 import re
 from pathlib import Path
 
-import nbformat
 import pytest
-from nbclient import NotebookClient
 
 ROOT = Path(__file__).resolve().parents[2]
 DOCUMENT = ROOT / "docs" / "guides" / "python.md"
@@ -66,6 +64,9 @@ def folder(tmp_path, monkeypatch):
 
 def executed(cells, folder):
     """The cells after a kernel ran them; a cell that fails raises with its traceback."""
+    import nbformat
+    from nbclient import NotebookClient
+
     book = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(cell) for cell in cells])
     client = NotebookClient(book, timeout=500, kernel_name="python3", resources={"metadata": {"path": str(folder)}})
     return client.execute().cells

@@ -56,6 +56,7 @@ def test_the_plot_of_the_file_joins_the_cells_in_the_order_of_their_rates():
     assert float(plot.table.rows[2][1]) == pytest.approx(compared().runs["throughput.mean"][0], rel=0.005)
 
 
+@pytest.mark.slow
 def test_python_plots_one_figure_against_another():
     runs = compared().runs
     (axes,) = compared().plot("time_to_final.p95", x="throughput", line="offices").axes

@@ -31,13 +31,16 @@ RANGES = {
     "ipchain.node.wire": [(240, 249)],
 }
 
+NOT_IMPORTED = ("ipchain.__main__", "ipchain.shipped", "ipchain.api.plots.")
+"""The plots need Matplotlib, which `make test` does not install."""
+
 
 @cache
 def structs():
     """Every struct with a tag in the whole package, with the module that defines it."""
     seen = {}
     for found in pkgutil.walk_packages(ipchain.__path__, "ipchain."):
-        if found.name == "ipchain.__main__" or ".shipped" in found.name:
+        if found.name.startswith(NOT_IMPORTED):
             continue
         for kind in vars(importlib.import_module(found.name)).values():
             if isinstance(kind, type) and issubclass(kind, msgspec.Struct) and kind.__module__.startswith("ipchain."):

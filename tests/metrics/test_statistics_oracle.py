@@ -19,15 +19,19 @@ from ipchain.metrics.paired_difference import run_sign_flip_test
 from ipchain.metrics.statistics import quantile, scale_to_integers, summarise_runs
 from ipchain.random_streams import RandomStream
 
-np = pytest.importorskip("numpy")
+pytestmark = pytest.mark.slow
 
 SAMPLES = 20
 
 
 @pytest.fixture(scope="module")
 def stats():
-    """Not imported above, where it would cost every worker a second."""
     return pytest.importorskip("scipy.stats")
+
+
+@pytest.fixture(scope="module")
+def np():
+    return pytest.importorskip("numpy")
 
 
 @pytest.fixture(scope="module")
@@ -41,15 +45,13 @@ def drawn(number):
     return [stream.below(200) - 60 for _ in range(3 + stream.below(38))]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("call", SCIPY)
 def test_the_kept_table_is_what_scipy_says_now(call, words):
     assert plain(eval(call, words)) == pytest.approx(SCIPY[call], rel=1e-9)
 
 
-@pytest.mark.sampled(4)
 @pytest.mark.parametrize("number", range(SAMPLES))
-def test_estimates_are_numpys(number):
+def test_estimates_are_numpys(number, np):
     values = drawn(number)
     found = summarise_runs(values)
 
@@ -59,9 +61,8 @@ def test_estimates_are_numpys(number):
         assert quantile(values, per_cent) == np.quantile(values, per_cent / 100, method="inverted_cdf")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("number", range(SAMPLES))
-def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats):
+def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats, np):
     whole, _ = scale_to_integers(drawn(number))
     scores = score_resamples(whole, RandomStream(number, "draws"), MEAN, 500)
     sample, made = (np.array(whole, dtype=float),), np.array(scores, dtype=float)
@@ -73,7 +74,6 @@ def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats):
     assert compute_acceleration(whole, MEAN) == pytest.approx(float(np.ravel(pace)[0]), rel=1e-9, abs=1e-12)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("runs", "word"), [*product((7, 30, 120), ("less", "greater", "two-sided"))])
 def test_exact_bounds_are_scipys(runs, word, stats):
     ours = {"less": "at most", "greater": "at least", "two-sided": "both"}[word]
@@ -84,16 +84,15 @@ def test_exact_bounds_are_scipys(runs, word, stats):
         assert (float(found.low), float(found.high)) == pytest.approx((told.low, told.high), abs=1e-9)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("number", range(SAMPLES))
-def test_sign_flips_are_scipys(number, stats):
+def test_sign_flips_are_scipys(number, stats, np):
     values = drawn(number)[:10]
     found = stats.permutation_test((values,), np.sum, permutation_type="samples", n_resamples=np.inf)
 
     assert float(run_sign_flip_test(values, RandomStream(0, "unused")).p) == pytest.approx(found.pvalue, rel=1e-12)
 
 
-def test_a_planted_fault_would_be_seen():
+def test_a_planted_fault_would_be_seen(np):
     """The deviation of n below instead of n - 1 is off by more than the tolerance, also for forty values."""
     values = drawn(3)
 

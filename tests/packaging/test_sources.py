@@ -16,7 +16,8 @@ LOCK = (ROOT / "requirements-lock.txt").read_text(encoding="utf-8")
 DECLARED = (
     *PROJECT["build-system"]["requires"],
     *PROJECT["project"]["dependencies"],
-    *PROJECT["dependency-groups"]["dev"],
+    *PROJECT["dependency-groups"]["test"],
+    *(entry for entry in PROJECT["dependency-groups"]["dev"] if isinstance(entry, str)),
     *PROJECT["dependency-groups"]["site"],
 )
 

@@ -18,6 +18,8 @@ from tools import require
 
 ROOT = Path(__file__).resolve().parents[2]
 
+pytestmark = pytest.mark.slow
+
 
 def call(*words, cwd, check=True):
     clean = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "IPCHAIN", "VIRTUAL"))}
@@ -88,7 +90,6 @@ def test_the_package_comes_from_the_wheel_and_its_data_with_it(installed, tmp_pa
     assert told[1].endswith("ipchain/shipped/scenarios")
 
 
-@pytest.mark.slow
 def test_the_installed_command_runs_a_scenario_by_name(installed, tmp_path):
     run = call(installed / "ipchain", "run", "healthy", "--json", cwd=tmp_path)
     summary = json.loads(run.stdout)
@@ -99,19 +100,16 @@ def test_the_installed_command_runs_a_scenario_by_name(installed, tmp_path):
     assert json.loads((folder / "summary.json").read_text()) == summary
 
 
-@pytest.mark.slow
 def test_the_installed_command_lists_the_offices(installed, tmp_path):
     listed = call(installed / "ipchain", "list", "offices", cwd=tmp_path).stdout
 
     assert all(code in listed for code in ("EM", "RU", "AU"))
 
 
-@pytest.mark.slow
 def test_the_installed_command_explains_a_word_of_the_glossary(installed, tmp_path):
     assert "(glossary: ledger)" in call(installed / "ipchain", "explain", "ledger", cwd=tmp_path).stdout
 
 
-@pytest.mark.slow
 def test_the_installed_command_says_its_version(installed, tmp_path):
     import ipchain
 
@@ -126,12 +124,10 @@ def test_version_in_package_and_project_file_are_one():
     assert tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"] == ipchain.__version__
 
 
-@pytest.mark.slow
 def test_the_command_is_also_a_module(installed, tmp_path):
     assert call(installed / "python", "-m", "ipchain", "--version", cwd=tmp_path).returncode == 0
 
 
-@pytest.mark.slow
 def test_an_installation_knows_the_commit_it_was_built_from(installed, tmp_path):
     git = require("git")
     commit = call(git, "rev-parse", "HEAD", cwd=ROOT).stdout.strip() if (ROOT / ".git").exists() else ""

@@ -2,9 +2,7 @@
 
 import re
 
-import nbformat
 import pytest
-from nbclient import NotebookClient
 from own_code import EXAMPLE, ROOT, command, example_in
 
 from ipchain.names import DAY
@@ -73,6 +71,9 @@ assert live.verdict != "does-not-hold"
 
 @pytest.mark.filterwarnings("ignore:.*:DeprecationWarning", "ignore:.*:RuntimeWarning:zmq")
 def test_classes_of_a_notebook_run_in_workers_over_mqtt_and_again_from_their_folder(tmp_path, monkeypatch):
+    import nbformat
+    from nbclient import NotebookClient
+
     monkeypatch.setenv("IPYTHONDIR", str(tmp_path))  # HOME may not be writable
     pasted = [
         cell for name in ("my_protocol.py", "my_study.py") for cell in (EXAMPLE / name).read_text().split("\n\n\n")

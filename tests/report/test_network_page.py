@@ -1,12 +1,15 @@
 """The page of a running network, in a browser."""
 
-from axe_playwright_python.sync_playwright import Axe
+import pytest
 from gateway_harness import gateway_of, mark_named
 from node_network import open_network
 from page_reader import opened_browser
 
 
+@pytest.mark.slow
 def test_the_page_updates_itself_searches_and_says_when_it_is_out_of_date(tmp_path):
+    from axe_playwright_python.sync_playwright import Axe
+
     name = "<b>mark</b>"
     with open_network(tmp_path, ("EM",)) as network, opened_browser() as browser:
         network.start("EM")

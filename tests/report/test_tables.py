@@ -59,6 +59,7 @@ def test_a_negative_number_is_a_number():
     assert encode_table(table, "csv") == b"count\r\n-7\r\n"
 
 
+@pytest.mark.slow
 def test_parquet_carries_the_values_their_kinds_and_what_a_row_stands_for():
     parquet = pytest.importorskip("pyarrow.parquet")
     table = parquet.read_table(io.BytesIO(encode_table(TABLE, "parquet")))
@@ -68,7 +69,7 @@ def test_parquet_carries_the_values_their_kinds_and_what_a_row_stands_for():
     assert table.schema.field("share").metadata[b"meaning"] == b"of 1"
 
 
-@pytest.mark.parametrize("form", ["csv", "jsonl", "parquet"])
+@pytest.mark.parametrize("form", ["csv", "jsonl", pytest.param("parquet", marks=pytest.mark.slow)])
 def test_equal_tables_are_equal_bytes(form):
     if form == "parquet":
         pytest.importorskip("pyarrow")
