@@ -66,16 +66,19 @@ IN_ANOTHER_STORY = {
 }
 """What this story gives no occasion for (`test_rare_lies`)."""
 
-CASES = [
-    (model, how)
-    for model in BEAR_LIARS
-    for how in BYZANTINE_BEHAVIOURS
-    if is_possible_under(how, model) and (model, how) not in IN_ANOTHER_STORY
-]
+
+def list_cases():
+    """CI runs each behaviour under one protocol, and the protocols take turns."""
+    for index, how in enumerate(BYZANTINE_BEHAVIOURS):
+        models = [model for model in BEAR_LIARS if is_possible_under(how, model)]
+        models = [model for model in models if (model, how) not in IN_ANOTHER_STORY]
+        for model in models:
+            is_in_ci = model == models[index % len(models)]
+            yield pytest.param(model, how, marks=() if is_in_ci else pytest.mark.broad)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("model", "how"), CASES)
+@pytest.mark.parametrize(("model", "how"), [*list_cases()])
 def test_a_liar_does_what_is_said_of_it_and_breaks_nothing(model, how):
     result = play(story(model, how), keep_messages=False)
     told = lies(result, how)

@@ -55,7 +55,7 @@ def test_five_offices_on_thin_lines_get_raft_and_true_changes():
     assert list(against_changes(file, advice.register.changes, advice.decisions.changes)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_23_offices_get_raft_also_with_a_lower_budget(monkeypatch):
     """It once chose PBFT, promised Raft for 35 GB of traffic, and then chose PBFT again."""
     monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub", "raft", "pbft"))  # the others take long, and lose
@@ -69,7 +69,7 @@ def test_23_offices_get_raft_also_with_a_lower_budget(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [1, 2])
+@pytest.mark.parametrize("seed", [pytest.param(1, marks=pytest.mark.broad), 2])
 def test_the_changes_of_drawn_needs_come_true(seed):
     """Bounds near the results make seeds and timers decide. All files share their runs."""
     rng = random.Random(seed)

@@ -242,6 +242,7 @@ def under_load(request):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("name", [name for name, one in METRICS.items() if not one.is_unavailable])
 def test_a_replay_measures_a_figure_as_the_run_does(under_load, name):
     question = Question("metric", name=name)
@@ -291,6 +292,7 @@ def test_a_run_is_replayed_once_for_all_that_is_written_of_it(played, tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", ["double-sale", "asia-cut-off", "exit-with-erasure", "stolen-signers"])
 def test_a_stored_run_gives_the_same_causes(name, tmp_path):
     saved = read_run(ipchain.run(name, seed=5).save(tmp_path))

@@ -123,7 +123,9 @@ def filing(name="later", at_office="CN", owner="ann", words="NOVA", kind="trade-
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize(
+    "seed", [pytest.param(seed, marks=pytest.mark.broad if 4 < seed < 32 else ()) for seed in SEEDS]
+)
 def test_the_model_contradicts_no_claim_on_a_drawn_story(seed):
     seen = Counter()
     assert list(falsehoods_of(seed, seen)) == []

@@ -76,7 +76,7 @@ def test_the_outputs_of_a_drawn_story_agree():
     assert find_contradictions(played(draw_dealing_story(17)), Counter()) == []
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_the_outputs_of_drawn_stories_agree_and_all_are_compared():
     comparisons = Counter()
     for seed in range(1, 61):

@@ -55,6 +55,7 @@ HEALTHY = {
 }
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("case", [*OVERLOADED, *HEALTHY])
 def test_only_a_queue_that_the_load_makes_grow_is_an_overload(model, case):

@@ -32,6 +32,7 @@ def test_a_day_is_a_date_or_its_text():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", ["double-sale", "cross-office-transfer", "who-may-join", "two-registers"])
 def test_every_listed_call_asks_its_question(name):
     r = played(name)

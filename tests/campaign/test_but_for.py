@@ -34,6 +34,7 @@ def wrong(name):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("name", random.Random(44).sample(QUICK, 6))
 def test_every_line_is_true_of_its_own_file(name):
     lines = judged(FILES[name])

@@ -33,6 +33,7 @@ def choose_other_model(name):
 
 
 @pytest.mark.sampled(32)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("name", STORIES)
 def test_what_a_scenario_expects_holds_under_other_models_too(name):
     model = choose_other_model(name)
@@ -41,6 +42,7 @@ def test_what_a_scenario_expects_holds_under_other_models_too(name):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(("name", "model"), LESS)
 def test_where_a_model_promises_less_just_that_is_missing(name, model):
     assert broken(name, model) == LESS[name, model]

@@ -19,6 +19,7 @@ def test_there_are_as_many_as_published():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("model", SETTINGS)
 def test_every_fourth_thousandth_parts_no_ledger(model):
     assert slice_of(model, 4_001) == (-(-SCHEDULES // 4_001), [])

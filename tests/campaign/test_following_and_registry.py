@@ -42,6 +42,7 @@ def test_drawn_holders_are_resolved_corrected_merged_and_split_again():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("seed", [1, 2, 3, 4, 5])
 def test_a_drawn_schedule_holds(seed):
     """In seed 4 the thief hands in while all offices are stopped."""

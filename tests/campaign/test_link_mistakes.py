@@ -20,7 +20,7 @@ FOUND_AT = {
     "old-members-believed": 0,
     "one-signature-too-few": 0,
     "signatures-unchecked": 8,
-    "non-members-count": 43,
+    "non-members-count": 69,
     "an-expelled-notary-signs": 93,
     "more-signatures-not-asked": 24,
     "one-notary-is-enough": 0,
@@ -40,7 +40,7 @@ FOUND_AT = {
     "an-old-answer-takes-it-away": 14,
     "a-stale-packet-wins": 15,
     "news-is-not-passed-on": 10,
-    "news-is-taken-before-its-predecessor": 48,
+    "news-is-taken-before-its-predecessor": 54,
     "only-the-last-piece-counts": 5,
     "a-division-has-no-links": 106,
     "licences-are-not-published": 15,
@@ -75,7 +75,7 @@ def test_the_fourth_draw_also_finds_the_rarest_of_them():
     assert first_catch("any-secret-opens", range(57, 1000), draw=4) is not None
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_a_mistake_in_publishing_is_shrunk_to_a_filing_a_crossing_and_a_licence():
     mistake = "licences-are-not-published"
     with planted(mistake):

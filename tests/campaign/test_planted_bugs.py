@@ -47,6 +47,7 @@ def test_a_count_of_offices_that_only_read_is_caught(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("model", [name for name, model in MODELS.items() if model.next_epoch is not None])
 def test_members_come_and_go_in_a_fifth_of_the_schedules_or_more(model):
     schedules = [draw_schedule(model, seed) for seed in range(200)]
@@ -61,7 +62,7 @@ def test_members_come_and_go_in_a_fifth_of_the_schedules_or_more(model):
     assert play(changing[0]).broken == ()
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_a_commit_counted_from_an_old_term_is_caught(monkeypatch):
     """Three times in a row, each within 20 on average: how long one search takes is luck."""
     BY_ID["m06"].plant(monkeypatch)
@@ -137,6 +138,7 @@ def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("seed", range(10))
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "hub", "authority"])
 def test_the_unchanged_code_raises_no_alarm(model, seed):
@@ -154,6 +156,7 @@ def test_a_count_of_votes_that_is_off_by_one_is_caught(monkeypatch, model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_about_every_second_schedule_has_motions_and_ballots_under_any_model_of_decision(model):
     schedules = [draw_schedule(model, seed) for seed in range(120)]

@@ -8,6 +8,7 @@ from ipchain.consensus.catalogue import MODELS
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("model", MODELS)
 def test_ill_disks_within_the_bound_break_no_promise(model, seed):

@@ -50,6 +50,7 @@ def test_a_filing_waits_for_an_office_that_starts_slowly(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("seed", range(0, 36, 7))
 def test_every_model_and_every_order_of_incidents_loses_nothing(seed):
     assert simulate(seed).counts["repeated"]

@@ -8,7 +8,9 @@ from ipchain.workbench.hints import HintBuilder
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["asia-cut-off", "royalty-in-grace", "two-exclusive-licences"])
+@pytest.mark.parametrize(
+    "name", ["asia-cut-off", "royalty-in-grace", pytest.param("two-exclusive-licences", marks=pytest.mark.broad)]
+)
 def test_each_hint_is_the_answer_of_the_thrown_text(name):
     hints = list(judged(name))
 

@@ -11,7 +11,6 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.random_streams import RandomStream
 from ipchain.search.fuzz.tuning import count_tolerated_outages, draw_protocol_settings, draw_timing
 
-SEEDS = range(120)
 TIMEOUTS = 60
 """The limit in leader timeouts. Most schedules need two after healing; the slowest of thousands needed eleven."""
 
@@ -83,6 +82,7 @@ def is_decided_by_those_who_are_left(model, seed):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seeds", [range(20), pytest.param(range(20, 120), marks=pytest.mark.broad)], ids=str)
 @pytest.mark.parametrize("model", MODELS)
-def test_no_protocol_waits_for_a_message_that_is_said_only_once(model):
-    assert [seed for seed in SEEDS if not is_decided_by_those_who_are_left(model, seed)] == []
+def test_no_protocol_waits_for_a_message_that_is_said_only_once(model, seeds):
+    assert [seed for seed in seeds if not is_decided_by_those_who_are_left(model, seed)] == []

@@ -38,6 +38,7 @@ def played(file, **more):
 
 
 @pytest.mark.sampled(16)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("name", FILES)
 def test_a_case_ends_as_on_one_ledger(name):
     file = yaml.load(FILES[name], yaml.BaseLoader)

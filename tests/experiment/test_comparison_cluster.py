@@ -39,7 +39,7 @@ def test_on_two_workers_of_a_cluster_the_rows_are_the_same(cluster):
     assert replace(there, new_run_count=0) == replace(here, new_run_count=0)
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
 @pytest.mark.filterwarnings("ignore::ResourceWarning")
 @pytest.mark.filterwarnings("ignore::UserWarning")

@@ -42,7 +42,7 @@ def test_the_whole_has_thirty_seeds_in_four_cells():
     assert len(comparing.cells) * len(comparing.seeds) == 120
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_two_stories_end_as_theory_says():
     """One of its thirty seeds; the whole is `ipchain run two-stories`."""
     told = compare(load("two-stories"), seeds=[1], where=WorkerPool(jobs=1))

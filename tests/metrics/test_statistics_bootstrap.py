@@ -7,7 +7,6 @@ from fractions import Fraction
 from functools import cache
 from math import comb
 
-import numpy as np
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -325,6 +324,8 @@ FEWER_RESAMPLES = 1_000
 
 def resampled_at_once(values, stream, resamples):
     """What `score_resamples` gives for the mean, by numpy: a tenth of the work. Held against it in every shape."""
+    import numpy as np
+
     size = len(values)
     words = np.array(stream.take16(resamples * size + 4_096), dtype=np.int64)
     fair = words[words < 65_536 - 65_536 % size][: resamples * size]
@@ -358,7 +359,7 @@ def coverage(shape, runs):
     return {widened: count / TRIALS for widened, count in covered.items()}
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 @pytest.mark.parametrize("shape", ["normal", "uniform"])
 def test_thirty_runs_cover_the_truth_in_95_of_a_hundred_experiments(shape):
     found = coverage(shape, 30)
@@ -373,7 +374,7 @@ def test_the_fewest_runs_that_get_an_interval_have_the_documented_coverage(shape
     assert min_coverage <= coverage(shape, 6)[True] <= 0.965
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_thirty_skewed_runs_cover_less_until_widened_and_the_documents_say_so():
     """Not a claim to be proud of, but one to be held to: docs/project/decisions.md has the figure."""
     found = coverage("exponential", 30)

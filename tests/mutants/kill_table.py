@@ -11,7 +11,8 @@ same code and options is kept, so an interrupted run goes on where it ended. A m
 for again without each class of faults in `--without`. A whole run ends with a summary. `--show` prints the stored table
 and runs nothing. `--go-on` leaves out mutants that were found before, and gives the others new schedules. `--reported`
 takes the mistakes of `reported_mutants` instead; their first search is in `reported.json`, which is never overwritten.
-`--reported 2` takes those of `reported_mutants_2`, with `reported_2.json`.
+`--reported 2` takes those of `reported_mutants_2`, with `reported_2.json`. `--known-seeds` begins each search at the
+seed that found the mutant in the stored table, as CI does; its counts say nothing about the speed of the search.
 
 A line gives the median and the 90th percentile of the schedules that the searches for a mutant took, the processor time
 of one search, and the checks that failed, the most frequent first. Checks in brackets are not those that the mutant
@@ -95,6 +96,12 @@ def _known(record: Mapping[str, Any], one: tuple[str, str]) -> Mapping[str, Any]
     return record.get(" ".join(one)) or {"finds": [], "survived": 0}
 
 
+def read_known_seeds(file: Path) -> dict[str, int]:
+    """Read the first seed that found each mutant, by the record's key."""
+    record = json.loads(file.read_text(encoding="utf-8"))
+    return {key: entry["finds"][0]["seed"] for key, entry in record.items() if entry["finds"]}
+
+
 def _is_done(entry: Mapping[str, Any], seeds: int) -> bool:
     """Found before, or as many schedules were played as are wanted now."""
     return bool(entry["finds"]) or entry["survived"] >= seeds
@@ -176,6 +183,7 @@ def main() -> int:
     parser.add_argument("--seconds", type=float, default=600, help="of a processor, for each mutant, at most")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--go-on", action="store_true", help="begin where the record ends")
+    parser.add_argument("--known-seeds", action="store_true", help="begin at the seeds in the stored table")
     parser.add_argument("--without", default="", help=f"classes of faults to leave out, of: {', '.join(CLASSES)}")
     parser.add_argument("--no-ablation", action="store_true", help="do not search again without classes of faults")
     parser.add_argument("--record", type=Path)
@@ -187,6 +195,9 @@ def main() -> int:
     mutants, stored = LISTS[chosen.reported]
     if chosen.reported and stored.exists() and not (chosen.record or chosen.show):
         parser.error("--reported needs --record FILE, so that the first search stays on record")
+    if chosen.known_seeds and not chosen.record:
+        parser.error("--known-seeds needs --record FILE, so that the table keeps its whole searches")
+    known_seeds = read_known_seeds(stored) if chosen.known_seeds else {}
     chosen.record = chosen.record or stored
     only, without = (set(filter(None, text.split(","))) for text in (chosen.only, chosen.without or ABLATED))
     wrong = without - CLASSES.keys() | only - BY_ID.keys() - {model for one in ALL for model in one.models}
@@ -199,14 +210,15 @@ def main() -> int:
         print("{} tested, {} found; median {} schedules, 90th percentile {}".format(*totals(record)))
         return 0
     classes = [] if chosen.reported or chosen.no_ablation else sorted(without)
-    code = fingerprint((chosen.seeds, chosen.finds, chosen.seconds, classes))
+    code = fingerprint((chosen.seeds, chosen.finds, chosen.seconds, classes, chosen.known_seeds))
     tasks: list[Task] = []
     for one in asked:
         known = _known(record, one)
         most = min(chosen.seeds, CONTROL_SEEDS) if one[0] in HARMLESS else chosen.seeds
         if not (_is_done(known, most) if chosen.go_on else known.get("code") == code):
             how = {"most": most, "finds": chosen.finds, "seconds": chosen.seconds, "classes": classes}
-            tasks.append((*one, how | {"survived": known["survived"] if chosen.go_on else 0}))
+            first_seed = known["survived"] if chosen.go_on else known_seeds.get(" ".join(one), 0)
+            tasks.append((*one, how | {"survived": first_seed}))
     for entry in all_judged(tasks, chosen.jobs):
         record[f"{entry['mutant']} {entry['model']}"] = {**entry, "code": code}
         _save(record, chosen.record)

@@ -54,6 +54,7 @@ def test_the_fourth_draw_also_has_false_timeout_certificates():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("model", SITUATIONS)
 def test_histories_reach_their_situations_without_an_alarm(model):
     missing = set(SITUATIONS[model])

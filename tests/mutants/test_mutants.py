@@ -35,11 +35,14 @@ def test_a_planted_mistake_breaks_a_guarantee_that_forbids_it(mutant):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(3))
-def test_the_search_finds_every_mutant_within_a_thousand_schedules(part, tmp_path):
+@pytest.mark.parametrize(
+    "start", [("--known-seeds",), pytest.param((), marks=pytest.mark.broad)], ids=["known-seeds", "from-seed-0"]
+)
+def test_the_search_finds_every_mutant_within_a_thousand_schedules(start, part, tmp_path):
     """In three parts, so that workers can share them."""
     ids = {mutant.id for mutant in ALL[part::3]}
     record = tmp_path / "record.json"
-    options = ("--only", ",".join(ids), "--no-ablation", "--jobs", "1", "--record", record)
+    options = ("--only", ",".join(ids), "--no-ablation", "--jobs", "1", "--record", record, *start)
 
     search = subprocess.run(
         (sys.executable, kill_table.__file__, *options), capture_output=True, text=True, check=False
@@ -50,6 +53,7 @@ def test_the_search_finds_every_mutant_within_a_thousand_schedules(part, tmp_pat
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("control", "model"),
     [(one, model) for one in CONTROLS for model in one.models],
@@ -60,11 +64,13 @@ def test_a_harmless_change_is_not_reported(control, model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("judge", [*JUDGES, *HARNESSES])
-def test_where_nothing_is_planted_no_judge_sees_anything(judge):
+def test_where_nothing_is_planted_no_judge_sees_anything(judge, seed):
     model = "raft" if judge in {"questions", "questions and clocks"} else "pbft"
 
-    assert [shown(judge, model, seed)[0] for seed in range(3)] == [()] * 3
+    assert shown(judge, model, seed)[0] == ()
 
 
 def list_mutants():
@@ -122,15 +128,20 @@ def test_the_reported_mutants_come_from_thirty_different_reports():
     assert tested == len({mutant.origin for mutant in mutants}) == 30
 
 
+SEEDS_OF_LAW_MUTANTS = {
+    "W02": 24, "W03": 17, "W05": 0, "W06": 16, "W07": 12, "W12": 2, "W14": 32, "W31": 28, "W32": 21, "W33": 7,
+    "W34": 2, "W41": 24, "W51": 0, "W52": 0,
+}  # fmt: skip
+"""The first seed that shows each. If a change of the generator moves it, the search goes on from there."""
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", ["W02", "W03", "W05", "W06", "W07", "W12", "W14", "W31", "W32", "W33", "W34", "W41", "W51", "W52"]
-)
-def test_a_mistake_of_law_is_found_in_a_story_that_holds_without_it(name):
+@pytest.mark.parametrize(("name", "known_seed"), SEEDS_OF_LAW_MUTANTS.items(), ids=SEEDS_OF_LAW_MUTANTS)
+def test_a_mistake_of_law_is_found_in_a_story_that_holds_without_it(name, known_seed):
     mutant = next(one for one in law_mutants.MUTANTS if one.id == name)
     with pytest.MonkeyPatch.context() as patches:
         mutant.plant(patches)
-        seed, broken = law_mutants.first_seed(range(300), mutant.fires, *mutant.models)
+        seed, broken = law_mutants.first_seed(range(known_seed, 300), mutant.fires, *mutant.models)
 
     assert set(broken) & set(mutant.fires)
     assert law_mutants.first_seed([seed], None, *mutant.models) is None

@@ -1,6 +1,6 @@
 """The scenarios of each release give, under its law, the outcomes in `outcomes.txt`.
 
-The tiers run samples of the older releases. `--rewrite` runs every scenario, and `git diff` then shows what changed.
+CI runs samples of the older releases. With `--rewrite`, `git diff` shows what changed.
 """
 
 from difflib import unified_diff
@@ -12,9 +12,9 @@ from releases import LAWS, NEWEST
 NOT_RUN = ("drawn/", "scenarios/large/")
 """Generated schedules belong to the stored ledgers, and a large scenario takes minutes."""
 
-QUICK_EVERY = 40
-QUICK = [(release, QUICK_EVERY) for release in LAWS]
+QUICK = [(release, 40) for release in LAWS]
 SLOW = [pytest.param(release, 1 if release == NEWEST else 5, marks=pytest.mark.slow) for release in LAWS]
+BROAD = [pytest.param(release, 1, marks=pytest.mark.broad) for release in LAWS if release != NEWEST]
 """Each release with the step between the scenarios that are run."""
 
 
@@ -33,11 +33,9 @@ def find_differences(release, scenarios, *, rewrite=False):
     return "\n".join(lines)
 
 
-@pytest.mark.parametrize(("release", "every"), [*QUICK, *SLOW])
+@pytest.mark.parametrize(("release", "every"), [*QUICK, *SLOW, *BROAD])
 def test_released_scenarios_keep_their_outcomes(scenarios_of, pytestconfig, release, every):
     rewrite = pytestconfig.getoption("--rewrite")
-    if rewrite and every != QUICK_EVERY:
-        every = 1
     scenarios = scenarios_of(release)
     names = [name for name in scenarios if not name.startswith(NOT_RUN)]
     selected = {name: scenarios[name] for name in names[::-every]}

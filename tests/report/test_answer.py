@@ -178,6 +178,7 @@ def test_steps_that_share_a_moment_with_a_jump_get_the_date_of_their_side_of_it(
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("model", MODELS)
 def test_drawn_schedules_get_true_answers(model):
     for seed in range(1, 5):

@@ -57,7 +57,7 @@ def test_the_runs_give_every_value_of_the_shipped_findings():
     assert contradicted(*FINDINGS.values()) == {}
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_the_shipped_claims_survive_a_variation():
     """A slice of `ipchain findings --vary 13`, without the two findings whose runs take longest."""
     findings = [finding for name, finding in FINDINGS.items() if name not in {"quotas", "lying-office"}]

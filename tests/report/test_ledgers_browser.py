@@ -21,6 +21,7 @@ def browser():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("name", "language"),
     [("two-registers", "zh"), ("five-in-a-row", "en"), ("stolen-signers", "en"), ("one-identity", "zh")],

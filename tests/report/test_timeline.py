@@ -320,6 +320,7 @@ def test_the_oracle_finds_a_planted_bug(bug, monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("target", [*MODELS, LEDGERS_TARGET])
 def test_the_timeline_of_a_random_schedule_agrees_with_its_trace(target):
     for seed in range(2):

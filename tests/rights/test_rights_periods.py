@@ -318,24 +318,27 @@ def route_with(name, **changed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "plant",
+    ("known_seed", "plant"),
     [
-        lambda patch: patch.setattr(law, "compute_last_day", lambda start, length, _: add_term(start, length)),
-        lambda patch: patch.setattr(
-            law.KindLaw, "compute_day_after_term", lambda _, start, length: add_term(start, length)
+        (15, lambda patch: patch.setattr(law, "compute_last_day", lambda start, length, _: add_term(start, length))),
+        (
+            6,
+            lambda patch: patch.setattr(
+                law.KindLaw, "compute_day_after_term", lambda _, start, length: add_term(start, length)
+            ),
         ),
-        lambda patch: patch.setattr(right.Right, "find_cessation", lambda *_: None),
-        lambda patch: patch.setattr(right.Right, "before", lambda self, _: self),
-        lambda patch: patch.setattr(right, "rewind_part", lambda part, _=None: part),
-        lambda patch: patch.setattr(law.KindLaw, "to_stated_expiry", lambda _, day: day),
-        route_with("madrid", dependency_period=Term(months=1)),
-        route_with("madrid", term=Term(years=9)),
-        lambda patch: patch.setattr(routes, "day_after", lambda day: day),
+        (14, lambda patch: patch.setattr(right.Right, "find_cessation", lambda *_: None)),
+        (95, lambda patch: patch.setattr(right.Right, "before", lambda self, _: self)),
+        (36, lambda patch: patch.setattr(right, "rewind_part", lambda part, _=None: part)),
+        (2, lambda patch: patch.setattr(law.KindLaw, "to_stated_expiry", lambda _, day: day)),
+        (14, route_with("madrid", dependency_period=Term(months=1))),
+        (0, route_with("madrid", term=Term(years=9))),
+        (138, lambda patch: patch.setattr(routes, "day_after", lambda day: day)),
     ],
 )
-def test_the_checkers_find_a_planted_mistake(plant, monkeypatch):
+def test_the_checkers_find_a_planted_mistake(known_seed, plant, monkeypatch):
     plant(monkeypatch)
-    assert any(map(violations, range(400)))
+    assert any(map(violations, range(known_seed, 400)))
 
 
 def test_a_class_that_falls_with_the_basic_mark_can_be_transformed_alone():

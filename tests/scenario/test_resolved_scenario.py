@@ -42,6 +42,7 @@ def again(scenario):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 @pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios()])
 def test_a_shipped_scenario_written_out_is_the_same_scenario(name, model):

@@ -61,6 +61,7 @@ def findings(result):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("event", ["stolen", "lost", "revoked"])
 def test_the_office_votes_with_its_new_key_and_the_register_goes_on(model, event):

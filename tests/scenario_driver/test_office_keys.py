@@ -59,6 +59,7 @@ def events(result, kind, **wanted):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("event", ["stolen", "lost", "revoked"])
 def test_the_office_has_a_new_key_at_the_end_and_nothing_is_lost(model, event):

@@ -17,6 +17,7 @@ def lying(model, seed):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_some_lie_and_never_too_many(model):
     schedules = [lying(model, seed) for seed in range(100)]
@@ -27,6 +28,7 @@ def test_some_lie_and_never_too_many(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("model", BEAR_LIARS)
 @pytest.mark.parametrize("seed", range(6))
 def test_a_schedule_with_liars_breaks_nothing(model, seed):

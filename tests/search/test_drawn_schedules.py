@@ -24,6 +24,7 @@ def core_of(scenario):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize("model", MODELS)
 def test_the_storm_is_over_before_the_core_has_to_go_on(model):
     for scenario in hundred(model):
@@ -41,6 +42,7 @@ def test_the_storm_is_over_before_the_core_has_to_go_on(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("model", [name for name in MODELS if name != "hub"])
 def test_the_core_is_a_quorum_and_not_always_more(model):
     sizes = [(len(one.offices), len(core_of(one))) for one in hundred(model)]
@@ -59,13 +61,15 @@ def test_every_kind_of_fault_is_drawn_and_no_schedule_has_only_one_mix():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
+@pytest.mark.parametrize("seed", range(5))
 @pytest.mark.parametrize("model", MODELS)
-def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
-    for seed in range(5):
-        schedule = draw_schedule(model, seed)
-        file = tmp_path / f"{schedule.name}.ipchain.yaml"
-        file.write_text(dump_resolved_yaml(schedule), encoding="utf-8")
-        assert play(load(file)).digest == play(schedule).digest
+def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, seed, tmp_path):
+    schedule = draw_schedule(model, seed)
+    file = tmp_path / f"{schedule.name}.ipchain.yaml"
+    file.write_text(dump_resolved_yaml(schedule), encoding="utf-8")
+
+    assert play(load(file)).digest == play(schedule).digest
 
 
 @pytest.mark.slow

@@ -70,6 +70,7 @@ def test_the_lines_are_pairs_whose_chinese_takes_only_values_of_its_english():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios() if "compare" not in SHIPPED[name]])
 def test_the_chinese_page_of_a_shipped_scenario_has_no_english_sentence(name):
     page = ipchain.run(name).report("zh").html

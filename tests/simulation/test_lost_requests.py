@@ -47,6 +47,7 @@ def broken(text):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("model", MODELS)
 def test_new_requests_do_not_put_off_those_that_were_lost(model):
     assert broken(BUSY.replace("MODEL", model)) == []

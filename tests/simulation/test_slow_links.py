@@ -89,6 +89,7 @@ def test_without_flow_control_three_filings_prevent_an_election(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("limit", ["bandwidth", "uplink"])
 @pytest.mark.parametrize("model", MODELS)
 def test_a_burst_takes_at_most_twice_as_long_as_the_busiest_link_needs(model, limit):
@@ -111,6 +112,7 @@ def test_blocks_that_take_longer_than_the_timeout_replace_no_leader(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     "fault",
     [

@@ -61,6 +61,7 @@ def test_each_kind_of_question_has_a_story_and_a_sentence_with_its_blanks():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("office", ["DE", "CN", "GB", "GE"])
 @pytest.mark.parametrize("key", STARTERS)
 def test_a_story_answers_its_question_and_says_where_the_law_is_unknown(key, office):

@@ -4,7 +4,7 @@ import re
 
 import pytest
 from checks import accessibility_findings, is_wider_than_the_screen
-from users import PHONE, SITE, Keyboard, resize
+from users import BUILT_QUESTIONS, PHONE, SITE, Keyboard, resize
 
 import ipchain
 from ipchain.report.findings.shown import localize_findings
@@ -42,8 +42,15 @@ def test_every_finding_has_its_figure_and_opens_its_story_and_the_limits_stand_b
     assert page.locator(".finding svg").count() == len(findings) - 1
     assert page.locator(".first-finding tbody tr").count() == len(content.first_finding.table.rows)
     assert user.read(".limits p").splitlines() == list(localize_findings("en").not_shown)
-    assert {name for one in findings for name in one.scenarios} <= set(user.run(LISTED))
     assert accessibility_findings(page) == []
+
+
+@pytest.mark.broad
+def test_the_scenarios_of_every_finding_are_listed(user):
+    content = localize_findings("en")
+    findings = [content.first_finding, *(finding for stream in content.streams for finding in stream.findings)]
+
+    assert {name for finding in findings for name in finding.scenarios} <= set(user.run(LISTED))
 
 
 def test_the_briefing_follows_the_language(page, user):
@@ -58,13 +65,11 @@ def test_the_briefing_follows_the_language(page, user):
 
 
 def test_a_story_is_found_by_typing_germany(page, user):
-    with_dpma = {
-        name.rpartition("/")[2]
-        for name, _ in list_shipped_scenarios()
-        if "DE" in [office.code for office in ipchain.load(name).value.offices]
-    }
+    built = set(user.run(BUILT_QUESTIONS))
+    scenarios = built & {name.rpartition("/")[2] for name, _ in list_shipped_scenarios()}
+    with_dpma = {name for name in scenarios if "DE" in [office.code for office in ipchain.load(name).value.offices]}
 
-    assert with_dpma <= found(user, "Germany") < set(user.run("() => SITE.questions.map((one) => one.name)"))
+    assert with_dpma <= found(user, "Germany") < built
     assert accessibility_findings(page) == []
     user.press("Does the Swiss office, asked by customs, accept a certificate for goods whose mark has been cancelled?")
     assert "DPMA" in user.see(".question")
@@ -93,7 +98,7 @@ def test_the_search_knows_titles_descriptions_tags_and_countries_in_both_languag
     names = found(user, sought)
 
     assert one in names
-    assert not_this not in names
+    assert not_this in set(user.run(BUILT_QUESTIONS)) - names
 
 
 def test_the_words_that_the_search_suggests_are_found(user):

@@ -15,7 +15,7 @@ from checks import (
     verdict_as_native,
 )
 from tasks import CABLE_CUT, NEW_STEP, add_step, link
-from users import ROOT, SITE, Mouse
+from users import BUILT_QUESTIONS, ROOT, SITE, Mouse
 
 import ipchain
 from ipchain.node.keys import build_consortium, make_keys
@@ -39,14 +39,21 @@ def report(page):
 # ---- gallery ------------------------------------------------------------------------------------
 
 
+@pytest.mark.broad
+def test_the_gallery_has_every_shipped_question(user):
+    names = [name.rpartition("/")[2] for name, _ in (*list_shipped_scenarios(), *list_shipped_needs())]
+
+    assert sorted(user.run(BUILT_QUESTIONS)) == sorted(names)
+
+
 @pytest.mark.parametrize("is_served", [True, False], ids=["served", "opened-as-a-file"])
-def test_every_shipped_question_can_be_read_without_webassembly(browser, address, is_served):
+def test_every_question_can_be_read_without_webassembly(browser, address, is_served):
     with browser.new_context() as context:
         context.add_init_script("delete globalThis.WebAssembly")
         user = Mouse(page := context.new_page())
         page.goto(address if is_served else (SITE / "index.html").as_uri())
         user.see(".front")
-        names = [name.rpartition("/")[2] for name, _ in (*list_shipped_scenarios(), *list_shipped_needs())]
+        names = user.run(BUILT_QUESTIONS)
         cards = user.run("() => [...document.querySelectorAll('.all a')].map((one) => one.hash)")
         assert sorted(cards) == sorted(f"#{name}" for name in names if name != "priority-race"), "it is not listed"
         assert all((SITE / "pages" / f"{name}.{code}.html").is_file() for name in names for code in ("en", "zh"))

@@ -13,6 +13,8 @@ from tools import require
 
 ROOT = Path(__file__).parents[2]
 SITE = ROOT / "dist" / "workbench"
+BUILT_QUESTIONS = "() => SITE.questions.map((question) => question.name)"
+"""CI builds only those in `questions.txt`. A test that needs the whole gallery is marked `broad`."""
 DESK, PHONE = {"width": 1366, "height": 860}, {"width": 390, "height": 844}
 PATIENCE_S = 240
 

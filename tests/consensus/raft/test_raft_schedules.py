@@ -11,6 +11,8 @@ from raft_mutants import IN_CHANGES, MUTANTS
 from raft_schedules import hunt, run_schedule
 
 HUNT_SEEDS = range(300)
+KNOWN_SEEDS = {"R38": 159}
+"""Where the search begins for a mutant that shows late."""
 
 
 @pytest.mark.sampled(2)
@@ -62,7 +64,8 @@ def test_a_planted_fault_is_caught(monkeypatch, mutant: Mutant, n: int):
 @pytest.mark.parametrize("mutant", IN_CHANGES, ids=lambda mutant: mutant.says)
 def test_a_planted_fault_in_a_change_of_members_is_caught(monkeypatch, mutant: Mutant):
     mutant.plant(monkeypatch)
-    assert any(hunt(HUNT_SEEDS, n, changes=True) for n in (3, 5))
+    seeds = HUNT_SEEDS[KNOWN_SEEDS.get(mutant.id, 0) :]
+    assert any(hunt(seeds, n, changes=True) for n in (3, 5))
 
 
 def test_too_small_a_quorum_forks_the_ledger_before_the_eyes_of_a_guard_that_sees_ledgers_only(monkeypatch):
