@@ -3,7 +3,7 @@
 The functions return blocks of text and print nothing. `terminal_answer` formats the questions and their answers.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -48,6 +48,7 @@ from ipchain.scenario.sections.questions import LEGAL_QUESTION_KINDS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import question_clause
+from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import describe_run_length, format_run_time, format_wall_time
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
@@ -134,7 +135,8 @@ def format_single_run(run: PrintableRun, *, verbose: int, head: Paragraph | None
 def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun | None = None) -> Iterator[Block]:
     """Format one run of a batch briefly: its failed checks, its answer, its verdict, and other checks to look at.
 
-    `before` is the previous run. If it had the same scenario, grounds, refusals and remarks, they are not repeated.
+    `before` is the previous run. If it had the same scenario, grounds and refusals, they are not repeated.
+    Remarks always are, because a run without them would seem to have none.
     """
     summary = run.summary
     title = f"{escape_controls(summary.made_from.scenario)} · seed {summary.made_from.seed}"
@@ -147,6 +149,7 @@ def format_run_in_batch(run: PrintableRun, *, verbose: int, before: PrintableRun
         yield build_labelled_line(f"{title}: ", "faint", _format_headline(summary.answer, run.language))
         if verbose or before is None or _build_details_key(before.summary) != _build_details_key(summary):
             yield from _format_answer_details(run, summary.answer, verbose=verbose)
+        yield from _format_notes(summary.answer.remarks, summary.answer, run.language, verbose=verbose)
 
     expectations = describe_expectations(summary, run.language)
     yield build_labelled_line(
@@ -259,7 +262,7 @@ def _format_headline(answer: Answer, language: Language) -> Paragraph:
 
 
 def _format_answer_details(run: PrintableRun, answer: Answer, *, verbose: int) -> Iterator[Block]:
-    """Format the lines below the headline: the legal ground, the failed steps (all if `verbose`) and the remarks."""
+    """Format the lines below the headline: the legal ground, the failed steps (all if `verbose`) and the omissions."""
     language = run.language
     if not answer.questions or any(question.because for question in answer.questions):
         yield format_labelled_text(question_clause("label-because").text(language), answer.law.in_language(language))
@@ -267,7 +270,13 @@ def _format_answer_details(run: PrintableRun, answer: Answer, *, verbose: int) -
         yield from format_steps(answer.steps, language)
     else:
         yield from _format_failed_steps(run.summary.timeline, language)
-    notes = answer.left_out + answer.remarks
+    yield from _format_notes(answer.left_out, answer, language, verbose=verbose)
+
+
+def _format_notes(
+    notes: Iterable[LocalizedText], answer: Answer, language: Language, *, verbose: int
+) -> Iterator[Block]:
+    """Format these notes of the answer, the minor ones only if `verbose`."""
     yield from format_remarks((note for note in notes if verbose or note not in answer.minor_notes), language)
 
 
@@ -277,7 +286,7 @@ def _build_details_key(summary: Summary) -> object:
     if answer is None:
         return None
     failed_steps = [(step.step, step.became) for step in answer.steps if step.tone in ("refused", "open")]
-    return summary.made_from.scenario, answer.left_out, answer.law, answer.remarks, failed_steps
+    return summary.made_from.scenario, answer.left_out, answer.law, failed_steps
 
 
 def _format_failed_steps(timeline: Timeline | None, language: Language) -> Iterator[Block]:

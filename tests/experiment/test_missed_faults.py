@@ -82,6 +82,15 @@ def test_an_idle_link_holds_with_a_note_exactly_if_no_message_used_it(seed):
 
 
 @pytest.mark.slow
+def test_the_terminal_shows_the_note_for_each_of_two_seeds_in_a_row(tmp_path, capsys):
+    file = INPUTS / "idle-link.ipchain.yaml"
+    assert main(["run", str(file), "--seeds", "1-3", "--jobs", "1", "--runs", str(tmp_path)]) == 0
+
+    *runs, _ = re.split(r"(?m)^HOLDS .* seed \d.*$", capsys.readouterr().out)
+    assert [has_note(output, "fault-met-no-message", "fault-1") for output in runs] == [True, True, False]
+
+
+@pytest.mark.slow
 def test_the_terminal_and_junit_show_the_note_and_pass(tmp_path, capsys):
     junit = tmp_path / "junit.xml"
     file = INPUTS / "loss-that-hits-nothing.ipchain.yaml"
