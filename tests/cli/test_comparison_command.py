@@ -127,7 +127,7 @@ def test_the_second_time_nothing_is_played(here):
 def test_what_was_made_from_something_else_lies_beside(here):
     run(here, "compared.ipchain.yaml", "-q")
     said = run(here, "compared.ipchain.yaml", "--seeds", "1-2")
-    assert "Saved in a new folder, because this comparison differs from compared in the seeds." in said.out
+    assert wording("terminal.beside-comparison", folder="compared", what="the seeds") in said.out
     assert (here / "runs/compared-2/summary.json").is_file()
     assert "new folder" not in run(here, "compared.ipchain.yaml", "--seeds", "1-2").out
 

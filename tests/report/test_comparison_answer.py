@@ -29,6 +29,7 @@ SPLIT = (
 )
 SPLIT_WITH_CAVEAT = f"{SPLIT} {wording('compared.few-seeds', runs=2)}"
 OF_CONSENSUS = wording("compared.instead-of", after="consensus = qqpbft", before="consensus = qqraft").capitalize()
+METRIC_NAME = wording("word-figure.messages_per_final")
 OF_NETWORK = wording("compared.instead-of", after="network = far", before="network = near").capitalize()
 MESSAGES = Compared("messages_per_final", "mean")
 
@@ -59,18 +60,18 @@ def noise(cell, seed):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("factor", "said"),
+    ("factor", "change"),
     [
-        (3, "rose by a factor of 3"),
-        (Fraction(1, 4), "fell by a factor of 4"),
-        (Fraction(11, 10), "rose by 10 %"),
-        (Fraction(999, 1000), "fell by 0.1 %"),
+        (3, wording("compared.times", figure=METRIC_NAME, ratio=3)),
+        (Fraction(1, 4), wording("compared.times-lower", figure=METRIC_NAME, ratio=4)),
+        (Fraction(11, 10), wording("compared.higher", figure=METRIC_NAME, share=10)),
+        (Fraction(999, 1000), wording("compared.lower", figure=METRIC_NAME, share=0.1)),
     ],
 )
-def test_a_planted_difference_is_found_with_its_size_on_its_axis(factor, said):
+def test_a_planted_difference_is_found_with_its_size_on_its_axis(factor, change):
     answer = planted(lambda cell, seed: (100 + seed) * (factor if "pbft" in cell else 1), seeds=20)
-    assert answer.text() == f"{OF_CONSENSUS}, the messages per entry {said}."
-    assert answer.differences[1].en == f"{OF_NETWORK}, the messages per entry did not change."
+    assert answer.text() == f"{OF_CONSENSUS}, {change}."
+    assert answer.differences[1].en == f"{OF_NETWORK}, {wording('compared.same', figures=METRIC_NAME)}."
     assert (answer.caveat, answer.tentative) == (None, ())
 
 
@@ -79,7 +80,7 @@ def test_a_planted_difference_is_found_with_its_size_on_its_axis(factor, said):
 def test_with_few_seeds_the_headline_itself_says_that_it_may_be_chance(seeds):
     answer = planted(lambda cell, seed: (100 + seed) * (3 if "pbft" in cell else 1), seeds)
     caveat = wording("compared.simulated-once") if seeds == 1 else wording("compared.few-seeds", runs=seeds)
-    assert answer.text() == f"{OF_CONSENSUS}, the messages per entry rose by a factor of 3. {caveat}"
+    assert answer.text() == f"{OF_CONSENSUS}, {wording('compared.times', figure=METRIC_NAME, ratio=3)}. {caveat}"
     assert [text for text in english((*answer.differences, *answer.unknown)) if "chance" in text] == [caveat]
     assert answer.tentative == answer.differences[:1]
 
@@ -162,7 +163,7 @@ def test_a_summary_that_was_stored_without_an_answer_gives_the_same_one():
 def test_without_guarantees_a_whole_register_is_not_claimed():
     summary = shown(LIED_TO).summary
     unchecked = msgspec.structs.replace(summary, checks=tuple(one for one in summary.checks if not one.built_in))
-    assert any("it was not checked" in said for said in english(build_comparison_answer(unchecked).unknown))
+    assert any(map(pattern("compared.unwatched").search, english(build_comparison_answer(unchecked).unknown)))
 
 
 @pytest.mark.slow
@@ -252,7 +253,7 @@ load: [{register: {kind: trade-mark}, rate: 0.5 / s}]
 def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "quorum.ipchain.yaml").write_text(LOSES_QUORUM)
-    said = "With faults = majority, the ledger stalled and left requests undecided in 2 of 2 runs;"
+    said = f"With faults = majority, {wording('compared.stood-still', runs=' in 2 of 2 runs')};"
 
     assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
     lines = capsys.readouterr().out.splitlines()

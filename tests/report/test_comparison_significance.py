@@ -148,12 +148,14 @@ def test_the_count_of_checks_in_every_cell_agrees_with_the_detailed_list():
     lines = [" ".join(line.split()) for line in print_results(summary, verbose=0)]
 
     # qqsome and qqmost need only some runs; qqraftonly and only-liars-accused apply to one cell each.
-    assert (
-        f"HOLDS {passed_in_both - 2} checks in every cell; 2 checks in every cell that tested them; "
-        "2 checks in the required number of runs"
-    ) in lines
+    counts = (
+        wording("terminal.checks-everywhere", checks=f"{passed_in_both - 2} checks"),
+        wording("terminal.checks-where-tested", checks="2 checks", count=2),
+        wording("terminal.checks-often-enough", checks="2 checks"),
+    )
+    assert f"HOLDS {'; '.join(counts)}" in lines
     untested = "certificates-verify, registers-agree-after-faults"
-    assert f"NOT TESTED 2 built-in invariants, which do not affect the verdict: {untested}" in lines
+    assert f"NOT TESTED {wording('terminal.checks-idle', count=2, checks=untested)}" in lines
 
 
 @pytest.mark.slow
