@@ -14,7 +14,7 @@ from tools import require
 ROOT = Path(__file__).parents[2]
 SITE = ROOT / "dist" / "workbench"
 BUILT_QUESTIONS = "() => SITE.questions.map((question) => question.name)"
-"""CI builds only those in `questions.txt`. A test that needs the whole gallery is marked `broad`."""
+"""CI builds only those in `questions.txt`. A test that needs the whole gallery is `broad`."""
 DESK, PHONE = {"width": 1366, "height": 860}, {"width": 390, "height": 844}
 PATIENCE_S = 240
 
