@@ -222,6 +222,7 @@ def test_no_attack_creates_an_element_runs_or_asks_for_anything(browser, tmp_pat
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_no_attack_in_any_field_creates_an_element_runs_or_asks_for_anything(browser, tmp_path, written, language):
     """Each attack in every field at once."""
