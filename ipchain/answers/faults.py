@@ -11,7 +11,7 @@ from ipchain.experiment.facts.missed_faults import find_unstarted_faults, list_m
 from ipchain.experiment.facts.records import Request
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
-from ipchain.metrics.requests import AVAILABILITY_LIMIT_US
+from ipchain.metrics.requests import LONG_WAIT_US
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.scenario.sections.faults import Busy, LinkFault, RelayFault
@@ -161,7 +161,7 @@ def _describe_longest_wait(run: RunFacts, office: str) -> Sentence | None:
     slowest = max(requests, key=run.measure_wait)
     if slowest.decided_us is None:
         return describe_waiting_requests(run, [request for request in requests if request.decided_us is None])
-    if slowest.is_step and run.measure_wait(slowest) >= AVAILABILITY_LIMIT_US:
+    if slowest.is_step and run.measure_wait(slowest) >= LONG_WAIT_US:
         return None
 
     facts = {"office": run.names.office(slowest.office), "waited": round_duration(run.measure_wait(slowest))}
@@ -181,7 +181,7 @@ def name_step_with_fault(run: RunFacts, step_id: str) -> Sentence:
 
 def describe_long_wait(run: RunFacts, request: Request) -> Sentence | None:
     """Say how long a step waited and how many later requests overtook it. None if it was in time or has no entry."""
-    if request.entry is None or run.measure_wait(request) < AVAILABILITY_LIMIT_US:
+    if request.entry is None or run.measure_wait(request) < LONG_WAIT_US:
         return None
     detail = _describe_wait_for_refounding(run, request) or _describe_overtaking(run, request, request.entry)
     return join_clauses((_describe_step_wait(run, request), detail))
@@ -238,7 +238,7 @@ def _describe_consequences(run: RunFacts) -> Iterator[Sentence]:
     decided_steps = [request for request in run.requests.values() if request.is_step and request.decided_us is not None]
     if decided_steps:
         slowest = max(decided_steps, key=run.measure_wait)
-        if run.measure_wait(slowest) >= AVAILABILITY_LIMIT_US:
+        if run.measure_wait(slowest) >= LONG_WAIT_US:
             yield _describe_step_wait(run, slowest)
 
     yield from _describe_longest_lag(run)
@@ -264,7 +264,7 @@ def _describe_longest_lag(run: RunFacts) -> Iterator[Sentence]:
         for height, committed_us in first_commit_times.items()
     )
     lag_us, since_us, office, has_caught_up, until_us = max(lags, default=(0, 0, OfficeId(""), True, 0))
-    if lag_us < AVAILABILITY_LIMIT_US:
+    if lag_us < LONG_WAIT_US:
         return
 
     halfway_us = (since_us + until_us) // 2

@@ -4,22 +4,19 @@ from fractions import Fraction
 
 from msgspec.structs import replace
 
+from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.judge import build_limit_checker, show_events
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.metrics.interop_metrics import InteropSource
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.metric import Folds
+from ipchain.metrics.metric import Folds, MetricReading, choose_worst_reading, read_statistic, to_metric_reading
 from ipchain.metrics.usage import attach_meters
 from ipchain.names import OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS
 from ipchain.scenario.sections.questions import Question
-from ipchain.sentences.amounts import Amount
-
-MetricReading = tuple[Fraction | None, int]
-"""A value and its number of samples. The value is None if the run has too few, or did not keep the data."""
 
 
 def build_metric_check(question: Question) -> Expectation:
@@ -47,25 +44,25 @@ def read_metric(run: RunFacts, limit: Expectation) -> MetricReading:
     measurement = next((candidate for candidate in run.result.measurements if candidate.name == check.metric), None)
     is_unfiltered = check.of is None and check.at_office is None and not check.except_hit_by
     if measurement and check.stat in measurement.stats and is_unfiltered and build_window(limit).is_always:
-        return measurement.stats[check.stat], measurement.samples
+        return read_statistic(measurement, check.stat)
     return _compute_from_trace(run, limit)
 
 
 def _read_worst_ledger(run: RunFacts, limit: Expectation, check: Limit) -> MetricReading:
-    readings: list[tuple[Fraction, int]] = []
+    readings = []
     for ledger, ledger_run in run.ledgers.items():
         if limit.ledger in {"", ledger} and check.at_office in {None, *ledger_run.profiles}:
-            value, samples = read_metric(ledger_run, limit)
-            if value is not None:
-                readings.append((value, samples))
+            reading = read_metric(ledger_run, limit)
+            if reading.value is not None:
+                readings.append(reading)
 
     if not readings:
-        return None, 0
-    return min(readings) if ALL_METRICS[check.metric].more_is_better else max(readings)
+        return MetricReading(None, 0)
+    return choose_worst_reading(ALL_METRICS[check.metric], readings)
 
 
 def _compute_from_trace(run: RunFacts, limit: Expectation) -> MetricReading:
-    """Feed the trace to a checker of the limit, and take the value that it observed."""
+    """Feed the trace to a checker of the limit, and take its reading."""
     folds = Folds(run.scenario)
     folds.get_or_create(InteropSource).measures = measure_interoperability(run.result)
     if run.ledgers:
@@ -76,8 +73,6 @@ def _compute_from_trace(run: RunFacts, limit: Expectation) -> MetricReading:
         checker = build_limit_checker(limit, run.scenario, folds)
     show_events([checker], run.trace.compact, attach_meters(folds, run.trace))
 
-    verdict = checker.evaluate(run.end_us)
-    facts = getattr(verdict.observed, "arguments", {})
-    if isinstance(facts.get("value"), Amount):
-        return facts["value"].value, verdict.checks
-    return None, facts.get("samples", 0)
+    assert isinstance(checker, LimitChecker), checker
+    assert isinstance(limit.check, Limit), limit
+    return to_metric_reading(ALL_METRICS[limit.check.metric], checker.read(run.end_us))

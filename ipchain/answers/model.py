@@ -76,6 +76,7 @@ class QuestionReply(Struct, frozen=True):
     missing_facts: tuple[tuple[str, str], ...] = ()
     law_questions: tuple[LawQuestion, ...] = ()
     assume_yaml: str = ""
+    is_lower_bound: bool = False
 
 
 class Cause(Struct, frozen=True, kw_only=True):
@@ -174,6 +175,8 @@ class Asked(Struct, frozen=True, kw_only=True):
     """YAML for the scenario's key `assume`, with the first reply to each of these questions."""
     main_grounds: Annotated[tuple[int, ...], Meta(description="positions in 'because', shown first")] = (0, 1)
     """The indexes in `because` of the grounds that are shown first."""
+    is_lower_bound: Annotated[bool, Meta(description="of a metric: unfinished waits could still raise it")] = False
+    """Whether `value` is a duration that unfinished waits could still raise."""
 
     def __str__(self) -> str:
         return self.text()

@@ -36,7 +36,8 @@ from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.game import build_blocking_game
-from ipchain.metrics.requests import AVAILABILITY_LIMIT_US
+from ipchain.metrics.metric import PERCENTILES, MetricReading, has_too_few_samples
+from ipchain.metrics.requests import LONG_WAIT_US
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.change_names import describe_event, name_step
 from ipchain.scenario.completing.requirements import describe_limited_metric
@@ -63,7 +64,6 @@ from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Count, Sentence
 
 _FAILED_OUTCOMES: Final = frozenset({"refused", "invalid", "outdated"})
-_PERCENTILES: Final = {"median": 50, "p50": 50, "p90": 90, "p95": 95, "p99": 99}
 _FEW_SAMPLES: Final = 20
 """A percentile of fewer samples is mostly one of the extremes, so its answer gives their number."""
 _EXPLAINED_BY_DELAYS: Final = frozenset({"technical_pass_rate", "divergence", "staleness", "deadlines_met"})
@@ -123,7 +123,7 @@ def _describe_decided_step(run: RunFacts, step: Step, *, is_stale: bool) -> tupl
     if step.verb != "jump" and (days := find_waiting_days(run, step.id)):
         return "yes", question_clause("yes-on", day=format_date(days[1]))
     latency_us = run.clock.measure(result.due_us or 0, result.decided_us or 0)
-    if latency_us >= AVAILABILITY_LIMIT_US:
+    if latency_us >= LONG_WAIT_US:
         return "yes", question_clause("yes-after", waited=round_duration(latency_us))
     return "yes", question_clause("yes")
 
@@ -429,14 +429,23 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
     check = expectation.check
     assert isinstance(check, Limit), check
     question_text = _format_metric_question(run, expectation, check)
-    value, sample_count = read_metric(run, expectation)
+    reading = read_metric(run, expectation)
+    value = reading.value
+    sample_count = reading.samples
     unit = ALL_METRICS[check.metric].unit
     if value is None:
         key = "too-few" if sample_count else "no-figure"
         return QuestionReply(question_text, "unknown", question_clause(key, count=sample_count))
 
-    is_percentile = check.stat in _PERCENTILES
-    if unit == "time":
+    is_percentile = check.stat in PERCENTILES
+    if reading.is_lower_bound:
+        answer = question_clause(
+            "lower-bound",
+            metric=_name_metric(run, check),
+            time=round_duration(int(value)),
+            unfinished=_describe_unfinished(check, reading),
+        )
+    elif unit == "time":
         answer = question_clause("duration", time=round_duration(int(value), up=is_percentile))
     elif unit == "share":
         answer = make_literal_clause(in_every_language(partial(translate_units, format_rounded_percentage(value))))
@@ -445,8 +454,25 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
 
     grounds = list(filter(None, _explain_metric(run, check)))
     if is_percentile and 1 < sample_count < _FEW_SAMPLES:
-        grounds.append(question_clause("samples", count=Count(sample_count)))
-    return QuestionReply(question_text, float(value), answer, tuple(grounds))
+        key = "samples-give-maximum" if has_too_few_samples(check.stat, sample_count) else "samples"
+        grounds.append(question_clause(key, count=Count(sample_count)))
+    if reading.unfinished and not reading.is_lower_bound:
+        grounds.append(question_clause("also-unfinished", count=Count(reading.unfinished)))
+    return QuestionReply(question_text, float(value), answer, tuple(grounds), is_lower_bound=reading.is_lower_bound)
+
+
+def _name_metric(run: RunFacts, check: Limit) -> LocalizedText:
+    """Name the metric with its statistic and filters, without a comma that would close them."""
+    metric_name = run.names.build_localized_text(partial(describe_limited_metric, check))
+    return in_every_language(lambda language: metric_name.in_language(language).rstrip(","))
+
+
+def _describe_unfinished(check: Limit, reading: MetricReading) -> Sentence:
+    """Say how many of the samples were not over, in the words of their subject."""
+    key = f"unfinished-{check.metric}"
+    if key not in question_clause:
+        key = "unfinished"
+    return question_clause(key, count=Count(reading.unfinished), total=Count(reading.samples))
 
 
 def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limit) -> Sentence:
@@ -458,18 +484,17 @@ def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limi
     if check.metric == "time_to_final" and counts_all_requests:
         if check.stat == "max":
             return question_clause("slowest", share=0, **facts)
-        if check.stat in _PERCENTILES:
-            return question_clause("final-within", share=_PERCENTILES[check.stat], **facts)
+        if check.stat in PERCENTILES:
+            return question_clause("final-within", share=PERCENTILES[check.stat], **facts)
 
     key = f"figure-{check.metric}"
     if key in question_clause and check.stat == ALL_METRICS[check.metric].default_stat and counts_all_requests:
         return question_clause(key, **facts)
 
-    metric_name = run.names.build_localized_text(partial(describe_limited_metric, check))
     if period:
+        metric_name = run.names.build_localized_text(partial(describe_limited_metric, check))
         return question_clause("figure", what=metric_name, **facts)
-    name_without_comma = in_every_language(lambda language: metric_name.in_language(language).rstrip(","))
-    return question_clause("figure", what=name_without_comma, **facts)
+    return question_clause("figure", what=_name_metric(run, check), **facts)
 
 
 def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Sentence | None:

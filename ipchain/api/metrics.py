@@ -16,7 +16,8 @@ from ipchain.api.table import Table
 from ipchain.metrics.metric import Measurement
 from ipchain.report import tables
 from ipchain.report.comparison.summary import Number
-from ipchain.report.summary import to_json_number
+from ipchain.report.metric_summary import format_statistics
+from ipchain.report.summary import summarise_metric, to_json_number
 from ipchain.report.tables import Column
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.amounts import format_count
@@ -29,8 +30,13 @@ _COLUMNS: Final = (
     Column("unit", "text", "us are microseconds, share is a share of 1"),
     Column("samples", "whole", "how many samples the metric had"),
     Column("definition", "text", "what is counted"),
+    Column("unfinished", "whole", "waits or outcomes that were still open when the run ended"),
+    Column("is_lower_bound", "yes-no", "the unfinished waits could still raise the value"),
 )
-_COMMON_ATTRIBUTES: Final = ("definition", "detail", "name", "samples", "source", "stats", "unit", "value")
+_COMMON_ATTRIBUTES: Final = (
+    *("definition", "detail", "name", "samples", "source", "stats", "unit", "value"),
+    *("unfinished", "lower_bounds", "deadline_us"),
+)
 
 
 class Metric:
@@ -74,6 +80,21 @@ class Metric:
     def samples(self) -> int:
         """The number of samples."""
         return self._told.samples
+
+    @property
+    def unfinished(self) -> int:
+        """The number of waits or outcomes that were still open when the run ended."""
+        return self._told.unfinished
+
+    @property
+    def lower_bounds(self) -> tuple[str, ...]:
+        """The statistics that are only lower bounds, because unfinished waits count with their length so far."""
+        return self._told.lower_bounds
+
+    @property
+    def deadline_us(self) -> int | None:
+        """For `availability`, how soon a request had to be decided; otherwise `None`."""
+        return self._told.deadline_us
 
     @property
     def stats(self) -> Mapping[str, Number | None]:
@@ -146,11 +167,10 @@ class Metric:
     def __repr__(self) -> str:
         if not self._told.stats:
             return f"Metric({self.name}: no sample)"
-        statistics = ", ".join(
-            f"{stat} {format_terminal_metric(to_json_number(value), self.unit)}"
-            for stat, value in self._told.stats.items()
-        )
-        return f"Metric({self.name}: {statistics}; {format_count(self.samples, 'sample')})"
+        deadline = "" if self.deadline_us is None else f" within {format_terminal_metric(self.deadline_us, 'us')}"
+        unfinished = f", {self.unfinished:,} unfinished" if self.unfinished else ""
+        statistics = format_statistics(summarise_metric(self._told))
+        return f"Metric({self.name}{deadline}: {statistics}; {format_count(self.samples, 'sample')}{unfinished})"
 
 
 class Metrics(Mapping[str, Metric]):
@@ -172,7 +192,8 @@ class Metrics(Mapping[str, Metric]):
         for metric in self._by_name.values():
             for stat, value in metric.stats.items():
                 as_float = None if value is None else float(value)
-                rows.append((metric.name, stat, as_float, metric.unit, metric.samples, metric.definition))
+                row = (metric.name, stat, as_float, metric.unit, metric.samples, metric.definition)
+                rows.append((*row, metric.unfinished, stat in metric.lower_bounds))
         return Table(tables.Table("metrics", "metric x statistic", _COLUMNS, tuple(rows)))
 
     def __getitem__(self, name: str) -> Metric:

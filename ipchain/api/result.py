@@ -47,6 +47,7 @@ from ipchain.experiment.facts.bottlenecks import Bottleneck, list_bottlenecks
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Ended, Signatures
 from ipchain.metrics.metric import Measurement
+from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions
@@ -476,6 +477,11 @@ class Result:
     def requests(self) -> Table:
         """One row for each request, of steps and of the background load."""
         return Table(run_tables.build_table_across_ledgers(run_tables.build_requests_table, self._facts))
+
+    @property
+    def request_counts(self) -> RequestCounts:
+        """How many requests were offered, and how many of them were committed, refused, lost or still pending."""
+        return self._facts.request_counts
 
     @cached_property
     def events(self) -> Table:

@@ -110,7 +110,7 @@ def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None =
     """
     office_names: dict[str, str] = {office.code: office.name for office in scenario.offices}
     party_names: dict[str, str] = {party.id: party.name for party in scenario.parties}
-    names = DisplayNames(office_names, party_names)
+    names = DisplayNames(office_names, party_names, deadline_us=scenario.deadline_us)
 
     requested_guarantees = {
         expectation.check.guarantee

@@ -29,7 +29,7 @@ from ipchain.interop.office_pairs import ExchangePartner, build_partner
 from ipchain.interop.record_form import FieldSupport
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.metrics.requests import AVAILABILITY_LIMIT_US, EFFECTIVE_OUTCOMES
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, LONG_WAIT_US
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.obligations import format_answer_reference
 from ipchain.rights.actions import VERBS, Answer, Extend, decode_action
@@ -170,11 +170,11 @@ def _judge_answer(
 ) -> _Stop | None:
     """Judge a crossing that began at `since` by the time and reason of its answer; None if it is too early to tell."""
     if answer is None:
-        if end - since < AVAILABILITY_LIMIT_US:
+        if end - since < LONG_WAIT_US:
             return None
         return Layer.TECHNICAL, layers.NOT_DELIVERED
     answered_at, reason = answer
-    if answered_at - since > AVAILABILITY_LIMIT_US:
+    if answered_at - since > LONG_WAIT_US:
         return Layer.TECHNICAL, layers.DELIVERED_LATE
     return (get_layer(reason, *families), reason) if reason else (None, "")
 
@@ -210,11 +210,11 @@ def _judge_designation(
     sent_at = min(extension.executed_at.values())
     delivered_at = extension.executed_at.get(office)
     if delivered_at is None:
-        return None if trace.end - sent_at < AVAILABILITY_LIMIT_US else (Layer.TECHNICAL, layers.NOT_DELIVERED)
-    if delivered_at - sent_at > AVAILABILITY_LIMIT_US:
+        return None if trace.end - sent_at < LONG_WAIT_US else (Layer.TECHNICAL, layers.NOT_DELIVERED)
+    if delivered_at - sent_at > LONG_WAIT_US:
         return Layer.TECHNICAL, layers.DELIVERED_LATE
 
-    allowed_us = review_us + AVAILABILITY_LIMIT_US
+    allowed_us = review_us + LONG_WAIT_US
     answer = trace.executions.get((office, reference))
     if answer is None:
         return None if trace.end - delivered_at < allowed_us else (Layer.ORGANISATIONAL, layers.NOT_ANSWERED)

@@ -22,17 +22,20 @@ from ipchain.metrics.metric import (
     FoldT,
     RuleFactory,
     SampleFilter,
+    StatisticRule,
     ValueAndCount,
     Window,
     bind_to_fold,
     compute_statistic_of_pairs,
     compute_weighted_statistic,
     measure_overlap,
+    merge_windows,
     sum_window_lengths,
 )
-from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTracker
 from ipchain.names import DAY, SECOND, Height, Micros, OfficeId
 from ipchain.office.footprint import FRAME_BYTES, PACKET_BYTES
+from ipchain.scenario.model import Scenario
 from ipchain.trace import EntryExecuted, Event, OfficeHalted, OfficeStarted, OfficeStopped, QuietSkipped, Sent
 from ipchain.trace.copies import Copies
 from ipchain.trace.packed_messages import PackedMessages, count_traffic_by_office
@@ -146,16 +149,61 @@ def count_final_entries(entries: FinalEntries, _stat: str, sample_filter: Sample
     )
 
 
-def measure_throughput(entries: FinalEntries, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-    """Measure the entries that become final per second.
+def list_load_periods(scenario: Scenario | None) -> list[Window]:
+    """List the periods in which at least one load runs, in order."""
+    loads = () if scenario is None else scenario.load
+    return merge_windows(period for load in loads for period in load.periods)
 
-    The mean is the exact quotient of entries and time. The other statistics are over whole seconds, counted from the
-    beginning of each window.
-    """
+
+def _clip_to_load(load_periods: Sequence[Window], sample_filter: SampleFilter) -> Sequence[Window]:
+    """Return the parts of the windows in which a load runs; the whole windows if it runs in none of them."""
     spans = sample_filter.clipped_windows
-    if not spans or not entries.was_up(sample_filter):
+    overlaps = ((max(first, since), min(last, until)) for first, last in spans for since, until in load_periods)
+    return [(first, last) for first, last in overlaps if first < last] or spans
+
+
+def build_throughput_rule(folds: Folds) -> StatisticRule:
+    """Build the rule for the entries that become final per second while the load runs."""
+    entries = folds.get_or_create(FinalEntries)
+    load_periods = list_load_periods(folds.scenario)
+
+    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        if not entries.was_up(sample_filter):
+            return None, 0
+        moments = entries.get_final_times(sample_filter.office)
+        return _compute_rate(stat, moments, _clip_to_load(load_periods, sample_filter))
+
+    return compute
+
+
+def measure_overall_rate(entries: FinalEntries, sample_filter: SampleFilter) -> Fraction | None:
+    """Measure the mean throughput over all of the windows, also while no load runs. Yearly costs cover that time."""
+    rate, _ = _compute_rate("mean", entries.get_final_times(sample_filter.office), sample_filter.clipped_windows)
+    return rate
+
+
+def build_offered_load_rule(folds: Folds) -> StatisticRule:
+    """Build the rule for the requests that are due per second, over the same time as the throughput."""
+    requests = folds.get_or_create(RequestTracker)
+    load_periods = list_load_periods(folds.scenario)
+
+    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+        if not load_periods:
+            return None, 0
+        moments = sorted([request.due_at for request in requests])
+        return _compute_rate(stat, moments, _clip_to_load(load_periods, sample_filter))
+
+    return compute
+
+
+def _compute_rate(stat: str, moments: Sequence[Micros], spans: Sequence[Window]) -> ValueAndCount:
+    """Compute a statistic of the sorted moments per second.
+
+    The mean is the exact quotient of moments and time. The other statistics are over whole seconds, counted from the
+    beginning of each span.
+    """
+    if not spans:
         return None, 0
-    moments = entries.get_final_times(sample_filter.office)
     seconds = sum((last - first) // SECOND for first, last in spans)
     if stat == "mean":
         return Fraction(sum(count_per_window(moments, spans)) * SECOND, sum_window_lengths(spans)), max(1, seconds)
@@ -406,7 +454,8 @@ def bind_traffic_ratio(kind: type[FoldT], rule: Callable[[Traffic, FoldT, Sample
 
 
 RULES: Final[Mapping[str, RuleFactory]] = {
-    "throughput": bind_to_fold(FinalEntries, measure_throughput),
+    "throughput": build_throughput_rule,
+    "offered_load": build_offered_load_rule,
     "office_lag": bind_to_fold(FinalEntries, measure_office_lag),
     "final_entries": bind_to_fold(FinalEntries, count_final_entries),
     "messages_per_final": bind_traffic_ratio(FinalEntries, partial(measure_traffic_per_entry, weight=MESSAGES)),

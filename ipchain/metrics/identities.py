@@ -16,13 +16,13 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.metrics.metric import (
     Measurement,
     MetricFold,
+    Reading,
     Sample,
     SampleFilter,
     ValueAndCount,
     build_measurement,
-    compute_sample_statistic,
-    select_sample_values,
 )
+from ipchain.metrics.waits import Waits, read_waits
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import REGISTRY_METRICS
@@ -167,21 +167,20 @@ class IdentityMetrics:
         enrolments = self.holder_identifiers.get(self._scenario.registry, {}).values()
         return count_linkage_pairs((enrolment.holder, enrolment.party) for enrolment in enrolments)
 
-    def compute_statistic(self, metric: str, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-        """Compute a statistic of one metric of the registry.
-
-        A revocation that has not reached every ledger counts with the time until the end of the run.
-        """
+    def compute_statistic(self, metric: str, stat: str, sample_filter: SampleFilter) -> ValueAndCount | Reading:
+        """Compute a statistic of one metric of the registry. A revocation is unfinished until every ledger has it."""
         if metric == "revocation_time":
-            samples = []
+            finished = []
+            unfinished = []
             for revocation in self.revocations.values():
+                since = revocation.revoked_at
                 took_us = revocation.duration_us
                 if took_us is None:
-                    took_us = sample_filter.end - revocation.revoked_at
-                samples.append(
-                    Sample(revocation.revoked_at, revocation.revoked_at + took_us, took_us, office=revocation.office)
-                )
-            return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
+                    end = sample_filter.end
+                    unfinished.append(Sample(since, end, end - since, office=revocation.office))
+                else:
+                    finished.append(Sample(since, since + took_us, took_us, office=revocation.office))
+            return read_waits(stat, Waits(finished, unfinished), sample_filter)
 
         pairs = self.linkage_pairs
         if metric == "holder_precision":

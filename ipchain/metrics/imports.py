@@ -9,12 +9,13 @@ from msgspec import Struct, field
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.metrics.metric import (
     BulkFold,
+    Reading,
     RuleFactory,
     SampleFilter,
     ValueAndCount,
     bind_to_fold,
-    compute_sample_statistic,
 )
+from ipchain.metrics.waits import read_durations
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, ImportBegan, OfficeStarted
@@ -90,12 +91,14 @@ def _count_records(progress: OfficeImport, event: EntryExecuted) -> None:
         progress.entered_count += size
 
 
-def measure_catch_up_time(imports: ImportTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-    """Measure the duration of the imports, one sample per office. None while any of them is incomplete."""
-    durations_us = [progress.catch_up_us for progress in _select_imports(imports, sample_filter)]
-    if None in durations_us:
-        return None, 0
-    return compute_sample_statistic(stat, [duration_us or 0 for duration_us in durations_us])
+def measure_catch_up_time(imports: ImportTracker, stat: str, sample_filter: SampleFilter) -> Reading:
+    """Measure the duration of the imports, one sample per office. None if the ledger refused records of any."""
+    selected = _select_imports(imports, sample_filter)
+    if any(progress.refused_count for progress in selected):
+        return Reading(None, 0)
+    finished = [progress.catch_up_us for progress in selected if progress.catch_up_us is not None]
+    lower_bounds = [sample_filter.end - progress.began_at for progress in selected if progress.finished_at is None]
+    return read_durations(stat, finished, lower_bounds)
 
 
 def measure_refused_records(imports: ImportTracker, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:

@@ -13,14 +13,14 @@ from msgspec import Struct
 
 from ipchain.metrics.entries import count_per_window
 from ipchain.metrics.metric import (
+    Reading,
     RuleFactory,
     SampleFilter,
     ValueAndCount,
     Window,
     bind_to_fold,
-    compute_statistic_of_pairs,
-    measure_overlap,
 )
+from ipchain.metrics.waits import read_periods
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import (
     TURN_OVER,
@@ -153,16 +153,15 @@ def count_leader_changes(leadership: Leadership, _stat: str, sample_filter: Samp
     return Fraction(sum(count_per_window(leadership.elected_at[1:], sample_filter.windows))), len(sample_filter.windows)
 
 
-def measure_time_without_leader(leadership: Leadership, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_time_without_leader(leadership: Leadership, stat: str, sample_filter: SampleFilter) -> Reading:
     """Measure the microseconds without a leader inside the windows. Each such period is a sample."""
-    spans = sample_filter.clipped_windows
-    if not spans:
-        return None, 0
-    overlaps_us = (measure_overlap(first, last, spans) for first, last in leadership.list_vacancies(sample_filter.end))
-    durations_us = [duration_us for duration_us in overlaps_us if duration_us]
-    if not durations_us:
-        return Fraction(0), 1
-    return compute_statistic_of_pairs(stat, [(duration_us, 1) for duration_us in durations_us]), len(durations_us)
+    if not sample_filter.clipped_windows:
+        return Reading(None, 0)
+    reading = read_periods(stat, leadership.list_vacancies(sample_filter.end), sample_filter)
+    if not reading.samples:
+        return Reading(Fraction(0), 1)
+    is_between_turns = bool(leadership.tenures) and leadership.tenures[-1].ended_by_rotation
+    return Reading(reading.value, reading.samples) if is_between_turns else reading
 
 
 RULES: Final[Mapping[str, RuleFactory]] = {

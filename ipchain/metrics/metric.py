@@ -13,14 +13,14 @@ from fractions import Fraction
 from functools import partial
 from itertools import accumulate, compress
 from operator import mul
-from typing import Final, Protocol, TypeVar
+from typing import Final, NamedTuple, Protocol, TypeVar
 
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import Metric
-from ipchain.structs import replaceable
+from ipchain.structs import reads_old_pickles, replaceable
 from ipchain.trace import Event
 from ipchain.trace.journal import Reader, build_dispatching_reader, feed_readers
 
@@ -29,6 +29,50 @@ Window = tuple[Micros, Micros]
 
 ValueAndCount = tuple[Fraction | None, int]
 """The value of a statistic and its number of samples. The value is None without samples, or with too few for it."""
+
+
+class Reading(NamedTuple):
+    """A statistic like `ValueAndCount`, with what was still open when the run ended (see `waits`).
+
+    `unfinished` counts the open waits or outcomes. `possible_range` has the lowest and the highest value that the
+    statistic can reach once they are over; it is None if there are none.
+    """
+
+    value: Fraction | None
+    samples: int
+    unfinished: int = 0
+    possible_range: tuple[Fraction, Fraction] | None = None
+
+    @property
+    def is_open(self) -> bool:
+        """Whether what is unfinished could still change the value. A duration is then a lower bound."""
+        return self.possible_range is not None and self.possible_range != (self.value, self.value)
+
+
+class MetricReading(NamedTuple):
+    """A statistic as outputs report it. The value is None if the run has too few samples, or did not keep the data."""
+
+    value: Fraction | None
+    samples: int
+    unfinished: int = 0
+    is_lower_bound: bool = False
+
+
+def to_metric_reading(metric: Metric, reading: Reading) -> MetricReading:
+    """Mark an open duration as a lower bound. An open share is none: it is defined over what was decided."""
+    is_lower_bound = metric.unit == "time" and reading.is_open
+    return MetricReading(reading.value, reading.samples, reading.unfinished, is_lower_bound)
+
+
+def choose_worst_reading(metric: Metric, readings: Sequence[MetricReading]) -> MetricReading:
+    """Choose the worst of several ledgers' values. It is a lower bound if any is, since that may yet be the worst."""
+    worst = min(readings) if metric.more_is_better else max(readings)
+    open_reading = next((reading for reading in (worst, *readings) if reading.is_lower_bound), worst)
+    return open_reading._replace(value=worst.value)
+
+
+StatisticRule = Callable[[str, "SampleFilter"], ValueAndCount | Reading]
+"""Computes a statistic, given by name, over the samples that pass a filter."""
 
 
 @replaceable
@@ -64,6 +108,13 @@ MIN_SAMPLES_FOR_P99: Final = 1_000
 """The minimum number of samples for a 99th percentile. Source: docs/reference/metrics.md."""
 
 
+def has_too_few_samples(stat: str, sample_count: int) -> bool:
+    """Return whether this is an upper percentile that is simply the maximum: a p95 of under 20 samples, say."""
+    is_upper_percentile = PERCENTILES.get(stat, 0) > PERCENTILES["median"]
+    return is_upper_percentile and sample_count > 0 and _compute_nearest_rank(stat, sample_count) == sample_count
+
+
+@reads_old_pickles
 @dataclass(frozen=True, slots=True)
 class Measurement:
     """One metric of one run, as exact fractions.
@@ -76,6 +127,10 @@ class Measurement:
         samples: The number of samples.
         stats: The statistics that could be computed, by name and with the main one first; empty without samples.
         detail: Further values, such as one for each office, in the same unit unless their name says otherwise.
+        unfinished: The number of waits or outcomes that were still open when the run ended.
+        lower_bounds: The statistics that are only lower bounds, because unfinished waits count with their length so
+            far.
+        deadline_us: For `availability`, how soon a request had to be decided; otherwise `None`.
     """
 
     name: str
@@ -85,6 +140,9 @@ class Measurement:
     samples: int
     stats: Mapping[str, Fraction] = field(default_factory=dict)
     detail: Mapping[str, Fraction] = field(default_factory=dict)
+    unfinished: int = 0
+    lower_bounds: tuple[str, ...] = ()
+    deadline_us: Micros | None = None
 
     @property
     def value(self) -> Fraction | None:
@@ -92,14 +150,28 @@ class Measurement:
         return next(iter(self.stats.values()), None)
 
 
+def read_statistic(measurement: Measurement, stat: str) -> MetricReading:
+    """Return one statistic of a measurement, with its samples."""
+    is_lower_bound = stat in measurement.lower_bounds
+    return MetricReading(measurement.stats.get(stat), measurement.samples, measurement.unfinished, is_lower_bound)
+
+
 def build_measurement(
-    metric: Metric, compute: Callable[[str], ValueAndCount], detail: Mapping[str, Fraction]
+    metric: Metric, compute: Callable[[str], ValueAndCount | Reading], detail: Mapping[str, Fraction]
 ) -> Measurement:
     """Take every statistic of a metric."""
-    results = {stat: compute(stat) for stat in metric.stats}
-    stats = {stat: value for stat, (value, _) in results.items() if value is not None}
-    samples = max(count for _, count in results.values())
-    return Measurement(metric.name, metric.stored_unit, metric.definition, metric.source, samples, stats, detail)
+    readings = {stat: to_metric_reading(metric, Reading(*compute(stat))) for stat in metric.stats}
+    return Measurement(
+        metric.name,
+        metric.stored_unit,
+        metric.definition,
+        metric.source,
+        samples=max(reading.samples for reading in readings.values()),
+        stats={stat: reading.value for stat, reading in readings.items() if reading.value is not None},
+        detail=detail,
+        unfinished=max(reading.unfinished for reading in readings.values()),
+        lower_bounds=tuple(stat for stat, reading in readings.items() if reading.is_lower_bound),
+    )
 
 
 @replaceable
@@ -186,6 +258,18 @@ def sum_window_lengths(windows: Sequence[Window]) -> Micros:
     return sum(last - first for first, last in windows)
 
 
+def merge_windows(windows: Iterable[Window]) -> list[Window]:
+    """Sort the windows, and join those that overlap or touch."""
+    merged: list[Window] = []
+    for first, last in sorted(windows):
+        if merged and first <= merged[-1][1]:
+            earlier_first, earlier_last = merged[-1]
+            merged[-1] = (earlier_first, max(earlier_last, last))
+        else:
+            merged.append((first, last))
+    return merged
+
+
 def measure_overlap(first: Micros, last: Micros, windows: Sequence[Window]) -> Micros:
     """Return how much of the span from `first` until `last` lies inside the windows."""
     return sum(max(0, min(last, end) - max(first, begin)) for begin, end in windows)
@@ -270,11 +354,11 @@ class Folds:
     filled = get_filled
 
 
-RuleFactory = Callable[[Folds], Callable[[str, SampleFilter], ValueAndCount]]
+RuleFactory = Callable[[Folds], StatisticRule]
 """Binds the rule of a metric to folds that other metrics may share."""
 
 
-def bind_to_fold(kind: type[FoldT], rule: Callable[[FoldT, str, SampleFilter], ValueAndCount]) -> RuleFactory:
+def bind_to_fold(kind: type[FoldT], rule: Callable[[FoldT, str, SampleFilter], ValueAndCount | Reading]) -> RuleFactory:
     """Bind a rule to the fold of this kind."""
     return lambda folds: partial(rule, folds.get_or_create(kind))
 
@@ -294,7 +378,7 @@ class MetricFold:
 
     __slots__ = ("_rule", "handlers", "watches")
 
-    def __init__(self, rule: Callable[[str, SampleFilter], ValueAndCount], *folds: Fold) -> None:
+    def __init__(self, rule: StatisticRule, *folds: Fold) -> None:
         self._rule = rule
         self.handlers: dict[type[Event], Callable[[Micros, Event], None]] = {}
         for fold in folds:
@@ -320,4 +404,9 @@ class MetricFold:
         except_hit_by: str = "",
     ) -> ValueAndCount:
         """Compute the statistic in the metric's unit, and its number of samples. See `SampleFilter` for the options."""
-        return self._rule(stat, SampleFilter(windows, end, verb, office, whole, except_hit_by))
+        reading = self.read(stat, SampleFilter(windows, end, verb, office, whole, except_hit_by))
+        return reading.value, reading.samples
+
+    def read(self, stat: str, sample_filter: SampleFilter) -> Reading:
+        """Compute the statistic in the metric's unit, with what was unfinished."""
+        return Reading(*self._rule(stat, sample_filter))

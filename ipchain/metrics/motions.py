@@ -3,7 +3,7 @@
 The decision time is the run time from when the motion was due at the proposing office until that office knows the
 result. A refused motion does not count. One that has no result when the run ends counts with the time it has waited, as
 a lower bound, so that a consortium that never decides cannot look quick. Participation, deadlock and adoption are
-taken over the motions that ended.
+taken over the motions that ended, with the range that the open ones allow.
 
 Whether a result follows from the ballots is judged by a checker, not here.
 """
@@ -16,14 +16,15 @@ from typing import Final
 from msgspec import Struct, field
 
 from ipchain.metrics.metric import (
+    Reading,
     RuleFactory,
     Sample,
     SampleFilter,
     ValueAndCount,
     bind_to_fold,
-    compute_sample_statistic,
     select_sample_values,
 )
+from ipchain.metrics.waits import Waits, read_shares, read_waits
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BallotTaken, Event, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
 
@@ -106,21 +107,24 @@ class MotionTracker:
                 motion.known_at = now
 
 
-def measure_decision_time(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+def measure_decision_time(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> Reading:
     """Measure the time from when a motion is due until its proposer knows the result."""
-    samples = []
+    finished = []
+    unfinished = []
     for motion in motions:
-        until = sample_filter.end if motion.known_at is None else motion.known_at
-        samples.append(Sample(motion.due_at, until, until - motion.due_at))
-    return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
+        if motion.known_at is None:
+            unfinished.append(Sample(motion.due_at, sample_filter.end, sample_filter.end - motion.due_at))
+        else:
+            finished.append(Sample(motion.due_at, motion.known_at, motion.known_at - motion.due_at))
+    return read_waits(stat, Waits(finished, unfinished), sample_filter)
 
 
 def _build_share_rule(
     compute_share: Callable[[Motion], Fraction],
-) -> Callable[[MotionTracker, str, SampleFilter], ValueAndCount]:
+) -> Callable[[MotionTracker, str, SampleFilter], Reading]:
     """Build a rule over the motions that ended, from one share for each."""
 
-    def rule(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
+    def rule(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> Reading:
         ended = [motion for motion in motions if motion.outcome]
         shares = [compute_share(motion) for motion in ended]
 
@@ -131,10 +135,9 @@ def _build_share_rule(
             until = sample_filter.end if motion.known_at is None else motion.known_at
             samples.append(Sample(motion.due_at, until, int(share * denominator)))
 
-        value, count = compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
-        if value is None:
-            return None, count
-        return value / denominator, count
+        open_motions = [Sample(motion.due_at, sample_filter.end, 0) for motion in motions if not motion.outcome]
+        open_count = len(select_sample_values(open_motions, sample_filter))
+        return read_shares(stat, select_sample_values(samples, sample_filter), open_count, denominator)
 
     return rule
 

@@ -95,10 +95,10 @@ class ChangePropagation:
         copies = self._copies.get((ledger, change.right, key), ())
         return next((copied_at for version, copied_at in copies if version >= change.versions[key]), None)
 
-    def iter_last_copies(self, end: Micros) -> Iterator[tuple[RecordChange, Micros]]:
+    def iter_last_copies(self) -> Iterator[tuple[RecordChange, Micros | None]]:
         """Yield each published change, and when the last ledger that had the right copied it.
 
-        A change that is still in transit gets the time `end`.
+        A change that is still in transit has no such time.
         """
         for change in self.changes.values():
             first_seen_at = self._first_seen_at[change.right]
@@ -107,6 +107,6 @@ class ChangePropagation:
             ]
             moments = [self._find_item_arrival(change, ledger, key) for ledger in receivers for key in change.versions]
             if None in moments and self.is_in_transit(change.right):
-                yield change, end
+                yield change, None
             elif any(moments):
                 yield change, max(filter(None, moments))

@@ -14,7 +14,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 from itertools import pairwise
-from typing import Final
+from operator import attrgetter
+from typing import Final, NamedTuple
 
 from msgspec import Struct
 
@@ -26,13 +27,14 @@ from ipchain.metrics.identities import measure_registry
 from ipchain.metrics.metric import (
     Measurement,
     MetricFold,
+    Reading,
     Sample,
     SampleFilter,
-    ValueAndCount,
     build_measurement,
     compute_sample_statistic,
     select_sample_values,
 )
+from ipchain.metrics.waits import WaitClassifier, read_shares, read_waits
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
@@ -105,13 +107,14 @@ JOURNEY_STAGES: Final = ("carrying", "ordering there", "way back", "ordering her
 
 
 class PacketJourneys:
-    """Collects the journeys of all packets, in the order of sending."""
+    """Collects the journeys of all packets, in the order of sending. Metrics need the `scenario`."""
 
-    __slots__ = ("_carried_at", "by_packet", "end")
+    __slots__ = ("_carried_at", "by_packet", "classifier", "end")
 
-    watches: Final[tuple[type[Event], ...]] = (OnLedger, ProofCarried, RunEnded)
+    watches: Final[tuple[type[Event], ...]] = (OnLedger, ProofCarried, RunEnded, *WaitClassifier.watches)
 
-    def __init__(self, records: Iterable[tuple[Micros, Event]] = ()) -> None:
+    def __init__(self, records: Iterable[tuple[Micros, Event]] = (), scenario: Scenario | None = None) -> None:
+        self.classifier = WaitClassifier(scenario)
         self.by_packet: dict[str, PacketJourney] = {}
         self.end: Micros = 0
         self._carried_at: dict[tuple[str, str], Micros] = {}
@@ -125,6 +128,8 @@ class PacketJourneys:
         """Record the stage that a packet has reached, or the end of the run."""
         if type(event) is RunEnded:
             self.end = now
+        elif type(event) in WaitClassifier.watches:
+            self.classifier.observe(now, event)
         elif type(event) is ProofCarried:
             self._carried_at[event.ledger, event.reference] = now
         elif type(event) is OnLedger:
@@ -149,77 +154,79 @@ class PacketJourneys:
                     journey.settled_as = packet_event.reason
 
 
-def _sample_recognised(journey: PacketJourney, _end: Micros) -> int | None:
-    return None if journey.received_at is None else int(journey.has_effect)
+class _PacketRule(NamedTuple):
+    """A metric of packets: the kind that it covers (empty: all), when a packet's sample is known, and its value.
+
+    Without `read_outcome`, the sample is the time from sending until then.
+    """
+
+    kind: str
+    find_end: Callable[[PacketJourney], Micros | None]
+    read_outcome: Callable[[PacketJourney], bool] | None = None
 
 
-def _sample_crossing_time(journey: PacketJourney, _end: Micros) -> int | None:
-    return None if journey.settled_at is None else journey.settled_at - journey.sent_at
-
-
-def _sample_transit_time(journey: PacketJourney, end: Micros) -> int | None:
-    return (journey.arrived_at or end) - journey.sent_at if journey.sent.kind == "title" else None
-
-
-def _sample_legal_gap(journey: PacketJourney, _end: Micros) -> int | None:
-    return None if journey.received_at is None or journey.sent.kind != "licence" else int(journey.is_legal_gap)
-
-
-def _sample_followed(journey: PacketJourney, end: Micros) -> int | None:
-    return _sample_recognised(journey, end) if journey.sent.kind == "decision" else None
-
-
-RULES: Final[Mapping[str, Callable[[PacketJourney, Micros], int | None]]] = {
-    "recognised": _sample_recognised,
-    "crossing_time": _sample_crossing_time,
-    "followed": _sample_followed,
-    "transit_time": _sample_transit_time,
-    "legal_gap": _sample_legal_gap,
+RULES: Final[Mapping[str, _PacketRule]] = {
+    "recognised": _PacketRule("", attrgetter("received_at"), attrgetter("has_effect")),
+    "crossing_time": _PacketRule("", attrgetter("settled_at")),
+    "followed": _PacketRule("decision", attrgetter("received_at"), attrgetter("has_effect")),
+    "transit_time": _PacketRule("title", attrgetter("arrived_at")),
+    "legal_gap": _PacketRule("licence", attrgetter("received_at"), attrgetter("is_legal_gap")),
 }
-"""The sample that one packet adds to each metric; None if it adds none."""
 
 
 def compute_packet_metric(
-    metric: str, journeys: Iterable[PacketJourney], stat: str, sample_filter: SampleFilter
-) -> ValueAndCount:
+    metric: str, classifier: WaitClassifier, journeys: Iterable[PacketJourney], stat: str, sample_filter: SampleFilter
+) -> Reading:
     """Compute a statistic of a metric over these packets. A packet belongs to the window in which it was sent."""
-    samples = []
+    rule = RULES[metric]
+    end = sample_filter.end
+    finished = []
+    open_waits = []
     for journey in journeys:
-        value = RULES[metric](journey, sample_filter.end)
-        if value is not None:
-            until = journey.settled_at or sample_filter.end
-            samples.append(Sample(journey.sent_at, until, value, office=journey.sent.to_office))
-    return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
+        if rule.kind not in {"", journey.sent.kind}:
+            continue
+        since = journey.sent_at
+        office = journey.sent.to_office
+        until = rule.find_end(journey)
+        if until is not None:
+            value = until - since if rule.read_outcome is None else int(rule.read_outcome(journey))
+            finished.append(Sample(since, journey.settled_at or until, value, office=office))
+        elif journey.settled_at is None:  # a packet that has lapsed will not arrive
+            open_waits.append(Sample(since, end, end - since, office=office))
+
+    waits = classifier.classify(finished, open_waits)
+    if rule.read_outcome is None:
+        return read_waits(stat, waits, sample_filter)
+    unanswered_count = len(select_sample_values(waits.unfinished, sample_filter))
+    return read_shares(stat, select_sample_values(finished, sample_filter), unanswered_count)
 
 
-def _list_crossed_samples(effects: PropagationEffects, _end: Micros) -> list[Sample]:
-    """List a sample of 0 for each entry that was compared with a single ledger, and of 1 for each crossed entry."""
+def _count_crossed(effects: PropagationEffects, _: WaitClassifier, stat: str, sample_filter: SampleFilter) -> Reading:
+    """Take a sample of 0 for each entry that was compared with a single ledger, and of 1 for each crossed entry."""
     compared = [Sample(moment, moment, 0, office=office) for moment, office in effects.compared_entries]
     crossed = [Sample(entry.at, entry.at, 1, office=entry.office) for entry in effects.crossed_entries]
-    return compared + crossed
+    return Reading(*compute_sample_statistic(stat, select_sample_values(compared + crossed, sample_filter)))
 
 
-def _list_news_time_samples(effects: PropagationEffects, end: Micros) -> list[Sample]:
-    """List, for each change to a shared right, the time until the last ledger had its copy."""
-    return [
-        Sample(change.at, copied_at, copied_at - change.at)
-        for change, copied_at in effects.propagation.iter_last_copies(end)
-    ]
+def _measure_news_time(
+    effects: PropagationEffects, classifier: WaitClassifier, stat: str, sample_filter: SampleFilter
+) -> Reading:
+    """Measure, for each change to a shared right, the time until the last ledger had its copy."""
+    finished = []
+    open_waits = []
+    for change, copied_at in effects.propagation.iter_last_copies():
+        if copied_at is None:
+            open_waits.append(Sample(change.at, sample_filter.end, sample_filter.end - change.at))
+        else:
+            finished.append(Sample(change.at, copied_at, copied_at - change.at))
+    return read_waits(stat, classifier.classify(finished, open_waits), sample_filter)
 
 
-PROPAGATION_RULES: Final[Mapping[str, Callable[[PropagationEffects, Micros], list[Sample]]]] = {
-    "crossed": _list_crossed_samples,
-    "news_time": _list_news_time_samples,
+PROPAGATION_RULES: Final[Mapping[str, Callable[[PropagationEffects, WaitClassifier, str, SampleFilter], Reading]]] = {
+    "crossed": _count_crossed,
+    "news_time": _measure_news_time,
 }
-"""For each metric on the propagation of changes between ledgers, the function that lists its samples."""
-
-
-def _compute_propagation_metric(
-    metric: str, effects: PropagationEffects, stat: str, sample_filter: SampleFilter
-) -> ValueAndCount:
-    return compute_sample_statistic(
-        stat, select_sample_values(PROPAGATION_RULES[metric](effects, sample_filter.end), sample_filter)
-    )
+"""The metrics on the propagation of changes between ledgers."""
 
 
 class _EventCollector:
@@ -239,45 +246,39 @@ def build_link_metric_fold(metric: str, scenario: Scenario) -> MetricFold:
     """Build the metric with its own fold, for the checker of a limit."""
     if metric in PROPAGATION_RULES:
         collector = _EventCollector()
+        classifier = WaitClassifier(scenario)
 
-        def rule(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-            return _compute_propagation_metric(
-                metric, PropagationEffects(scenario, collector.records), stat, sample_filter
-            )
+        def rule(stat: str, sample_filter: SampleFilter) -> Reading:
+            effects = PropagationEffects(scenario, collector.records)
+            return PROPAGATION_RULES[metric](effects, classifier, stat, sample_filter)
 
-        return MetricFold(rule, collector)
-    journeys = PacketJourneys()
-    return MetricFold(
-        lambda stat, sample_filter: compute_packet_metric(metric, journeys, stat, sample_filter), journeys
-    )
+        return MetricFold(rule, collector, classifier)
+    journeys = PacketJourneys(scenario=scenario)
+    return MetricFold(partial(compute_packet_metric, metric, journeys.classifier, journeys), journeys)
 
 
 def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
     """Measure all links together. `detail` has each metric's main statistic for each direction."""
-    journeys = PacketJourneys(records)
+    journeys = PacketJourneys(records, scenario)
+    classifier = journeys.classifier
     sample_filter = SampleFilter(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
 
     packet_measurements = []
     for name in RULES:
         metric = LINK_METRICS[name]
+        compute = partial(compute_packet_metric, name, classifier, sample_filter=sample_filter)
         detail = {}
         for direction in list_directions(scenario, journeys):
-            value, _ = compute_packet_metric(name, direction.journeys, metric.default_stat, sample_filter)
+            value = compute(direction.journeys, metric.default_stat).value
             if value is not None:
                 detail[f"{direction.sender.name} to {direction.receiver.name}"] = value
-        packet_measurements.append(
-            build_measurement(
-                metric, partial(compute_packet_metric, name, journeys, sample_filter=sample_filter), detail
-            )
-        )
+        packet_measurements.append(build_measurement(metric, partial(compute, journeys), detail))
 
     effects = PropagationEffects(scenario, records)
-    propagation_measurements = (
-        build_measurement(
-            LINK_METRICS[name], partial(_compute_propagation_metric, name, effects, sample_filter=sample_filter), {}
-        )
-        for name in PROPAGATION_RULES
-    )
+    propagation_measurements = []
+    for name, rule in PROPAGATION_RULES.items():
+        readings = {stat: rule(effects, classifier, stat, sample_filter) for stat in LINK_METRICS[name].stats}
+        propagation_measurements.append(build_measurement(LINK_METRICS[name], readings.__getitem__, {}))
     return (*packet_measurements, *measure_registry(scenario, records), *propagation_measurements)
 
 

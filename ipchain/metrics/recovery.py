@@ -1,138 +1,146 @@
 """Measures the recovery time: how long a network needs to catch up after a fault.
 
-Each fault that ended gives one sample. It runs from the end of the fault until every running office has the greatest
-height committed by then, and the requests that waited at these offices are final; it is 0 if there was nothing to do.
-A recovery that is unfinished when the run ends, or when the next fault begins, counts until then, as a lower bound.
+A recovery runs from the end of a fault until every running office has the greatest height committed by then, and the
+requests that waited at these offices are decided; it is 0 if there was nothing to do. Overlapping faults are one
+episode, which gives one sample. A recovery that the end of the run or the next fault cuts short is unfinished.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from typing import Final
 
-from ipchain.metrics.metric import (
-    Folds,
-    RuleFactory,
-    Sample,
-    SampleFilter,
-    ValueAndCount,
-    compute_sample_statistic,
-    select_sample_values,
-)
-from ipchain.metrics.requests import RequestTracker, collect_request_samples, sample_time_to_final
+from msgspec import Struct
+
+from ipchain.metrics.metric import Folds, Reading, RuleFactory, Sample, SampleFilter, StatisticRule
+from ipchain.metrics.requests import RequestTracker, find_ordinary_latency, get_request_tracker
+from ipchain.metrics.waits import Waits, read_waits
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, FaultBegan, FaultEnded, OfficeStarted, OfficeStopped
 
 
-class Recoveries:
-    """One sample per fault that ended."""
+class _Recovery(Struct):
+    """The time after the end of one fault, while the `other_faults` were still active.
 
-    __slots__ = (
-        "_behind",
-        "_fault_starts",
-        "_heights",
-        "_max_height",
-        "_recovering_since",
-        "_samples",
-        "_stopped",
-        "_stopped_at_fault_end",
-        "_target_height",
-    )
-    watches: Final[tuple[type[Event], ...]] = (
-        BlockCommitted,
-        FaultBegan,
-        FaultEnded,
-        OfficeStarted,
-        OfficeStopped,
-    )
+    The offices that are `behind` lack the `target_height`; the last of the others reached it at `caught_up_at`. The
+    `stopped` offices do not count. `interrupted_at` is when the next fault began or ended.
+    """
+
+    since: Micros
+    caught_up_at: Micros
+    target_height: Height
+    other_faults: frozenset[str]
+    behind: set[OfficeId]
+    stopped: set[OfficeId]
+    interrupted_at: Micros | None = None
+
+
+class Recoveries:
+    """Follows the recovery after each fault that ended."""
+
+    __slots__ = ("_heights", "_max_height", "_stopped", "active_faults", "recoveries")
+    watches: Final[tuple[type[Event], ...]] = (BlockCommitted, FaultBegan, FaultEnded, OfficeStarted, OfficeStopped)
 
     def __init__(self) -> None:
         self._heights: dict[OfficeId, Height] = {}
         self._stopped: set[OfficeId] = set()
         self._max_height: Height = 0
-        self._samples: list[Sample] = []
-        self._recovering_since: Micros | None = None
-        self._target_height: Height = 0
-        self._behind: set[OfficeId] = set()
-        self._fault_starts: list[Micros] = []
-        self._stopped_at_fault_end: dict[Micros, set[OfficeId]] = {}
-        """For the end of each fault, the offices that stay stopped."""
+        self.active_faults: set[str] = set()
+        self.recoveries: list[_Recovery] = []
 
     def observe(self, now: Micros, event: Event) -> None:
         """Track the offices' heights, and the start and end of each fault."""
+        recovery = self.recoveries[-1] if self.recoveries and self.recoveries[-1].interrupted_at is None else None
         if type(event) is BlockCommitted:
-            self._heights[event.office] = event.height
             self._max_height = max(self._max_height, event.height)
-            self._note_progress(now, event.office, event.height)
+            self._note_height(now, event.office, event.height, recovery)
         elif type(event) is OfficeStarted:
             self._stopped.discard(event.office)
-            self._stopped_at_fault_end.get(now, set()).discard(event.office)
-            self._heights[event.office] = event.height
             # The end of a crash restarts the office, which must then catch up.
-            if self._recovering_since == now and event.height < self._target_height:
-                self._behind.add(event.office)
-            self._note_progress(now, event.office, event.height)
+            if recovery is not None and recovery.since == now:
+                recovery.stopped.discard(event.office)
+                recovery.behind.add(event.office)
+            self._note_height(now, event.office, event.height, recovery)
         elif type(event) is OfficeStopped:
             self._stopped.add(event.office)
-            self._behind.discard(event.office)
-        elif type(event) is FaultEnded:
-            self._close_sample(now)
-            self._recovering_since = now
-            self._stopped_at_fault_end[now] = set(self._stopped)
-            self._target_height = self._max_height
-            self._behind = {
-                office
-                for office, height in self._heights.items()
-                if height < self._target_height and office not in self._stopped
-            }
-        elif type(event) is FaultBegan:
-            self._close_sample(now)
-            self._fault_starts.append(now)
+            if recovery is not None:
+                recovery.behind.discard(event.office)
+        elif isinstance(event, FaultBegan | FaultEnded):
+            self._note_fault(now, event, recovery)
 
-    def list_samples(self, end: Micros) -> list[Sample]:
-        """Return the samples of a run that ended at `end`, in order."""
-        if self._recovering_since is None:
-            return list(self._samples)
-        until = end if self._behind else self._recovering_since
-        return [*self._samples, Sample(self._recovering_since, until, until - self._recovering_since)]
+    def _note_height(self, now: Micros, office: OfficeId, height: Height, recovery: _Recovery | None) -> None:
+        self._heights[office] = height
+        if recovery is not None and office in recovery.behind and height >= recovery.target_height:
+            recovery.behind.discard(office)
+            recovery.caught_up_at = now
 
-    def extend_by_requests(self, sample: Sample, waits: Sequence[Sample], end: Micros) -> Sample:
-        """Extend a sample until the requests that were waiting at its start are final."""
-        since = sample.since
-        stopped = self._stopped_at_fault_end[since]
-        final_times = (wait.until for wait in waits if wait.since < since and wait.office not in stopped)
-        last_final_at = max(final_times, default=since)
-        next_fault_at = next((start for start in self._fault_starts if start >= since), end)
-        until = max(sample.until, min(last_final_at, next_fault_at))
-        return Sample(since, until, until - since)
-
-    def _note_progress(self, now: Micros, office: OfficeId, height: Height) -> None:
-        if office not in self._behind or height < self._target_height:
+    def _note_fault(self, now: Micros, event: FaultBegan | FaultEnded, recovery: _Recovery | None) -> None:
+        if recovery is not None:
+            recovery.interrupted_at = now
+        if type(event) is FaultBegan:
+            self.active_faults.add(event.fault)
             return
-        self._behind.discard(office)
-        if not self._behind and self._recovering_since is not None:
-            self._samples.append(Sample(self._recovering_since, now, now - self._recovering_since))
-            self._recovering_since = None
 
-    def _close_sample(self, now: Micros) -> None:
-        """Close the open sample, because another fault begins or ends."""
-        self._samples = self.list_samples(now)
-        self._recovering_since = None
-        self._behind = set()
+        self.active_faults.discard(event.fault)
+        behind = {office for office, height in self._heights.items() if height < self._max_height} - self._stopped
+        stopped = set(self._stopped)
+        self.recoveries.append(_Recovery(now, now, self._max_height, frozenset(self.active_faults), behind, stopped))
 
 
-def build_recovery_time_rule(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
-    """Build the rule that computes a statistic over the faults that ended inside the windows."""
+def _measure_recovery(recovery: _Recovery, requests: RequestTracker, end: Micros) -> Micros | None:
+    """Measure how long the recovery took; None if it was not complete when it was cut short."""
+    if recovery.behind:
+        return None
+    deadline = end if recovery.interrupted_at is None else recovery.interrupted_at
+    completed_at = recovery.caught_up_at
+    for request in requests:
+        if request.submitted_at < recovery.since and request.office not in recovery.stopped:
+            if request.decided_at is None or request.decided_at > deadline:
+                return None
+            completed_at = max(completed_at, request.decided_at)
+    return completed_at - recovery.since
+
+
+def _iter_episodes(recoveries: Recoveries) -> Iterator[list[_Recovery]]:
+    """Yield the recoveries of each episode. A fault that never ends is the background, and joins no episodes."""
+    episode = []
+    for recovery in recoveries.recoveries:
+        episode.append(recovery)
+        if recovery.other_faults <= recoveries.active_faults:
+            yield episode
+            episode = []
+
+
+def _collect_recovery_times(recoveries: Recoveries, requests: RequestTracker, end: Micros) -> Waits:
+    """Take one sample for each episode, from the end of its last fault.
+
+    A longer recovery that was completed within the episode counts instead, so that a long harmless fault hides nothing.
+    """
+    finished = []
+    unfinished = []
+    in_flight = []
+    for *earlier, last in _iter_episodes(recoveries):
+        longest_earlier_us = max((_measure_recovery(recovery, requests, end) or 0 for recovery in earlier), default=0)
+        duration_us = _measure_recovery(last, requests, end)
+        if duration_us is not None:
+            finished.append(Sample(last.since, last.since + duration_us, max(duration_us, longest_earlier_us)))
+            continue
+
+        until = end if last.interrupted_at is None else last.interrupted_at
+        sample = Sample(last.since, until, max(until - last.since, longest_earlier_us))
+        if last.interrupted_at is not None and sample.value <= find_ordinary_latency(requests, end):
+            in_flight.append(sample)
+        else:
+            unfinished.append(sample)
+    return Waits(finished, unfinished, in_flight)
+
+
+def build_recovery_time_rule(folds: Folds) -> StatisticRule:
+    """Build the rule that computes a statistic over the episodes that ended inside the windows."""
     recoveries = folds.get_or_create(Recoveries)
-    requests = folds.get_or_create(RequestTracker)
+    requests = get_request_tracker(folds)
 
-    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-        waits = collect_request_samples(sample_time_to_final, requests, sample_filter.end)
-        samples = [
-            recoveries.extend_by_requests(sample, waits, sample_filter.end)
-            for sample in recoveries.list_samples(sample_filter.end)
-        ]
-        return compute_sample_statistic(
-            stat, select_sample_values(samples, SampleFilter(sample_filter.windows, sample_filter.end))
-        )
+    def compute(stat: str, sample_filter: SampleFilter) -> Reading:
+        waits = _collect_recovery_times(recoveries, requests, sample_filter.end)
+        return read_waits(stat, waits, SampleFilter(sample_filter.windows, sample_filter.end))
 
     return compute
 

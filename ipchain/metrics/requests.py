@@ -3,35 +3,39 @@
 Latency counts from when a request was due, so a stalled office cannot hide its delay (no coordinated omission). Steps
 and load count alike. Certify, verify and query enter nothing and do not count.
 
-A request that is open at the end counts with its waiting time as a lower bound, if that is 10 s or more. Otherwise it
-is left out. A step that is refused without an entry, such as a forgery under a revoked key, is decided at its refusal.
+A request that is stuck at the end counts with its wait so far, as a lower bound (see `waits`). A step that is refused
+without an entry, such as a forgery under a revoked key, is decided at its refusal.
 """
 
 from bisect import bisect_left, bisect_right
-from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Final
+from functools import partial
+from typing import Final, Literal
 
 from msgspec import Struct
 
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.metrics.metric import (
-    BulkFold,
-    RuleFactory,
-    Sample,
-    SampleFilter,
-    ValueAndCount,
-    bind_to_fold,
-    compute_sample_statistic,
-    select_sample_values,
-)
+from ipchain.metrics.metric import BulkFold, Folds, Reading, RuleFactory, Sample, SampleFilter, select_sample_values
+from ipchain.metrics.waits import WaitClassifier, Waits, read_shares, read_waits
 from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
-from ipchain.trace import EntryExecuted, Event, FaultBegan, OfficeStarted, Replied, Requested, RunStarted, StepDecided
+from ipchain.trace import (
+    EntryExecuted,
+    Event,
+    FaultBegan,
+    FaultEnded,
+    OfficeStarted,
+    Replied,
+    Requested,
+    RunStarted,
+    StepDecided,
+)
 from ipchain.trace.copies import Copies
 
-AVAILABILITY_LIMIT_US: Final = 10 * SECOND
-"""How soon a request must be decided to count as served. Source: docs/reference/metrics.md, availability."""
+LONG_WAIT_US: Final = 10 * SECOND
+"""Answers mention a wait of this length, and an exchange between offices that takes longer counts as late."""
 
 EFFECTIVE_OUTCOMES: Final = frozenset(("final", "pending"))
 """The outcomes with which an entry is final on the ledger. "pending" describes the right, not the entry."""
@@ -41,7 +45,8 @@ class RequestTimeline(Struct, gc=False):
     """The timeline of one request. `outcome` is the result at its own office, which executed it at `decided_at`.
 
     `executed_mask` has a bit for each office that has executed it. `first_executed_at` is when the first office did,
-    and `last_executed_at` when all had.
+    and `last_executed_at` when all had. `entry` is the digest of its entry. A step that has to wait for something else
+    is submitted later than it is due.
     """
 
     office: OfficeId
@@ -54,6 +59,15 @@ class RequestTimeline(Struct, gc=False):
     executed_mask: int = 0
     last_executed_at: Micros | None = None
     first_executed_at: Micros | None = None
+    submitted_at: Micros = 0
+    entry: str = ""
+
+    @property
+    def fate(self) -> Literal["committed", "refused", "pending"]:
+        """What its own office has made of it."""
+        if self.decided_at is None:
+            return "pending"
+        return "committed" if self.outcome in EFFECTIVE_OUTCOMES else "refused"
 
 
 class RequestTracker(BulkFold):
@@ -67,16 +81,18 @@ class RequestTracker(BulkFold):
         "_executed",
         "_heights",
         "_step_requests",
+        "classifier",
         "fault_targets",
         "has_replies",
         "offices",
         "sample_cache",
     )
     watches: Final[tuple[type[Event], ...]] = (
-        Copies, EntryExecuted, FaultBegan, OfficeStarted, Replied, Requested, RunStarted, StepDecided,
+        Copies, EntryExecuted, FaultBegan, FaultEnded, OfficeStarted, Replied, Requested, RunStarted, StepDecided,
     )  # fmt: skip
 
-    def __init__(self) -> None:
+    def __init__(self, scenario: Scenario | None = None) -> None:
+        self.classifier = WaitClassifier(scenario)
         self.offices: tuple[OfficeId, ...] = ()
         self._bits: dict[OfficeId, int] = {}
         self._all_offices_mask = 0
@@ -91,7 +107,7 @@ class RequestTracker(BulkFold):
         self._executed: list[RequestTimeline] = []
         self._heights: list[int] = []
         """The heights of the requests in `_executed`, ascending."""
-        self.sample_cache: dict[tuple[Rule, Micros], dict[OfficeId | None, list[Sample]]] = {}
+        self.sample_cache: dict[tuple[WaitEnd, Micros, OfficeId | None], Waits] = {}
         """Samples cached since the last event, because tables ask for many statistics of them."""
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
@@ -112,11 +128,12 @@ class RequestTracker(BulkFold):
                     self._executed.insert(index, request)
                     request.outcome = event.outcome
                     request.first_executed_at = now
+                    request.entry = event.entry
                 self._mark_executed(request, event.office, now)
             elif type(event) is Copies:
                 self._mark_copies(now, event)
             elif type(event) is Requested and event.verb not in VERBS_WITHOUT_ENTRY:
-                request = RequestTimeline(event.office, event.verb, event.due, is_step=event.step)
+                request = RequestTimeline(event.office, event.verb, event.due, is_step=event.step, submitted_at=now)
                 self._by_reference[event.office, event.request] = request
                 if event.step:
                     self._step_requests.setdefault(event.request, []).append(request)
@@ -129,6 +146,9 @@ class RequestTracker(BulkFold):
                 self._mark_stored_blocks(now, event)
             elif type(event) is FaultBegan:
                 self.fault_targets[event.fault] = event.targets
+                self.classifier.observe(now, event)
+            elif type(event) is FaultEnded:
+                self.classifier.observe(now, event)
             elif type(event) is RunStarted:
                 self.offices = event.offices
                 self._all_offices_mask = sum(map(self._assign_bit, set(event.offices)))
@@ -179,96 +199,131 @@ class RequestTracker(BulkFold):
             request.decided_at = now
 
 
-Observation = tuple[int, Micros]
-"""A request's sample: its value, and the time at which the request ended."""
-
-Rule = Callable[[RequestTimeline, Micros], Observation | None]
-"""Maps a request and the end of the run to a sample, or to None if the request does not count."""
-
-
-def collect_request_samples(
-    rule: Rule, requests: RequestTracker, end: Micros, office: OfficeId | None = None
-) -> list[Sample]:
-    """Collect the rule's samples for the requests at this office, or at all, in the order of submission."""
-    cached = requests.sample_cache.get((rule, end))
-    if cached is not None:
-        return cached[office]
-    samples_by_office: dict[OfficeId | None, list[Sample]] = defaultdict(list)
-    for request in requests:
-        observation = rule(request, end)
-        if observation is not None:
-            value, until = observation
-            sample = Sample(request.due_at, until, value, request.verb, request.office)
-            samples_by_office[None].append(sample)
-            samples_by_office[request.office].append(sample)
-    requests.sample_cache[rule, end] = samples_by_office
-    return samples_by_office[office]
+def get_request_tracker(folds: Folds) -> RequestTracker:
+    """Return the shared tracker, set to the scenario of the run."""
+    requests = folds.get_or_create(RequestTracker)
+    requests.classifier.scenario = folds.scenario
+    return requests
 
 
-def build_request_statistic(rule: Rule) -> Callable[[RequestTracker, str, SampleFilter], ValueAndCount]:
-    """Build a function that computes a statistic over the requests that were due inside the windows."""
+NO_SAMPLE: Final = -1
 
-    def compute(requests: RequestTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-        samples = collect_request_samples(rule, requests, sample_filter.end, sample_filter.office)
-        if hit_offices := requests.fault_targets.get(sample_filter.except_hit_by):
-            samples = [sample for sample in samples if sample.office not in hit_offices]
-        return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
-
-    return compute
+WaitEnd = Callable[[RequestTimeline], Micros | None]
+"""Returns when a request's wait was over: None if it is still open, and `NO_SAMPLE` if the request does not count."""
 
 
-def sample_time_to_final(request: RequestTimeline, end: Micros) -> Observation | None:
-    """Measure the time from due until final at the request's own office. A refused request gives no sample."""
-    if request.decided_at is None:
-        return _sample_open_request(request, end)
-    return (request.decided_at - request.due_at, request.decided_at) if request.outcome in EFFECTIVE_OUTCOMES else None
+def find_decision_time(request: RequestTimeline) -> Micros | None:
+    """Return when the request's own office accepted or refused it."""
+    return request.decided_at
 
 
-def sample_time_to_everywhere(request: RequestTimeline, end: Micros) -> Observation | None:
-    """Measure the time from due until the request is final at every office."""
-    if request.outcome and request.outcome not in EFFECTIVE_OUTCOMES:
-        return None
-    if request.last_executed_at is None:
-        return _sample_open_request(request, end)
-    return request.last_executed_at - request.due_at, request.last_executed_at
+def find_commit_time(request: RequestTimeline) -> Micros | None:
+    """Return when the request was final at its own office. A refused request gives no sample."""
+    return request.decided_at if request.decided_at is None or request.outcome in EFFECTIVE_OUTCOMES else NO_SAMPLE
 
 
-def measure_time_to_reply(requests: RequestTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-    """Measure the time from due until the client has a reply, even a refusal. A run without replies has no value."""
-    return (
-        build_request_statistic(_sample_time_to_reply)(requests, stat, sample_filter)
-        if requests.has_replies
-        else (None, 0)
-    )
+def find_time_committed_everywhere(request: RequestTimeline) -> Micros | None:
+    """Return when the request was final at every office. A refused request gives no sample."""
+    return request.last_executed_at if not request.outcome or request.outcome in EFFECTIVE_OUTCOMES else NO_SAMPLE
 
 
-def _sample_time_to_reply(request: RequestTimeline, end: Micros) -> Observation | None:
-    if request.replied_at is None:
-        return None if request.is_step else _sample_open_request(request, end)
-    return request.replied_at - request.due_at, request.replied_at
+def find_reply_time(request: RequestTimeline) -> Micros | None:
+    """Return when the client had a reply, even a refusal. A step has no client."""
+    return NO_SAMPLE if request.is_step else request.replied_at
 
 
-def sample_availability(request: RequestTimeline, end: Micros) -> Observation | None:
-    """Score 1 if the request's own office accepted or refused it within 10 s, otherwise 0."""
-    if request.decided_at is None:
-        return None if end - request.due_at < AVAILABILITY_LIMIT_US else (0, end)
-    return int(request.decided_at - request.due_at <= AVAILABILITY_LIMIT_US), request.decided_at
+WAIT_ENDS: Final[Mapping[str, WaitEnd]] = {
+    "time_to_final": find_commit_time,
+    "time_to_everywhere": find_time_committed_everywhere,
+    "time_to_reply": find_reply_time,
+}
+"""By latency of requests, what ends its wait."""
 
 
-def sample_refusal(request: RequestTimeline, _end: Micros) -> Observation | None:
-    """Score 1 for a refused request and 0 for an accepted one. An undecided request gives no sample."""
-    return None if request.decided_at is None else (int(request.outcome == "refused"), request.decided_at)
+def collect_waits(find_end: WaitEnd, requests: RequestTracker, end: Micros, office: OfficeId | None = None) -> Waits:
+    """Collect the waits of the requests at this office, or at all, in the order of submission."""
+    key = (find_end, end, office)
+    if key in requests.sample_cache:
+        return requests.sample_cache[key]
+
+    if office is not None:
+        all_waits = collect_waits(find_end, requests, end)
+        waits = Waits(*([wait for wait in group if wait.office == office] for group in all_waits))
+    else:
+        finished = []
+        open_waits = []
+        for request in requests:
+            due_at = request.due_at
+            until = find_end(request)
+            if until is None:
+                open_waits.append(Sample(due_at, end, end - due_at, request.verb, request.office))
+            elif until != NO_SAMPLE:
+                finished.append(Sample(due_at, until, until - due_at, request.verb, request.office))
+        waits = requests.classifier.classify(finished, open_waits)
+    requests.sample_cache[key] = waits
+    return waits
 
 
-def _sample_open_request(request: RequestTimeline, end: Micros) -> Observation | None:
-    waited_us = end - request.due_at
-    return (waited_us, end) if waited_us >= AVAILABILITY_LIMIT_US else None
+def find_ordinary_latency(requests: RequestTracker, end: Micros) -> Micros:
+    """Return how long a request of this run can take while nothing is wrong."""
+    return requests.classifier.find_ordinary_latency(collect_waits(find_commit_time, requests, end).finished)
+
+
+def _collect_selected_waits(find_end: WaitEnd, requests: RequestTracker, sample_filter: SampleFilter) -> Waits:
+    """Collect the waits at the filter's office, without those at the offices that its fault hit."""
+    waits = collect_waits(find_end, requests, sample_filter.end, sample_filter.office)
+    if hit_offices := requests.fault_targets.get(sample_filter.except_hit_by):
+        return Waits(*([wait for wait in group if wait.office not in hit_offices] for group in waits))
+    return waits
+
+
+def measure_latency(find_end: WaitEnd, requests: RequestTracker, stat: str, sample_filter: SampleFilter) -> Reading:
+    """Compute a statistic over the requests that were due inside the windows."""
+    return read_waits(stat, _collect_selected_waits(find_end, requests, sample_filter), sample_filter)
+
+
+def measure_time_to_reply(requests: RequestTracker, stat: str, sample_filter: SampleFilter) -> Reading:
+    """Measure the time from due until the client has a reply. A run without clients has no value."""
+    scenario = requests.classifier.scenario
+    if not requests.has_replies and (scenario is None or scenario.clients is None):
+        return Reading(None, 0)
+    return measure_latency(find_reply_time, requests, stat, sample_filter)
+
+
+def measure_availability(requests: RequestTracker, stat: str, sample_filter: SampleFilter) -> Reading:
+    """Measure the share of requests that their own office accepted or refused within the scenario's deadline.
+
+    A pending request has missed the deadline once it has waited that long. Until then it is undecided.
+    """
+    scenario = requests.classifier.scenario
+    deadline_us = DEFAULT_DEADLINE_US if scenario is None else scenario.deadline_us
+    waits = _collect_selected_waits(find_decision_time, requests, sample_filter)
+    finished, unfinished, in_flight = (select_sample_values(group, sample_filter) for group in waits)
+
+    scores = [int(wait_us <= deadline_us) for wait_us in finished]
+    scores += [0 for wait_us in (*unfinished, *in_flight) if wait_us >= deadline_us]
+    return read_shares(stat, scores, sum(wait_us < deadline_us for wait_us in unfinished))
+
+
+def measure_refused_share(requests: RequestTracker, stat: str, sample_filter: SampleFilter) -> Reading:
+    """Measure the share of the decided requests that were refused."""
+    decisions = _collect_selected_waits(find_decision_time, requests, sample_filter)
+    commits = _collect_selected_waits(find_commit_time, requests, sample_filter)
+    decided_count = len(select_sample_values(decisions.finished, sample_filter))
+    committed_count = len(select_sample_values(commits.finished, sample_filter))
+
+    scores = [0] * committed_count + [1] * (decided_count - committed_count)
+    return read_shares(stat, scores, len(select_sample_values(decisions.unfinished, sample_filter)))
+
+
+def _bind(rule: Callable[[RequestTracker, str, SampleFilter], Reading]) -> RuleFactory:
+    return lambda folds: partial(rule, get_request_tracker(folds))
 
 
 RULES: Final[Mapping[str, RuleFactory]] = {
-    "time_to_final": bind_to_fold(RequestTracker, build_request_statistic(sample_time_to_final)),
-    "time_to_everywhere": bind_to_fold(RequestTracker, build_request_statistic(sample_time_to_everywhere)),
-    "time_to_reply": bind_to_fold(RequestTracker, measure_time_to_reply),
-    "availability": bind_to_fold(RequestTracker, build_request_statistic(sample_availability)),
-    "refused_share": bind_to_fold(RequestTracker, build_request_statistic(sample_refusal)),
+    "time_to_final": _bind(partial(measure_latency, find_commit_time)),
+    "time_to_everywhere": _bind(partial(measure_latency, find_time_committed_everywhere)),
+    "time_to_reply": _bind(measure_time_to_reply),
+    "availability": _bind(measure_availability),
+    "refused_share": _bind(measure_refused_share),
 }

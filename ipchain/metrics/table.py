@@ -5,12 +5,14 @@ a value is good.
 """
 
 from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from typing import Final
 
 from ipchain.metrics import (
     decisions,
+    downtime,
     duties,
     entries,
     imports,
@@ -24,7 +26,7 @@ from ipchain.metrics import (
     witness,
 )
 from ipchain.metrics.decisions import FirstCommits, split_traffic_per_decision
-from ipchain.metrics.entries import FinalEntries, Traffic, find_longest_lag_us
+from ipchain.metrics.entries import FinalEntries, Traffic, find_longest_lag_us, measure_overall_rate
 from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.metric import (
     Folds,
@@ -38,7 +40,7 @@ from ipchain.metrics.metric import (
     build_measurement,
 )
 from ipchain.metrics.plugin_metric import PluginEventLog, build_plugin_metric
-from ipchain.metrics.requests import RequestTracker
+from ipchain.metrics.requests import RequestTracker, find_commit_time
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import METRICS
@@ -55,6 +57,7 @@ RULES: Final[Mapping[str, RuleFactory]] = {
     **decisions.RULES,
     **processors.RULES,
     **usage.RULES,
+    **downtime.RULES,
     **leadership.RULES,
     **recovery.RULES,
     **motions.RULES,
@@ -68,6 +71,7 @@ RULES: Final[Mapping[str, RuleFactory]] = {
 
 DURING_FAULTS: Final = "during faults"
 OUTSIDE_FAULTS: Final = "outside faults"
+WHOLE_RUN: Final = "whole run"
 
 
 def build_metric(name: str, folds: Folds | None = None, scenario: Scenario | None = None) -> MetricFold:
@@ -128,6 +132,9 @@ def measure_run(
         for name, weight in decisions.WEIGHTS.items()
     }
     if in_detail:
+        overall_rate = measure_overall_rate(folds.get_or_create(FinalEntries), after_warm_up)
+        if scenario.load and overall_rate is not None:
+            extra_details["throughput"] = {WHOLE_RUN: overall_rate}
         extra_details["office_lag"] = {
             f"{office} longest us": Fraction(
                 find_longest_lag_us(folds.get_or_create(FinalEntries), office, timeline.end_us)
@@ -140,12 +147,25 @@ def measure_run(
         detail = _compute_breakdown(name, metric, timeline, scenario.warm_up_us) if in_detail else {}
         if not _is_unmeasurable(name, scenario):
             detail |= extra_details.get(name, {})
-        compute = partial(metric.compute_statistic, windows=after_warm_up.windows, end=after_warm_up.end)
-        measurements.append(build_measurement(METRICS[name], compute, detail))
-        folds.get_or_create(
-            RequestTracker
-        ).sample_cache.clear()  # no other metric needs these samples, and a long run has many
+        compute = partial(metric.read, sample_filter=after_warm_up)
+        measurements.append(_add_deadline(build_measurement(METRICS[name], compute, detail), scenario))
+        _free_samples(folds.get_or_create(RequestTracker))
     return tuple(measurements)
+
+
+def _add_deadline(measurement: Measurement, scenario: Scenario) -> Measurement:
+    metric = METRICS[measurement.name]
+    if not metric.has_deadline:
+        return measurement
+    return replace(measurement, definition=str(metric.define(scenario.deadline_us)), deadline_us=scenario.deadline_us)
+
+
+def _free_samples(requests: RequestTracker) -> None:
+    """Free the samples of a metric, since a long run has many. Several metrics need the commit latencies."""
+    for key in list(requests.sample_cache):
+        find_end, _, office = key
+        if find_end is not find_commit_time or office is not None:
+            del requests.sample_cache[key]
 
 
 def _compute_breakdown(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Micros) -> dict[str, Fraction]:

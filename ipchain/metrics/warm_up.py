@@ -1,26 +1,28 @@
-"""Finds the warm-up period of a run with MSER-5.
+"""Chooses the warm-up of a comparison, and tests with MSER-5 whether a run reached a steady state.
 
-Evenly spaced observations are grouped in batches of five. The best cut minimises the squared deviations of the
-remaining batches, divided by the square of their count. If it lies in the second half, the run reached no steady state
-and nothing is cut. All comparisons are exact.
+The warm-up follows from the scenario alone, so that all options and seeds are measured over the same window.
+
+MSER-5 groups evenly spaced observations in batches of five. The best cut minimises the squared deviations of the
+remaining batches, divided by the square of their count. If it lies in the second half, the run reached no steady state.
+All comparisons are exact.
 
 Sources: White 1997, "An Effective Truncation Heuristic for Bias Reduction in Simulation Output", Simulation 69; White,
 Cobb and Spratt 2000 (batches of five, and the half).
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import Final
 
 from msgspec import Struct
 
 from ipchain.metrics.entries import FinalEntries, count_per_second
-from ipchain.metrics.metric import Folds
+from ipchain.metrics.metric import Folds, Window
 from ipchain.metrics.statistics import Number, scale_to_integers
 from ipchain.names import SECOND, Micros
 from ipchain.scenario.model import Scenario
-from ipchain.trace import FaultBegan, Trace
+from ipchain.trace import Trace
 
 BATCH_SIZE: Final = 5
 
@@ -28,7 +30,9 @@ MIN_BATCHES: Final = 10
 """A run with fewer batches is too short to find a warm-up."""
 
 MIN_LOAD_SECONDS: Final = MIN_BATCHES * BATCH_SIZE
-"""The time under load, before the first fault, that a run needs for the test. Each second is one observation."""
+"""The undisturbed load that a run needs for a warm-up and for the test. Each second is one observation."""
+
+_WARM_UP_SHARE: Final = Fraction(1, 10)
 
 MIN_REMAINING_BATCHES: Final = 5
 """Every cut keeps this many batches, because fewer can have a small variance by accident."""
@@ -89,33 +93,47 @@ def compute_standard_errors(sums: Mapping[int, int], batches: int) -> dict[int, 
     return errors
 
 
-class WarmUpPeriod(Struct, frozen=True):
-    """The warm-up of a run: metrics exclude everything before `warm_up_us`.
-
-    `is_steady` is True if the run reached a steady state there. It is False if none was found, and then nothing is
-    excluded. It is None for a run without load. `is_too_short` means that the run was too short for the test.
-    """
-
-    warm_up_us: Micros
-    is_steady: bool | None
-    is_too_short: bool = False
+def choose_warm_up(cells: Iterable[Scenario]) -> Micros:
+    """Choose the warm-up that all cells of a comparison share: the shortest that any of them allows."""
+    return min(map(_choose_own_warm_up, cells), default=0)
 
 
-NO_WARM_UP: Final = WarmUpPeriod(0, None)
+def _choose_own_warm_up(scenario: Scenario) -> Micros:
+    """Exclude the first tenth of the undisturbed load, in whole seconds, if that load lasts long enough."""
+    since, until = find_undisturbed_load(scenario)
+    if until - since < MIN_LOAD_SECONDS * SECOND:
+        return 0
+    return (since + int(_WARM_UP_SHARE * (until - since))) // SECOND * SECOND
 
 
-def find_warm_up_period(scenario: Scenario, trace: Trace, folds: Folds | None = None) -> WarmUpPeriod:
-    """Find the warm-up from the entries that became final in each second.
-
-    Only the time under load and before the first fault counts, because the effect of a fault must not be cut away. A
-    run without load has no steady state and no warm-up. `folds` may have read the run already.
-    """
+def find_undisturbed_load(scenario: Scenario) -> Window:
+    """Find the time from the start of the load until the first step, import, motion, fault or change of the load."""
     if not scenario.load:
-        return NO_WARM_UP
+        return 0, 0
+    since = min(load.from_us for load in scenario.load)
+    return since, max(since, min(scenario.duration_us, *_iter_disturbances(scenario, since)))
+
+
+def _iter_disturbances(scenario: Scenario, load_start_us: Micros) -> Iterator[Micros]:
+    """Yield when each thing begins that a warm-up must not cover. What follows a step comes later than that step."""
+    yield from (step.at_us or 0 for step in scenario.steps if step.after is None)
+    yield from (holdings.at_us or 0 for holdings in scenario.holdings if holdings.after is None)
+    yield from (fault.from_us or 0 for fault in scenario.faults if fault.after is None)
+    yield from (chaos.from_us for chaos in scenario.chaos)
+    if scenario.voting is not None:
+        yield scenario.voting.motions.from_us
+
+    for load in scenario.load:
+        (_, first_period_end_us), *_ = load.periods
+        yield first_period_end_us
+        start_us, end_us, start_rate, end_rate = next(load.phases())
+        yield end_us if start_rate == end_rate else start_us
+        if load.from_us > load_start_us or load.acts:  # a replayed table has no steady rate
+            yield load.from_us
+
+
+def find_steady_state(scenario: Scenario, trace: Trace, folds: Folds | None = None) -> SteadyState | NoSteadyState:
+    """Test the entries that became final in each second of the undisturbed load. `folds` may have read the run."""
+    since, until = find_undisturbed_load(scenario)
     entries = (folds or Folds()).get_filled(FinalEntries, trace.compact)
-    first_fault_us = next((now for now, event in trace.compact if type(event) is FaultBegan), scenario.duration_us)
-    until = min(scenario.duration_us, first_fault_us, max(load.until_us for load in scenario.load))
-    result = _find_best_cut(count_per_second(entries.get_final_times(None), (0, until)), until // SECOND)
-    if isinstance(result, SteadyState):
-        return WarmUpPeriod(result.discarded_count * SECOND, is_steady=True)
-    return WarmUpPeriod(0, is_steady=False, is_too_short=result.is_too_short)
+    return _find_best_cut(count_per_second(entries.get_final_times(None), (since, until)), (until - since) // SECOND)

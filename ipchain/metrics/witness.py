@@ -6,19 +6,13 @@ while nobody can show the fingerprint's block. An office that merely lags raises
 Source of the rule: docs/concepts/byzantine-faults.md.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import takewhile
 from typing import Final, NamedTuple
 
-from ipchain.metrics.metric import (
-    Folds,
-    RuleFactory,
-    Sample,
-    SampleFilter,
-    ValueAndCount,
-    compute_sample_statistic,
-    select_sample_values,
-)
+from ipchain.metrics.metric import Folds, Reading, RuleFactory, Sample, SampleFilter, StatisticRule
+from ipchain.metrics.requests import get_request_tracker
+from ipchain.metrics.waits import Waits, read_waits
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.witness import TIME_TO_WITNESSED, Witness
 from ipchain.trace import (
@@ -194,26 +188,36 @@ class LedgerHistory:
             head = commit.previous
 
 
-def build_time_to_witnessed_rule(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
+def build_time_to_witnessed_rule(folds: Folds) -> StatisticRule:
     """Build the rule for the time from final until witnessed.
 
-    An entry that no poll has covered counts until the last poll, unless it was rolled back.
+    The wait of an entry that no poll has covered is open, unless the entry was rolled back.
     """
     witness = folds.scenario.witness if folds.scenario else None
     if witness is None:
         return lambda _stat, _filter: (None, 0)
     history = folds.get_or_create(LedgerHistory)
     history.witness = witness
+    classifier = get_request_tracker(folds).classifier
 
-    def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-        samples = []
+    def compute(stat: str, sample_filter: SampleFilter) -> Reading:
+        finished = []
+        unfinished = []
+        in_flight = []
+        # An entry that was committed shortly before the last poll may not have reached the offices that it read.
+        missed_before = history.last_poll_at - classifier.find_ordinary_latency(())
         for block_hash, (final_at, commit) in history.blocks.items():
-            if block_hash in history.witnessed_at or block_hash not in history.rolled_back_at:
-                until = (
-                    history.witnessed_at.get(block_hash, max(final_at, history.last_poll_at)) + witness.settles_after_us
-                )
-                samples += [Sample(final_at, until, until - final_at)] * len(commit.entries)
-        return compute_sample_statistic(stat, select_sample_values(samples, sample_filter))
+            until = history.witnessed_at.get(block_hash, sample_filter.end) + witness.settles_after_us
+            samples = [Sample(final_at, until, until - final_at)] * len(commit.entries)
+            if block_hash in history.witnessed_at:
+                finished += samples
+            elif block_hash in history.rolled_back_at:
+                continue
+            elif final_at < missed_before:
+                unfinished += samples
+            else:
+                in_flight += samples
+        return read_waits(stat, Waits(finished, unfinished, in_flight), sample_filter)
 
     return compute
 

@@ -12,7 +12,7 @@ from fractions import Fraction
 from msgspec import Struct
 
 from ipchain.metrics.metric import Measurement
-from ipchain.metrics.table import DURING_FAULTS, OUTSIDE_FAULTS
+from ipchain.metrics.table import DURING_FAULTS, OUTSIDE_FAULTS, WHOLE_RUN
 from ipchain.names import SECOND, YEAR, OfficeId
 from ipchain.scenario.sections.metric_words import YEARLY_METRIC_NAMES
 
@@ -52,7 +52,8 @@ def forecast(
     Raises:
         ValueError: There are filings to forecast, but the busy run committed none.
     """
-    simulated_per_year = (busy["throughput"].value or 0) * (YEAR // SECOND)
+    throughput = busy["throughput"]
+    simulated_per_year = throughput.detail.get(WHOLE_RUN, throughput.value or 0) * (YEAR // SECOND)
     if filings_per_year and not simulated_per_year:
         raise ValueError("the busy run committed no filing, so the cost of one is unknown")
     scale = Fraction(filings_per_year) / (simulated_per_year or 1)

@@ -7,6 +7,7 @@ from msgspec import Meta, Struct
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.interop.layers import compute_interoperability_score
 from ipchain.metrics.packets import JOURNEY_STAGES, LinkDirection, list_directions
+from ipchain.metrics.request_counts import RequestCounts
 from ipchain.report.metric_summary import Measured
 
 
@@ -20,6 +21,7 @@ class LedgerRun(Struct, frozen=True, kw_only=True):
     verdict: Annotated[str, Meta(description="over the checks that this ledger judges alone")]
     trace_sha256: str
     metrics: Annotated[tuple[Measured, ...], Meta(description="as in its own summary; empty in older runs")] = ()
+    requests: Annotated[RequestCounts | None, Meta(description="null before version 0.5.0")] = None
 
 
 class LayerPassed(Struct, frozen=True, kw_only=True):

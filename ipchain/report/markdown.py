@@ -27,6 +27,7 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.document.markdown import render_markdown
 from ipchain.report.measures import MeasureLine, get_topic_label
+from ipchain.report.metric_summary import format_statistics
 from ipchain.report.provenance import describe_command_folder, format_command_for_summary
 from ipchain.report.summary import (
     FaultStruck,
@@ -392,10 +393,8 @@ def _build_check_row(check: Judged) -> Sequence[str]:
 
 
 def _build_metric_row(metric: Measured) -> Sequence[Content]:
-    statistics = ", ".join(
-        f"{name} {format_terminal_metric(value, metric.unit)}" for name, value in metric.stats.items()
-    )
-    return Verbatim(metric.name), statistics, str(metric.samples), metric.definition
+    samples = f"{metric.samples} ({metric.unfinished} unfinished)" if metric.unfinished else str(metric.samples)
+    return Verbatim(metric.name), format_statistics(metric), samples, metric.definition
 
 
 def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Language) -> Iterator[Block]:

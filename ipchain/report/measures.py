@@ -1,6 +1,7 @@
 """Summarises a run's main metrics in three lines of text: consensus, interoperability and governance."""
 
 from collections.abc import Callable, Mapping, Sequence
+from fractions import Fraction
 from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
@@ -10,12 +11,13 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, list_electorates_by_turn
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.game import build_blocking_game
-from ipchain.metrics.metric import Measurement
-from ipchain.metrics.requests import AVAILABILITY_LIMIT_US, RequestTimeline
-from ipchain.names import Micros, OfficeId
+from ipchain.metrics.metric import Measurement, has_too_few_samples
+from ipchain.metrics.requests import LONG_WAIT_US, RequestTimeline
+from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros, OfficeId
+from ipchain.report.request_counts import describe_request_counts
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.faults import Broker, Crash, Partition, Pause
-from ipchain.sentences.amounts import format_rounded_percentage
+from ipchain.sentences.amounts import format_measured_rate, format_rounded_percentage
 from ipchain.sentences.clauses import join_clauses, join_with_and, round_duration
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
@@ -24,6 +26,8 @@ say: Final = Section("measures")
 remark: Final = Section("run-summary")
 
 Topic = Literal["consensus", "interoperability", "governance"]
+
+_RATE_UNITS: Final = {"s": SECOND, "min": MINUTE, "h": HOUR, "day": DAY}
 
 _AMENDMENTS: Final = KINDS.keys() - {"upgrade", "revoke-entry"}
 """The decisions that change who votes, or how."""
@@ -84,33 +88,56 @@ def _describe_time(metrics: Mapping[str, Measurement], name: str, stat: str) -> 
     value = metrics[name].stats.get(stat) if name in metrics else None
     if value is None:
         return say("not-measured", metric=say(name))
-    return say("time", metric=say(name), time=round_duration(int(value)), stat=stat)
+    length = _describe_length(metrics[name], stat)
+    if has_too_few_samples(stat, metrics[name].samples):
+        return say("time-of-few", metric=say(name), length=length, stat=stat, count=Count(metrics[name].samples))
+    return say("time", metric=say(name), length=length, stat=stat)
+
+
+def _describe_length(measurement: Measurement, stat: str) -> Sentence:
+    key = "at-least" if stat in measurement.lower_bounds else "length"
+    return say(key, time=round_duration(int(measurement.stats[stat])))
 
 
 def _describe_latency(run: RunFacts, metrics: Mapping[str, Measurement]) -> Sentence:
     """Give the commit latency. The metric ignores refused requests, so mention those that waited long."""
     latency = _describe_time(metrics, "time_to_final", "p95")
-    outcomes = {request.outcome for request in run.request_timings if request.decided_at is not None}
-    if latency.key == "not-measured" and outcomes == {"refused"}:
+    if latency.key == "not-measured" and run.request_counts.refused:
         return remark("only-refused")
 
     refused = (request for request in run.requests.values() if request.entry and request.entry.outcome == "refused")
-    long_waits = [wait_us for wait_us in map(run.measure_wait, refused) if wait_us >= AVAILABILITY_LIMIT_US]
+    long_waits = [wait_us for wait_us in map(run.measure_wait, refused) if wait_us >= LONG_WAIT_US]
     if latency.key == "not-measured" or not long_waits:
         return latency
     return say("without-refused", latency=latency, count=Count(len(long_waits)), waited=round_duration(max(long_waits)))
 
 
-def _describe_availability(run: RunFacts, metrics: Mapping[str, Measurement]) -> Sentence:
-    """Give the availability with its number of requests. It is not uptime, so mention an outage that it missed."""
-    share = _describe_share(metrics, "availability")
-    if share.key == "not-measured":
-        return share
+def _describe_downtime(run: RunFacts, metrics: Mapping[str, Measurement]) -> Sentence:
+    """Give the downtime. Only requests reveal it, so mention a fault that none met."""
+    if "downtime" not in metrics or not metrics["downtime"].stats:
+        return say("not-measured", metric=say("downtime"))
 
-    availability = remark("of-requests", availability=share, count=Count(metrics["availability"].samples))
+    downtime = metrics["downtime"]
+    if downtime.stats["total"]:
+        return say("downtime-of", length=_describe_length(downtime, "total"))
     if outage_us := _measure_longest_unsampled_outage(run):
-        return remark("not-uptime", availability=availability, length=round_duration(outage_us))
-    return availability
+        return remark("unobserved-fault", length=round_duration(outage_us))
+    return say("no-downtime")
+
+
+def _describe_throughput(metrics: Mapping[str, Measurement]) -> Sentence | None:
+    """Give the throughput beside the offered load; None for a run without load."""
+    throughput, offered = (metrics[name].value if name in metrics else None for name in ("throughput", "offered_load"))
+    if throughput is None or offered is None:
+        return None
+    return say("throughput-of-offered", throughput=_describe_rate(throughput), offered=_describe_rate(offered))
+
+
+def _describe_rate(per_second: Fraction) -> Sentence:
+    """Give a rate in the shortest unit of time in which it is at least a tenth."""
+    units = (unit for unit, length_us in _RATE_UNITS.items() if 10 * per_second * length_us >= SECOND)
+    unit = next(units, "s")
+    return say(f"per-{unit}", count=format_measured_rate(float(per_second * _RATE_UNITS[unit] / SECOND)))
 
 
 def _measure_longest_unsampled_outage(run: RunFacts) -> Micros:
@@ -139,8 +166,11 @@ def _describe_consensus(run: RunFacts) -> Sentence:
         leaders = say("not-measured", metric=say("leader_changes"))
     else:
         leaders = say("leader-changes", count=Count(changes))
-    latency = say("dated-latency") if run.clock.is_dated else _describe_latency(run, metrics)
-    return _join_metrics((latency, _describe_availability(run, metrics), leaders))
+    counts = describe_request_counts(run.request_counts)
+    if run.clock.is_dated:
+        return _join_metrics((counts, say("dated-latency"), leaders))
+    clauses = (_describe_latency(run, metrics), _describe_throughput(metrics), _describe_downtime(run, metrics))
+    return _join_metrics((counts, *filter(None, clauses), leaders))
 
 
 def _describe_interoperability(run: RunFacts) -> Sentence:

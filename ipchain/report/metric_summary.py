@@ -1,8 +1,11 @@
-"""The entry of one metric in `summary.json`."""
+"""The entry of one metric in `summary.json`, and its statistics as text."""
 
 from typing import Annotated
 
 from msgspec import Meta, Struct
+
+from ipchain.metrics.metric import has_too_few_samples
+from ipchain.sentences.moments import format_terminal_metric
 
 
 class Measured(Struct, frozen=True, kw_only=True):
@@ -15,3 +18,16 @@ class Measured(Struct, frozen=True, kw_only=True):
     samples: int
     stats: dict[str, int | float]
     detail: Annotated[dict[str, int | float], Meta(description="the first statistic by office, and around faults")]
+    unfinished: Annotated[int, Meta(description="waits or outcomes that were still open at the end")] = 0
+    lower_bounds: Annotated[tuple[str, ...], Meta(description="the stats that unfinished waits could still raise")] = ()
+    deadline_us: Annotated[int | None, Meta(description="of availability; else null")] = None
+
+
+def format_statistics(metric: Measured) -> str:
+    """List the statistics in English. Mark lower bounds, and percentiles that are only the maximum of a few samples."""
+    texts = []
+    for stat, value in metric.stats.items():
+        bound = "at least " if stat in metric.lower_bounds else ""
+        remark = " (too few samples: the maximum)" if has_too_few_samples(stat, metric.samples) else ""
+        texts.append(f"{stat} {bound}{format_terminal_metric(value, metric.unit)}{remark}")
+    return ", ".join(texts)

@@ -15,6 +15,7 @@ from ipchain.report.data.stored import restore_facts
 from ipchain.report.figure_columns import sort_metric_columns
 from ipchain.report.office_tables import build_offices_table, build_series_table
 from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
+from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS, list_request_values
 from ipchain.report.run_folder import SavedRun
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
 from ipchain.report.tables import Column, Table, Value, mark_assumed_law, merge_ledger_tables
@@ -228,6 +229,8 @@ def build_runs_table(summary: Summary) -> Table:
         Column("ended_at_us", "whole", "simulated moment of its end"),
         Column("trace_sha256", "text", "over all events of the run, in order"),
         *(Column(name, "number", meaning) for name, (_, meaning) in metrics.items()),
+        *REQUEST_COLUMNS,
+        LOWER_BOUNDS_COLUMN,
     )
     row: tuple[Value, ...] = (
         origin.scenario,
@@ -238,6 +241,8 @@ def build_runs_table(summary: Summary) -> Table:
         summary.ended_at_us,
         summary.trace_sha256,
         *(value for value, _ in metrics.values()),
+        *list_request_values(summary.requests),
+        " ".join(f"{metric.name}.{stat}" for metric in summary.metrics for stat in metric.lower_bounds),
     )
     return Table("runs", "run", columns, (row,))
 

@@ -26,6 +26,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
+from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
 from ipchain.report.costs import describe_costs
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, measure_links
@@ -233,6 +234,7 @@ class Summary(Struct, frozen=True, kw_only=True):
     timeline: Annotated[Timeline | None, Meta(description="what the network did; null before version 0.4.0")] = None
     measures: Annotated[tuple[MeasureLine, ...], Meta(description="the main metrics in words")] = ()
     bottlenecks: Annotated[tuple[Bottleneck, ...], Meta(description="what was saturated, the longest first")] = ()
+    requests: Annotated[RequestCounts | None, Meta(description="over all ledgers; null before version 0.5.0")] = None
 
     @property
     def clock(self) -> RunClock:
@@ -327,7 +329,8 @@ def _merge_cautions(ledgers: Sequence[Scenario]) -> tuple[str, ...]:
     return tuple(map(str, sorted_cautions))
 
 
-def _summarise_ledger(result: Result) -> LedgerRun:
+def _summarise_ledger(run: RunFacts) -> LedgerRun:
+    result = run.result
     scenario = result.scenario
     return LedgerRun(
         name=scenario.ledger,
@@ -336,7 +339,8 @@ def _summarise_ledger(result: Result) -> LedgerRun:
         governance=scenario.governance.model,
         verdict=CHECK_VERDICT_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
         trace_sha256=result.digest,
-        metrics=tuple(map(_summarise_metric, result.measurements)),
+        metrics=tuple(map(summarise_metric, result.measurements)),
+        requests=run.request_counts,
     )
 
 
@@ -367,7 +371,7 @@ def summarise(
         title=scenario.title,
         description=scenario.description,
         answer=answer,
-        ledgers=tuple(map(_summarise_ledger, result.parts.values())),
+        ledgers=tuple(map(_summarise_ledger, run.ledgers.values())),
         links=measure_links(run),
         fits=measure_fits(result),
         registry=measure_registry(result),
@@ -385,7 +389,7 @@ def summarise(
         expectations=Counts(*(expectation_findings.count(finding) for finding in Finding)),
         steps=tuple(_summarise_step(step, run.step_results[step.id]) for step in scenario.steps),
         checks=tuple(_summarise_check(verdict) for verdict in _sort_expectations_first(result.verdicts)),
-        metrics=tuple(_summarise_metric(measurement) for measurement in result.measurements),
+        metrics=tuple(summarise_metric(measurement) for measurement in result.measurements),
         messages=dict(sorted(result.trace.counts.items())),
         trace_sha256=result.digest,
         differs=differs,
@@ -397,6 +401,7 @@ def summarise(
         timeline=build_timeline(run, draft.step_outcomes, answer.step),
         measures=describe_measures(run),
         bottlenecks=list_bottlenecks(run),
+        requests=run.request_counts,
     )
 
 
@@ -462,7 +467,8 @@ def _summarise_faults(run: RunFacts) -> Iterator[FaultStruck]:
         yield FaultStruck(id=fault.id, say=fault.say, began_us=began_us, ended_us=ended_us, offices=offices)
 
 
-def _summarise_metric(measurement: Measurement) -> Measured:
+def summarise_metric(measurement: Measurement) -> Measured:
+    """Convert a measurement to plain numbers."""
     return Measured(
         name=measurement.name,
         unit=measurement.unit,
@@ -471,6 +477,9 @@ def _summarise_metric(measurement: Measurement) -> Measured:
         samples=measurement.samples,
         stats={name: to_json_number(value) for name, value in measurement.stats.items()},
         detail={name: to_json_number(value) for name, value in measurement.detail.items()},
+        unfinished=measurement.unfinished,
+        lower_bounds=measurement.lower_bounds,
+        deadline_us=measurement.deadline_us,
     )
 
 

@@ -59,6 +59,7 @@ from ipchain.scenario.reading.binding import ReadContext, read_fields, read_valu
 from ipchain.scenario.reading.dates import has_resolved_dates
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.answers import mark_answering_expectation
+from ipchain.scenario.sections.comparison import parse_deadline
 from ipchain.scenario.sections.consensus import (
     check_consensus_key_changes,
     check_latest_queries,
@@ -326,6 +327,7 @@ def _build_single_ledger(
         expect=mark_answering_expectation(parse_expectations(top, expectation_context), top),
         built_in=top.get("built_in", str) != "off",
         warm_up_us=measure.get("warm_up", int) or 0,
+        deadline_us=parse_deadline(measure, report),
         budget=_parse_budget(top),
     )
 

@@ -33,6 +33,7 @@ from ipchain.scenario.sections.faults import (
 from ipchain.scenario.sections.governance import Governance
 from ipchain.scenario.sections.holdings import Holdings
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.network import Jitter, Link, Network  # noqa: F401 - the first two were released here
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import (
@@ -132,6 +133,8 @@ class Scenario:
     """For each office, the assumptions that hold there, and the corrections under `law` that its file lacks."""
     reader_release: str = field(default="", compare=False, repr=False)
     """As in `ScenarioText`."""
+    deadline_us: Micros = DEFAULT_DEADLINE_US
+    """How soon a request must be decided to count for the metric `availability`."""
 
     @property
     def is_law_assumed(self) -> bool:

@@ -1,80 +1,70 @@
-"""Warm-up detection uses only the time before the first fault, and only runs with load."""
-
-from dataclasses import replace
+"""The automatic warm-up follows from the scenarios, and covers nothing but undisturbed load."""
 
 import pytest
 
-from ipchain.metrics.warm_up import NO_WARM_UP, find_warm_up_period
+from ipchain import load_text
+from ipchain.metrics.warm_up import NoSteadyState, SteadyState, choose_warm_up, find_steady_state
 from ipchain.names import SECOND
-from ipchain.scenario.loader import load
-from ipchain.trace import EntryExecuted, FaultBegan, Trace
+from ipchain.trace import EntryExecuted, Trace
 
-SCENARIO = replace(load("healthy"), duration_us=200 * SECOND)
-
-
-def entry(number, at):
-    return EntryExecuted(
-        office="EM", height=number, index=0, entry=f"e{number}", body=b"", signature=b"", signer="EM",
-        reference=f"r{number}", verb="register", right="", kind="", outcome="final", reason="", status_before="",
-        status_after="", owners=(), changed=(),
-    )  # fmt: skip
+LOAD = "  - {register: {kind: trade-mark}, share: equal, rate: 1 / s%s}\n"
+FILING = (
+    "parties: [Ann]\nsteps:\n  - {id: filing, %sregister: {right: a, kind: trade-mark, at_office: QM, owner: Ann}}\n"
+)
 
 
-def trace_of(per_second, fault_at=None):
-    """So many entries in each second, by the second; and a fault."""
-    trace, number = Trace(), 0
-    for second, count in enumerate(per_second):
-        if second == fault_at:
-            trace.record(second * SECOND, FaultBegan(fault="f", kind="crash", targets=()))
-        for place in range(count):
-            number += 1
-            trace.record(second * SECOND + place, entry(number, second))
+def build_scenario(more="", load=""):
+    return load_text(f"ipchain: 1\noffices: 4\nduration: 200 s\nload:\n{LOAD % load}{more}")
+
+
+@pytest.mark.parametrize(
+    ("more", "load", "warm_up_s"),
+    [
+        ("", "", 20),
+        ("", ", from: 30 s, until: 130 s", 40),
+        ("", ", until: 49 s", 0),
+        ("", ", changes: [{at: 80 s, rate: 2 / s}]", 8),
+        ("", ", changes: [{at: 80 s, rate: 2 / s, ramp: yes}]", 0),
+        (LOAD % ", from: 10 s, until: 20 s", "", 0),
+        (LOAD % ", from: 60 s", "", 6),
+        (FILING % "", "", 0),
+        (FILING % "at: 3 s, ", "", 0),
+        (FILING % "at: 70 s, " + "faults: [{after: filing, for: 1 s, crash: QN}]\n", "", 7),
+        ("faults: [{at: 49 s, for: 1 s, crash: QN}]\n", "", 0),
+        ("faults: [{at: 90 s, for: 1 s, crash: QN}]\n", "", 9),
+        ("faults: [{chaos: {count: 2, between: [60 s, 100 s]}}]\n", "", 6),
+        ("motions: {rate: 1 / min, until: 60 s}\ngovernance: {voting_period: 20 s}\n", "", 0),
+    ],
+)
+def test_the_warm_up_is_a_tenth_of_the_undisturbed_load(more, load, warm_up_s):
+    assert choose_warm_up([build_scenario(more, load)]) == warm_up_s * SECOND
+
+
+def test_all_cells_share_the_shortest_warm_up():
+    assert choose_warm_up([build_scenario(), build_scenario(load=", until: 60 s")]) == 6 * SECOND
+    assert choose_warm_up([build_scenario(), load_text("ipchain: 1\noffices: 4\nduration: 200 s")]) == 0
+
+
+def build_trace(entries_per_second):
+    trace = Trace()
+    moments = (second * SECOND + index for second, count in enumerate(entries_per_second) for index in range(count))
+    for number, moment in enumerate(moments):
+        entry = EntryExecuted(
+            office="QM", height=number, index=0, entry=f"e{number}", body=b"", signature=b"", signer="QM",
+            reference=f"r{number}", verb="register", right="", kind="", outcome="final", reason="", status_before="",
+            status_after="", owners=(), changed=(),
+        )  # fmt: skip
+        trace.record(moment, entry)
     return trace
 
 
-def loaded(until_s=200):
-    (load_of, *_) = SCENARIO.load
-    return replace(SCENARIO, load=(replace(load_of, until_us=until_s * SECOND),))
+def test_the_steady_state_is_tested_on_the_undisturbed_load_alone():
+    growing_after_the_fault = build_trace([3, 2] * 35 + list(range(130)))
+    faulty = build_scenario("faults: [{at: 70 s, for: 1 s, crash: QN}]\n")
+    assert find_steady_state(faulty, growing_after_the_fault) == SteadyState(0, 70)
+    assert find_steady_state(build_scenario(), growing_after_the_fault) == NoSteadyState(200, is_too_short=False)
 
 
-STEADY = [3, 2] * 100
-EMPTY_START = [0] * 20 + [3, 2] * 90
-
-
-def test_an_empty_start_is_left_out():
-    found = find_warm_up_period(loaded(), trace_of(EMPTY_START))
-    assert (found.warm_up_us, found.is_steady) == (20 * SECOND, True)
-
-
-def test_a_run_that_is_steady_from_the_first_second_loses_nothing():
-    found = find_warm_up_period(loaded(), trace_of(STEADY))
-    assert (found.warm_up_us, found.is_steady) == (0, True)
-
-
-def test_a_fault_is_not_a_start():
-    """Planted: with the fault looked at too, the steady part behind it would be kept and the fault left out."""
-    dip = STEADY[:70] + [0] * 25 + STEADY[95:]
-    found = find_warm_up_period(loaded(), trace_of(dip, fault_at=70))
-    assert (found.warm_up_us, found.is_steady) == (0, True)
-    unseen = find_warm_up_period(loaded(), trace_of(dip))
-    assert unseen.warm_up_us == 95 * SECOND
-
-
-def test_what_comes_after_the_load_is_not_looked_at():
-    found = find_warm_up_period(loaded(until_s=100), trace_of(STEADY[:100] + [0] * 100))
-    assert (found.warm_up_us, found.is_steady) == (0, True)
-
-
-@pytest.mark.parametrize("fault_at", [10, 49])
-def test_less_than_fifty_seconds_before_the_fault_tell_nothing(fault_at):
-    found = find_warm_up_period(loaded(), trace_of(EMPTY_START, fault_at=fault_at))
-    assert (found.warm_up_us, found.is_steady, found.is_too_short) == (0, False, True)
-
-
-def test_a_run_that_only_grows_has_not_settled():
-    found = find_warm_up_period(loaded(), trace_of([second // 10 for second in range(200)]))
-    assert (found.warm_up_us, found.is_steady, found.is_too_short) == (0, False, False)
-
-
-def test_without_background_load_there_is_nothing_to_settle():
-    assert find_warm_up_period(replace(SCENARIO, load=()), trace_of(EMPTY_START)) == NO_WARM_UP
+def test_less_than_fifty_seconds_of_load_are_too_short_to_test():
+    steady_state = find_steady_state(build_scenario(load=", until: 49 s"), build_trace([3, 2] * 100))
+    assert steady_state == NoSteadyState(49, is_too_short=True)

@@ -57,11 +57,15 @@ def test_packed_messages_give_the_same_figures():
         for first in range(0, len(records), 50)
         for one in pack_messages(records[first : first + 50], store_in_memory)
     ]
-    assert measure_run(result.scenario, parts, attach_meters(Folds(), result.trace)) == result.measurements
+    assert (
+        measure_run(result.scenario, parts, attach_meters(Folds(result.scenario), result.trace)) == result.measurements
+    )
 
 
-def test_a_wrong_clock_gives_no_times_and_a_stopped_office_no_last_commit():
+def test_a_wrong_clock_gives_no_times_and_a_stopped_office_only_lower_bounds():
     _, figures = played("hub", "faults:\n  - {at: 1 s, for: 4 s, skew: {office: EM, by: +1 s}}\n")
     assert (figures["proposal_to_first_commit"].samples, figures["messages_per_decision"].samples > 0) == (0, True)
     _, figures = played("hub", "faults:\n  - {at: 1 s, for: 5 s, crash: US}\n")
-    assert (figures["proposal_to_first_commit"].samples > 0, figures["proposal_to_last_commit"].samples) == (True, 0)
+    last_commit = figures["proposal_to_last_commit"]
+    assert last_commit.unfinished == last_commit.samples == figures["proposal_to_first_commit"].samples > 0
+    assert "median" in last_commit.lower_bounds

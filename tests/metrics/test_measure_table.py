@@ -1,12 +1,13 @@
 """The measurements of a whole run."""
 
+from dataclasses import replace
 from fractions import Fraction
-from types import SimpleNamespace
 
 import pytest
 
 from ipchain.metrics.table import measure_run
 from ipchain.names import SECOND
+from ipchain.scenario.loader import load
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.trace import (
     EntryExecuted,
@@ -18,6 +19,8 @@ from ipchain.trace import (
     RunStarted,
     Sent,
 )
+
+SCENARIO = replace(load("healthy"), load=())
 
 
 def entry(at, name, office="EM"):
@@ -52,9 +55,7 @@ RECORDS = (
 
 
 def measured(warm_up_us=0, records=RECORDS):
-    scenario = SimpleNamespace(
-        witness=None, more_frame_bytes=0, plugins=(), warm_up_us=warm_up_us, whole=SimpleNamespace(links=())
-    )
+    scenario = replace(SCENARIO, warm_up_us=warm_up_us)
     return {one.name: one for one in measure_run(scenario, records)}
 
 
@@ -110,4 +111,4 @@ def test_measuring_twice_gives_the_same():
 
 def test_an_interrupted_run_without_events_is_measured_as_empty():
     empty = measured(records=[(0, RunStarted("made", 1, "raft", ("AU",))), (0, RunEnded("interrupted"))])
-    assert all(one.value in {None, 0} for one in empty.values())
+    assert all(one.value in {None, 0} for one in empty.values() if not METRICS[one.name].is_whole_run)

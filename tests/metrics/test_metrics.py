@@ -197,11 +197,11 @@ class TestRequests:
     def test_refused_share_is_of_those_decided(self):
         assert value(run("refused_share", *self.STORY), "mean") == Fraction(1, 3)
 
-    def test_an_open_request_counts_with_the_time_it_waited_from_ten_seconds_on(self):
+    def test_an_open_request_counts_with_the_time_it_waited(self):
         waited = run("time_to_final", asked(90, "x"))
         assert waited.compute_statistic("max", WHOLE, end=END) == (10 * SECOND, 1)
         young = run("time_to_final", asked(90.5, "x"))
-        assert young.compute_statistic("max", WHOLE, end=END) == (None, 0)
+        assert young.compute_statistic("max", WHOLE, end=END) == (9_500_000, 1)
         assert value(run("availability", asked(80, "x")), "mean") == 0
         assert value(run("refused_share", asked(80, "x")), "mean") is None
 

@@ -4,18 +4,15 @@
 applies them. `nothing-lost-between` checks that the packets arrive in time. All read the combined trace of all ledgers.
 """
 
-from dataclasses import replace
 from typing import Final
 
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
-from ipchain.checkers.expectations.limit import LimitChecker
-from ipchain.checkers.verdict import CheckTally, Finding, Verdict, observation_sentence
+from ipchain.checkers.verdict import CheckTally, observation_sentence
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, decode_transaction
 from ipchain.metrics.identities import IdentityMetrics
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.trace import EntryExecuted, Event, HolderNamed, KeyChanged, OnLedger, PacketSent, PacketTaken
 
 
@@ -118,32 +115,6 @@ def _describe_pending_revocation(identities: IdentityMetrics) -> str:
                 ledgers=revocation.accepting_ledgers,
             )
     return ""
-
-
-class RegistryLimitChecker:
-    """Checks a limit on one of the registry's metrics."""
-
-    def __init__(self, expectation: Expectation, scenario: Scenario) -> None:
-        assert isinstance(expectation.check, Limit)
-        self._check = expectation.check
-        self._identities = IdentityMetrics(scenario)
-        self._limit = LimitChecker(expectation, self._identities.build_metric_fold(self._check.metric))
-        self.id = self._limit.id
-        self.watches = self._limit.watches
-        self.observe = self._limit.observe
-
-    def evaluate(self, end: Micros) -> Verdict:
-        """Compare the metric with its bounds.
-
-        While some ledger still accepts a revoked key, the measured `revocation_time` is only a lower bound. An upper
-        limit that it meets is then not tested.
-        """
-        verdict = self._limit.evaluate(end)
-        pending_revocation = _describe_pending_revocation(self._identities)
-        limits_revocation_time = self._check.metric == "revocation_time" and self._check.high is not None
-        if pending_revocation and limits_revocation_time and verdict.finding is Finding.HOLDS:
-            return replace(verdict, finding=Finding.NOT_TESTED, observed=pending_revocation)
-        return verdict
 
 
 class SingleIdentifierGuarantee:

@@ -5,13 +5,13 @@ from dataclasses import replace
 from typing import Literal
 
 from ipchain.checkers.cross_ledger.following import GovernanceFitChecker
-from ipchain.checkers.cross_ledger.identities import RegistryLimitChecker
 from ipchain.checkers.cross_ledger.links import CROSS_LEDGER_GUARANTEES
 from ipchain.checkers.expectations.law_expectations import ConfidentialityChecker
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
 from ipchain.checkers.guarantees import GuaranteeChecker, build_window
 from ipchain.checkers.verdict import Checker, Finding, Verdict, observation_sentence
+from ipchain.metrics.identities import IdentityMetrics
 from ipchain.metrics.packets import build_link_metric_fold
 from ipchain.scenario.completing.guarantees import are_links_within_fault_bound, is_within_fault_bound
 from ipchain.scenario.model import Scenario
@@ -58,7 +58,7 @@ def build_cross_ledger_checker(expectation: Expectation, scenario: Scenario) -> 
     if isinstance(check, Fits):
         return GovernanceFitChecker(expectation, scenario)
     if isinstance(check, Limit) and check.metric in REGISTRY_METRICS:
-        return RegistryLimitChecker(expectation, scenario)
+        return LimitChecker(expectation, IdentityMetrics(scenario).build_metric_fold(check.metric))
     if isinstance(check, Limit):
         return LimitChecker(expectation, build_link_metric_fold(check.metric, scenario))
     return OutcomeChecker(expectation)

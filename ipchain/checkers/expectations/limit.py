@@ -2,6 +2,8 @@
 
 `ipchain.metrics` defines the metrics. A sample with a duration belongs to the window in which it began. For
 `outside_faults` it must lie wholly inside the window, so that requests delayed by a fault are excluded.
+
+A limit is decided only if the verdict is the same however the unfinished waits end.
 """
 
 from collections.abc import Sequence
@@ -19,7 +21,7 @@ from ipchain.checkers.verdict import (
     build_verdict,
     observation_sentence,
 )
-from ipchain.metrics.metric import MetricFold
+from ipchain.metrics.metric import MetricFold, Reading, SampleFilter, has_too_few_samples, to_metric_reading
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.scenario.sections.metric_words import ALL_METRICS
@@ -64,82 +66,126 @@ class LimitChecker:
         """Compare the statistic with its bounds."""
         return build_verdict(self._expectation, self._evaluate(end))
 
-    def _evaluate(self, end: Micros) -> CheckResult:
-        check, timeline = self._check, self._timeline
-        missing = timeline.find_missing_reference(self._window)
-        if missing:
-            return build_untested_result(observation_sentence("never-happened", name=missing))
-        if not timeline.is_run_completed:
-            return build_untested_result(
-                observation_sentence("run.cut-short", why=timeline.end_reason or "interrupted", end=end)
-            )
-
+    def read(self, end: Micros) -> Reading:
+        """Measure the statistic over the limit's window. It has no value if the run never reached the window."""
+        timeline = self._timeline
+        if timeline.find_missing_reference(self._window) or not timeline.is_run_completed:
+            return Reading(None, 0)
         windows = timeline.list_check_periods(self._window, end)
-        if not windows:
-            return build_untested_result(observation_sentence("limit.no-window"))
-        value, samples = self._measure(windows, end)
-        if value is None and samples:
-            return build_untested_result(observation_sentence("limit.too-few", samples=samples, stat=check.stat))
-        if value is None:
-            return build_untested_result(
-                observation_sentence(f"limit.{ALL_METRICS[check.metric].no_sample_sentence_key}")
-            )
+        return self._measure(windows, end) if windows else Reading(None, 0)
 
-        low, high = check.low, check.high
+    def _evaluate(self, end: Micros) -> CheckResult:
+        check = self._check
+        reading = self.read(end)
+        if reading.value is None:
+            return build_untested_result(self._explain_missing_value(reading, end))
+
+        baseline = Reading(Fraction(1), 1)
         if check.of_before:  # the bounds are multiples of the value before the window
             baseline = self._measure_baseline(end)
-            if baseline is None:
-                name = self._window.during or self._window.after or ""
-                return build_untested_result(observation_sentence("limit.no-before", name=name))
-            low = None if low is None else low * baseline
-            high = None if high is None else high * baseline
+        if baseline.value is None:
+            name = self._window.during or self._window.after or ""
+            return build_untested_result(observation_sentence("limit.no-before", name=name))
 
-        observed = observation_sentence(
-            "observed:limit", value=self._with_unit(value), bound=self._describe_bounds(low, high), samples=samples
-        )
+        possible_range = reading.possible_range or (reading.value, reading.value)
+        findings = {self._judge(*possible_range, factor) for factor in baseline.possible_range or (baseline.value,)}
+        finding = findings.pop() if len(findings) == 1 else Finding.NOT_TESTED
+        observed = self._describe_reading(reading, self._describe_bounds(*self._scale_bounds(baseline.value)))
+        if finding is Finding.NOT_TESTED:
+            remedy = self._suggest_remedy(end)
+            observed = observation_sentence("limit.undecided", observed=observed, remedy=remedy)
+        if finding is not Finding.DOES_NOT_HOLD:
+            return CheckResult(finding, observed, reading.samples)
+        return CheckResult(finding, observed, reading.samples, None, self._list_failing_offices(baseline.value, end))
+
+    def _explain_missing_value(self, reading: Reading, end: Micros) -> str:
+        timeline = self._timeline
+        if missing := timeline.find_missing_reference(self._window):
+            return observation_sentence("never-happened", name=missing)
+        if not timeline.is_run_completed:
+            return observation_sentence("run.cut-short", why=timeline.end_reason or "interrupted", end=end)
+        if not timeline.list_check_periods(self._window, end):
+            return observation_sentence("limit.no-window")
+        if reading.samples:
+            return observation_sentence("limit.too-few", samples=reading.samples, stat=self._check.stat)
+        return observation_sentence(f"limit.{ALL_METRICS[self._check.metric].no_sample_sentence_key}")
+
+    def _scale_bounds(self, factor: Fraction) -> tuple[Fraction | None, Fraction | None]:
+        low, high = self._check.low, self._check.high
+        return None if low is None else low * factor, None if high is None else high * factor
+
+    def _judge(self, lowest: Fraction, highest: Fraction, factor: Fraction) -> Finding:
+        """Judge a range of possible values against the bounds, multiplied by the factor."""
+        low, high = self._scale_bounds(factor)
         is_allowed = partial(
-            is_within_bounds, low=low, high=high, low_included=check.low_included, high_included=check.high_included
+            is_within_bounds, low_included=self._check.low_included, high_included=self._check.high_included
         )
-        if is_allowed(value):
-            return CheckResult(Finding.HOLDS, observed, samples)
+        if is_allowed(lowest, low, high) and is_allowed(highest, low, high):
+            return Finding.HOLDS
+        if is_allowed(lowest, None, high) and is_allowed(highest, low, None):
+            return Finding.NOT_TESTED
+        return Finding.DOES_NOT_HOLD
 
-        failing_offices = []
-        if check.at_office is not None:
-            failing_offices.append(check.at_office)
-        elif check.stat in {"max", "min"}:
-            for payer in self._payers:
-                amount, _ = self._gauge.compute_statistic("max", windows, end=end, office=payer)
-                if amount is not None and not is_allowed(amount):
-                    failing_offices.append(payer)
-        return CheckResult(Finding.DOES_NOT_HOLD, observed, samples, None, tuple(failing_offices))
+    def _describe_reading(self, reading: Reading, bound: str) -> str:
+        assert reading.value is not None, reading
+        facts = {"value": self._with_unit(reading.value), "bound": bound, "samples": reading.samples}
+        if to_metric_reading(ALL_METRICS[self._check.metric], reading).is_lower_bound:
+            return observation_sentence("limit.lower-bound", unfinished=reading.unfinished, **facts)
+        if reading.is_open and reading.possible_range is not None:
+            lowest, highest = map(self._with_unit, reading.possible_range)
+            return observation_sentence(
+                "limit.open-range", unfinished=reading.unfinished, lowest=lowest, highest=highest, **facts
+            )
+        if has_too_few_samples(self._check.stat, reading.samples):
+            return observation_sentence("limit.few-samples", stat=self._check.stat, **facts)
+        return observation_sentence("observed:limit", **facts)
 
-    def _measure(self, windows: Sequence[Window], end: Micros) -> tuple[Fraction | None, int]:
-        """Return the statistic over these windows (None if there are too few samples), and the number of samples."""
+    def _suggest_remedy(self, end: Micros) -> str:
+        """Say how to let the unfinished waits end."""
+        metric = ALL_METRICS[self._check.metric]
+        if metric.prerequisite == "motions":
+            return observation_sentence("limit.let-votes-end")
+        if metric.name == "recovery_time":
+            return observation_sentence("limit.let-recover")
+        if not any(last > end for _, last in self._timeline.list_fault_periods(end)):
+            return observation_sentence("limit.run-longer")
+        can_exclude_offices = metric.has_verb_filter and metric.name != "time_to_everywhere"
+        return observation_sentence("limit.end-or-except-fault" if can_exclude_offices else "limit.end-fault")
+
+    def _list_failing_offices(self, factor: Fraction, end: Micros) -> tuple[OfficeId, ...]:
         check = self._check
-        return self._gauge.compute_statistic(
-            check.stat,
-            windows,
-            end=end,
-            verb=check.of,
-            office=check.at_office,
-            whole=self._window.outside_faults,
-            except_hit_by=check.except_hit_by,
-        )
+        if check.at_office is not None:
+            return (check.at_office,)
+        if check.stat not in {"max", "min"}:
+            return ()
 
-    def _measure_baseline(self, end: Micros) -> Fraction | None:
-        """Measure the same statistic from the start of the run until the window begins. Return None if impossible."""
+        windows = self._timeline.list_check_periods(self._window, end)
+        failing_offices = []
+        for payer in self._payers:
+            amount, _ = self._gauge.compute_statistic("max", windows, end=end, office=payer)
+            if amount is not None and self._judge(amount, amount, factor) is Finding.DOES_NOT_HOLD:
+                failing_offices.append(payer)
+        return tuple(failing_offices)
+
+    def _measure(self, windows: Sequence[Window], end: Micros) -> Reading:
+        check = self._check
+        is_contained = self._window.outside_faults
+        sample_filter = SampleFilter(windows, end, check.of, check.at_office, is_contained, check.except_hit_by)
+        return self._gauge.read(check.stat, sample_filter)
+
+    def _measure_baseline(self, end: Micros) -> Reading:
+        """Measure the same statistic from the start of the run until the window begins."""
         during = self._window.during
         window_start = (
             self._timeline.find_anchor_time(self._window) if during is None else self._timeline.get_start_time(during)
         )
         if not window_start:
-            return None
+            return Reading(None, 0)
 
         windows = [
             (first, min(last, window_start)) for first, last in self._list_baseline_windows(end) if first < window_start
         ]
-        value, _ = self._measure(windows, end)
-        return value
+        return self._measure(windows, end)
 
     def _list_baseline_windows(self, end: Micros) -> tuple[Window, ...]:
         """List the whole run as one window or, under `outside_faults`, its periods without a fault."""

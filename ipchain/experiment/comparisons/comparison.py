@@ -38,6 +38,7 @@ from ipchain.experiment.comparisons.tally import (
 from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, run_tasks
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import Speed, Transport
+from ipchain.metrics.warm_up import choose_warm_up
 from ipchain.names import Micros
 from ipchain.scenario.describing.writer import list_distinct_expectations, redact_secrets
 from ipchain.scenario.loader import load_all_cells, to_scenario_text
@@ -198,6 +199,7 @@ def compare(
     # batches of varying models, and must get the same metrics when they are repeated together.
     models = {ledger.consensus.name for cell in all_cells for ledger in split_by_ledger(cell)}
     compares_models = len(models) > 1 and not plan.needs
+    warm_up_us = choose_warm_up(all_cells) if plan.warm_up_us is None else plan.warm_up_us
     if (signatures, transport) != ("ideal", "simulated"):
         for cell in selected_cells.values():
             refuse_signature_sizes(cell)
@@ -224,6 +226,7 @@ def compare(
             signatures=signatures,
             metrics=plan.figures,
             find_warm_up=plan.warm_up_us is None,
+            warm_up_us=warm_up_us,
             code_digest=code_sha256(),
             scenario_digest=data_digests[name],
             transport=transport,

@@ -5,7 +5,7 @@ that it has the same code and data as the caller, so that all runs are comparabl
 """
 
 import hashlib
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import lru_cache
@@ -18,6 +18,7 @@ from ipchain.errors import ComputerError
 from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, Replied, Word, compute_cache_key
 from ipchain.experiment.comparisons.opening_election import measure_wait_for_first_leader, omit_opening_election
 from ipchain.experiment.comparisons.pending_requests import count_pending_requests
+from ipchain.experiment.comparisons.run_metrics import collect_metrics
 from ipchain.experiment.facts.bottlenecks import list_bottlenecks
 from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.overload import Overload, find_overload
@@ -26,12 +27,12 @@ from ipchain.experiment.facts.stalls import has_stalled
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics import interop_metrics
-from ipchain.metrics.packets import PROPAGATION_RULES, build_link_metric_fold, measure_links
-from ipchain.metrics.packets import RULES as OF_PACKETS
+from ipchain.metrics.metric import MetricReading, has_too_few_samples
+from ipchain.metrics.packets import measure_links
 from ipchain.metrics.requests import RequestTracker
-from ipchain.metrics.table import build_metric, measure_run
+from ipchain.metrics.table import measure_run
 from ipchain.metrics.usage import attach_meters
-from ipchain.metrics.warm_up import NO_WARM_UP, find_warm_up_period
+from ipchain.metrics.warm_up import NoSteadyState, SteadyState, find_steady_state
 from ipchain.names import Micros
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.writer import dump_resolved_yaml
@@ -40,12 +41,10 @@ from ipchain.scenario.loader import load_cell
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.scenario.sections.comparison import Cell, Compared
-from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_METRIC_NAMES
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.gc_pause import collect_if_grown, gc_deferred
 from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.sentence import pack_finding
-from ipchain.trace.journal import build_dispatching_reader
 from ipchain.version import code_sha256
 
 MAX_CACHED_CELLS: Final = 64
@@ -60,7 +59,8 @@ class RunTask:
 
     The worker must match `code_digest` and `scenario_digest`, the digest of the resolved scenario. `metrics` are the
     requested ones. Without a `question_reader`, no questions are answered. With `omits_opening_election`, the time
-    without a leader counts from the first leader on.
+    without a leader counts from the first leader on. The metrics exclude `warm_up_us`; `find_warm_up` says that it was
+    chosen automatically, and asks for the test of a steady state.
     """
 
     text: ScenarioText
@@ -75,6 +75,7 @@ class RunTask:
     speed: Speed = Fraction(1)
     question_reader: QuestionReader | None = None
     omits_opening_election: bool = False
+    warm_up_us: Micros = 0
 
     @property
     def cell(self) -> str:
@@ -97,6 +98,7 @@ class RunTask:
             signatures=self.signatures,
             figures=[figure.name for figure in self.metrics],
             find_warm_up=self.find_warm_up,
+            warm_up_us=self.warm_up_us,
             program=self.code_digest,
             transport=self.transport,
             speed=str(self.speed),
@@ -118,7 +120,7 @@ def run_task(task: RunTask, progress: Callable[[Progress], None] | None = None) 
         replace(scenario, seed=task.seed),
         signatures=task.signatures,
         progress=progress,
-        measured="later",  # the warm-up is known only afterwards
+        measured="later",  # with the warm-up of the comparison
         transport=task.transport,
         speed=task.speed,
         compared=[figure.metric for figure in task.metrics],
@@ -131,21 +133,16 @@ def run_task(task: RunTask, progress: Callable[[Progress], None] | None = None) 
 
 def summarize_run(result: Result, task: RunTask) -> FinishedRun:
     """Build the record that a comparison keeps of a run. A live run that fell behind real time has no metrics."""
-    if task.find_warm_up:
-        parts = result.parts.values() or (result,)
-        settlings = (find_warm_up_period(part.scenario, part.trace, part.folds) for part in parts)
-        settling = max(settlings, key=lambda candidate: (not candidate.is_steady, candidate.warm_up_us))
-        warm_up_us = settling.warm_up_us
-    else:
-        settling = NO_WARM_UP
-        warm_up_us = result.scenario.warm_up_us
+    warm_up_us = task.warm_up_us
+    steady_states = _list_steady_states(result) if task.find_warm_up else []
+    unsteady = [state for state in steady_states if isinstance(state, NoSteadyState)]
 
     was_late = result.live is not None and result.live.lateness.exceeds_allowance
     requested = interop_metrics.find_requested_metrics(result.scenario, (figure.metric for figure in task.metrics))
     skipped = interop_metrics.RULES.keys() - requested  # each reads the whole trace again
     measured = result if was_late else _add_measurements(result, warm_up_us, skipped)
     facts = RunFacts(omit_opening_election(measured) if task.omits_opening_election else measured)
-    metrics = {} if was_late else _collect_metrics(facts.result, task.metrics, warm_up_us)
+    metrics = {} if was_late else collect_metrics(facts.result, task.metrics, warm_up_us)
 
     ledgers = facts.ledgers.values() or (facts,)
     record = FinishedRun(
@@ -155,10 +152,10 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         ended_at_us=result.ended_at_us,
         trace_sha256=result.digest,
         findings=tuple(_to_finding(verdict) for verdict in result.verdicts),
-        figures={name: str(value) for name, value in metrics.items()},
+        figures={name: str(reading.value) for name, reading in metrics.items()},
         warm_up_us=warm_up_us,
-        settled=settling.is_steady,
-        too_short_to_settle=settling.is_too_short,
+        settled=not unsteady if steady_states else None,
+        too_short_to_settle=any(state.is_too_short for state in unsteady),
         stalled=any(map(_has_stalled, ledgers)),
         overload=next(filter(None, map(_find_overload, ledgers)), None),
         bottleneck=next(iter(list_bottlenecks(facts)), None),
@@ -166,6 +163,9 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         opening_election_us=max(measure_wait_for_first_leader(ledger.result) for ledger in ledgers),
         omits_opening_election=task.omits_opening_election,
         pending_requests={} if was_late else count_pending_requests(facts.result, task.metrics),
+        requests=facts.request_counts,
+        lower_bounds=tuple(name for name, reading in metrics.items() if reading.is_lower_bound),
+        few_samples=_count_few_samples(metrics, task.metrics),
     )
     if task.question_reader is None:
         return record
@@ -177,6 +177,20 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
             reply = msgspec.structs.replace(reply, value="unknown", answer=question_clause("unknown").localize())
         replies.append(reply)
     return msgspec.structs.replace(record, replies=tuple(replies))
+
+
+def _list_steady_states(result: Result) -> list[SteadyState | NoSteadyState]:
+    """Test each ledger that has a load."""
+    ledgers = result.parts.values() or (result,)
+    return [
+        find_steady_state(ledger.scenario, ledger.trace, ledger.folds) for ledger in ledgers if ledger.scenario.load
+    ]
+
+
+def _count_few_samples(metrics: Mapping[str, MetricReading], requested: Iterable[Compared]) -> dict[str, int]:
+    """Count the samples of each requested percentile that has so few that it is their maximum."""
+    counts = {figure: metrics[figure.name].samples for figure in requested if figure.name in metrics}
+    return {figure.name: count for figure, count in counts.items() if has_too_few_samples(figure.stat, count)}
 
 
 def list_cell_questions(cell: Scenario) -> tuple[Question, ...]:
@@ -239,72 +253,3 @@ def _to_finding(verdict: Verdict) -> Finding:
         severity="must" if verdict.severity == "must" else "should",
         told=pack_finding(verdict.observed),
     )
-
-
-def _measure_offices(result: Result, warm_up_us: Micros) -> dict[str, Fraction]:
-    """Measure the metrics of each office that a yearly forecast needs, with names like `storage_per_year.MT`."""
-    end_us = result.ended_at_us
-    values = {}
-    for name in ("throughput", *YEARLY_METRIC_NAMES.values()):
-        metric = build_metric(name, result.folds)
-        for office in result.scenario.offices:
-            value, _ = metric.compute_statistic("mean", ((warm_up_us, end_us + 1),), end=end_us, office=office.code)
-            if value is not None:
-                values[f"{name}.{office.code}"] = value
-    return values
-
-
-def _collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, Fraction]:
-    """Collect the metrics of the standard tables and the requested ones, where the run has samples for them.
-
-    With several ledgers, a metric of a single ledger takes the worst value among them.
-    """
-    measurements = result.measurements
-    values = {
-        f"{measurement.name}.{stat}": value for measurement in measurements for stat, value in measurement.stats.items()
-    }
-    for measurement in measurements:
-        if ALL_METRICS[measurement.name].has_message_kind_breakdown:
-            details = measurement.detail.items()
-            values |= {f"{measurement.name}.{kind}": value for kind, value in details if kind.isidentifier()}
-    if not result.parts and any(figure.metric in YEARLY_METRIC_NAMES.values() for figure in requested):
-        values |= _measure_offices(result, warm_up_us)
-
-    values_by_ledger = [_collect_metrics(part, requested, warm_up_us) for part in result.parts.values()]
-    for name in {name for ledger_values in values_by_ledger for name in ledger_values}:
-        pick_worst = min if ALL_METRICS[name.partition(".")[0]].more_is_better else max
-        values[name] = pick_worst(ledger_values[name] for ledger_values in values_by_ledger if name in ledger_values)
-    if not result.scenario.whole.ledgers:  # one shared ledger has no window
-        values |= {figure.name: Fraction(0) for figure in requested if figure.metric in PROPAGATION_RULES}
-
-    values |= _measure_extra_statistics(result, requested, warm_up_us)
-    return dict(sorted(values.items()))
-
-
-def _measure_extra_statistics(
-    result: Result, requested: tuple[Compared, ...], warm_up_us: Micros
-) -> dict[str, Fraction]:
-    """Measure the requested statistics that the standard tables do not have."""
-    measurable_metrics = {*OF_PACKETS, *PROPAGATION_RULES} if result.parts else METRICS
-    end_us = result.ended_at_us
-    values = {}
-    for figure in requested:
-        if figure.metric not in measurable_metrics:
-            continue
-        if figure.stat in ALL_METRICS[figure.metric].stats and not figure.except_hit_by:
-            continue
-        if ALL_METRICS[figure.metric].is_whole_run:  # it has no other statistic
-            continue
-
-        metric = (
-            build_link_metric_fold(figure.metric, result.scenario)
-            if result.parts
-            else build_metric(figure.metric, result.folds)
-        )
-        result.folds.show(result.trace.compact, build_dispatching_reader(metric.handlers))
-        value, _ = metric.compute_statistic(
-            figure.stat, ((warm_up_us, end_us + 1),), end=end_us, except_hit_by=figure.except_hit_by
-        )
-        if value is not None:
-            values[figure.name] = value
-    return values

@@ -17,6 +17,7 @@ from msgspec import Struct
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.experiment.facts.bottlenecks import Bottleneck
 from ipchain.experiment.facts.overload import Overload
+from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
 from ipchain.sentences.localized import LocalizedText
 
@@ -56,6 +57,7 @@ class Replied(Struct, frozen=True, kw_only=True):
     question: LocalizedText
     value: Any
     answer: LocalizedText
+    is_lower_bound: bool = False
 
 
 class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -63,8 +65,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
     - `figures` maps `metric.stat` to an exact fraction, as text.
     - `warm_up_us` is the start of the run that the metrics exclude.
-    - `settled` is True if the warm-up was detected, False if no steady state was found, and None if the scenario states
-      the warm-up or has no load.
+    - `settled` says whether a steady state was found. It is None if the scenario states the warm-up or has no load.
     - `too_short_to_settle` is True if `settled` is False because the run was too short for the test.
     - `stalled` is True if a ledger no longer decided at the end.
     - `overload` is that of the first overloaded ledger.
@@ -73,6 +74,9 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `opening_election_us` is the longest time that a measured request waited for the first leader.
     - `omits_opening_election` is True if the time without a leader counts from the first leader on.
     - `pending_requests` counts, for each latency, the measured requests that were still pending at the end.
+    - `requests` is the account of all requests. A record of a release before 0.5.0 has none.
+    - `lower_bounds` names the `figures` that unfinished waits could still raise.
+    - `few_samples` has the number of samples of each requested percentile that is merely their maximum.
     """
 
     cell: str
@@ -93,6 +97,9 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     omits_opening_election: bool = False
     too_short_to_settle: bool = False
     pending_requests: dict[str, int] = {}
+    requests: RequestCounts | None = None
+    lower_bounds: tuple[str, ...] = ()
+    few_samples: dict[str, int] = {}
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

@@ -9,7 +9,7 @@ from functools import partial
 
 from ipchain.experiment.runner import Result
 from ipchain.metrics.leadership import Leadership
-from ipchain.metrics.metric import Measurement, build_measurement
+from ipchain.metrics.metric import Measurement, SampleFilter, build_measurement
 from ipchain.metrics.requests import RequestTracker
 from ipchain.metrics.table import build_metric
 from ipchain.names import Micros
@@ -32,7 +32,7 @@ def _measure_after_first_leader(result: Result, measurement: Measurement) -> Mea
     start_us = max(result.scenario.warm_up_us, _find_first_leader_us(result))
     end_us = result.ended_at_us
     metric = build_metric(measurement.name, result.folds)
-    compute = partial(metric.compute_statistic, windows=((start_us, end_us + 1),), end=end_us)
+    compute = partial(metric.read, sample_filter=SampleFilter(((start_us, end_us + 1),), end_us))
     return build_measurement(METRICS[measurement.name], compute, measurement.detail)
 
 

@@ -41,6 +41,7 @@ from ipchain.metrics.motions import MotionTracker
 from ipchain.metrics.packets import PacketJourney, PacketJourneys
 from ipchain.metrics.priority import PriorityClaim, list_priority_claims
 from ipchain.metrics.replayed_registers import REPLAY_EVENT_TYPES
+from ipchain.metrics.request_counts import RequestCounts, count_requests, sum_request_counts
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTracker
 from ipchain.metrics.witness import LedgerHistory
 from ipchain.names import Height, Micros, OfficeId
@@ -316,7 +317,16 @@ class RunFacts:
     @cached_property
     def request_timings(self) -> RequestTracker:
         """The requests as the metrics time them: at their own office, and including ballots."""
-        return self.apply_fold(RequestTracker())
+        return self.apply_fold(RequestTracker(self.scenario))
+
+    @cached_property
+    def request_counts(self) -> RequestCounts:
+        """What became of the requests, on all ledgers together."""
+        if self.ledgers:
+            return sum_request_counts(ledger.request_counts for ledger in self.ledgers.values())
+        history = self.refounding_history
+        dropped = (entry.entry for step in history.refoundings for entry in history.list_lost_entries(step))
+        return count_requests(self.request_timings, {*self.rolled_back_entries, *dropped})
 
     @cached_property
     def packet_journeys(self) -> Sequence[PacketJourney]:

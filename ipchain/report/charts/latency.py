@@ -8,8 +8,8 @@ from typing import Final
 
 from markupsafe import Markup
 
-from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99
-from ipchain.names import MILLISECOND, SECOND, Micros
+from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99, has_too_few_samples
+from ipchain.names import MILLISECOND, SECOND
 from ipchain.report.charts import phrases
 from ipchain.report.charts.ecdf import DistributionCurve, draw_ecdf
 from ipchain.report.charts.formatting import format_duration_tick
@@ -83,10 +83,11 @@ def draw_latency_distribution(latency: LatencyData, words: Localizer) -> ChartBl
             words.say(_GROUP_NAME_KEYS[spread.group]), spread.curve_us, spread.curve_ranks, spread.samples
         )
         for spread in spreads
+        if spread.curve_us
     ]
     overall = latency.spreads[0]
     percentiles = (("p50", overall.p50_us), ("p95", overall.p95_us), ("p99", overall.p99_us))
-    marks = [(name, value) for name, value in percentiles if value is not None]
+    marks = [(stat, value) for stat, value in percentiles if value is not None and stat not in overall.lower_bounds]
     size, content = draw_ecdf(distributions, marks, words.say("charts.latency_axis"), words)
     svg = build_svg("latency-distribution", title, finding, size, content)
 
@@ -145,44 +146,53 @@ def _summarise_distribution(latency: LatencyData, words: Localizer) -> str:
     overall = latency.spreads[0]
     if overall.p50_us is None or overall.p95_us is None:
         return words.say("charts.latency_nothing")
-    summary = words.say(
-        "charts.latency_finding",
-        requests=phrases.format_request_count(words, overall.samples),
-        half=words.length(overall.p50_us),
-        nearly_all=words.length(overall.p95_us),
-    )
+    facts = {
+        "requests": phrases.format_request_count(words, overall.samples),
+        "half": _format_statistic(overall, "p50", words),
+        "nearly_all": _format_statistic(overall, "p95", words),
+    }
+    if "p95" in overall.lower_bounds:
+        summary = words.say("charts.latency_unfinished_finding", open=overall.open, **facts)
+    else:
+        summary = words.say("charts.latency_finding", **facts)
+    if has_too_few_samples("p95", overall.samples):
+        summary = words.sentences(summary, words.say("charts.latency_p95_is_maximum"))
 
-    p95_by_group = {spread.group: spread.p95_us for spread in latency.spreads}
-    during_us = p95_by_group.get("during-faults")
-    outside_us = p95_by_group.get("outside-faults")
-    if during_us is None or outside_us is None:
+    by_group = {spread.group: spread for spread in latency.spreads if spread.samples}
+    if "during-faults" not in by_group or "outside-faults" not in by_group:
         return summary
     comparison = words.say(
-        "charts.latency_faults_finding", inside=words.length(during_us), outside=words.length(outside_us)
+        "charts.latency_faults_finding",
+        inside=_format_statistic(by_group["during-faults"], "p95", words),
+        outside=_format_statistic(by_group["outside-faults"], "p95", words),
     )
     return words.sentences(summary, comparison)
 
 
 def _summarise_offices(latency: LatencyData, words: Localizer) -> str:
-    offices = [
-        (spread.p95_us, _name_group(spread, words))
-        for spread in latency.spreads
-        if spread.group == "office" and spread.p95_us
-    ]
+    offices = [spread for spread in latency.spreads if spread.group == "office" and spread.p95_us]
     if not offices:
         return words.say("charts.latency_nothing")
 
-    slowest_us, slowest_office = max(offices)
-    fastest_us, fastest_office = min(offices)
-    if slowest_office == fastest_office:
-        return words.say("charts.latency_one_office", office=slowest_office, slowest=words.length(slowest_us))
+    offices.sort(key=lambda spread: (spread.p95_us, _name_group(spread, words)))
+    fastest, slowest = offices[0], offices[-1]
+    facts = {"office": _name_group(slowest, words), "slowest": _format_statistic(slowest, "p95", words)}
+    if slowest is fastest:
+        return words.say("charts.latency_one_office", **facts)
     return words.say(
         "charts.latency_offices",
-        office=slowest_office,
-        slowest=words.length(slowest_us),
-        other=fastest_office,
-        fastest=words.length(fastest_us),
+        other=_name_group(fastest, words),
+        fastest=_format_statistic(fastest, "p95", words),
+        **facts,
     )
+
+
+def _format_statistic(spread: LatencyDistribution, stat: str, words: Localizer) -> str:
+    value_us = {"p50": spread.p50_us, "p95": spread.p95_us, "p99": spread.p99_us, "max": spread.most_us}[stat]
+    if value_us is None:
+        return words.say("charts.too_few")
+    length = words.length(value_us)
+    return words.say("measured.at-least", value=length) if stat in spread.lower_bounds else length
 
 
 def _name_group(spread: LatencyDistribution, words: Localizer) -> str:
@@ -193,12 +203,9 @@ def _name_group(spread: LatencyDistribution, words: Localizer) -> str:
 
 
 def _build_percentile_table(spreads: Sequence[LatencyDistribution], words: Localizer) -> Table:
-    def format_latency(value: Micros | None) -> str:
-        return words.say("charts.too_few") if value is None else words.length(value)
-
     rows = []
     for spread in spreads:
-        latencies = map(format_latency, (spread.p50_us, spread.p95_us, spread.p99_us, spread.most_us))
+        latencies = (_format_statistic(spread, stat, words) for stat in ("p50", "p95", "p99", "max"))
         rows.append((_name_group(spread, words), words.number(spread.samples), *latencies))
 
     head = ("charts.latency_cut", "charts.samples", "charts.p50", "charts.p95", "charts.p99", "charts.greatest")

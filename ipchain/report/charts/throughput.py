@@ -70,9 +70,15 @@ def _describe_throughput(throughput: ThroughputData, words: Localizer) -> str:
     if not throughput.due:
         return words.say("charts.throughput_nothing")
 
-    rate = words.number(Fraction(throughput.final * SECOND, max(1, throughput.ended_us)))
     due_requests = phrases.format_request_count(words, throughput.due)
-    finding = words.say("charts.throughput_finding", final=throughput.final, requests=due_requests, rate=rate)
+    counts: dict[str, str | int] = {"final": throughput.final, "requests": due_requests}
+    if throughput.per_second is None or throughput.offered_per_second is None:
+        rate = words.number(Fraction(throughput.final * SECOND, max(1, throughput.ended_us)))
+        finding = words.say("charts.throughput_finding", rate=rate, **counts)
+    else:
+        rate = words.number(throughput.per_second)
+        offered = words.number(throughput.offered_per_second)
+        finding = words.say("charts.throughput_under_load", rate=rate, offered=offered, **counts)
     if not throughput.most_waiting:
         return finding
 

@@ -1,7 +1,7 @@
 """The data of the latency charts: the time from when a request is due until its own office decides it.
 
-The statistics are those of the metric `sample_time_to_final`. They cover effective requests, and undecided ones that
-have waited 10 s or more: overall, by verb, by office, and during and outside faults. The scatter plot has all requests.
+The statistics are those of the metric `time_to_final`: overall, by verb, by office, and during and outside faults. The
+scatter plot has all requests.
 """
 
 from collections.abc import Sequence
@@ -10,8 +10,9 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import MIN_SAMPLES_FOR_P99, Sample, SampleFilter, select_sample_values
-from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTimeline, RequestTracker, sample_time_to_final
+from ipchain.metrics.metric import SampleFilter
+from ipchain.metrics.requests import RequestTimeline, RequestTracker, collect_waits, find_commit_time
+from ipchain.metrics.waits import read_durations, select_waits
 from ipchain.names import Micros
 from ipchain.report.data.series import (
     FaultBand,
@@ -41,8 +42,9 @@ class LatencyDistribution(Struct, frozen=True, kw_only=True):
     """The latency distribution of one group of requests. `most_us` is the maximum.
 
     `p99_us` is None below 1,000 samples, and all statistics are None without any. `open` counts requests that were
-    undecided at the end, whose times are lower bounds. `curve_us` and `curve_ranks` sample the sorted values at equal
-    steps of rank, from 1 to the maximum.
+    undecided at the end, whose times are lower bounds. `lower_bounds` names the statistics that they could raise.
+    `curve_us` and `curve_ranks` sample the sorted latencies of the finished requests at equal steps of rank, so
+    unfinished requests keep the curve below 100 %.
     """
 
     group: LatencyGroup
@@ -55,6 +57,7 @@ class LatencyDistribution(Struct, frozen=True, kw_only=True):
     most_us: Micros | None
     curve_us: tuple[Micros, ...]
     curve_ranks: tuple[int, ...]
+    lower_bounds: tuple[str, ...] = ()
 
 
 class LatencyPoints(Struct, frozen=True, kw_only=True):
@@ -94,8 +97,8 @@ def gather_latency(run: RunFacts) -> LatencyData:
     return LatencyData(
         ended_us=end_us,
         warm_up_us=warm_up_us,
-        refused=sum(outcome == "refused" for _, _, outcome in timings),
-        open=sum(outcome == "open" for _, _, outcome in timings),
+        refused=run.request_counts.refused,
+        open=run.request_counts.pending,
         spreads=_list_distributions(requests, bands, warm_up_us, end_us),
         points=_build_scatter_plot(timings),
         bands=bands,
@@ -105,18 +108,7 @@ def gather_latency(run: RunFacts) -> LatencyData:
 def _list_distributions(
     requests: RequestTracker, bands: Sequence[FaultBand], since_us: Micros, end_us: Micros
 ) -> tuple[LatencyDistribution, ...]:
-    samples: list[Sample] = []
-    undecided_samples: list[Sample] = []
-    for request in requests:
-        observation = sample_time_to_final(request, end_us)
-        if observation is None:
-            continue
-        latency_us, observed_at_us = observation
-        sample = Sample(request.due_at, observed_at_us, latency_us, request.verb, request.office)
-        samples.append(sample)
-        if request.decided_at is None:
-            undecided_samples.append(sample)
-
+    waits = collect_waits(find_commit_time, requests, end_us)
     entire_run = ((since_us, end_us + 1),)
     groups: list[tuple[LatencyGroup, str, SampleFilter]] = [("all", "", SampleFilter(entire_run, end_us))]
     if bands:
@@ -125,50 +117,41 @@ def _list_distributions(
         )
         during_faults = SampleFilter(list_windows_during_faults(bands, since_us, end_us), end_us)
         groups += [("outside-faults", "", outside_faults), ("during-faults", "", during_faults)]
-    verbs = sorted({sample.verb for sample in samples})
+    verbs = sorted({wait.verb for group in waits for wait in group})
     groups += [("verb", verb, SampleFilter(entire_run, end_us, verb=verb)) for verb in verbs]
     groups += [("office", office, SampleFilter(entire_run, end_us, office=office)) for office in requests.offices]
 
     return tuple(
-        _build_distribution(
-            group,
-            name,
-            select_sample_values(samples, sample_filter),
-            len(select_sample_values(undecided_samples, sample_filter)),
-        )
-        for group, name, sample_filter in groups
+        _build_distribution(group, name, *select_waits(waits, sample_filter)) for group, name, sample_filter in groups
     )
 
 
 def _build_distribution(
-    group: LatencyGroup, name: str, latencies: Sequence[Micros], undecided_count: int
+    group: LatencyGroup, name: str, finished: Sequence[Micros], lower_bounds: Sequence[Micros]
 ) -> LatencyDistribution:
-    values = sorted(latencies)
-    curve_indices = sample_indices(len(values), MAX_CURVE_POINTS)
-
-    def find_percentile(per_cent: int) -> Micros | None:
-        """Find a percentile by nearest rank, as `metrics.metric.statistic` does."""
-        rank = -(-per_cent * len(values) // 100)  # rounded up
-        return values[rank - 1] if values else None
-
+    latencies = sorted(finished)
+    curve_indices = sample_indices(len(latencies), MAX_CURVE_POINTS)
+    readings = {stat: read_durations(stat, latencies, lower_bounds) for stat in ("p50", "p95", "p99", "max")}
+    values_us = {stat: None if reading.value is None else int(reading.value) for stat, reading in readings.items()}
     return LatencyDistribution(
         group=group,
         name=name,
-        samples=len(values),
-        open=undecided_count,
-        p50_us=find_percentile(50),
-        p95_us=find_percentile(95),
-        p99_us=find_percentile(99) if len(values) >= MIN_SAMPLES_FOR_P99 else None,
-        most_us=find_percentile(100),
-        curve_us=tuple(values[index] for index in curve_indices),
+        samples=len(latencies) + len(lower_bounds),
+        open=len(lower_bounds),
+        p50_us=values_us["p50"],
+        p95_us=values_us["p95"],
+        p99_us=values_us["p99"],
+        most_us=values_us["max"],
+        curve_us=tuple(latencies[index] for index in curve_indices),
         curve_ranks=tuple(index + 1 for index in curve_indices),
+        lower_bounds=tuple(stat for stat, reading in readings.items() if reading.is_open),
     )
 
 
 def _time_request(request: RequestTimeline, end_us: Micros) -> _Timing:
     if request.decided_at is None:
         return request.due_at, max(0, end_us - request.due_at), "open"
-    outcome: RequestOutcome = "final" if request.outcome in EFFECTIVE_OUTCOMES else "refused"
+    outcome: RequestOutcome = "final" if request.fate == "committed" else "refused"
     return request.due_at, request.decided_at - request.due_at, outcome
 
 

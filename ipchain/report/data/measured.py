@@ -10,13 +10,14 @@ from msgspec import Meta, Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
+from ipchain.metrics.request_counts import RequestCounts
 from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.names import Micros
 from ipchain.report.costs import list_busy_shares, tabulate_office_payments
 from ipchain.report.data.localized import localize_sentence
-from ipchain.report.summary import Summary
+from ipchain.report.summary import Measured, Summary
 from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
-from ipchain.scenario.sections.metric_words import DEFINITIONS, YEARLY_METRIC_NAMES
+from ipchain.scenario.sections.metric_words import ALL_METRICS, DEFAULT_DEADLINE_US, DEFINITIONS, YEARLY_METRIC_NAMES
 from ipchain.sentences.localized import LocalizedText
 
 
@@ -28,6 +29,8 @@ class MetricData(Struct, frozen=True, kw_only=True):
     definition: LocalizedText
     samples: int
     stats: tuple[tuple[str, int | float], ...]
+    unfinished: int = 0
+    lower_bounds: tuple[str, ...] = ()
 
 
 class RunAssumptions(Struct, frozen=True, kw_only=True):
@@ -77,6 +80,7 @@ class MeasurementData(Struct, frozen=True, kw_only=True):
     assumed: RunAssumptions
     metrics: tuple[MetricData, ...]
     paid: tuple[OfficeResourceUse, ...] = ()
+    request_counts: RequestCounts | None = None
 
 
 def gather_measurements(result: Result, summary: Summary, requests: int) -> MeasurementData:
@@ -90,14 +94,24 @@ def gather_measurements(result: Result, summary: Summary, requests: int) -> Meas
             MetricData(
                 name=metric.name,
                 unit=metric.unit,
-                definition=localize_sentence(DEFINITIONS.get(metric.name, metric.definition)),
+                definition=localize_sentence(_define(metric)),
                 samples=metric.samples,
                 stats=tuple(metric.stats.items()),
+                unfinished=metric.unfinished,
+                lower_bounds=metric.lower_bounds,
             )
             for metric in summary.metrics
         ),
         paid=tuple(_list_resource_use(result)),
+        request_counts=summary.requests,
     )
+
+
+def _define(metric: Measured) -> str:
+    """Define a metric in translatable words, unless it is a plugin's."""
+    if metric.name not in DEFINITIONS:
+        return metric.definition
+    return ALL_METRICS[metric.name].define(metric.deadline_us or DEFAULT_DEADLINE_US)
 
 
 def _list_resource_use(result: Result) -> Iterator[OfficeResourceUse]:

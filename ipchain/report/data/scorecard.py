@@ -21,19 +21,20 @@ from msgspec import Struct
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Measurement
-from ipchain.names import SECOND
+from ipchain.names import SECOND, Micros
 from ipchain.report.data.governance import GovernanceData
 from ipchain.report.data.power import PowerShown
 from ipchain.scenario.data.offices import is_office_code
 from ipchain.scenario.sections.expectations import Always, Outcome
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.trace import CertificateChecked, CertificateIssued, EntryExecuted
 
 Workstream = Literal["regulation", "governance", "technical-standards", "use-cases"]
 Rating = Literal["met", "partly", "not-met", "not-measured"]
-ValueKind = Literal["of", "count", "share", "length", "verdict"]
+ValueKind = Literal["of", "count", "share", "length", "verdict", "least-length", "share-within"]
 
 LATENCY_TARGET_US: Final = 10 * SECOND
-"""The latency target for a request. The metric `availability` uses the same bound."""
+"""The latency target for a request."""
 
 SUCCESSFUL_OUTCOMES: Final = frozenset(
     {"final", "accepted", "issued", "valid", "answered", "jumped", "restarted", "upgraded", "adopted", "rejected"}
@@ -45,12 +46,14 @@ class IndicatorValue(Struct, frozen=True):
     """The measured value of an indicator. `kind` says how to read it.
 
     `of`: `first` out of `second`. `count`: `first`. `share`: `first` divided by `second`. `length`: a duration of
-    `first` microseconds. `verdict`: a guarantee that was checked `first` times.
+    `first` microseconds. `verdict`: a guarantee that was checked `first` times. `least-length`: a lower bound of a
+    duration. `share-within`: a share of requests that were decided within `deadline_us`.
     """
 
     kind: ValueKind
     first: int
     second: int = 1
+    deadline_us: Micros = 0
 
 
 class Indicator(Struct, frozen=True, kw_only=True):
@@ -325,22 +328,28 @@ def _rate_flows(inputs: ScorecardInputs) -> Iterator[Indicator]:
 
 
 def _rate_time_to_final(inputs: ScorecardInputs) -> _Result:
-    stats = inputs.find_metric("time_to_final").stats
+    latency = inputs.find_metric("time_to_final")
+    stats = latency.stats
     if "p95" not in stats:
         return _NOT_MEASURED
-    value = IndicatorValue("length", int(stats["p95"]))
+    is_lower_bound = "p95" in latency.lower_bounds
+    value = IndicatorValue("least-length" if is_lower_bound else "length", int(stats["p95"]))
     if stats["p95"] <= LATENCY_TARGET_US:
-        return "met", value
-    rating: Rating = "partly" if stats["median"] <= LATENCY_TARGET_US else "not-met"
-    return rating, value
+        return ("not-measured" if is_lower_bound else "met"), value
+    is_median_met = stats["median"] <= LATENCY_TARGET_US and "median" not in latency.lower_bounds
+    return _choose_rating(is_met=False, is_partly_met=is_median_met), value
 
 
 def _rate_availability_during_faults(inputs: ScorecardInputs) -> _Result:
-    share = inputs.find_metric("availability").detail.get("during faults")
+    availability = inputs.find_metric("availability")
+    share = availability.detail.get("during faults")
     if share is None:
         return _NOT_MEASURED
     rating = _choose_rating(is_met=share >= Fraction(9, 10), is_partly_met=share >= Fraction(1, 2))
-    return rating, IndicatorValue("share", share.numerator, share.denominator)
+    if rating != "not-met" and availability.unfinished:  # the stuck requests may yet miss the deadline
+        rating = "not-measured"
+    deadline_us = availability.deadline_us or DEFAULT_DEADLINE_US
+    return rating, IndicatorValue("share-within", share.numerator, share.denominator, deadline_us)
 
 
 def _rate_round_trip(inputs: ScorecardInputs) -> _Result:

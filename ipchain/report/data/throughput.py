@@ -9,6 +9,7 @@ the moment it was due until then.
 
 from bisect import bisect_left
 from collections.abc import Sequence
+from fractions import Fraction
 from typing import Final
 
 from msgspec import Struct
@@ -46,6 +47,7 @@ class ThroughputData(Struct, frozen=True, kw_only=True):
 
     `most_waiting` is the exact peak of the backlog, independent of the slots. `inside` and `outside` count the requests
     that became final after the warm-up, during and outside faults; each is paired with the length of that time.
+    `per_second` and `offered_per_second` are the metrics `throughput` and `offered_load`, where they were measured.
     """
 
     ended_us: Micros
@@ -61,6 +63,8 @@ class ThroughputData(Struct, frozen=True, kw_only=True):
     inside: tuple[int, Micros]
     outside: tuple[int, Micros]
     bands: tuple[FaultBand, ...]
+    per_second: float | None = None
+    offered_per_second: float | None = None
 
 
 def gather_throughput(run: RunFacts) -> ThroughputData:
@@ -79,6 +83,8 @@ def gather_throughput(run: RunFacts) -> ThroughputData:
     slots = [(start, start + slot_us) for start in slot_starts[:-1]]
     slots.append((slot_starts[-1], end_us + 1))  # includes the run's last moment
 
+    counts = run.request_counts
+    rates = {measurement.name: measurement.value for measurement in run.result.measurements}
     bands = list_fault_bands(run)
     warm_up_us = run.scenario.warm_up_us
     peak_at_us, peak_backlog = _find_peak_backlog(due_times, decided_times)
@@ -92,17 +98,23 @@ def gather_throughput(run: RunFacts) -> ThroughputData:
             refused=tuple(count_per_window(refused_times, slots)),
             waiting=tuple(bisect_left(due_times, stop) - bisect_left(decided_times, stop) for _, stop in slots),
         ),
-        due=len(due_times),
+        due=counts.offered,
         submitted=len(submitted_times),
-        final=len(final_times),
-        refused=len(refused_times),
+        final=counts.committed + counts.lost,
+        refused=counts.refused,
         most_waiting=peak_backlog,
         most_waiting_at_us=peak_at_us,
-        waiting_at_end=len(due_times) - len(decided_times),
+        waiting_at_end=counts.pending,
         inside=_count_in_windows(final_times, list_windows_during_faults(bands, warm_up_us, end_us)),
         outside=_count_in_windows(final_times, list_windows_outside_faults(bands, warm_up_us, end_us)),
         bands=bands,
+        per_second=_to_float(rates.get("throughput")),
+        offered_per_second=_to_float(rates.get("offered_load")),
     )
+
+
+def _to_float(rate: Fraction | None) -> float | None:
+    return None if rate is None else float(rate)
 
 
 def choose_slot_length(end_us: Micros) -> Micros:

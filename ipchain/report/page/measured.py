@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Final
 
+from ipchain.metrics.metric import has_too_few_samples
 from ipchain.report.data.measured import MetricData
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
@@ -19,12 +20,13 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.page.words import cite_english_title
 from ipchain.report.page.writer import SectionLocalizer
+from ipchain.report.request_counts import describe_request_counts
 from ipchain.scenario.sections.metric_words import METRICS, OFFICE_COST_METRICS
 
 STATS: Final = ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
 """The statistics that have a name in the catalogue."""
 
-_UNIT_KEYS: Final = {"us": "time", "entries/s": "per-second"}
+_UNIT_KEYS: Final = {"us": "time", "entries/s": "per-second", "requests/s": "requests-per-second"}
 """The sentence keys of those units whose key differs from their code."""
 
 
@@ -41,7 +43,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         run.measured.metrics,
         head_metric=lambda metric: _name_metric(metric, say),
         head_figures=lambda metric: _list_statistics(metric, say),
-        head_samples=lambda metric: say.number(metric.samples),
+        head_samples=lambda metric: _count_samples(metric, say),
         head_definition=lambda metric: metric.definition,
     )
     yield Heading(say("limits"))
@@ -58,6 +60,8 @@ def _list_assumptions(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str
     yield say("fact-seed"), say("one-seed", seed=str(head.seed))
     warm_up = say.length(measured.warm_up_us) if measured.warm_up_us else say("no-warm-up")
     yield say("fact-warm-up"), warm_up
+    if measured.request_counts is not None:
+        yield say("fact-requests"), describe_request_counts(measured.request_counts).text(say.language) + say("stop")
     yield say("fact-samples"), say("samples", requests=measured.requests, messages=measured.messages)
 
     fault_model = say("trust-lie" if assumed.tolerates_byzantine_faults else "trust-stop")
@@ -122,6 +126,11 @@ def _name_metric(metric: MetricData, say: SectionLocalizer) -> Content:
     return add_notes(name, (unit, " · ", Code(metric.name)))
 
 
+def _count_samples(metric: MetricData, say: SectionLocalizer) -> Content:
+    count = say.number(metric.samples)
+    return add_notes(count, say("unfinished", count=metric.unfinished)) if metric.unfinished else count
+
+
 def _list_statistics(metric: MetricData, say: SectionLocalizer) -> Content:
     def name_statistic(statistic: str) -> str:
         if statistic == "p50":
@@ -135,5 +144,10 @@ def _list_statistics(metric: MetricData, say: SectionLocalizer) -> Content:
             return say.size(value)
         return say.format_percentage(value) if metric.unit == "share" else say.number(value)
 
-    rows = [(name_statistic(statistic), format_value(value)) for statistic, value in metric.stats]
+    def qualify(statistic: str, text: str) -> str:
+        if statistic in metric.lower_bounds:
+            text = say("at-least", value=text)
+        return say("too-few", value=text) if has_too_few_samples(statistic, metric.samples) else text
+
+    rows = [(name_statistic(statistic), qualify(statistic, format_value(value))) for statistic, value in metric.stats]
     return DescriptionList(rows, "figures") if rows else say("no-samples")

@@ -57,5 +57,10 @@ def format_indicator_value(indicator: Indicator, say: SectionLocalizer) -> str:
             return say.format_percentage(value.first / value.second)
         case "length":
             return say.length(value.first)
+        case "least-length":
+            return say("at-least", length=say.length(value.first))
+        case "share-within":
+            share = say.format_percentage(value.first / value.second)
+            return say("share-within", share=share, deadline=say.length(value.deadline_us))
         case "verdict":
             return say("checks", count=value.first)

@@ -4,6 +4,8 @@ from collections.abc import Iterable, Mapping
 
 from msgspec import Struct
 
+from ipchain.names import Micros
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.steps import StepAction
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.structs import replaceable
@@ -20,6 +22,8 @@ class DisplayNames(Struct, frozen=True):
     """The words of each trade mark that they identify, by the id of the right."""
     acts: Mapping[str, StepAction] = {}
     """The act of each step by its id, so that a caption can describe the step that it refers to."""
+    deadline_us: Micros = DEFAULT_DEADLINE_US
+    """The deadline that is part of the name of the metric `availability`."""
 
     def office(self, code: str) -> str:
         """Return the name of an office, or its code if the name is unknown."""

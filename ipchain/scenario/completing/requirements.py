@@ -210,7 +210,10 @@ def _describe_limit(check: Limit, names: DisplayNames) -> Sentence:
 def describe_limited_metric(check: Limit, names: DisplayNames) -> Sentence:
     """Name the metric that a limit bounds, with its statistic and office."""
     metric = ALL_METRICS[check.metric]
-    phrase = _say("plugin-metric", name=check.metric) if metric.is_plugin else _say(f"metric-{check.metric}")
+    if metric.is_plugin:
+        phrase = _say("plugin-metric", name=check.metric)
+    else:
+        phrase = _say(f"metric-{check.metric}", deadline=names.deadline_us)
     if check.of:
         phrase = _say("for-verb", what=phrase, verb=check.of)
 

@@ -49,7 +49,8 @@ def build_display_names(scenario: Scenario, language: Language = ENGLISH) -> Dis
         else:
             offices[office.code] = office.names.get(language) or translate_text(office.name, language)
     parties: dict[str, str] = {party.id: party.name for party in scenario.parties}
-    return DisplayNames(offices, parties, language, acts={step.id: step.act for step in scenario.steps})
+    acts = {step.id: step.act for step in scenario.steps}
+    return DisplayNames(offices, parties, language, acts=acts, deadline_us=scenario.deadline_us)
 
 
 def build_caption_names(scenario: Scenario, language: Language = ENGLISH) -> DisplayNames:

@@ -35,7 +35,7 @@ from ipchain.scenario.sections.cells import (
     CellCoordinates,
     applies_to_cell,
 )
-from ipchain.scenario.sections.metric_words import ALL_METRICS, WIRE_METRIC_BY_PAYLOAD_METRIC
+from ipchain.scenario.sections.metric_words import ALL_METRICS, DEFAULT_DEADLINE_US, WIRE_METRIC_BY_PAYLOAD_METRIC
 from ipchain.scenario.yaml.writing import YamlLine, format_inline_list, format_inline_mapping, quote_if_needed
 from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
@@ -111,7 +111,7 @@ class ComparisonPlan(Struct, frozen=True):
     """A comparison as its file states it.
 
     `figures` are the metrics that are compared. `confidence`, between 0 and 1, and `resamples` define their bootstrap
-    intervals. If `warm_up_us` is None, the warm-up is detected in each run (MSER-5). `wall_time_us` limits the real
+    intervals. If `warm_up_us` is None, `metrics.warm_up` chooses one for all runs. `wall_time_us` limits the real
     time of the whole comparison; None means no limit. `more_seeds` gives extra seeds to single cells, by name. `needs`
     names the needs file, beside the scenario, from which the trials were derived.
     """
@@ -221,7 +221,7 @@ MEASURE: Final = KeyGroup(
             "warm_up",
             Scalar("duration"),
             "the warm-up, which no metric counts",
-            default="0 s; in a comparison found in each run",
+            default="0 s; in a comparison, a tenth of an undisturbed load of 50 s or more",
         ),
         Key(
             "confidence",
@@ -234,6 +234,12 @@ MEASURE: Final = KeyGroup(
             Scalar("whole"),
             "bootstrap resamples for a comparison's intervals",
             default=str(DEFAULT_RESAMPLES),
+        ),
+        Key(
+            "deadline",
+            Scalar("duration"),
+            "how soon a request must be decided to count for 'availability'",
+            default=format_duration(DEFAULT_DEADLINE_US),
         ),
         Key("windows", Scalar("duration"), "length of the windows of a time plot", is_unavailable=True),
     ),
@@ -679,6 +685,15 @@ def _parse_confidence(measure: ParsedMapping, report: ProblemReport) -> Fraction
     return confidence
 
 
+def parse_deadline(measure: ParsedMapping, report: ProblemReport) -> Micros:
+    """Parse the deadline of the metric `availability`."""
+    deadline_us = measure.get("deadline", int)
+    if deadline_us == 0:
+        message = "no request can be decided within a deadline of 0 s"
+        report.add("E302", measure.fields["deadline"].position, message, "write a longer time, such as '2 s'")
+    return deadline_us or DEFAULT_DEADLINE_US
+
+
 def _parse_resamples(measure: ParsedMapping, report: ProblemReport) -> int:
     resamples = measure.get("bootstrap", int)
     if resamples is None:
@@ -711,7 +726,7 @@ def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
     metrics = join_with_and([metric.name for metric in plan.figures])
     yield f"Metrics: {metrics}, with {format_exact_share(plan.confidence)} intervals over the runs."
     if plan.warm_up_us is None:
-        yield "The warm-up of every run is detected (MSER-5) and left out of the metrics."
+        yield "If every option begins with 50 s of undisturbed load, its first tenth is left out of the metrics."
     elif plan.warm_up_us:
         yield f"The first {format_duration(plan.warm_up_us)} of every run are left out of the metrics."
     if plan.wall_time_us is not None:

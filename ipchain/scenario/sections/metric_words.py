@@ -10,12 +10,16 @@ from typing import Final, Literal
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.names import SECOND, Micros
 from ipchain.plugins.plugin import Plugin, build_catalogue
 from ipchain.sentences.amounts import Unit
 from ipchain.sentences.catalogue import ENGLISH, Language, find_template
 from ipchain.sentences.sentence import Section
 
 DEFINITIONS: Final = Section("metrics")
+
+DEFAULT_DEADLINE_US: Final[Micros] = 10 * SECOND
+"""How soon a request must be decided to count for `availability`, unless the scenario sets `measure.deadline`."""
 
 _NAME_SECTIONS: Final = ("measures", "measured", "word-figure")
 """The sections of the language files that name metrics: for a run's terminal output, its report, and comparisons."""
@@ -52,6 +56,8 @@ class Metric(Struct, frozen=True):
     no_sample_sentence_key: str = "no-sample"
     """The key of the sentence `limit.<key>` that explains why a run has no value."""
     is_plugin: bool = False
+    has_deadline: bool = False
+    """Whether it depends on `measure.deadline`, which is then printed with it."""
 
     @property
     def default_stat(self) -> str:
@@ -78,9 +84,14 @@ class Metric(Struct, frozen=True):
 
     @property
     def definition(self) -> str:
-        """The exact definition, in English. A plugin's metric is defined by its docstring."""
-        fallback = f"{self.meaning}."
-        return fallback if self.is_plugin else str(DEFINITIONS.get(self.name, fallback))
+        """The exact definition, in English and with the default deadline."""
+        return str(self.define(DEFAULT_DEADLINE_US))
+
+    def define(self, deadline_us: Micros) -> str:
+        """Give the exact definition, as a translatable sentence. A plugin's metric is defined by its docstring."""
+        if self.is_plugin or self.name not in DEFINITIONS:
+            return f"{self.meaning}."
+        return DEFINITIONS(self.name, deadline=deadline_us) if self.has_deadline else DEFINITIONS(self.name)
 
     def list_display_names(self, language: Language = ENGLISH) -> tuple[str, ...]:
         """List what the output calls it, such as "commit latency". A plugin's metric is shown under its key."""
@@ -221,14 +232,14 @@ METRICS: Final = _build_catalogue(
         _REQUEST_STATS, prerequisite="clients", has_verb_filter=True, has_office_filter=True,
     ),
     Metric(
-        "throughput", "entries committed per second", "per second", ("mean", "min", "max"),
+        "throughput", "entries committed per second while the load runs", "per second", ("mean", "min", "max"),
         counted_noun="entries/s",
         has_office_filter=True, more_is_better=True,
     ),
     Metric(
-        "availability", "share of requests decided within 10 s", "share", ("mean",), prerequisite="requests",
-        has_verb_filter=True,
-        has_office_filter=True, is_single_value=True, more_is_better=True,
+        "availability", "share of requests decided within 'measure.deadline'", "share", ("mean",),
+        prerequisite="requests", has_verb_filter=True, has_office_filter=True, is_single_value=True,
+        more_is_better=True, has_deadline=True,
     ),
     Metric("office_lag", "entries behind the most advanced office", "entries", ("max", "mean"), has_office_filter=True),
     Metric(
@@ -327,6 +338,14 @@ METRICS: Final = _build_catalogue(
         replace(metric, is_whole_run=True, is_single_value=len(metric.stats) == 1, source=_INTEROPERABILITY_PAGE)
         for metric in _INTEROPERABILITY
     ),
+    Metric(
+        "downtime", "how long requests waited while nothing was committed, or every office was down", "time",
+        ("total", "max"), no_sample_sentence_key="no-request",
+    ),
+    Metric(
+        "offered_load", "requests due per second while the load runs", "per second", ("mean", "min", "max"),
+        counted_noun="requests/s", no_sample_sentence_key="no-load",
+    ),
 )  # fmt: skip
 """The metrics of one ledger, in the order in which tables show them. Add a new one at the end."""
 
@@ -381,7 +400,9 @@ LINK_METRICS: Final = _build_catalogue(
 
 ALL_METRICS: Final = _build_catalogue(*METRICS.values(), *LINK_METRICS.values())
 
-METRICS_OVERRIDABLE_BY_PLUGINS: Final = frozenset({"motions_adopted", *(metric.name for metric in _INTEROPERABILITY)})
+METRICS_OVERRIDABLE_BY_PLUGINS: Final = frozenset(
+    {"motions_adopted", "downtime", "offered_load", *(metric.name for metric in _INTEROPERABILITY)}
+)
 """The built-in metrics that are newer than plugins. A plugin may already use such a name, so it takes precedence."""
 
 STATS: Final[Mapping[str, str]] = MappingProxyType(

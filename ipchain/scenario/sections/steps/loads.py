@@ -77,8 +77,21 @@ class Load(Struct, frozen=True):
     @property
     def replay_us(self) -> Micros:
         """The time that replaying `acts` takes at the load's rate."""
-        total_rate = self.rate if self.shared else self.rate * len(self.at_offices)
-        return int(len(self.acts) * 1_000_000 / total_rate)
+        return int(len(self.acts) * 1_000_000 / self._total_rate)
+
+    @property
+    def periods(self) -> tuple[tuple[Micros, Micros], ...]:
+        """The periods in which it submits requests. A table or a number of renewals may run out before `until_us`."""
+        if self.acts:
+            return ((self.from_us, min(self.until_us, self.from_us + self.replay_us)),)
+        if self.renewals is None:
+            return ((self.from_us, self.until_us),)
+        phase_us = int(self.renewals.count * 1_000_000 / self._total_rate)
+        return tuple((start_us, start_us + phase_us) for start_us in (self.from_us, self.renewals.from_us))
+
+    @property
+    def _total_rate(self) -> Fraction:
+        return self.rate if self.shared else self.rate * len(self.at_offices)
 
     def phases(self) -> Iterator[tuple[Micros, Micros, Fraction, Fraction]]:
         """Yield each period between changes of the rate, as (start, end, rate at the start, rate at the end)."""

@@ -1,0 +1,83 @@
+"""Collects the metrics that a comparison keeps of one run, under names like `time_to_final.p95`."""
+
+from fractions import Fraction
+
+from ipchain.experiment.runner import Result
+from ipchain.metrics.entries import FinalEntries, measure_overall_rate
+from ipchain.metrics.metric import MetricReading, SampleFilter, choose_worst_reading, read_statistic, to_metric_reading
+from ipchain.metrics.packets import PROPAGATION_RULES, build_link_metric_fold
+from ipchain.metrics.packets import RULES as OF_PACKETS
+from ipchain.metrics.table import build_metric
+from ipchain.names import Micros
+from ipchain.scenario.sections.comparison import Compared
+from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_METRIC_NAMES
+from ipchain.trace.journal import build_dispatching_reader
+
+
+def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, MetricReading]:
+    """Collect the metrics of the standard tables and the requested ones, where the run has samples for them.
+
+    With several ledgers, a metric of a single ledger takes the worst value among them.
+    """
+    readings: dict[str, MetricReading] = {}
+    for measurement in result.measurements:
+        readings |= {f"{measurement.name}.{stat}": read_statistic(measurement, stat) for stat in measurement.stats}
+        if ALL_METRICS[measurement.name].has_message_kind_breakdown:
+            for kind, value in measurement.detail.items():
+                if kind.isidentifier():
+                    readings[f"{measurement.name}.{kind}"] = MetricReading(value, measurement.samples)
+    if not result.parts and any(figure.metric in YEARLY_METRIC_NAMES.values() for figure in requested):
+        readings |= _measure_offices(result, warm_up_us)
+
+    ledgers = [collect_metrics(part, requested, warm_up_us) for part in result.parts.values()]
+    for name in {name for ledger in ledgers for name in ledger}:
+        metric = ALL_METRICS[name.partition(".")[0]]
+        readings[name] = choose_worst_reading(metric, [ledger[name] for ledger in ledgers if name in ledger])
+    if not result.scenario.whole.ledgers:  # one shared ledger has no window
+        no_delay = MetricReading(Fraction(0), 0)
+        readings |= {figure.name: no_delay for figure in requested if figure.metric in PROPAGATION_RULES}
+
+    readings |= _measure_extra_statistics(result, requested, warm_up_us)
+    return {name: readings[name] for name in sorted(readings) if readings[name].value is not None}
+
+
+def _measure_offices(result: Result, warm_up_us: Micros) -> dict[str, MetricReading]:
+    """Measure the metrics of each office that a yearly forecast needs, with names like `storage_per_year.MT`."""
+    end_us = result.ended_at_us
+    entries = result.folds.get_or_create(FinalEntries)
+    values = {}
+    for office in result.scenario.offices:
+        sample_filter = SampleFilter(((warm_up_us, end_us + 1),), end_us, office=office.code)
+        values[f"throughput.{office.code}"] = measure_overall_rate(entries, sample_filter)
+        for name in YEARLY_METRIC_NAMES.values():
+            values[f"{name}.{office.code}"] = build_metric(name, result.folds).read("mean", sample_filter).value
+    return {name: MetricReading(value, 1) for name, value in values.items()}
+
+
+def _measure_extra_statistics(
+    result: Result, requested: tuple[Compared, ...], warm_up_us: Micros
+) -> dict[str, MetricReading]:
+    """Measure the requested statistics that the standard tables do not have."""
+    measurable_metrics = {*OF_PACKETS, *PROPAGATION_RULES} if result.parts else METRICS
+    end_us = result.ended_at_us
+    readings = {}
+    for figure in requested:
+        if figure.metric not in measurable_metrics:
+            continue
+        declaration = ALL_METRICS[figure.metric]
+        if figure.stat in declaration.stats and not figure.except_hit_by:
+            continue
+        if declaration.is_whole_run:  # it has no other statistic
+            continue
+
+        metric = (
+            build_link_metric_fold(figure.metric, result.scenario)
+            if result.parts
+            else build_metric(figure.metric, result.folds)
+        )
+        result.folds.show(result.trace.compact, build_dispatching_reader(metric.handlers))
+        sample_filter = SampleFilter(((warm_up_us, end_us + 1),), end_us, except_hit_by=figure.except_hit_by)
+        reading = metric.read(figure.stat, sample_filter)
+        if reading.value is not None:
+            readings[figure.name] = to_metric_reading(declaration, reading)
+    return readings

@@ -1,0 +1,103 @@
+"""Estimates from a scenario's settings how long a request can take while nothing is wrong.
+
+A wait up to this length is ordinary: it is no downtime, and a request that has waited no longer at the end of a healthy
+run is merely in flight. The estimate is generous, so that a healthy run never looks stuck.
+"""
+
+from typing import Final
+
+from ipchain.consensus.catalogue import MODELS
+from ipchain.names import SECOND, Micros
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.sections.network import Network, compute_delays
+
+MIN_ORDINARY_LATENCY_US: Final = SECOND
+
+_MESSAGE_BYTES: Final = 1_000
+"""A generous size for a signed message with one entry, without the padding that a load asks for."""
+
+_JITTER_MARGIN: Final = 2
+"""How many times the jitter is added to a delay."""
+
+_PICOS_PER_US: Final = 1_000_000
+
+_RELAYING_US: Final = 10 * SECOND
+"""Allows for the relayers' polls and their staggered turns, in both directions."""
+
+
+def estimate_ordinary_latency(scenario: Scenario) -> Micros:
+    """Estimate the ordinary latency of a request; with several ledgers, that of a packet's round trip."""
+    if scenario.ledgers:
+        return _estimate_round_trip(scenario)
+
+    consensus = scenario.consensus
+    model = MODELS[consensus.model]
+    interval_us = consensus.settings.block_interval_us
+
+    # A request travels to the leader, waits for the decision in progress and for its own, and the result travels back.
+    message_delays = 2 * max(1, model.delays_for(len(consensus.members))) + 2
+    latency_us = interval_us + consensus.relay_window_us + message_delays * _estimate_message_delay(scenario)
+    if scenario.clients is not None:
+        latency_us += 2 * scenario.clients.delay_us
+    if _is_lossy(scenario.network):  # a lost message is sent again well before the leader is suspected
+        latency_us += model.message_table.leader_timeout_us(consensus.settings) // 2
+    return max(MIN_ORDINARY_LATENCY_US, 2 * interval_us, latency_us)
+
+
+def _estimate_round_trip(scenario: Scenario) -> Micros:
+    """Allow for a commit on each side, for a review, and for the relayers."""
+    commit_us = max(map(estimate_ordinary_latency, split_by_ledger(scenario)))
+    review_us = max(office.review_us for office in scenario.offices)
+    return 2 * commit_us + review_us + _RELAYING_US
+
+
+def _estimate_message_delay(scenario: Scenario) -> Micros:
+    """Estimate one step of a protocol: a broadcast over the slowest route, its processing, and a disk write."""
+    network = scenario.network
+    office_count = len(scenario.offices)
+    delay_us = _find_longest_delay(scenario)
+    jitters = (network.jitter, *(link.jitter for link in network.links if link.jitter is not None))
+    jitter_us = max(jitter.absolute_us or int(delay_us * jitter.share) for jitter in jitters)
+    processing_us = office_count * (network.processing_us + _estimate_cpu_time(scenario))
+    fixed_us = network.handling_us + network.disk_us
+    return delay_us + _JITTER_MARGIN * jitter_us + _estimate_transmission(scenario) + processing_us + fixed_us
+
+
+def _find_longest_delay(scenario: Scenario) -> Micros:
+    """Find the delay of the slowest route between two offices."""
+    network = scenario.network
+    delays_us = compute_delays(scenario.offices, network)
+    if network.topology == "mesh":
+        return max(delays_us.values(), default=0)
+
+    import networkx as nx  # noqa: PLC0415 - half a second to load, needed by few scenarios
+
+    graph: nx.Graph[str] = nx.Graph()
+    for link in network.links:
+        graph.add_edge(link.first, link.second, weight=delays_us.get((link.first, link.second), 0))
+    return max((int(max(routes.values())) for _, routes in nx.all_pairs_dijkstra_path_length(graph)), default=0)
+
+
+def _estimate_transmission(scenario: Scenario) -> Micros:
+    """Estimate the time to send one message over the narrowest link, and to every peer over the uplink."""
+    network = scenario.network
+    bits = 8 * (_MESSAGE_BYTES + max((load.size_bytes for load in scenario.load), default=0))
+    bandwidths = filter(None, (network.bandwidth_bps, *(link.bandwidth_bps for link in network.links)))
+    link_us = max((bits * SECOND // bandwidth_bps for bandwidth_bps in bandwidths), default=0)
+    if network.uplink_bps is None:
+        return link_us
+    return link_us + (len(scenario.offices) - 1) * bits * SECOND // network.uplink_bps
+
+
+def _estimate_cpu_time(scenario: Scenario) -> Micros:
+    """Estimate the processor time of one message at the slowest office: each operation once."""
+    costs = scenario.costs
+    if costs is None:
+        return 0
+    return max(sum(costs.of(office.code).values()) for office in scenario.offices) // _PICOS_PER_US
+
+
+def _is_lossy(network: Network) -> bool:
+    has_measured_loss = any(samples.loss for samples in network.samples.values())
+    return bool(network.loss) or has_measured_loss or any(link.loss for link in network.links)

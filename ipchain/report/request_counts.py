@@ -1,0 +1,39 @@
+"""Presents the account of requests, as a sentence and as columns of a table."""
+
+from typing import Final
+
+from ipchain.metrics.request_counts import RequestCounts
+from ipchain.report.tables import Column
+from ipchain.sentences.sentence import Count, Section, Sentence
+
+_say: Final = Section("measures")
+
+REQUEST_COLUMNS: Final = (
+    Column("requests_offered", "whole", "requests for a ledger entry: the sum of the next four columns"),
+    Column("requests_committed", "whole", "executed with effect by their own office"),
+    Column("requests_refused", "whole", "decided without effect"),
+    Column("requests_pending", "whole", "not decided at their own office when the run ended"),
+    Column("requests_lost", "whole", "committed, and then rolled back or dropped by a refounding"),
+)
+
+LOWER_BOUNDS_COLUMN: Final = Column(
+    "lower_bounds", "text", "the metric columns that unfinished waits could still raise"
+)
+
+
+def list_request_values(counts: RequestCounts | None) -> tuple[int | None, ...]:
+    """List the values of `REQUEST_COLUMNS`. A run that was stored before version 0.5.0 has none."""
+    if counts is None:
+        return (None,) * len(REQUEST_COLUMNS)
+    return counts.offered, counts.committed, counts.refused, counts.pending, counts.lost
+
+
+def describe_request_counts(counts: RequestCounts) -> Sentence:
+    """Say how many requests were committed, and name every other end that some request met."""
+    if not counts.offered:
+        return _say("no-requests")
+    clause = _say("requests-committed", count=Count(counts.committed), offered=Count(counts.offered))
+    for fate, count in (("refused", counts.refused), ("lost", counts.lost), ("pending", counts.pending)):
+        if count:
+            clause = _say(f"requests-{fate}", before=clause, count=Count(count))
+    return clause
