@@ -14,7 +14,7 @@ FILING = (
 
 
 def build_scenario(more="", load=""):
-    return load_text(f"ipchain: 1\noffices: 4\nduration: 200 s\nload:\n{LOAD % load}{more}")
+    return load_text(f"ipchain: 1\ntitle: Warm-up\noffices: 4\nduration: 200 s\nload:\n{LOAD % load}{more}").value
 
 
 @pytest.mark.parametrize(
@@ -42,7 +42,10 @@ def test_the_warm_up_is_a_tenth_of_the_undisturbed_load(more, load, warm_up_s):
 
 def test_all_cells_share_the_shortest_warm_up():
     assert choose_warm_up([build_scenario(), build_scenario(load=", until: 60 s")]) == 6 * SECOND
-    assert choose_warm_up([build_scenario(), load_text("ipchain: 1\noffices: 4\nduration: 200 s")]) == 0
+    assert (
+        choose_warm_up([build_scenario(), load_text("ipchain: 1\ntitle: Warm-up\noffices: 4\nduration: 200 s").value])
+        == 0
+    )
 
 
 def build_trace(entries_per_second):
