@@ -52,7 +52,11 @@ class LeaderTenure(Struct):
 
 
 class Leadership:
-    """The leaders' tenures so far, in order. `elected_at` has when one began other than by rotation."""
+    """The leaders' tenures so far, in order.
+
+    `elected_at` has when one began other than by rotation. `changed_at` has those of these times that changed the
+    leader: not the first, and not when the last leader took up its round again after a restart.
+    """
 
     __slots__ = (
         "_highest_round",
@@ -60,6 +64,7 @@ class Leadership:
         "_refoundings",
         "_rotation_rounds",
         "_rounds_restart",
+        "changed_at",
         "elected_at",
         "tenures",
     )
@@ -77,6 +82,7 @@ class Leadership:
     def __init__(self) -> None:
         self.tenures: list[LeaderTenure] = []
         self.elected_at: list[Micros] = []
+        self.changed_at: list[Micros] = []
         self._highest_round: int | None = None
         self._refoundings: set[str] = set()
         self._paused_tenure: LeaderTenure | None = None
@@ -128,6 +134,7 @@ class Leadership:
         is_obsolete = self._highest_round is not None and event.round < self._highest_round
         if is_obsolete and not self._rounds_restart:
             return
+        is_same_leader = event.round == self._highest_round and event.office == self.tenures[-1].office
         self._end_tenure(now)
         self._paused_tenure = None
         self._highest_round = event.round
@@ -135,8 +142,11 @@ class Leadership:
         is_routine = self._rotation_rounds.get(event.office) == event.round
         follows = is_routine and bool(self.tenures) and self.tenures[-1].ended_by_rotation
         self.tenures.append(LeaderTenure(event.office, event.round, now, began_by_rotation=follows))
-        if not is_routine:
-            self.elected_at.append(now)
+        if is_routine:
+            return
+        if self.elected_at and not is_same_leader:
+            self.changed_at.append(now)
+        self.elected_at.append(now)
 
     def _end_tenure(self, now: Micros) -> None:
         if self.tenures and self.tenures[-1].until is None:
@@ -144,13 +154,13 @@ class Leadership:
 
 
 def count_leader_changes(leadership: Leadership, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-    """Count the leader changes inside the windows, without the first election and regular rotation.
+    """Count the leader changes inside the windows. See `Leadership` for what counts as one.
 
     The result is None if the run never had a leader. Each window counts as a sample.
     """
     if not leadership.elected_at:
         return None, 0
-    return Fraction(sum(count_per_window(leadership.elected_at[1:], sample_filter.windows))), len(sample_filter.windows)
+    return Fraction(sum(count_per_window(leadership.changed_at, sample_filter.windows))), len(sample_filter.windows)
 
 
 def measure_time_without_leader(leadership: Leadership, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
