@@ -84,9 +84,11 @@ def format_load(per_second, until_s, size_bytes=1000):
 # a quorum. The distant AU commits when their commit votes arrive, which they send two delays after the proposal.
 DISTANT_DELAY_US = 100 * MS
 DISTANT_LINKS = [f"{{between: [AU, {office}], delay: {DISTANT_DELAY_US} us}}" for office in ("EM", "JP", "US")]
-NEAR_QUORUM = (PBFT, format_list("network.links", *DISTANT_LINKS), format_load(2, until_s=3))
+DISTANT_AU = format_list("network.links", *DISTANT_LINKS)
+NEAR_QUORUM = (PBFT, DISTANT_AU, format_load(2, until_s=3))
 SLOWER_QUORUM = (*NEAR_QUORUM, LONG_DELAY)
 WAIT_BEFORE_PROPOSAL = "consensus.block_interval=800 ms"
+QUORUM_LOST = (PBFT, DISTANT_AU, format_filings(2, 5), "faults=[{at: 4 s, crash: [EM, US]}]")
 
 LATENCY = (
     Calibration(
@@ -95,6 +97,14 @@ LATENCY = (
         Case(NEAR_QUORUM, 4 * DELAY_US),
         Case(SLOWER_QUORUM, 4 * LONG_DELAY_US),
         irrelevant_change=(AU_CRASHES,),
+    ),
+    Calibration(
+        "time_to_final",
+        "mean",
+        # The first filing is committed. The second, due at 5 s, counts with its wait until the end of the run.
+        Case((*QUORUM_LOST, "duration=10 s"), Fraction(4 * DELAY_US + (10 - 5) * SECOND, 2)),
+        Case((*QUORUM_LOST, "duration=13 s"), Fraction(4 * DELAY_US + (13 - 5) * SECOND, 2)),
+        irrelevant_change=("faults=[{at: 4 s, crash: [EM, US, AU]}]",),
     ),
     Calibration(
         "time_to_everywhere",
@@ -238,8 +248,9 @@ FAULTS = (
     Calibration(
         "downtime",
         "total",
-        Case(("faults=[{at: 2 s, for: 3 s, crash: [EM, JP, US, AU]}]",), 3 * SECOND),
-        Case(("faults=[{at: 2 s, for: 3 s, crash: [EM, JP, US]}]",), 0),
+        # No request waits during the crash, so it counts only if it takes down every office.
+        Case((format_filings(8), "faults=[{at: 2 s, for: 3 s, crash: [EM, JP, US, AU]}]"), 3 * SECOND),
+        Case((format_filings(8), "faults=[{at: 2 s, for: 3 s, crash: [EM, JP, US]}]"), 0),
         irrelevant_change=(PBFT,),
     ),
     Calibration(

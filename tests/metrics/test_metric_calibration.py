@@ -11,7 +11,7 @@ from metric_calibrations import BASE_SCENARIO, CALIBRATIONS, FILES
 
 import ipchain
 from ipchain.metrics import packets, table
-from ipchain.metrics.metric import Folds
+from ipchain.metrics.metric import Folds, Reading
 from ipchain.metrics.usage import attach_meters
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, METRICS
 
@@ -96,8 +96,8 @@ def plant_bug(monkeypatch, name, distort):
 
     def wrap(rule):
         def compute_distorted(*arguments, **keywords):
-            value, sample_count = rule(*arguments, **keywords)
-            return None if value is None else distort(value), sample_count
+            reading = Reading(*rule(*arguments, **keywords))
+            return reading if reading.value is None else reading._replace(value=distort(reading.value))
 
         return compute_distorted
 
