@@ -1,0 +1,77 @@
+"""Downtime and throughput on runs whose faults and load give their values."""
+
+import pytest
+
+import ipchain
+from ipchain.names import SECOND
+
+PROTOCOLS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
+LOAD = {"register": {"kind": "trade-mark"}, "share": "equal", "rate": "4 / s", "model": "evenly-spaced"}
+HALVES = [["QM", "QN"], ["QO", "QP"]]
+
+
+def run(**keys):
+    return ipchain.run(ipchain.load({"offices": 4, **keys}), keep_messages=False)
+
+
+def file_at(office, at):
+    return {
+        "at": at,
+        "register": {"right": f"mark-{office}", "kind": "trade-mark", "at_office": office, "owner": "Ann"},
+    }
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("protocol", "fault"), [("raft", {"crash": "all"}), ("pbft", {"partition": HALVES})])
+def test_three_outages_of_seven_seconds_are_downtime_with_their_elections(protocol, fault):
+    faults = [{"at": f"{second} s", "for": "7 s", **fault} for second in (5, 22, 39)]
+    result = run(duration="60 s", consensus=protocol, load=[{**LOAD, "until": "57 s"}], faults=faults)
+    downtime = result.metrics["downtime"]
+    longest_election_us = 5 * SECOND
+    assert (downtime.samples, downtime.lower_bounds) == (3, ())
+    assert 21 * SECOND <= downtime.total <= 21 * SECOND + 3 * longest_election_us
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", PROTOCOLS[:-1])
+def test_a_partition_without_a_quorum_is_downtime_whoever_believes_that_it_leads(protocol):
+    faults = [{"at": "5 s", "for": "10 s", "partition": HALVES}]
+    result = run(duration="30 s", consensus=protocol, load=[LOAD], faults=faults)
+    assert 10 * SECOND - SECOND // 4 <= result.metrics["downtime"].max <= 20 * SECOND
+
+
+def test_every_office_down_is_downtime_without_any_request():
+    downtime = run(duration="6 s", faults=[{"at": "3 s", "for": "500 ms", "crash": "all"}]).metrics["downtime"]
+    assert (downtime.total, downtime.samples) == (SECOND // 2, 1)
+
+
+def test_a_fault_that_no_request_meets_is_not_observed():
+    limit = {"limit": {"metric": "downtime", "exactly": "0 s"}}
+    faults = [{"id": "cut", "at": "5 s", "for": "5 s", "partition": HALVES}]
+    expect = [limit, {**limit, "during": "cut"}]
+    result = run(duration="12 s", parties=["Ann"], steps=[file_at("QM", "3 s")], faults=faults, expect=expect)
+    assert [verdict.finding.name for verdict in result.verdicts[:2]] == ["HOLDS", "NOT_TESTED"]
+
+
+def test_a_request_at_a_crashed_office_is_no_downtime():
+    faults = [{"at": "1 s", "for": "10 s", "crash": "QP"}]
+    result = run(duration="15 s", consensus="pbft", parties=["Ann"], steps=[file_at("QP", "2 s")], faults=faults)
+    assert result.metrics["time_to_final"].max > 9 * SECOND
+    assert result.metrics["downtime"].total == 0
+
+
+def test_the_first_election_is_no_downtime():
+    consensus = {"model": "raft", "election_timeout": ["6 s", "8 s"]}
+    result = run(duration="12 s", consensus=consensus, parties=["Ann"], steps=[file_at("QM", "0 s")])
+    assert result.metrics["time_to_final"].max > 6 * SECOND
+    assert result.metrics["downtime"].total == 0
+
+
+def test_throughput_covers_the_time_under_load_and_stands_beside_the_offered_load():
+    load = {**LOAD, "rate": "10 / s", "until": "2 s"}
+    result = run(
+        duration="20 s", consensus={"model": "hub", "block_interval": "0 s"}, network={"profile": "lan"}, load=[load]
+    )
+    assert result.metrics["offered_load"].mean == 10
+    assert 9.5 <= result.metrics["throughput"].mean <= 10
+    assert result.metrics["throughput"].detail["whole run"] == 1
