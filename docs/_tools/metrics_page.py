@@ -41,7 +41,6 @@ In Python, the same value is `result.metrics["time_to_final"].median`.
   do not count.
 - A step that is refused without an entry, such as a forgery under a revoked key, is decided at its refusal.
 - An entry has taken effect even if it awaits a further decision (`pending`).
-- A request that is still open at the end counts with the time that it has waited, if that is 10 s or more.
 - An entry that an office wrote before a crash, but did not report, counts when the office is up again.
 - An office leads until it steps down, stops, pauses or halts, or until another is chosen for a later round.
   A leader that is cut off leads until it notices.
@@ -49,9 +48,54 @@ In Python, the same value is `result.metrics["time_to_final"].median`.
   `network.processing` or `network.handling`.
 - Tables leave out the warm-up (`measure.warm_up`). A `limit` uses exactly its window, and compares without rounding.
 
+## The account of requests
+
+Every request that was due is counted once, over the whole run: offered = committed + refused + lost + pending.
+
+| Count | The request was |
+| --- | --- |
+| committed | executed with effect by its own office |
+| refused | decided without effect |
+| lost | committed, and then rolled back or dropped by a refounding |
+| pending | not decided at its own office when the run ended, even if other offices had committed it |
+
+The counts are `requests` in `summary.json`, the columns `requests_*` of the table `runs`, and `result.request_counts`.
+
+## Unfinished waits
+
+A wait that is not over when the run ends counts with its length so far.
+A statistic that such waits could still raise is a lower bound: reports print "at least" or ≥, and JSON, tables and Python name it in `lower_bounds`.
+A `limit` is decided only if its verdict is the same however these waits end.
+Otherwise it is NOT TESTED, and says how to decide it.
+With a request that has been stuck for 9 s:
+
+| Limit on the maximum | Verdict |
+| --- | --- |
+| `below: 2 s` | DOES NOT HOLD |
+| `below: 1 min` | NOT TESTED |
+| `above: 5 s` | HOLDS |
+
+A share, such as `availability` or `deadlock_rate`, covers what was decided.
+A limit on it is NOT TESTED if the stuck requests or open motions could change the verdict.
+
+Every run under load ends with some requests in flight.
+They are pending in the account, but are left out of the statistics unless there is no other sample.
+A request is in flight unless one at its office has waited longer than ordinary latency, or a fault is still active and its office has decided no request that was due under it.
+An open motion or import is always unfinished.
+
+### Ordinary latency
+
+Ordinary latency is how long a request can take while nothing is wrong.
+It is the longest of these, and so about 2 to 4 s with the default settings:
+
+- 1 s, and two block intervals;
+- one block interval, plus the message delays of two decisions and one round trip, over the slowest route and with jitter, bandwidth, disk and CPU costs; on a lossy network, plus half the leader's timeout;
+- three times the first decile of the latencies before the first fault, if there are ten or more.
+
 ## Statistics and filters
 
 Percentiles use the nearest rank. `p99` needs 1,000 samples; with fewer, a limit on it is not tested.
+`p90` of fewer than 10 samples and `p95` of fewer than 20 are the maximum, and reports say so.
 Each metric below names the statistics that tables show, and the first is its default.
 """
 _FILTERS: Final = (
@@ -62,12 +106,18 @@ _FILTERS: Final = (
 _NOTES: Final = {
     "time_to_final": "A refused request gives no sample.",
     "time_to_reply": "A refusal is a response too.",
-    "throughput": "The minimum, the maximum and percentiles are over whole seconds.",
+    "throughput": "The minimum, the maximum and percentiles are over whole seconds. A limit whose window has no load "
+    "uses all of its window. The detail `whole run` includes the time without load.",
+    "availability": "`measure.deadline` sets this time.",
+    "downtime": "A period counts in full, and the wait for the first leader does not count. Without any request and "
+    "with some office running, it is not measured.",
     "messages_per_final": "Lost messages count too. With few requests, it describes an idle protocol.",
-    "messages_per_decision": "A comparison also has each kind of message, as in `messages_per_decision.Prepare`.",
+    "messages_per_decision": "With few requests, it describes an idle protocol. "
+    "A comparison also has each kind of message, as in `messages_per_decision.Prepare`.",
     "proposal_to_first_commit": "There are no samples once a clock is wrong or a node is Byzantine.",
     "proposal_to_last_commit": "There are no samples once a clock is wrong or a node is Byzantine.",
-    "recovery_time": "It counts at most until the next fault or the end of the run.",
+    "recovery_time": "An episode counts from the end of its last fault, unless an earlier recovery within it took "
+    "longer. A recovery that the next fault or the end of the run cuts short is unfinished.",
     "decision_time": "A refused motion gives no sample.",
 }
 """Edge cases that the definitions, which reports also print, leave out."""
