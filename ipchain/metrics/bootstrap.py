@@ -30,6 +30,7 @@ from ipchain.random_streams import RandomStream
 
 Method = Literal["BCa", "percentile"]
 STUDENT_T: Final = "student-t"
+ORDER_STATISTICS: Final = "order-statistics"
 
 CONFIDENCE: Final = Fraction(95, 100)
 RESAMPLES: Final = 10_000
@@ -75,13 +76,13 @@ class Interval:
     """A confidence interval from `low` to `high`, both included, in the unit of the metric.
 
     Its `method` covers the true value in about `confidence` of all experiments. Student's t does so only for
-    roughly normal values, and has no `resamples`.
+    roughly normal values. Only the bootstrap has `resamples`.
     """
 
     low: Fraction
     high: Fraction
     confidence: Fraction
-    method: Method | Literal["student-t"]
+    method: Method | Literal["student-t", "order-statistics"]
     widened: bool
     resamples: int
 
