@@ -279,7 +279,7 @@ class Comparison:
         return Table(build_expectations_table(self._made))
 
     def summary(self, figure: str = "") -> Table:
-        """Estimate a statistic in each cell, as the mean over its runs with a confidence interval.
+        """Estimate a statistic in each cell, as the mean and the median over its runs, with confidence intervals.
 
         Args:
             figure: A name from `figures`, such as `"time_to_final.p95"`. If empty, all that the scenario lists under
@@ -289,6 +289,9 @@ class Comparison:
             One row for each statistic and cell. `estimate` is the mean of `n` runs, `low` and `high` bound its
             interval, and `median`, `least` and `greatest` describe the runs. Values are in the row's `unit`.
             For three to five runs, `interval_method` is `student-t`, which assumes roughly normal values.
+            `median_estimate` is the median, between `median_low` and `median_high` from six runs on. Report it where
+            `leading` is `median`, as for latencies: there the mean's interval, and so `half_width` and `more_runs`,
+            are unreliable. `outlying_seeds` and `outlying_values` list the runs that the median hides.
 
         Raises:
             UsageError: No run has this statistic.
@@ -332,7 +335,8 @@ class Comparison:
 
         Args:
             figure: A name from `figures`. If empty, it is the first that the scenario compares.
-            kind: `"lines"` shows means with confidence intervals, and `"distribution"` the distribution over the seeds.
+            kind: `"lines"` shows the `leading` estimates of `summary` with their confidence intervals, and
+                `"distribution"` the distribution over the seeds.
             x: What the horizontal axis shows: an axis or a setting that varies, such as `"offices"` or
                 `"network.delay"`. A second statistic, such as `"throughput"`, joins the cells along the swept setting.
                 If empty, it is chosen automatically. A distribution takes no `x`.

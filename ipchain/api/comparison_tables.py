@@ -25,7 +25,7 @@ from ipchain.experiment.comparisons.swept import find_plot_settings
 from ipchain.metrics.paired_difference import adjust_by_holm
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.build_summary import summarize_metrics
-from ipchain.report.comparison.summary import DifferenceTold, FigureInCell
+from ipchain.report.comparison.summary import DifferenceTold, FigureInCell, FigureTold
 from ipchain.report.comparison.tables import add_swept_columns
 from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.comparison import Compared
@@ -42,10 +42,10 @@ _SUMMARY_COLUMNS: Final = (
     Column("n", "whole", "runs that have a number"),
     Column("estimate", "number", "mean over the runs"),
     *_INTERVAL_COLUMNS,
-    Column("median", "number", "median of the runs"),
+    Column("median", "number", "median of the runs by nearest rank: of two middle values, the lower"),
     Column("least", "number", "minimum of the runs"),
     Column("greatest", "number", "maximum of the runs"),
-    Column("half_width", "number", "half the interval over the mean, as a share of 1"),
+    Column("half_width", "number", "half the mean's interval over the mean, as a share of 1"),
     Column("more_runs", "whole", "how many more runs would probably bring that down to 5 %"),
 )
 _DIFFERENCE_COLUMNS: Final = (
@@ -60,6 +60,14 @@ _METHOD_COLUMN: Final = Column(
     "interval_method",
     "text",
     "student-t, which assumes roughly normal values, or bca-bootstrap; empty without an interval",
+)
+_MEDIAN_COLUMNS: Final = (
+    Column("leading", "text", "mean or median: the estimate over the runs that answers and plots give"),
+    Column("median_estimate", "number", "median over the runs; of two middle values, their midpoint"),
+    Column("median_low", "number", "lower end of the median's order-statistic interval"),
+    Column("median_high", "number", "upper end of the median's order-statistic interval"),
+    Column("outlying_seeds", "text", "seeds beyond Tukey's outer fences, the farthest first, separated by spaces"),
+    Column("outlying_values", "text", "the values of these runs, in the same order"),
 )
 
 
@@ -123,21 +131,23 @@ def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
     Raises UsageError for a figure that no run has.
     """
     figures = (_find_figure(comparison, figure_name),) if figure_name else comparison.plan.figures
-    rows: list[tuple[Value, ...]] = []
-    methods = {}
-    for cell in comparison.cells:
-        # One cell at a time: differences between cells are not needed here, and would take most of the time.
-        estimates = estimate_metrics({cell: comparison.list_runs(cell)}, figures, cell, _build_bootstrap(comparison))
-        for summary in summarize_metrics(estimates):
-            values = _list_summary_values(summary.cells[0], summary.unit, comparison)
-            rows.append((summary.name, *_list_cell_keys(comparison, cell), *values))
-            methods[summary.name, cell] = summary.cells[0].mean.interval_method
+    runs_by_cell = {cell: comparison.list_runs(cell) for cell in comparison.cells}
+    # Differences between cells are not needed here, and would take most of the time.
+    estimates = estimate_metrics(
+        runs_by_cell, figures, comparison.baseline, _build_bootstrap(comparison), baseline_by_cell={}
+    )
 
-    figure_names = [figure.name for figure in figures]
-    rows.sort(key=lambda row: figure_names.index(str(row[0])))
+    rows: list[tuple[Value, ...]] = []
+    last_values = []
+    for metric in summarize_metrics(estimates, comparison.plan.confidence):
+        for estimate in metric.cells:
+            values = _list_summary_values(estimate, metric.unit, comparison)
+            rows.append((metric.name, *_list_cell_keys(comparison, estimate.cell), *values))
+            last_values.append((estimate.mean.interval_method, *_list_median_values(metric, estimate)))
+
     columns = (*_list_key_columns(comparison), *_SUMMARY_COLUMNS)
     table = add_swept_columns(Table("summary", "metric x cell", columns, tuple(rows)), comparison)
-    return _add_method_column(table, [methods[str(name), str(cell)] for name, cell, *_ in rows])
+    return _append_columns(table, (_METHOD_COLUMN, *_MEDIAN_COLUMNS), last_values)
 
 
 def build_difference_table(comparison: Comparison, figure_name: str, baseline: BaselineSelector) -> Table:
@@ -148,7 +158,8 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
         raise UsageError("no two cells of this comparison differ in that alone; name another baseline")
 
     adjusted_differences = _adjust_p_values(_estimate_differences(comparison, figure, pairs))
-    (summary,) = summarize_metrics(Estimates(comparison.baseline, (figure,), (), adjusted_differences))
+    estimates = Estimates(comparison.baseline, (figure,), (), adjusted_differences)
+    (summary,) = summarize_metrics(estimates, comparison.plan.confidence)
     rows: list[tuple[Value, ...]] = []
     for difference in summary.differences:
         values = _list_difference_values(difference, summary.unit, comparison)
@@ -156,13 +167,14 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
 
     columns = (*_list_key_columns(comparison), *_DIFFERENCE_COLUMNS)
     table = add_swept_columns(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
-    return _add_method_column(table, [difference.mean.interval_method for difference in summary.differences])
+    methods = [(difference.mean.interval_method,) for difference in summary.differences]
+    return _append_columns(table, (_METHOD_COLUMN,), methods)
 
 
-def _add_method_column(table: Table, methods: Sequence[str]) -> Table:
-    """Append the method of each row's interval. It follows the swept settings, so released columns keep their place."""
-    rows = tuple((*row, method) for row, method in zip(table.rows, methods, strict=True))
-    return Table(table.name, table.grain, (*table.columns, _METHOD_COLUMN), rows)
+def _append_columns(table: Table, columns: Sequence[Column], values_by_row: Sequence[tuple[Value, ...]]) -> Table:
+    """Append columns after the swept settings, so that released columns keep their place."""
+    rows = tuple((*row, *values) for row, values in zip(table.rows, values_by_row, strict=True))
+    return Table(table.name, table.grain, (*table.columns, *columns), rows)
 
 
 def _estimate_differences(
@@ -223,6 +235,14 @@ def _list_summary_values(summary: FigureInCell, unit: str, comparison: Compariso
     interval = _ints_to_floats(mean.value, mean.low, mean.high, confidence, mean.no_interval, unit)
     spread = _ints_to_floats(summary.median, summary.least, summary.greatest, summary.half_width)
     return (summary.runs, *interval, *spread, summary.more_runs)
+
+
+def _list_median_values(metric: FigureTold, estimate: FigureInCell) -> tuple[Value, ...]:
+    median = estimate.median_estimate
+    interval = (None, None, None) if median is None else _ints_to_floats(median.value, median.low, median.high)
+    outlying_seeds = " ".join(str(run.seed) for run in estimate.outliers)
+    outlying_values = " ".join(str(run.value) for run in estimate.outliers)
+    return (metric.leading, *interval, outlying_seeds, outlying_values)
 
 
 def _list_difference_values(difference: DifferenceTold, unit: str, comparison: Comparison) -> tuple[Value, ...]:

@@ -9,7 +9,7 @@ from wording import pattern, wording
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.plot import WIDTH
 from ipchain.report.charts.power import OfficePower, draw_power_bars
-from ipchain.report.charts.scatter import MeanWithInterval, ScatterAxis, ScatterPoint, draw_scatter
+from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
 from ipchain.report.charts.share_bar import BarSegment, draw_share_bar
 from ipchain.report.charts.svg import DESKTOP_FONT_SIZE, PHONE_FONT_SIZE, estimate_text_width
 from ipchain.report.page.words import Localizer
@@ -30,11 +30,11 @@ COMMUNITY = tuple(
 RATE, WAIT = ScatterAxis("Entries per second", "1/s"), ScatterAxis("Time until final " * 9, "us")
 LINES = {
     "Raft": [
-        ScatterPoint("a", "slow", MeanWithInterval(10, 5, 20), MeanWithInterval(1e6, 5e5, 2e6)),
-        ScatterPoint("b", "fast", MeanWithInterval(40), MeanWithInterval(4e6)),
+        ScatterPoint("a", "slow", ValueWithInterval(10, 5, 20), ValueWithInterval(1e6, 5e5, 2e6)),
+        ScatterPoint("b", "fast", ValueWithInterval(40), ValueWithInterval(4e6)),
     ],
     "a very long name " * 6 + " · far": [
-        ScatterPoint("c", "a long label " * 9, MeanWithInterval(10), MeanWithInterval(4e3), has_failed=True)
+        ScatterPoint("c", "a long label " * 9, ValueWithInterval(10), ValueWithInterval(4e3), has_failed=True)
     ],
 }
 
@@ -55,7 +55,7 @@ def every(words):
             "Zero",
             RATE,
             ScatterAxis("Wait", "us", is_log=True),
-            {"": [ScatterPoint("a", "", MeanWithInterval(0), MeanWithInterval(0))]},
+            {"": [ScatterPoint("a", "", ValueWithInterval(0), ValueWithInterval(0))]},
             "",
             words,
         ),

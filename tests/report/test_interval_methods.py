@@ -35,7 +35,7 @@ def test_a_program_written_for_0_3_0_reads_the_interval_of_five_seeds(five_seeds
         assert 0 < row["low"] < row["estimate"] < row["high"]
         assert row["half_width"] == pytest.approx((row["high"] - row["low"]) / 2 / row["estimate"])
         assert row["more_runs"] > 0
-        assert list(row.items())[-1] == ("interval_method", "student-t")
+        assert (row["leading"], row["interval_method"], row["median_low"]) == ("mean", "student-t", None)
 
 
 def test_a_difference_of_five_seeds_has_an_interval(five_seeds):
@@ -96,6 +96,24 @@ def test_intervals_stay_within_the_range_of_their_metric():
     assert (share.differences[-1].mean.low, share.differences[-1].mean.high) == (-1, 1)
     assert all(estimate.mean.low == 0 and estimate.mean.high > 1 for estimate in latency.cells)
     assert latency.differences[-1].mean.low < -1
+
+
+@pytest.mark.parametrize(
+    ("seeds", "announcement"), [(2, "figures-without-intervals"), (3, "figures-student-t"), (6, "figures-finding")]
+)
+def test_a_report_announces_the_intervals_that_it_has(tmp_path, seeds, announcement):
+    scenario = {"ipchain": 1, "title": "Filings", "offices": 3, "duration": "9 s", "load": [FILINGS]}
+    scenario["variants"] = {"consensus": {"raft": "raft"}}
+    scenario["compare"] = {"axes": {"consensus": ["raft"]}, "metrics": ["time_to_final"], "seeds": f"1-{seeds}"}
+    file = tmp_path / "filings.ipchain.yaml"
+    file.write_text(json.dumps(scenario))
+    assert main(["run", str(file), "--jobs", "1", "--runs", str(tmp_path / "runs"), "-q"]) == 0
+
+    page = unescape((tmp_path / "runs/filings/report.html").read_text(encoding="utf-8"))
+    announcements = ("figures-without-intervals", "figures-student-t", "figures-finding")
+    assert [key for key in announcements if pattern(f"comparison.{key}").search(page)] == [announcement]
+    assert ("order statistics" in page) == (seeds == 6)
+    assert "BCa" not in page
 
 
 def test_compare_names_the_assumption_for_stored_runs(tmp_path, capsys):

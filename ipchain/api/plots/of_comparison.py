@@ -1,4 +1,4 @@
-"""Plots of a comparison: means with confidence intervals, over a setting or a second metric, or the runs' distribution.
+"""Plots of a comparison: estimates with intervals, over a setting or a second metric, or the runs' distribution.
 
 A cell is one combination of the compared settings. `Settings` maps each setting that varies to its value in each cell.
 """
@@ -23,7 +23,7 @@ from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.estimates import parse_metric
 from ipchain.experiment.comparisons.swept import Settings, parse_setting_numbers
-from ipchain.metrics.bootstrap import STUDENT_T
+from ipchain.metrics.bootstrap import ORDER_STATISTICS, STUDENT_T
 from ipchain.problems import InvalidValue
 from ipchain.report.comparison.wording import name_compared_metric
 from ipchain.report.page.words import Localizer
@@ -51,7 +51,7 @@ def plot_comparison(
     `x` is a setting, or the summary of a second metric. Each value of the setting `line` gets a series, and each
     combination of the remaining settings a panel.
     """
-    rows: dict[Any, Row] = {row["cell"]: row for row in summary}
+    rows = _read_leading_estimates(summary)
     first_row = next(iter(rows.values()))
     metric = str(first_row["figure"])
     samples: dict[Any, list[Any]] = {cell: [] for cell in rows}
@@ -64,7 +64,7 @@ def plot_comparison(
 
     if kind != "lines" and x != "":
         raise UsageError("a distribution has the metric along x; choose only its 'line'")
-    x_rows: dict[Any, Row] = {} if isinstance(x, str) else {row["cell"]: row for row in x}
+    x_rows = {} if isinstance(x, str) else _read_leading_estimates(x)
     requested_x = x if isinstance(x, str) else ""
     x, line = _choose_x_and_line(settings, swept_values, requested_x, line, has_x=kind == "lines")
     x_factor, x_label = 1.0, x
@@ -93,7 +93,7 @@ def plot_comparison(
                 point_labels = [settings[x][cell] for cell in cells]
                 _draw_two_metrics(axes, points, point_labels, [cell in failed_cells for cell in cells], options)
             elif kind == "lines":
-                _draw_means(axes, [rows[cell] for cell in cells], settings[x], factor, options, failed_cells)
+                _draw_estimates(axes, [rows[cell] for cell in cells], settings[x], factor, options, failed_cells)
             elif values := [sample * factor for cell in cells for sample in samples[cell]]:
                 axes.ecdf(values, **options)
 
@@ -107,6 +107,20 @@ def plot_comparison(
     else:
         shared_axes.set_ylim(bottom=min(0, shared_axes.get_ylim()[0]))
     return add_labels_and_legend(figure, x_label, label, line)
+
+
+def _read_leading_estimates(summary: Table) -> dict[Any, Row]:
+    """Map each cell to its row. Where the median leads, it takes the place of the mean, with its interval."""
+    rows: dict[Any, Row] = {}
+    for row in summary:
+        median = {
+            "estimate": row["median_estimate"],
+            "low": row["median_low"],
+            "high": row["median_high"],
+            "interval_method": ORDER_STATISTICS,
+        }
+        rows[row["cell"]] = {**row, **median} if row["leading"] == "median" else row
+    return rows
 
 
 def _name_metric(name: str) -> str:
@@ -166,7 +180,7 @@ def _parse_numbers(values_by_cell: Mapping[str, str]) -> dict[str, float]:
     return numbers if len(units) == 1 else in_base_unit
 
 
-def _draw_means(
+def _draw_estimates(
     axes: Axes,
     rows: Sequence[Row],
     x_values: Mapping[str, str],
@@ -174,21 +188,21 @@ def _draw_means(
     options: dict[str, Any],
     failed_cells: set[str],
 ) -> None:
-    """Draw means with their intervals over a setting. Values that do not begin with a number are not joined."""
+    """Draw estimates with their intervals over a setting. Values that do not begin with a number are not joined."""
     positions = _parse_numbers(x_values) or {text: index for index, text in enumerate(dict.fromkeys(x_values.values()))}
     rows = sorted(rows, key=lambda row: positions[x_values[row["cell"]]])
     xs = [positions[x_values[row["cell"]]] for row in rows]
-    means, lows, highs = zip(*(_scale_interval(row, factor) for row in rows), strict=True)
+    estimates, lows, highs = zip(*(_scale_interval(row, factor) for row in rows), strict=True)
 
     is_joined = all(text[:1].isdigit() for text in positions)
-    axes.plot(xs, means, markersize=4, **(options if is_joined else options | {"linestyle": "none"}))
+    axes.plot(xs, estimates, markersize=4, **(options if is_joined else options | {"linestyle": "none"}))
     axes.vlines(xs, lows, highs, color=options["color"])
     if is_joined:
         axes.fill_between(xs, lows, highs, color=options["color"], alpha=0.18, linewidth=0)
 
-    for row, x, mean in zip(rows, xs, means, strict=True):
+    for row, x, estimate in zip(rows, xs, estimates, strict=True):
         if row["cell"] in failed_cells:
-            axes.plot(x, mean, "kx", markersize=10, label="a run does not hold")
+            axes.plot(x, estimate, "kx", markersize=10, label="a run does not hold")
     axes.set_xticks(list(positions.values()), [escape_plot_text(text) for text in positions])
 
 
@@ -227,13 +241,21 @@ def _format_footer(rows: Sequence[Row], x_rows: Sequence[Row], runs: Table, kind
         failures = f"; {failed_count} runs do not hold" if failed_count else ""
         return f"{seeds} in each cell{failures}."
 
+    estimators = _name_estimators(rows[0], x_rows[0] if x_rows else rows[0])
     methods = {row["interval_method"] for row in (*rows, *x_rows)}
     if not any(methods):
-        return f"Means of {seeds}; no intervals."
+        return f"{estimators} of {seeds}; no intervals."
 
     missing_count = sum(row["low"] is None for row in rows)
     exceptions = f", none for {missing_count} cells" if missing_count else ""
-    footer = f"Means of {seeds}; {rows[0]['confidence']:.0%} intervals{exceptions}."
+    footer = f"{estimators} of {seeds}; {rows[0]['confidence']:.0%} intervals{exceptions}."
     if STUDENT_T in methods:
         return f"{footer}\nIntervals of few runs use Student's t, which assumes roughly normal values."
     return footer
+
+
+def _name_estimators(y_row: Row, x_row: Row) -> str:
+    y_name = f"{y_row['leading']}s".capitalize()
+    if y_row["leading"] == x_row["leading"]:
+        return y_name
+    return f"{y_name} (vertical) and {x_row['leading']}s (horizontal)"

@@ -23,6 +23,7 @@ from ipchain.metrics.bootstrap import (
     compute_precision,
     estimate_means,
 )
+from ipchain.metrics.order_statistics import estimate_median, find_outlying_seeds
 from ipchain.metrics.paired_difference import Comparison as Paired
 from ipchain.metrics.paired_difference import adjust_by_holm, build_comparison, pair_by_seed
 from ipchain.metrics.statistics import NoAnswer, Number, RunStatistics, summarise_runs
@@ -47,7 +48,10 @@ class BootstrapSettings:
 
 @dataclass(frozen=True, slots=True)
 class CellMetric:
-    """One metric of one cell: its value for each seed, and the estimate. All values are in `unit`."""
+    """One metric of one cell: its value for each seed, and its estimates. All values are in `unit`.
+
+    `estimate` and `precision` are those of the mean.
+    """
 
     cell: str
     metric: Compared
@@ -57,6 +61,8 @@ class CellMetric:
     summary: RunStatistics
     estimate: Estimate
     precision: Precision | NoAnswer
+    median: Estimate
+    outlying_seeds: tuple[int, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,6 +179,8 @@ def _estimate_cells(
             summary=summarise_runs(tuple(values_by_seed.values())),
             estimate=clip_interval(mean, *ALL_METRICS[figure.metric].value_range),
             precision=compute_precision(mean),  # clipping makes an estimate no more precise
+            median=estimate_median(tuple(values_by_seed.values()), bootstrap.confidence),
+            outlying_seeds=find_outlying_seeds(values_by_seed),
         )
         for (figure, cell), values_by_seed, mean in zip(keys, samples, means, strict=True)
     )

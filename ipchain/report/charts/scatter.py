@@ -56,7 +56,7 @@ _Box = tuple[float, float, float, float]
 
 
 class ScatterAxis(Struct, frozen=True):
-    """An axis. `is_log` takes effect only if all its means are positive.
+    """An axis. `is_log` takes effect only if all its values are positive.
 
     The axis of a setting has `setting_values`: the text of each value by its position, in ascending order. If it
     `is_categorical`, the positions are 0, 1, 2, ... and nothing lies between them, so points are not joined.
@@ -69,17 +69,17 @@ class ScatterAxis(Struct, frozen=True):
     is_categorical: bool = False
 
 
-class MeanWithInterval(Struct, frozen=True):
-    """A mean, with its interval if it has one."""
+class ValueWithInterval(Struct, frozen=True):
+    """An estimate or a setting, with its interval if it has one."""
 
-    mean: float
+    value: float
     low: float | None = None
     high: float | None = None
 
     @property
     def bounds(self) -> tuple[float, float]:
-        """The interval, or the mean twice."""
-        return (self.mean, self.mean) if self.low is None or self.high is None else (self.low, self.high)
+        """The interval, or the value twice."""
+        return (self.value, self.value) if self.low is None or self.high is None else (self.low, self.high)
 
 
 class ScatterPoint(Struct, frozen=True):
@@ -87,8 +87,8 @@ class ScatterPoint(Struct, frozen=True):
 
     name: str
     label: str
-    x: MeanWithInterval
-    y: MeanWithInterval
+    x: ValueWithInterval
+    y: ValueWithInterval
     has_failed: bool = False
 
 
@@ -100,8 +100,13 @@ def draw_scatter(
     lines: Mapping[str, Sequence[ScatterPoint]],
     along: str,
     words: Localizer,
+    *,
+    points_note: str = "",
 ) -> ChartBlock:
-    """Plot at least one point, joining those of each line in order. `along` names the parameter that varies."""
+    """Plot at least one point, joining those of each line in order. `along` names the parameter that varies.
+
+    `points_note` says what the points are, unless they are means.
+    """
     points = [point for line_points in lines.values() for point in line_points]
     x_ranges = [point.x for point in points]
     y_ranges = [point.y for point in points]
@@ -122,12 +127,12 @@ def draw_scatter(
         # Side by side within a category, the intervals of several series do not cover each other.
         offset = _CATEGORY_SPREAD * ((index + 0.5) / len(lines) - 0.5) if x.is_categorical else 0
         series = [
-            replace(point, x=MeanWithInterval(point.x.mean + offset)) if offset else point for point in line_points
+            replace(point, x=ValueWithInterval(point.x.value + offset)) if offset else point for point in line_points
         ]
         parts += _draw_series(series, x_scale, y_scale, shape, colour, is_joined=not x.is_categorical)
     if len(points) <= _MAX_LABELS:
         labels = [
-            (point.label, (x_scale.to_coordinate(point.x.mean), y_scale.to_coordinate(point.y.mean)))
+            (point.label, (x_scale.to_coordinate(point.x.value), y_scale.to_coordinate(point.y.value)))
             for point in points
         ]
         parts += _draw_labels(labels, panel)
@@ -144,21 +149,21 @@ def draw_scatter(
     rows = [
         (
             point.name,
-            x.setting_values.get(point.x.mean) or format_rounded_amount(words, point.x.mean, x.unit, 3),
-            format_rounded_amount(words, point.y.mean, y.unit, 3),
+            x.setting_values.get(point.x.value) or format_rounded_amount(words, point.x.value, x.unit, 3),
+            format_rounded_amount(words, point.y.value, y.unit, 3),
         )
         for point in points
     ]
     if x.setting_values:
-        highest = max(range(len(points)), key=lambda index: points[index].y.mean)
+        highest = max(range(len(points)), key=lambda index: points[index].y.value)
         name, x_text, y_text = rows[highest]
         finding = words.say("charts.scatter_finding", cell=name, across=y.name, x=y_text, up=x.name, y=x_text)
     else:
-        rightmost = max(range(len(points)), key=lambda index: points[index].x.mean)
+        rightmost = max(range(len(points)), key=lambda index: points[index].x.value)
         name, x_text, y_text = rows[rightmost]
         finding = words.say("charts.scatter_finding", cell=name, across=x.name, x=x_text, up=y.name, y=y_text)
     note = words.sentences(
-        words.say("charts.scatter_note"),
+        points_note or words.say("charts.scatter_note"),
         words.say("charts.scatter_along", axis=along) if along and not x.setting_values else "",
         words.say("charts.scatter_log") if isinstance(y_scale, LogScale) else "",
     )
@@ -176,21 +181,21 @@ def _shorten_for_legend(name: str) -> str:
 
 
 def _build_axis(
-    dimension: ScatterAxis, ranges: Sequence[MeanWithInterval], start: float, stop: float, words: Localizer
+    dimension: ScatterAxis, ranges: Sequence[ValueWithInterval], start: float, stop: float, words: Localizer
 ) -> tuple[Scale, list[tuple[float, str]]]:
     """Return a scale with round bounds, and its labelled ticks. A linear scale of a metric includes zero."""
     if dimension.setting_values:
         return _build_setting_axis(dimension, start, stop)
 
-    ends = [end for range_ in ranges for end in (range_.mean, *range_.bounds)]
+    ends = [end for range_ in ranges for end in (range_.value, *range_.bounds)]
     scale: Scale
-    if dimension.is_log and all(range_.mean > 0 for range_ in ranges):
+    if dimension.is_log and all(range_.value > 0 for range_ in ranges):
         first = floor(log10(min(end for end in ends if end > 0)))
         last = max(ceil(log10(max(ends))), first + 1)
         ticks = [10.0**power for power in range(first, last + 1, ceil((last - first) / (2 * _TICK_STEPS)))]
         scale = LogScale(10.0**first, 10.0**last, start, stop)
     else:
-        low = min(0, *(range_.mean for range_ in ranges))
+        low = min(0, *(range_.value for range_ in ranges))
         high = max(0, *ends)
         step = round_up_to_nice((high - low) / _TICK_STEPS)
         first = floor(low / step)
@@ -213,7 +218,7 @@ def _draw_series(
     points: Sequence[ScatterPoint], x_scale: Scale, y_scale: Scale, shape: str, colour: str, *, is_joined: bool
 ) -> Iterator[Markup]:
     """Draw one line with its intervals and markers, and a cross on each failed cell."""
-    positions = [(x_scale.to_coordinate(point.x.mean), y_scale.to_coordinate(point.y.mean)) for point in points]
+    positions = [(x_scale.to_coordinate(point.x.value), y_scale.to_coordinate(point.y.value)) for point in points]
     if is_joined:
         yield element("path", d=build_polyline_path(positions), class_=f"line {colour}")
     for point, (x, y) in zip(points, positions, strict=True):

@@ -22,6 +22,7 @@ from ipchain.report.comparison.contrasts import (
     find_differing_outcomes,
     find_seed_shortfall,
 )
+from ipchain.report.comparison.outliers import describe_hidden_outliers
 from ipchain.report.comparison.overview import (
     build_answer_table,
     select_column_metrics,
@@ -305,6 +306,7 @@ class _AnswerWriter:
         """Yield sentences on what these runs cannot show, other than that differences may be due to chance."""
         yield from self._describe_inconclusive_metrics()
         yield from self._describe_unmeasured_metrics()
+        yield from describe_hidden_outliers(self._summary, self._words)
         yield from self._describe_opening_election()
         yield from self._describe_missed_faults()
         if self._broken_cells and self._contrasts:
@@ -578,8 +580,11 @@ class _AnswerWriter:
         If one change occurs in only some cells, every clause states its scope, so that no condition seems to be shared.
         """
         needs_scopes = _has_partial_shift(contrast, shifts)
+        needs_estimators = any(shift.figure.leading == "median" for shift in shifts)
         for shift in shifts:
             clause = self._describe_shift_size(shift)
+            if needs_estimators:
+                clause = self._add_estimator(clause, shift)
             if not needs_scopes:
                 yield clause
             elif len(shift.cells) == len(contrast.cells):
@@ -587,6 +592,14 @@ class _AnswerWriter:
             else:
                 where = self._describe_cells(shift.cells, contrast.cells)
                 yield self._say("compared.only-under", what=clause, where=where)
+
+    def _add_estimator(self, clause: str, shift: MetricShift) -> str:
+        """Add whether the change is that of the median or of the mean, and if the table's medians do not show it."""
+        if shift.estimator == "median":
+            return self._say("compared.median-over-runs", what=clause)
+        if shift.figure.leading == "median":
+            return self._say("compared.mean-unlike-median", what=clause)
+        return self._say("compared.mean-over-runs", what=clause)
 
     def _describe_shift_size(self, shift: MetricShift) -> str:
         """Express a change in per cent, as a factor, or, where there is no ratio, by the values before and after."""

@@ -30,11 +30,13 @@ from ipchain.experiment.comparisons.tally import Check, InCell
 from ipchain.experiment.facts.bottlenecks import Bottleneck
 from ipchain.experiment.facts.overload import Overload
 from ipchain.metrics.binomial import BinomialCount, compute_bounds, describe_bounds
-from ipchain.metrics.bootstrap import STUDENT_T, Estimate, Precision
+from ipchain.metrics.bootstrap import ORDER_STATISTICS, STUDENT_T, Estimate, Precision
 from ipchain.metrics.packets import PROPAGATION_RULES
 from ipchain.metrics.statistics import NoAnswer
 from ipchain.report.comparison.answer import build_comparison_answer
-from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_interval_methods, name_interval_methods
+from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_stored_methods, name_interval_methods
+from ipchain.report.comparison.leading import choose_leading_estimator
+from ipchain.report.comparison.metric_questions import collect_run_values, find_asked_statistic
 from ipchain.report.comparison.summary import (
     FORMAT,
     AxisTold,
@@ -49,6 +51,7 @@ from ipchain.report.comparison.summary import (
     FigureTold,
     Number,
     OnlyOne,
+    OutlyingRun,
     OverloadTold,
     QuestionTold,
     ReplyInCell,
@@ -99,9 +102,9 @@ def summarize_comparison(
         expectation.id: expectation for expectation in list_distinct_expectations(comparison.cells.values())
     }
     captions = {step.id: " ".join(step.say.split()) for cell in comparison.cells.values() for step in cell.steps}
-    metric_summaries = summarize_metrics(estimates)
+    metric_summaries = summarize_metrics(estimates, settings.confidence)
     effects = tuple(_list_single_axis_effects(comparison, estimates, bootstrap))
-    methods = find_interval_methods(metric_summaries, effects)
+    methods = find_stored_methods(metric_summaries, effects)
     summary = ComparisonSummary(
         schema=FORMAT,
         note=build_disclaimer(comparison.cells.values(), is_live=comparison.transport != "simulated"),
@@ -154,15 +157,16 @@ def collect_comparison_inputs(comparison: Comparison) -> ComparedFrom:
     )
 
 
-def summarize_metrics(estimates: Estimates) -> tuple[FigureTold, ...]:
+def summarize_metrics(estimates: Estimates, confidence: Fraction) -> tuple[FigureTold, ...]:
     """Summarize each metric, with its estimate in every cell and its differences from the baseline."""
-    return tuple(_summarize_metric(metric, estimates) for metric in estimates.metrics)
+    return tuple(_summarize_metric(metric, estimates, confidence) for metric in estimates.metrics)
 
 
-def _summarize_metric(metric: Compared, estimates: Estimates) -> FigureTold:
+def _summarize_metric(metric: Compared, estimates: Estimates, confidence: Fraction) -> FigureTold:
     declaration = ALL_METRICS[metric.metric]
     cell_estimates = [estimate for estimate in estimates.by_cell if estimate.metric == metric]
     metric_differences = [difference for difference in estimates.differences if difference.metric == metric]
+    run_counts = [len(estimate.values) for estimate in cell_estimates]
     return FigureTold(
         name=metric.name,
         metric=metric.metric,
@@ -173,6 +177,7 @@ def _summarize_metric(metric: Compared, estimates: Estimates) -> FigureTold:
         cells=tuple(map(_summarize_metric_in_cell, cell_estimates)),
         differences=tuple(map(_summarize_difference, metric_differences)),
         except_hit_by=metric.except_hit_by,
+        leading=choose_leading_estimator(metric.metric, metric.stat, run_counts, confidence),
     )
 
 
@@ -236,13 +241,20 @@ def _summarize_question(comparison: Comparison, replies: list[tuple[FinishedRun,
         zero_replies = [(run, zero_reply) for run in comparison.runs if not comparison.cells[run.cell].ledgers]
         replies = zero_replies + replies
 
-    return QuestionTold(
+    question = QuestionTold(
         kind=first_reply.kind,
         slots=first_reply.slots,
         question=first_reply.question,
         unit=ALL_METRICS[first_reply.slots["name"]].stored_unit if is_about_metric else "",
         replies=_merge_equal_replies(replies),
     )
+    if not is_about_metric:
+        return question
+
+    run_counts = map(len, collect_run_values(question).values())
+    statistic = find_asked_statistic(question)
+    leading = choose_leading_estimator(question.slots["name"], statistic, run_counts, comparison.plan.confidence)
+    return replace(question, leading=leading)
 
 
 def _merge_equal_replies(replies: Iterable[tuple[FinishedRun, Replied]]) -> tuple[ReplyInCell, ...]:
@@ -401,6 +413,11 @@ def _summarize_metric_in_cell(cell_metric: CellMetric) -> FigureInCell:
         half_width=None if precision is None else float(precision.relative_half_width),
         more_runs=None if precision is None else precision.more_runs,
         without=cell_metric.seeds_without_sample,
+        median_estimate=_summarize_estimate(cell_metric.median),
+        outliers=tuple(
+            OutlyingRun(seed=seed, value=to_json_number(cell_metric.values[seed]))
+            for seed in cell_metric.outlying_seeds
+        ),
     )
 
 
@@ -427,7 +444,7 @@ def _summarize_estimate(estimate: Estimate) -> Spread:
         low=to_json_number(interval.low),
         high=to_json_number(interval.high),
         no_interval="",
-        interval_method=STUDENT_T if interval.method == STUDENT_T else BOOTSTRAP,
+        interval_method=interval.method if interval.method in {STUDENT_T, ORDER_STATISTICS} else BOOTSTRAP,
     )
 
 

@@ -4,6 +4,8 @@ A metric differs if its paired test is significant after Holm's adjustment over 
 can be. The metric then still differs, with a warning, if the runs of the two cells do not overlap and the means are 5 %
 apart (for shares: one percentage point). Any other difference is inconclusive ("open"), and is never called absent.
 
+The test concerns the mean. Where the median over runs leads, it gives the size of a difference, unless it hides it.
+
 `ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
 """
 
@@ -13,7 +15,8 @@ from fractions import Fraction
 from typing import Final, Literal
 
 from ipchain.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
-from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold
+from ipchain.report.comparison.leading import get_leading_estimate
+from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, Estimator, FigureInCell, FigureTold
 from ipchain.scenario.sections.metric_words import WIRE_METRIC_BY_PAYLOAD_METRIC
 
 _MIN_RELATIVE_DIFFERENCE: Final = 0.05
@@ -26,7 +29,8 @@ BOUNDED_UNITS: Final = frozenset({"share", "kappa"})
 class MetricShift:
     """A metric (`figure`) that moves in the same direction in all `cells`.
 
-    `before` and `after` hold the means for each cell. `seeds` is the smallest number of paired runs among the cells.
+    `before` and `after` hold the value of the `estimator` for each cell. `seeds` is the smallest number of paired runs
+    among the cells.
     """
 
     figure: FigureTold
@@ -35,21 +39,22 @@ class MetricShift:
     after: tuple[float, ...]
     seeds: int
     is_significant: bool
+    estimator: Estimator = "mean"
 
     @property
     def ratios(self) -> tuple[float, ...]:
-        """The ratios of `after` to `before`, ascending. Empty for shares, kappa, and unless all means are positive."""
+        """The ratios of `after` to `before`, ascending. Empty for shares, kappa, and unless all values are positive."""
         if self.figure.unit in BOUNDED_UNITS or min(*self.before, *self.after) <= 0:
             return ()
         return tuple(sorted(after / before for before, after in zip(self.before, self.after, strict=True)))
 
     @property
     def size(self) -> float:
-        """The largest difference relative to the greater mean, from 0 to 1. For shares and kappa it is absolute."""
-        mean_pairs = zip(self.before, self.after, strict=True)
+        """The largest difference relative to the greater value, from 0 to 1. For shares and kappa it is absolute."""
+        value_pairs = zip(self.before, self.after, strict=True)
         if self.figure.unit in BOUNDED_UNITS:
-            return max(abs(after - before) for before, after in mean_pairs)
-        return max(abs(after - before) / max(abs(after), abs(before)) for before, after in mean_pairs)
+            return max(abs(after - before) for before, after in value_pairs)
+        return max(abs(after - before) / max(abs(after), abs(before)) for before, after in value_pairs)
 
 
 @dataclass(frozen=True, slots=True)
@@ -269,11 +274,32 @@ def _find_direction(
 def _build_shift(
     metric: FigureTold, estimates: Mapping[str, FigureInCell], differences: Sequence[_TestedDifference]
 ) -> MetricShift:
-    return MetricShift(
+    before = [estimates[difference.baseline] for difference, _ in differences]
+    after = [estimates[difference.cell] for difference, _ in differences]
+    mean_shift = MetricShift(
         metric,
-        cells=tuple(difference.cell for difference, _ in differences),
-        before=tuple(estimates[difference.baseline].mean.value or 0 for difference, _ in differences),
-        after=tuple(estimates[difference.cell].mean.value or 0 for difference, _ in differences),
+        cells=tuple(estimate.cell for estimate in after),
+        before=tuple(estimate.mean.value or 0 for estimate in before),
+        after=tuple(estimate.mean.value or 0 for estimate in after),
         seeds=min(difference.pairs for difference, _ in differences),
         is_significant=all(is_significant for _, is_significant in differences),
     )
+    if metric.leading == "mean":
+        return mean_shift
+
+    median_shift = replace(
+        mean_shift,
+        before=tuple(get_leading_estimate(metric, estimate).value or 0 for estimate in before),
+        after=tuple(get_leading_estimate(metric, estimate).value or 0 for estimate in after),
+        estimator="median",
+    )
+    return mean_shift if _is_hidden_by_median(mean_shift, median_shift) else median_shift
+
+
+def _is_hidden_by_median(mean_shift: MetricShift, median_shift: MetricShift) -> bool:
+    """Return whether some median does not move with the means, or only the means move by 5 %."""
+    mean_change = mean_shift.after[0] - mean_shift.before[0]
+    median_pairs = zip(median_shift.before, median_shift.after, strict=True)
+    if any((after - before) * mean_change <= 0 for before, after in median_pairs):
+        return True
+    return median_shift.size < _MIN_RELATIVE_DIFFERENCE <= mean_shift.size

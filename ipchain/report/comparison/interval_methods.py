@@ -1,24 +1,40 @@
 """Says which methods made the confidence intervals of a comparison, and what they assume."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from typing import Final
 
-from ipchain.metrics.bootstrap import MIN_INTERVAL_RUNS, STUDENT_T, count_bootstrap_runs
-from ipchain.report.comparison.summary import FigureTold, OnlyOne
+from ipchain.metrics.bootstrap import MIN_INTERVAL_RUNS, ORDER_STATISTICS, STUDENT_T, count_bootstrap_runs
+from ipchain.report.comparison.leading import get_leading_estimate
+from ipchain.report.comparison.summary import FigureTold, OnlyOne, Spread
 from ipchain.report.page.words import Localizer
 
 BOOTSTRAP: Final = "bca-bootstrap"
 
 
 def find_interval_methods(metrics: Iterable[FigureTold], effects: Iterable[OnlyOne] = ()) -> set[str]:
-    """Find the methods of all intervals of these means and differences. Empty if there is no interval."""
-    means = [effect.change.mean for effect in effects]
+    """Find the methods of the intervals that reports show. Empty if they show none."""
+    return _collect_methods(list_reported_estimates(metrics, effects))
+
+
+def find_stored_methods(metrics: Sequence[FigureTold], effects: Iterable[OnlyOne]) -> set[str]:
+    """Find the methods of the reported intervals and of the means, which a summary has even where a median leads."""
+    means = (estimate.mean for metric in metrics for estimate in metric.cells)
+    return find_interval_methods(metrics, effects) | _collect_methods(means)
+
+
+def list_reported_estimates(metrics: Iterable[FigureTold], effects: Iterable[OnlyOne] = ()) -> list[Spread]:
+    """List the estimates whose intervals reports show: the leading one of each cell, and the differences."""
+    estimates = [effect.change.mean for effect in effects]
     for metric in metrics:
-        means += (estimate.mean for estimate in metric.cells)
-        means += (difference.mean for difference in metric.differences)
+        estimates += (get_leading_estimate(metric, estimate) for estimate in metric.cells)
+        estimates += (difference.mean for difference in metric.differences)
+    return estimates
+
+
+def _collect_methods(estimates: Iterable[Spread]) -> set[str]:
     # Files before 0.5.0 name no method, and have only bootstrap intervals.
-    return {mean.interval_method or BOOTSTRAP for mean in means if mean.low is not None}
+    return {estimate.interval_method or BOOTSTRAP for estimate in estimates if estimate.low is not None}
 
 
 def name_interval_methods(methods: set[str], confidence: Fraction, resamples: int) -> str:
@@ -29,7 +45,12 @@ def name_interval_methods(methods: set[str], confidence: Fraction, resamples: in
         names.append(f"Student's t for {runs}, assuming roughly normal values over the runs")
     if BOOTSTRAP in methods:
         names.append(f"BCa bootstrap over runs, widened for few runs, {resamples:,} resamples")
-    return "; otherwise ".join(names) or "none"
+    mean_methods = "; otherwise ".join(names)
+    if ORDER_STATISTICS not in methods:
+        return mean_methods or "none"
+
+    median_method = "for a median over runs, order statistics"
+    return f"{median_method}; for a mean, {mean_methods}" if mean_methods else median_method
 
 
 def describe_student_t(methods: set[str], confidence: float, words: Localizer) -> str:

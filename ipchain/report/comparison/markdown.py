@@ -4,19 +4,23 @@ A cell is one combination of the variants that are compared.
 """
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
+from ipchain.report.comparison.leading import format_leading_value, get_leading_estimate, get_second_estimator
 from ipchain.report.comparison.legal_content import has_legal_results
+from ipchain.report.comparison.outliers import describe_cell_outliers
 from ipchain.report.comparison.summary import (
     AnswerTable,
     CellTold,
     ComparisonAnswer,
     ComparisonSummary,
+    FigureInCell,
+    FigureTold,
     OnlyOne,
-    Spread,
 )
 from ipchain.report.comparison.wording import (
     describe_holm_families,
@@ -64,7 +68,8 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     yield from _build_answer_blocks(summary, answer)
     if summary.figures:
         methods = find_interval_methods(summary.figures, summary.only)
-        yield Heading(f"Means with {100 * summary.confidence:g} % intervals" if methods else "Means", level=2)
+        title = "Estimates" if _has_medians(summary) else "Means"
+        yield Heading(f"{title} with {100 * summary.confidence:g} % intervals" if methods else title, level=2)
         yield _build_interval_table(summary)
         yield Paragraph(describe_student_t(methods, summary.confidence, Localizer(ENGLISH)))
     yield from _build_titled_list(say("differences"), answer.list_firm_differences())
@@ -113,19 +118,28 @@ def _build_answer_table(table: AnswerTable) -> Table:
     return Table([heading.en for heading in (table.title, *table.headings)], rows)
 
 
+def _has_medians(summary: ComparisonSummary) -> bool:
+    return any(metric.leading == "median" for metric in summary.figures)
+
+
 def _build_interval_table(summary: ComparisonSummary) -> Table:
-    """Build the overview: a row for each cell, with the mean and the interval of each metric."""
+    """Build the overview: a row for each cell, with the leading value and the interval of each metric."""
     rows = []
     for index, cell in enumerate(summary.cells):
-        means = [_format_mean_with_interval(metric.cells[index].mean, metric.unit) for metric in summary.figures]
-        rows.append((cell.name, str(cell.runs), *means))
-    return Table(("Cell", "Runs", *(metric.name for metric in summary.figures)), rows)
+        estimates = [_format_value_with_interval(metric, metric.cells[index]) for metric in summary.figures]
+        rows.append((cell.name, str(cell.runs), *estimates))
+
+    headings = [metric.name for metric in summary.figures]
+    if _has_medians(summary):
+        headings = [f"{metric.name}, {metric.leading} over runs" for metric in summary.figures]
+    return Table(("Cell", "Runs", *headings), rows)
 
 
-def _format_mean_with_interval(mean: Spread, unit: str) -> str:
-    if mean.value is None:
+def _format_value_with_interval(metric: FigureTold, estimate: FigureInCell) -> str:
+    value = format_leading_value(metric, estimate, partial(format_table_amount, unit=metric.unit))
+    if not value:
         return "no sample"
-    return f"{format_table_amount(mean.value, unit)} ({format_interval(mean, unit)})"
+    return f"{value} ({format_interval(get_leading_estimate(metric, estimate), metric.unit)})"
 
 
 def _build_cell_table(summary: ComparisonSummary) -> Table:
@@ -159,25 +173,31 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
     for metric in summary.figures:
         yield Heading(metric.name, level=2)
         yield Paragraph(metric.definition)
-
-        estimate_rows = []
-        for estimate in metric.cells:
-            more_runs = "" if estimate.more_runs is None else str(estimate.more_runs)
-            estimate_rows.append((*format_estimate_row(metric, estimate), more_runs))
-        yield Table(
-            ("Cell", "Runs", "Mean", interval_heading, "Median", "Range", "More runs for 5 %"),
-            estimate_rows,
-        )
+        yield _build_estimate_table(metric, interval_heading)
+        yield SentenceLines(tuple(describe_cell_outliers(metric, Localizer(ENGLISH))))
 
         if metric.differences:
-            headings = (f"Minus {summary.name_baseline()}", "Pairs", "Difference", interval_heading, "p, adjusted")
+            headings = (f"Minus {summary.name_baseline()}", "Pairs", "Mean difference", interval_heading, "p, adjusted")
             yield Table(headings, [format_difference_row(metric, difference) for difference in metric.differences])
 
         effect_rows = [
             _format_effect_row(effect, metric.unit) for effect in summary.only if effect.figure == metric.name
         ]
         if effect_rows:
-            yield Table(("When only this changes", "and this stays", "Change", interval_heading), effect_rows)
+            yield Table(("When only this changes", "and this stays", "Mean change", interval_heading), effect_rows)
+
+
+def _build_estimate_table(metric: FigureTold, interval_heading: str) -> Table:
+    second_heading = get_second_estimator(metric).capitalize()
+    headings = ["Cell", "Runs", metric.leading.capitalize(), interval_heading, second_heading, "Range"]
+    rows = [list(format_estimate_row(metric, estimate)) for estimate in metric.cells]
+
+    # The forecast of further runs rests on the interval of the mean.
+    if metric.leading == "mean":
+        headings.append("More runs for 5 % of the mean")
+        for row, estimate in zip(rows, metric.cells, strict=True):
+            row.append("" if estimate.more_runs is None else str(estimate.more_runs))
+    return Table(headings, rows)
 
 
 def _format_effect_row(effect: OnlyOne, unit: str) -> tuple[str, ...]:

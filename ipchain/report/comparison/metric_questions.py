@@ -2,6 +2,7 @@
 
 A cell is one combination of variants. Axes that hardly affect the metric are not named. If few groups of cells remain,
 the sentence gives each. Otherwise it gives the range over all of them, and leaves the rest to the table.
+A cell's estimate is the median or the mean over its runs, whichever leads.
 """
 
 from collections.abc import Mapping, Sequence
@@ -10,6 +11,7 @@ from statistics import fmean
 from typing import Final
 
 from ipchain.experiment.comparisons.finished_runs import Replied
+from ipchain.metrics.order_statistics import compute_sample_median
 from ipchain.metrics.paired_difference import pair_by_seed, run_sign_flip_test
 from ipchain.random_streams import RandomStream
 from ipchain.report.comparison.contrasts import BOUNDED_UNITS
@@ -25,7 +27,7 @@ from ipchain.report.comparison.wording import (
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 
-# An axis does not affect a metric if the means of its variants differ by no more than this.
+# An axis does not affect a metric if the estimates of its variants differ by no more than this.
 _RELATIVE_TOLERANCE: Final = 0.1
 _SHARE_TOLERANCE: Final = 0.01
 
@@ -46,6 +48,14 @@ def collect_run_values(question: QuestionTold) -> dict[str, dict[int, float]]:
         if isinstance(reply.value, int | float):
             values_by_cell.setdefault(reply.cell, {}).update(dict.fromkeys(reply.seeds, reply.value))
     return values_by_cell
+
+
+def compute_leading_values(question: QuestionTold) -> dict[str, float]:
+    """Map each cell that measured the metric to the median or the mean over its runs, whichever leads."""
+    values_by_cell = collect_run_values(question)
+    if question.leading == "median":
+        return {cell: float(compute_sample_median(list(values.values()))) for cell, values in values_by_cell.items()}
+    return {cell: fmean(values.values()) for cell, values in values_by_cell.items()}
 
 
 def asks_for_whole_metric(question: QuestionTold | Replied) -> bool:
@@ -88,15 +98,16 @@ class _MetricAnswerWriter:
         self._variants = VariantNamer(summary, words)
         self._choices = {cell.name: cell.choice for cell in summary.cells}
         self._values = collect_run_values(question)
-        self._means = {cell: fmean(values.values()) for cell, values in self._values.items()}
+        self._estimates = compute_leading_values(question)
         self._metric_name = name_asked_metric(question, words)
 
     def write(self) -> str:
-        cells = list(self._means)
-        if len({self._format_mean([cell]) for cell in cells}) == 1:
-            key = "compared.constant-mean" if self._do_runs_vary(cells) else "compared.constant"
+        cells = list(self._estimates)
+        if len({self._format_estimate([cell]) for cell in cells}) == 1:
+            key = "compared.constant-mean" if self._is_averaged(cells) else "compared.constant"
             where = self._variants.describe_cells_briefly(cells)
-            clause = self._say(key, figure=self._metric_name, amount=self._format_mean(cells), where=where)
+            clause = self._say(key, figure=self._metric_name, amount=self._format_estimate(cells), where=where)
+            clause = self._mark_as_median(clause)
             return self._say("compared.sentence", what=self._add_missing_values(clause))
 
         axes = self._find_relevant_axes()
@@ -115,18 +126,18 @@ class _MetricAnswerWriter:
         relevant_axes = all_axes
         for axis in reversed(all_axes):
             remaining_axes = [key for key in relevant_axes if key != axis]
-            if all(map(self._have_similar_means, self._group_by_axes(remaining_axes))):
+            if all(map(self._have_similar_estimates, self._group_by_axes(remaining_axes))):
                 relevant_axes = remaining_axes
         return relevant_axes or all_axes
 
     def _group_by_axes(self, axes: Sequence[str]) -> list[list[str]]:
-        return group_cells(self._means, lambda cell: tuple(self._choices[cell][axis] for axis in axes))
+        return group_cells(self._estimates, lambda cell: tuple(self._choices[cell][axis] for axis in axes))
 
-    def _have_similar_means(self, cells: _Cells) -> bool:
-        means = [self._means[cell] for cell in cells]
+    def _have_similar_estimates(self, cells: _Cells) -> bool:
+        estimates = [self._estimates[cell] for cell in cells]
         is_share = self._question.unit == "share"
-        tolerance = _SHARE_TOLERANCE if is_share else _RELATIVE_TOLERANCE * abs(max(means))
-        return max(means) - min(means) <= tolerance
+        tolerance = _SHARE_TOLERANCE if is_share else _RELATIVE_TOLERANCE * abs(max(estimates))
+        return max(estimates) - min(estimates) <= tolerance
 
     def _split_into_series(self, groups: Sequence[_Cells], axes: Sequence[str]) -> list[Sequence[_Cells]]:
         """Split groups by the axis with the fewest variants, if each part then has several. Else return one series."""
@@ -140,19 +151,19 @@ class _MetricAnswerWriter:
         splits = [split for split in map(split_by, axes) if len(split) > 1 and min(map(len, split)) > 1]
         return min(splits, key=len, default=[groups])
 
-    def _compute_mean(self, cells: _Cells) -> float:
-        return fmean(self._means[cell] for cell in cells)
+    def _pool_estimates(self, cells: _Cells) -> float:
+        return fmean(self._estimates[cell] for cell in cells)
 
     def _collect_ties(self, extreme: _Cells, groups: Sequence[_Cells]) -> list[str]:
-        """Collect the cells of all groups whose mean reads like that of the extreme one."""
-        amount = self._format_mean(extreme)
-        return [cell for group in groups if self._format_mean(group) == amount for cell in group]
+        """Collect the cells of all groups whose estimate reads like that of the extreme one."""
+        amount = self._format_estimate(extreme)
+        return [cell for group in groups if self._format_estimate(group) == amount for cell in group]
 
     # ---- what is said of them -------------------------------------------------------------------
 
     def _describe_each(self, groups: Sequence[_Cells], axes: Sequence[str]) -> str:
-        """Give the mean of every group, in the order of the table. A variant that several share is named once."""
-        key = "compared.listed-mean" if self._do_runs_vary(list(self._means)) else "compared.listed"
+        """Give the estimate of every group, in the order of the table. A variant that several share is named once."""
+        key = "compared.listed-mean" if self._is_averaged(list(self._estimates)) else "compared.listed"
         first_series, *other_series = self._split_into_series(groups, axes)
         if not other_series:
             clause = self._say(key, figure=self._metric_name, amounts=self._list_amounts(groups))
@@ -166,7 +177,7 @@ class _MetricAnswerWriter:
         return self._add_difference(clause, groups, has_factor=False)
 
     def _describe_series(self, series: Sequence[_Cells]) -> tuple[str, str]:
-        """Return what these groups have in common, and the list of their means."""
+        """Return what these groups have in common, and the list of their estimates."""
         cells = [cell for group in series for cell in group]
         return self._variants.describe_cells(cells), self._list_amounts(series, cells)
 
@@ -178,18 +189,18 @@ class _MetricAnswerWriter:
         return self._say("compared.amounts", first=self._words.join_list(phrases[:-1]), last=phrases[-1])
 
     def _describe_range(self, groups: Sequence[_Cells]) -> str:
-        """Give the lowest and the highest mean. Name their cells only if one phrase covers all ties at each end."""
+        """Give the lowest and the highest estimate. Name their cells only if one phrase covers all ties at each end."""
         lowest, highest = self._find_extremes(groups)
-        do_runs_vary = self._do_runs_vary([*lowest, *highest])
+        is_averaged = self._is_averaged([*lowest, *highest])
         low = self._describe_amount(lowest)
         high = self._describe_amount(highest)
         if not all(map(self._variants.have_simple_name, (lowest, highest))):
-            key = "compared.spread-mean" if do_runs_vary else "compared.spread"
+            key = "compared.spread-mean" if is_averaged else "compared.spread"
             clause = self._say(key, figure=self._metric_name, low=low, high=high)
             return self._say("compared.see-table", what=self._add_difference(clause, groups, has_factor=True))
 
         clause = self._say(
-            "compared.ranged-mean" if do_runs_vary else "compared.ranged",
+            "compared.ranged-mean" if is_averaged else "compared.ranged",
             figure=self._metric_name,
             low=low,
             low_where=self._variants.describe_cells(lowest),
@@ -199,21 +210,22 @@ class _MetricAnswerWriter:
         return self._add_difference(clause, groups, has_factor=True)
 
     def _find_extremes(self, groups: Sequence[_Cells]) -> tuple[_Cells, _Cells]:
-        """Find the cells with the lowest mean and those with the highest, including ties."""
-        lowest = self._collect_ties(min(groups, key=self._compute_mean), groups)
-        highest = self._collect_ties(max(groups, key=self._compute_mean), groups)
+        """Find the cells with the lowest estimate and those with the highest, including ties."""
+        lowest = self._collect_ties(min(groups, key=self._pool_estimates), groups)
+        highest = self._collect_ties(max(groups, key=self._pool_estimates), groups)
         return lowest, highest
 
     def _add_difference(self, clause: str, groups: Sequence[_Cells], *, has_factor: bool) -> str:
         """Add that the extremes do not differ clearly, or else, if `has_factor`, their ratio."""
+        clause = self._mark_as_median(clause)
         lowest, highest = self._find_extremes(groups)
         if not self._are_distinct(lowest, highest, len(groups)):
             return self._say("compared.overlap", what=clause)
 
-        low_mean = self._compute_mean(lowest)
-        high_mean = self._compute_mean(highest)
-        if has_factor and self._question.unit not in BOUNDED_UNITS and 0 < MIN_FACTOR * low_mean <= high_mean:
-            return self._say("compared.factor", what=clause, ratio=format_factor(high_mean / low_mean))
+        low_estimate = self._pool_estimates(lowest)
+        high_estimate = self._pool_estimates(highest)
+        if has_factor and self._question.unit not in BOUNDED_UNITS and 0 < MIN_FACTOR * low_estimate <= high_estimate:
+            return self._say("compared.factor", what=clause, ratio=format_factor(high_estimate / low_estimate))
         return clause
 
     def _are_distinct(self, lowest: _Cells, highest: _Cells, group_count: int) -> bool:
@@ -239,18 +251,26 @@ class _MetricAnswerWriter:
                 values_by_seed.setdefault(seed, []).append(value)
         return {seed: fmean(values) for seed, values in values_by_seed.items()}
 
+    def _is_averaged(self, cells: _Cells) -> bool:
+        return self._question.leading == "mean" and self._do_runs_vary(cells)
+
+    def _mark_as_median(self, clause: str) -> str:
+        if self._question.leading == "median" and self._do_runs_vary(list(self._values)):
+            return self._say("compared.median-over-runs", what=clause)
+        return clause
+
     def _do_runs_vary(self, cells: _Cells) -> bool:
         return any(len(set(self._values[cell].values())) > 1 for cell in cells)
 
     def _describe_amount(self, cells: _Cells) -> str:
-        """Give the common mean of these cells, or an approximate one if the table shows different means for them."""
-        if len({self._format_mean([cell]) for cell in cells}) == 1:
-            return self._format_mean(cells)
-        amount = format_localized_amount(self._compute_mean(cells), self._question.unit, self._words, 2)
+        """Give the common estimate of these cells, or an approximate one if the table shows different ones."""
+        if len({self._format_estimate([cell]) for cell in cells}) == 1:
+            return self._format_estimate(cells)
+        amount = format_localized_amount(self._pool_estimates(cells), self._question.unit, self._words, 2)
         return self._say("compared.about", amount=amount)
 
-    def _format_mean(self, cells: _Cells) -> str:
-        return format_localized_amount(self._compute_mean(cells), self._question.unit, self._words)
+    def _format_estimate(self, cells: _Cells) -> str:
+        return format_localized_amount(self._pool_estimates(cells), self._question.unit, self._words)
 
     def _add_missing_values(self, clause: str) -> str:
         """Add where the metric was not measured: by name if only whole cells lack it, else as a number of runs."""

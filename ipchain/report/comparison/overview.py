@@ -5,14 +5,16 @@ show the short table of the answer. The HTML report shows the same columns, with
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from statistics import fmean
+from functools import partial
 from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.contrasts import find_differing_outcomes, select_reported_metrics
+from ipchain.report.comparison.leading import describe_estimators, format_leading_value, get_leading_estimate
 from ipchain.report.comparison.metric_questions import (
     asks_for_whole_metric,
     collect_run_values,
+    compute_leading_values,
     find_asked_statistic,
     has_numeric_answer,
     name_asked_metric,
@@ -53,7 +55,7 @@ _MAX_COLUMNS: Final = 4
 """Metrics that nobody asked about fill the short table up to this many columns."""
 _MAX_HEADLINE_METRICS: Final = 2
 
-# A metric gets a column if the means of its cells are this far apart.
+# A metric gets a column if the estimates of its cells are this far apart.
 _MIN_RELATIVE_GAP: Final = 0.1
 _MIN_SHARE_GAP: Final = 0.01
 
@@ -89,13 +91,13 @@ def build_answer_table(
 
     rows = tuple(build_row(cell.name) for cell in summary.cells)
     has_numbers = any(field.bar is not None for row in rows for field in row.fields)
-    has_means = has_numbers and any(cell.runs > 1 for cell in summary.cells)
+    has_estimates = has_numbers and any(cell.runs > 1 for cell in summary.cells)
 
     def write_note(language: Language) -> str:
         words = localizers[language]
-        means_note = words.say("compared.means") if has_means else ""
+        estimator_note = describe_column_estimators(summary, column_metrics, words) if has_estimates else ""
         omission_note = _describe_omitted_metrics(summary, registers, column_metrics, words)
-        return words.sentences(means_note, describe_pending_requests(summary, words), omission_note)
+        return words.sentences(estimator_note, describe_pending_requests(summary, words), omission_note)
 
     note = in_every_language(write_note)
     return AnswerTable(
@@ -104,6 +106,14 @@ def build_answer_table(
         rows=rows,
         note=note if note.en else None,
     )
+
+
+def describe_column_estimators(summary: ComparisonSummary, metrics: Sequence[FigureTold], words: Localizer) -> str:
+    """Say whether the columns of the questions and of these metrics hold medians or means over runs."""
+    numeric_questions = filter(has_numeric_answer, summary.questions)
+    columns = [(_format_question_heading(question, words), question.leading) for question in numeric_questions]
+    columns += ((format_metric_title(metric, words), metric.leading) for metric in metrics)
+    return describe_estimators(columns, words)
 
 
 def _build_short_columns(
@@ -213,8 +223,13 @@ def _build_question_column(question: QuestionTold, summary: ComparisonSummary, w
 
     if asks_for_whole_metric(question):
         fields = add_pending_counts(fields, summary, words, question.slots["name"])
-        return format_argument(name_asked_metric(question, words), "capital", words.language), fields
-    return words.said(question.question), fields
+    return _format_question_heading(question, words), fields
+
+
+def _format_question_heading(question: QuestionTold, words: Localizer) -> str:
+    if asks_for_whole_metric(question):
+        return format_argument(name_asked_metric(question, words), "capital", words.language)
+    return words.said(question.question)
 
 
 def _build_numeric_fields(
@@ -224,13 +239,13 @@ def _build_numeric_fields(
     has_bars = all(min(values) >= 0 for values in values_by_cell.values())
 
     fields = dict.fromkeys(replies_by_cell, GridCell(words.say("charts.no_samples")))
-    for cell, values in values_by_cell.items():
-        mean = fmean(values)
-        text = format_localized_amount(mean, question.unit, words)
+    for cell, leading_value in compute_leading_values(question).items():
+        values = values_by_cell[cell]
+        text = format_localized_amount(leading_value, question.unit, words)
         run_count = len({seed for reply in replies_by_cell[cell] for seed in reply.seeds})
         if len(values) < run_count:
             text = words.say("compared.in-some", what=text, count=len(values), total=run_count)
-        fields[cell] = GridCell(text, bar=_build_bar(mean, values) if has_bars else None)
+        fields[cell] = GridCell(text, bar=_build_bar(leading_value, values) if has_bars else None)
     return fields
 
 
@@ -272,34 +287,40 @@ def select_measured_metrics(metrics: Sequence[FigureTold]) -> list[FigureTold]:
 
 
 def _differs_between_cells(metric: FigureTold) -> bool:
-    """Return whether the means of the cells are far apart, or some cells have none."""
-    means = [estimate.mean.value for estimate in metric.cells if estimate.mean.value is not None]
-    gap = max(means) - min(means)
-    if gap > _MIN_RELATIVE_GAP * abs(min(means)):
+    """Return whether the leading values or the means of the cells are far apart, or some cells have none."""
+    if not all(estimate.runs for estimate in metric.cells):
         return True
-    if metric.unit == "share" and gap >= _MIN_SHARE_GAP:
+    leading_values = [get_leading_estimate(metric, estimate).value or 0 for estimate in metric.cells]
+    means = [estimate.mean.value or 0 for estimate in metric.cells]
+    return _are_far_apart(leading_values, metric.unit) or _are_far_apart(means, metric.unit)
+
+
+def _are_far_apart(values: Sequence[float], unit: str) -> bool:
+    gap = max(values) - min(values)
+    if gap > _MIN_RELATIVE_GAP * abs(min(values)):
         return True
-    return len(means) < len(metric.cells)
+    return unit == "share" and gap >= _MIN_SHARE_GAP
 
 
 def build_metric_column(
     metric: FigureTold, summary: ComparisonSummary, values_by_cell: Mapping[str, Sequence[float]], words: Localizer
 ) -> GridColumn:
-    """Show the mean of each cell as a number and a bar, which marks the values of single runs if they are given."""
+    """Show the leading value of each cell as a number and a bar, which marks the single runs if they are given."""
     # A metric may be negative, and a bar cannot.
     has_bars = all((estimate.least or 0) >= 0 for estimate in metric.cells)
 
     fields = {}
     for estimate in metric.cells:
-        mean = estimate.mean.value
-        if mean is None:
+        value = get_leading_estimate(metric, estimate).value
+        if value is None:
             fields[estimate.cell] = GridCell(words.say("charts.no_samples"))
             continue
-        bar = _build_bar(mean, values_by_cell.get(estimate.cell, ())) if has_bars else None
-        fields[estimate.cell] = GridCell(format_localized_amount(mean, metric.unit, words), bar=bar)
+        bar = _build_bar(value, values_by_cell.get(estimate.cell, ())) if has_bars else None
+        text = format_leading_value(metric, estimate, partial(format_localized_amount, unit=metric.unit, words=words))
+        fields[estimate.cell] = GridCell(text, bar=bar)
     fields = add_pending_counts(fields, summary, words, metric.metric, metric.except_hit_by)
     return format_metric_title(metric, words), fields
 
 
-def _build_bar(mean: float, run_values: Sequence[float]) -> AmountBar:
-    return AmountBar(mean, run_values=run_values if len(run_values) > 1 else ())
+def _build_bar(value: float, run_values: Sequence[float]) -> AmountBar:
+    return AmountBar(value, run_values=run_values if len(run_values) > 1 else ())

@@ -13,6 +13,7 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.answers.layout import QuestionLayout
+from ipchain.metrics.bootstrap import ORDER_STATISTICS
 from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
 from ipchain.names import SECOND
 from ipchain.report.charts.svg import estimate_text_width
@@ -21,11 +22,11 @@ from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, describe_student_t, find_interval_methods
 from ipchain.report.comparison.legal_content import has_legal_results
-from ipchain.report.comparison.overview import build_answer_columns
+from ipchain.report.comparison.overview import build_answer_columns, describe_column_estimators, select_column_metrics
 from ipchain.report.comparison.pending import describe_pending_requests
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
 from ipchain.report.comparison.variants import VariantNamer
-from ipchain.report.comparison.wording import describe_holm_families
+from ipchain.report.comparison.wording import describe_holm_families, describe_outlier_rule
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
@@ -195,7 +196,10 @@ def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGr
         rows.append(GridRow(display_name, [results[cell] for _, results in columns], remark))
 
     has_rings = any(field.bar and field.bar.run_values for row in rows for field in row.results)
-    legend = words.say("comparison.bars") if has_rings else ""
+    legend = ""
+    if has_rings:
+        estimator_note = describe_column_estimators(summary, select_column_metrics(summary), words)
+        legend = words.sentences(estimator_note, words.say("comparison.bars"))
     pending_note = describe_pending_requests(summary, words)
     note = words.sentences(legend, pending_note, *page_figures.describe_metrics_without_column(summary, words))
     return ComparisonGrid("cells", VariantNamer(summary, words).name_options(), headings, rows, note)
@@ -248,10 +252,15 @@ def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tup
 
 def _describe_interval_methods(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
     methods = find_interval_methods(summary.figures, summary.only)
+    confidence = words.format_percentage(Fraction(str(summary.confidence)))
+    if ORDER_STATISTICS in methods:
+        yield words.say("comparison.rests-median", sure=confidence)
     if assumption := describe_student_t(methods, summary.confidence, words):
         yield assumption
     if BOOTSTRAP in methods:
-        yield words.say("comparison.rests-interval", sure=words.format_percentage(Fraction(str(summary.confidence))))
+        yield words.say("comparison.rests-interval", sure=confidence)
+    if outlier_rule := describe_outlier_rule(summary.figures, words):
+        yield outlier_rule
 
 
 def _describe_warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:

@@ -5,15 +5,29 @@ A new metric needs no code here: its name comes from the sentence catalogue, and
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.metrics.bootstrap import STUDENT_T
 from ipchain.metrics.statistics import Why
 from ipchain.report.charts.formatting import format_rounded_amount
-from ipchain.report.charts.scatter import MeanWithInterval, ScatterAxis, ScatterPoint, draw_scatter
+from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
 from ipchain.report.comparison.data import ComparisonPageData, PlotSpec
-from ipchain.report.comparison.interval_methods import BOOTSTRAP, describe_student_t, find_interval_methods
+from ipchain.report.comparison.interval_methods import (
+    describe_student_t,
+    find_interval_methods,
+    list_reported_estimates,
+)
+from ipchain.report.comparison.leading import (
+    describe_estimators,
+    format_leading_value,
+    get_leading_estimate,
+    get_second_estimator,
+    get_second_value,
+)
+from ipchain.report.comparison.outliers import describe_cell_outliers
 from ipchain.report.comparison.overview import (
     GridColumn,
     build_metric_column,
@@ -21,7 +35,7 @@ from ipchain.report.comparison.overview import (
     select_measured_metrics,
     select_unasked_metrics,
 )
-from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold
+from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, Estimator, FigureInCell, FigureTold
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import (
     UNIT_SUFFIX,
@@ -49,6 +63,10 @@ _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.FEW_DIFFER.value: "comparison.why-few-differ",
     Why.BEYOND_RESAMPLES.value: "comparison.why-beyond",
     Why.TOO_SKEWED.value: "comparison.why-skewed",
+}
+_ESTIMATOR_COLUMNS: Final[Mapping[Estimator, str]] = {
+    "mean": "comparison.head-mean",
+    "median": "comparison.head-median",
 }
 _RANGE_COLUMNS: Final = ("comparison.head-interval", "comparison.head-extremes", "comparison.head-difference-interval")
 _NO_VALUE: Final = "\N{EN DASH}"
@@ -95,33 +113,44 @@ def draw_plots(page_data: ComparisonPageData, words: Localizer) -> Iterator[Char
         elif plot.x in metrics:
             x_name = name_compared_metric(metrics[plot.x], words)
             x_axis = ScatterAxis(format_metric_title(metrics[plot.x], words), metrics[plot.x].unit)
-            x_values = _collect_means(metrics[plot.x])
+            x_values = _collect_leading_estimates(metrics[plot.x])
         else:
             continue
 
         y_metric = metrics[plot.y]
-        lines = _collect_plot_lines(summary, plot, x_values, _collect_means(y_metric), words)
+        lines = _collect_plot_lines(summary, plot, x_values, _collect_leading_estimates(y_metric), words)
         if lines:
             title = words.say("compared.against", after=format_metric_title(y_metric, words), before=x_name)
             y_axis = ScatterAxis(format_metric_title(y_metric, words), y_metric.unit, plot.log)
-            chart = draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words)
-            methods = find_interval_methods(metrics[name] for name in (plot.x, plot.y) if name in metrics)
+            plotted_metrics = [metrics[name] for name in (plot.x, plot.y) if name in metrics]
+            note = _describe_median_points(plotted_metrics, words)
+            chart = draw_scatter(f"plot-{number}", title, x_axis, y_axis, lines, plot.along, words, points_note=note)
+            methods = find_interval_methods(plotted_metrics)
             assumption = describe_student_t(methods, summary.confidence, words)
             yield replace(chart, note=words.sentences(chart.note, assumption))
 
 
-def _collect_means(metric: FigureTold) -> dict[str, MeanWithInterval]:
-    """Collect the mean of each cell that has one."""
-    return {
-        estimate.cell: MeanWithInterval(estimate.mean.value, estimate.mean.low, estimate.mean.high)
-        for estimate in metric.cells
-        if estimate.mean.value is not None
-    }
+def _describe_median_points(metrics: Sequence[FigureTold], words: Localizer) -> str:
+    """Say which axes of a plot show medians over runs. Empty if none does."""
+    if all(metric.leading == "mean" for metric in metrics):
+        return ""
+    axes = [(format_metric_title(metric, words), metric.leading) for metric in metrics]
+    return words.sentences(describe_estimators(axes, words), words.say("comparison.thin-lines"))
+
+
+def _collect_leading_estimates(metric: FigureTold) -> dict[str, ValueWithInterval]:
+    """Collect the leading estimate of each cell that has one."""
+    estimates = {}
+    for estimate in metric.cells:
+        leading = get_leading_estimate(metric, estimate)
+        if leading.value is not None:
+            estimates[estimate.cell] = ValueWithInterval(leading.value, leading.low, leading.high)
+    return estimates
 
 
 def _place_on_setting(
     summary: ComparisonSummary, plot: PlotSpec, words: Localizer
-) -> tuple[ScatterAxis, dict[str, MeanWithInterval]]:
+) -> tuple[ScatterAxis, dict[str, ValueWithInterval]]:
     """Build the axis of a setting, and each cell's position on it. Values that are no numbers are evenly spaced."""
     variants = VariantNamer(summary, words)
     labels = {}
@@ -136,14 +165,14 @@ def _place_on_setting(
         positions = {cell: categories.index(label) for cell, label in labels.items()}
     ticks = {positions[cell]: labels[cell] for cell in plot.order}
     axis = ScatterAxis(plot.x, "", setting_values=ticks, is_categorical=is_categorical)
-    return axis, {cell: MeanWithInterval(position) for cell, position in positions.items()}
+    return axis, {cell: ValueWithInterval(position) for cell, position in positions.items()}
 
 
 def _collect_plot_lines(
     summary: ComparisonSummary,
     plot: PlotSpec,
-    x_values: Mapping[str, MeanWithInterval],
-    y_values: Mapping[str, MeanWithInterval],
+    x_values: Mapping[str, ValueWithInterval],
+    y_values: Mapping[str, ValueWithInterval],
     words: Localizer,
 ) -> dict[str, list[ScatterPoint]]:
     """Collect the points of each line, by the line's name. A line joins cells that differ only on `plot.along`."""
@@ -178,10 +207,11 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
     yield SectionFinding(_announce_metrics(len(metrics), methods, summary.confidence, words))
 
     tables = [[_format_row(metric, estimate, words) for estimate in metric.cells] for metric in metrics]
-    column_keys = _select_columns(tables, metrics, len(summary.made_from.seeds))
-    headings = [words.say(key) for key in ("comparison.head-cell", *column_keys)]
-    styles = ["cell", *("range" if key in _RANGE_COLUMNS else "one" for key in column_keys)]
+    used_keys = _select_columns(tables, metrics, len(summary.made_from.seeds))
     for number, (metric, rows) in enumerate(zip(metrics, tables, strict=True), 1):
+        column_keys = [key for key in rows[0] if key in used_keys]
+        headings = [words.say(key) for key in ("comparison.head-cell", *column_keys)]
+        styles = ["cell", *("range" if key in _RANGE_COLUMNS else "one" for key in column_keys)]
         title = format_metric_title(metric, words)
         yield Heading(add_notes(title, (Code(metric.name), " · ", page_data.definitions[metric.metric])))
         body = [
@@ -189,6 +219,8 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
             for estimate, row in zip(metric.cells, rows, strict=True)
         ]
         yield Table(headings, body, f"figure-{number}", title, styles)
+        if outlier_note := words.sentences(*describe_cell_outliers(metric, words, display_names)):
+            yield Paragraph(outlier_note, "note")
 
     notes = [describe_student_t(methods, summary.confidence, words)]
     if len(display_names) > 1:
@@ -196,7 +228,7 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
         if summary.baseline_variants:
             baseline = words.say("comparison.baseline-variants", variants=summary.name_baseline())
         notes.append(words.say("comparison.figures-lead", baseline=baseline))
-    if "comparison.head-more" in column_keys:
+    if "comparison.head-more" in used_keys:
         notes.append(words.say("comparison.more-runs"))
     yield Paragraph(words.sentences(*notes, _explain_missing_intervals(metrics, words)), "note")
 
@@ -205,15 +237,14 @@ def _announce_metrics(count: int, methods: set[str], confidence: float, words: L
     if not methods:
         return words.say("comparison.figures-without-intervals", count=count)
     percentage = words.localize_units(f"{100 * confidence:g} %")
-    if BOOTSTRAP in methods:
-        return words.say("comparison.figures-finding", count=count, sure=percentage)
-    return words.say("comparison.figures-student-t", count=count, sure=percentage)
+    if methods == {STUDENT_T}:
+        return words.say("comparison.figures-student-t", count=count, sure=percentage)
+    return words.say("comparison.figures-finding", count=count, sure=percentage)
 
 
-def _select_columns(tables: list[list[dict[str, str]]], metrics: Sequence[FigureTold], seed_count: int) -> list[str]:
+def _select_columns(tables: list[list[dict[str, str]]], metrics: Sequence[FigureTold], seed_count: int) -> set[str]:
     """Select the columns that have a value in some table. The run count is omitted if every seed gave a value."""
-    rows = [row for table in tables for row in table]
-    column_keys = [key for key in rows[0] if any(row[key] != _NO_VALUE for row in rows)]
+    column_keys = {key for table in tables for row in table for key, text in row.items() if text != _NO_VALUE}
     if all(estimate.runs == seed_count for metric in metrics for estimate in metric.cells):
         column_keys.remove("comparison.head-runs")
     return column_keys
@@ -223,16 +254,21 @@ def _format_row(metric: FigureTold, estimate: FigureInCell, words: Localizer) ->
     """Format the table row of one cell, keyed by the sentence key of each column's heading."""
     unit = metric.unit
     difference = next((candidate for candidate in metric.differences if candidate.cell == estimate.cell), None)
-    return {
+    format_amount = partial(_format_amount, unit=unit, words=words)
+    leading = get_leading_estimate(metric, estimate)
+    row = {
         "comparison.head-runs": words.number(estimate.runs),
-        "comparison.head-mean": _format_amount(estimate.mean.value, unit, words),
-        "comparison.head-interval": _format_range(estimate.mean.low, estimate.mean.high, unit, words),
-        "comparison.head-median": _format_amount(estimate.median, unit, words),
+        _ESTIMATOR_COLUMNS[metric.leading]: format_leading_value(metric, estimate, format_amount) or _NO_VALUE,
+        "comparison.head-interval": _format_range(leading.low, leading.high, unit, words),
+        _ESTIMATOR_COLUMNS[get_second_estimator(metric)]: format_amount(get_second_value(metric, estimate)),
         "comparison.head-extremes": _format_range(estimate.least, estimate.greatest, unit, words),
         **_format_difference(difference, unit, words),
         "comparison.head-p": _format_p_value(difference.adjusted_p if difference else None),
-        "comparison.head-more": words.number(estimate.more_runs) if estimate.more_runs else _NO_VALUE,
     }
+    # The forecast of further runs rests on the interval of the mean.
+    if metric.leading == "mean":
+        row["comparison.head-more"] = words.number(estimate.more_runs) if estimate.more_runs else _NO_VALUE
+    return row
 
 
 def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -> Iterator[Block]:
@@ -309,9 +345,8 @@ def _format_p_value(p_value: float | None) -> str:
 
 def _explain_missing_intervals(metrics: Sequence[FigureTold], words: Localizer) -> str:
     """Give the reasons why some estimates have no confidence interval. Empty if there is nothing to explain."""
-    means = [estimate.mean for metric in metrics for estimate in metric.cells]
-    means += (difference.mean for metric in metrics for difference in metric.differences)
-    reasons = dict.fromkeys(mean.no_interval for mean in means if mean.no_interval in _NO_INTERVAL_KEYS)
+    estimates = list_reported_estimates(metrics)
+    reasons = dict.fromkeys(estimate.no_interval for estimate in estimates if estimate.no_interval in _NO_INTERVAL_KEYS)
     if not reasons:
         return ""
     clauses = tuple(words.say(_NO_INTERVAL_KEYS[reason]) for reason in reasons)

@@ -74,7 +74,7 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
     scenario_by_cell = {name: next(iter(runs.values())).made_from.scenario for name, runs in cells.items()}
     pairable_cells = {name for name in cells if scenario_by_cell[name] == scenario_by_cell[baseline_cell]}
     metric_summaries = []
-    for metric in summarize_metrics(estimates):
+    for metric in summarize_metrics(estimates, CONFIDENCE):
         differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
         metric_summaries.append(msgspec.structs.replace(metric, differences=differences))
 

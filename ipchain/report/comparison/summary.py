@@ -21,6 +21,10 @@ from ipchain.sentences.localized import LocalizedText
 FORMAT: Final = "ipchain.comparison/1"
 
 Number = int | float
+Estimator = Literal["mean", "median"]
+"""How the values of a cell's runs are reduced to one."""
+
+_Leading = Annotated[Estimator, Meta(description="the estimate over the runs that sentences, tables and plots give")]
 
 
 class ComparedFrom(Struct, frozen=True, kw_only=True):
@@ -142,8 +146,18 @@ class Spread(Struct, frozen=True, kw_only=True):
     no_interval: str
     interval_method: Annotated[
         str,
-        Meta(description="student-t, which assumes roughly normal values, or bca-bootstrap; empty without an interval"),
+        Meta(
+            description="of a mean: student-t, which assumes roughly normal values, or bca-bootstrap; "
+            "of a median: order-statistics; empty without an interval"
+        ),
     ] = ""
+
+
+class OutlyingRun(Struct, frozen=True, kw_only=True):
+    """A run whose value lies more than three interquartile ranges beyond the quartiles of its cell."""
+
+    seed: int
+    value: Number
 
 
 class FigureInCell(Struct, frozen=True, kw_only=True):
@@ -152,13 +166,17 @@ class FigureInCell(Struct, frozen=True, kw_only=True):
     cell: str
     runs: Annotated[int, Meta(description="runs that have a number")]
     mean: Spread
-    median: Number | None
+    median: Annotated[Number | None, Meta(description="by nearest rank: of two middle values, the lower")]
     least: Number | None
     greatest: Number | None
     deviation: float | None
-    half_width: Annotated[float | None, Meta(description="half the interval over the mean, as a share of 1")]
+    half_width: Annotated[float | None, Meta(description="half the mean's interval over the mean, as a share of 1")]
     more_runs: Annotated[int | None, Meta(description="how many more runs would probably bring that down to 5 %")]
     without: Annotated[tuple[int, ...], Meta(description="seeds whose runs had no sample for it")]
+    median_estimate: Annotated[
+        Spread | None, Meta(description="the median; of two middle values, their midpoint; older files lack it")
+    ] = None
+    outliers: Annotated[tuple[OutlyingRun, ...], Meta(description="the farthest from the median first")] = ()
 
 
 class DifferenceTold(Struct, frozen=True, kw_only=True):
@@ -185,6 +203,7 @@ class FigureTold(Struct, frozen=True, kw_only=True):
     cells: tuple[FigureInCell, ...]
     differences: Annotated[tuple[DifferenceTold, ...], Meta(description="every other cell less the baseline")]
     except_hit_by: Annotated[str, Meta(description="the fault at whose offices no request counts; or empty")] = ""
+    leading: _Leading = "mean"
 
 
 class OnlyOne(Struct, frozen=True, kw_only=True):
@@ -226,13 +245,14 @@ class QuestionTold(Struct, frozen=True, kw_only=True):
     question: LocalizedText
     unit: Annotated[str, Meta(description="of a metric, as in 'figures'; else empty")]
     replies: tuple[ReplyInCell, ...]
+    leading: _Leading = "mean"
 
 
 class AnswerField(Struct, frozen=True, kw_only=True):
     """What one cell of the comparison gives for one column of the answer's table."""
 
     text: LocalizedText
-    bar: Annotated[Number | None, Meta(description="the mean, if it can be drawn as a bar from zero")]
+    bar: Annotated[Number | None, Meta(description="the number in 'text', if it can be drawn as a bar from zero")]
     ok: Annotated[bool | None, Meta(description="false marks a failure; null: the column judges nothing")]
 
 

@@ -12,6 +12,8 @@ from ipchain.experiment.plan import PlannedComparison
 from ipchain.names import Micros
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
 from ipchain.report.comparison.interval_methods import find_interval_methods
+from ipchain.report.comparison.leading import get_second_estimator
+from ipchain.report.comparison.outliers import describe_cell_outliers
 from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, ComparisonSummary, FigureTold
 from ipchain.report.comparison.terminal_table import format_answer_table
 from ipchain.report.comparison.wording import (
@@ -133,10 +135,12 @@ def format_metric_tables(metrics: Iterable[FigureTold], baseline: str, confidenc
     interval_heading = f"{100 * confidence:g} % interval"
     for metric in metrics:
         yield build_labelled_line(f"  {metric.name}", "strong", "", f"  {metric.definition}")
-        headings = ("cell", "runs", "mean", interval_heading, "median", "range")
+        headings = ("cell", "runs", metric.leading, interval_heading, get_second_estimator(metric), "range")
         yield Table(headings, [format_estimate_row(metric, estimate) for estimate in metric.cells])
+        for sentence in describe_cell_outliers(metric, Localizer(ENGLISH)):
+            yield Paragraph(f"    {sentence}", "doubt")
         if metric.differences:
-            difference_headings = (f"minus {baseline}", "pairs", "difference", interval_heading, "p, adjusted")
+            difference_headings = (f"minus {baseline}", "pairs", "mean difference", interval_heading, "p, adjusted")
             yield Table(
                 difference_headings, [format_difference_row(metric, difference) for difference in metric.differences]
             )

@@ -6,16 +6,19 @@ A cell is one combination of the variants that are compared.
 import re
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from functools import partial
 from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.metrics.binomial import format_share_as_percent
-from ipchain.metrics.bootstrap import MIN_INTERVAL_RUNS
+from ipchain.metrics.bootstrap import MIN_INTERVAL_RUNS, ORDER_STATISTICS
+from ipchain.metrics.order_statistics import FENCE_FACTOR
 from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
 from ipchain.names import HOUR, MINUTE, SECOND
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.comparison.contrasts import find_holm_families, find_seed_shortfall
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_interval_methods
+from ipchain.report.comparison.leading import format_leading_value, get_leading_estimate, get_second_value
 from ipchain.report.comparison.summary import (
     CheckInCell,
     CheckTold,
@@ -243,16 +246,17 @@ def explain_check_result(check: CheckTold, result: CheckInCell) -> str:
 
 
 def format_estimate_row(metric: FigureTold, estimate: FigureInCell) -> tuple[str, ...]:
-    """Format a metric in one cell as a table row: cell, runs, mean, interval, median, and minimum to maximum."""
+    """Format a metric in one cell as a table row: cell, runs, leading value, its interval, second value, range."""
     unit = metric.unit
-    if estimate.mean.value is None or estimate.median is None or estimate.least is None or estimate.greatest is None:
+    second_value = get_second_value(metric, estimate)
+    if second_value is None or estimate.least is None or estimate.greatest is None:
         return (estimate.cell, str(estimate.runs), "no sample", "", "", "")
     return (
         estimate.cell,
         str(estimate.runs),
-        format_table_amount(estimate.mean.value, unit),
-        format_interval(estimate.mean, unit),
-        format_table_amount(estimate.median, unit),
+        format_leading_value(metric, estimate, partial(format_table_amount, unit=unit)),
+        format_interval(get_leading_estimate(metric, estimate), unit),
+        format_table_amount(second_value, unit),
         join_range_ends(format_table_amount(estimate.least, unit), format_table_amount(estimate.greatest, unit)),
     )
 
@@ -284,16 +288,29 @@ def describe_holm_families(summary: ComparisonSummary, words: Localizer) -> str:
     return words.say("compared.two-families", tables=len(families.in_tables), sentences=len(families.in_sentences))
 
 
+def describe_outlier_rule(metrics: Sequence[FigureTold], words: Localizer) -> str:
+    """Say when a run counts as outlying. Empty if these metrics have no such run."""
+    if not any(estimate.outliers for metric in metrics for estimate in metric.cells):
+        return ""
+    return words.say("compared.outlier-rule", factor=FENCE_FACTOR)
+
+
 def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
     """Yield what a reader must know before relying on the metrics, one sentence at a time."""
+    words = Localizer(ENGLISH)
     methods = find_interval_methods(summary.figures, summary.only)
     if methods:
         yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
     seed_count = len(summary.made_from.seeds)
     if BOOTSTRAP in methods and seed_count < MIN_RELIABLE_SEEDS:
-        yield say("few-seeds", count=seed_count)
+        has_medians = ORDER_STATISTICS in methods
+        yield (
+            words.say("compared.narrow-means", count=seed_count) if has_medians else say("few-seeds", count=seed_count)
+        )
+    if outlier_rule := describe_outlier_rule(summary.figures, words):
+        yield outlier_rule
     if any(0 < estimate.runs < MIN_INTERVAL_RUNS for metric in summary.figures for estimate in metric.cells):
-        yield Localizer(ENGLISH).say("compared.runs-for-interval", runs=MIN_INTERVAL_RUNS)
+        yield words.say("compared.runs-for-interval", runs=MIN_INTERVAL_RUNS)
     yield say("same-seeds")
     if summary.baseline_variants:
         yield say("baseline-variants", variants=summary.name_baseline())

@@ -65,6 +65,11 @@ class Metric(Struct, frozen=True):
         return is_traffic or self.unit in {"time", "per second"} or self.name in {"busy_share", "office_lag"}
 
     @property
+    def is_latency(self) -> bool:
+        """Whether each sample is a waiting time. Times that add up, such as processor time, have a `total`."""
+        return self.unit == "time" and "total" not in self.stats
+
+    @property
     def value_range(self) -> tuple[int | None, int | None]:
         """The lowest and the highest possible value; None where there is no limit, or a plugin's is not known."""
         if self.is_plugin:

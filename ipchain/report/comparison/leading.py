@@ -1,0 +1,62 @@
+"""Decides whether the median or the mean over runs leads for a metric, and reads that estimate from a summary.
+
+A latency has rare large values. A few dozen runs often lack them, and the interval of their mean then misses; that of
+the median keeps its coverage. The summary stores the decision as `leading`, and every output follows that field.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from fractions import Fraction
+
+from ipchain.metrics.order_statistics import count_median_runs
+from ipchain.report.comparison.summary import Estimator, FigureInCell, FigureTold, Number, Spread
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.sentences.sentence import format_argument
+
+
+def choose_leading_estimator(metric: str, stat: str, run_counts: Iterable[int], confidence: Fraction) -> Estimator:
+    """Choose the median for a latency, if it has an interval in every cell that has values. Else choose the mean.
+
+    `run_counts` are the runs with a value in each cell. All cells get the same estimator, so that they are comparable.
+    """
+    if not ALL_METRICS[metric].is_latency or stat == "total":
+        return "mean"
+    fewest_runs = min(filter(None, run_counts), default=0)
+    return "median" if fewest_runs >= count_median_runs(confidence) else "mean"
+
+
+def get_leading_estimate(metric: FigureTold, estimate: FigureInCell) -> Spread:
+    """Return the estimate that stands for this cell, with its interval."""
+    if metric.leading == "median" and estimate.median_estimate is not None:
+        return estimate.median_estimate
+    return estimate.mean
+
+
+def format_leading_value(metric: FigureTold, estimate: FigureInCell, format_amount: Callable[[float], str]) -> str:
+    """Format the value that stands for this cell in a table. Empty if no run has a value."""
+    value = get_leading_estimate(metric, estimate).value
+    return "" if value is None else format_amount(value)
+
+
+def get_second_estimator(metric: FigureTold) -> Estimator:
+    """Return the estimator that does not lead. Detailed tables give its value after the leading interval."""
+    return "mean" if metric.leading == "median" else "median"
+
+
+def get_second_value(metric: FigureTold, estimate: FigureInCell) -> Number | None:
+    """Return the value of the estimator that does not lead."""
+    if metric.leading == "median":
+        return estimate.mean.value
+    # Files before 0.5.0 have only the median by nearest rank.
+    return estimate.median if estimate.median_estimate is None else estimate.median_estimate.value
+
+
+def describe_estimators(columns: Sequence[tuple[str, Estimator]], words: Localizer) -> str:
+    """Say which numbers are medians over runs and which are means. `columns` pairs each heading with its estimator."""
+    median_headings = [heading for heading, estimator in columns if estimator == "median"]
+    if not median_headings:
+        return words.say("compared.means")
+    if len(median_headings) == len(columns):
+        return words.say("compared.medians")
+    quoted_headings = tuple(words.say("compared.quoted", answer=heading) for heading in median_headings)
+    return words.say("compared.medians-and-means", headings=format_argument(quoted_headings, "and", words.language))
