@@ -88,4 +88,4 @@ def find_outlying_seeds(values_by_seed: Mapping[int, Number]) -> tuple[int, ...]
     ]
 
     median = compute_sample_median(ascending)
-    return tuple(sorted(seeds, key=lambda seed: (-abs(values_by_seed[seed] - median), seed)))
+    return tuple(sorted(seeds, key=lambda seed: (-abs(Fraction(values_by_seed[seed]) - median), seed)))

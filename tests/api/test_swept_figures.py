@@ -1,6 +1,7 @@
 """Swept settings as numbers in tables, and plots of one figure against another."""
 
 from functools import cache
+from itertools import takewhile
 
 import pytest
 
@@ -41,7 +42,8 @@ def compared():
 def test_every_table_ends_with_the_swept_numbers_in_one_unit():
     c = compared()
     for table in (c.runs, c.expectations, c.summary(), c.difference("throughput")):
-        names = [name for name in next(iter(table)) if name != "interval_method"]  # newer, so it follows them
+        # The columns from `interval_method` on are newer, so they follow the swept ones.
+        names = list(takewhile(lambda name: name != "interval_method", next(iter(table))))
         assert names[-3:] == ["offices_count", "load.f.rate_per_s", "load.f.until_us"]
     assert list(c.runs["offices_count"]) == [3, 3, 3, 4, 4, 4]
     assert list(c.runs["load.f.rate_per_s"]) == [9, 2, 5] * 2

@@ -45,8 +45,8 @@ def test_beside_a_conditional_difference_every_difference_states_its_scope():
 
     answer = summarize_planted(LATENCIES[:2], find_value, seeds=20).answer
     clauses = (
-        "the median commit latency rose by a factor of 2 in every case; "
-        "the commit latency (p90) rose by a factor of 2 with network = far."
+        "the median commit latency rose by a factor of 2 (median over runs) in every case; "
+        "the commit latency (p90) rose by a factor of 2 (median over runs) with network = far."
     )
     assert answer.sentences[0].en.endswith(clauses)
     assert answer.differences[0].en.endswith(clauses)

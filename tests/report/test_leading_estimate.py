@@ -44,6 +44,11 @@ def slow_down_five_runs(cell, seed):
     return 5800 if seed <= 5 else 1001
 
 
+def mask_by_one_run(cell, seed):
+    """The median doubles under PBFT, while one run gives Raft the higher mean."""
+    return 30_000 if (cell, seed) == ("qqraft+near", 9) else double_under_pbft(cell, seed)
+
+
 @cache
 def plant(find_latency_ms, text=HOLDING):
     """Twelve runs of two cells, with planted latencies and a throughput that doubles under PBFT."""
@@ -130,6 +135,15 @@ def test_a_change_that_the_median_hides_is_given_as_that_of_the_mean():
     answer = summarize_comparison(plant(slow_down_five_runs)).answer
     change = wording("compared.times", figure=LATENCY_NAME, ratio=3)
     assert wording("compared.mean-unlike-median", what=change) in answer.text()
+
+
+@pytest.mark.slow
+def test_medians_with_disjoint_intervals_differ_although_an_outlier_reverses_the_means():
+    answer = summarize_comparison(plant(mask_by_one_run, ASKING)).answer
+    assert answer.sentences[1].en.endswith(wording("compared.factor", what="", ratio=2) + ".")
+    (difference,) = answer.tentative
+    change = wording("compared.times", figure=LATENCY_NAME, ratio=2)
+    assert wording("compared.median-over-runs", what=change) in difference.en
 
 
 @pytest.mark.slow

@@ -168,7 +168,7 @@ compare:
 
 
 @pytest.mark.slow
-def test_the_first_section_of_summary_md_has_the_mean_and_interval_of_each_cell():
+def test_the_first_section_of_summary_md_has_the_leading_value_and_interval_of_each_cell():
     comparison = ipchain.compare(ipchain.load(AXES).with_seeds(range(1, 7)), jobs=1)
     lines = format_comparison_markdown(summarize_comparison(comparison._made), "").splitlines()
     first_heading = next(line for line in lines if line.startswith("## "))
@@ -178,5 +178,5 @@ def test_the_first_section_of_summary_md_has_the_mean_and_interval_of_each_cell(
 
     assert "95 % intervals" in first_heading
     assert [row[0] for row in rows] == [f"| {cell}" for cell in comparison.cells]
-    mean, low, high = (f"{estimate[key] / 1e6:.4g}" for key in ("estimate", "low", "high"))
-    assert rows[0][2] == f"{mean} s ({low} to {high} s)"
+    median, low, high = (f"{estimate[key] / 1e6:.4g}" for key in ("median_estimate", "median_low", "median_high"))
+    assert rows[0][2] == f"{median} s ({low} to {high} s)"

@@ -5,6 +5,8 @@ can be. The metric then still differs, with a warning, if the runs of the two ce
 apart (for shares: one percentage point). Any other difference is inconclusive ("open"), and is never called absent.
 
 The test concerns the mean. Where the median over runs leads, it gives the size of a difference, unless it hides it.
+Outliers can mask a difference from the test, so medians also differ, with the warning, if they are 5 % apart and their
+intervals do not overlap.
 
 `ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
 """
@@ -16,7 +18,14 @@ from typing import Final, Literal
 
 from ipchain.metrics.paired_difference import adjust_by_holm, compute_min_adjusted_p, count_pairs_needed
 from ipchain.report.comparison.leading import get_leading_estimate
-from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, Estimator, FigureInCell, FigureTold
+from ipchain.report.comparison.summary import (
+    ComparisonSummary,
+    DifferenceTold,
+    Estimator,
+    FigureInCell,
+    FigureTold,
+    Spread,
+)
 from ipchain.scenario.sections.metric_words import WIRE_METRIC_BY_PAYLOAD_METRIC
 
 _MIN_RELATIVE_DIFFERENCE: Final = 0.05
@@ -225,20 +234,20 @@ def _build_contrast(
     inconclusive_metrics: list[FigureTold] = []
     for metric in metrics:
         estimates = {estimate.cell: estimate for estimate in metric.cells}
-        by_direction: dict[_Direction, list[_TestedDifference]] = {}
+        by_change: dict[tuple[_Direction, Estimator], list[_TestedDifference]] = {}
         for difference, is_significant in differences_by_metric[metric.name]:
             before, after = estimates[difference.baseline], estimates[difference.cell]
-            direction = _find_direction(before, after, difference, metric.unit, is_significant=is_significant)
-            by_direction.setdefault(direction, []).append((difference, is_significant))
+            change = _find_change(metric, before, after, difference, is_significant=is_significant)
+            by_change.setdefault(change, []).append((difference, is_significant))
 
         metric_shifts = [
-            _build_shift(metric, estimates, differences)
-            for direction, differences in by_direction.items()
+            _build_shift(metric, estimates, differences, estimator)
+            for (direction, estimator), differences in by_change.items()
             if direction in {"up", "down"}
         ]
         if metric_shifts:
             shifts += metric_shifts
-        elif "open" in by_direction:
+        elif any(direction == "open" for direction, _ in by_change):
             inconclusive_metrics.append(metric)
         else:
             equal_metrics.append(metric)
@@ -250,7 +259,7 @@ def _build_contrast(
 def _find_direction(
     before: FigureInCell, after: FigureInCell, difference: DifferenceTold, unit: str, *, is_significant: bool
 ) -> _Direction:
-    """Decide how a metric moves from one cell to another, by the rule in the module's docstring."""
+    """Decide how a metric's mean moves from one cell to another, by the rule in the module's docstring."""
     old_mean, new_mean = before.mean.value, after.mean.value
     paired_difference = difference.mean.value
     if old_mean is None or new_mean is None or paired_difference is None:
@@ -271,35 +280,59 @@ def _find_direction(
     return "open"
 
 
+def _find_change(
+    metric: FigureTold, before: FigureInCell, after: FigureInCell, difference: DifferenceTold, *, is_significant: bool
+) -> tuple[_Direction, Estimator]:
+    """Decide how a metric moves from one cell to another, and which estimator gives the size of that change."""
+    direction = _find_direction(before, after, difference, metric.unit, is_significant=is_significant)
+    if metric.leading == "mean" or direction == "same":
+        return direction, "mean"
+
+    old_median = get_leading_estimate(metric, before)
+    new_median = get_leading_estimate(metric, after)
+    median_change = _compute_relative_change(old_median, new_median)
+    median_direction: _Direction = "up" if median_change > 0 else "down"
+    is_median_notable = abs(median_change) >= _MIN_RELATIVE_DIFFERENCE
+    if direction == "open":
+        if is_median_notable and not is_significant and _are_intervals_disjoint(old_median, new_median):
+            return median_direction, "median"
+        return "open", "mean"
+
+    if not median_change or median_direction != direction:
+        return direction, "mean"
+    is_mean_notable = abs(_compute_relative_change(before.mean, after.mean)) >= _MIN_RELATIVE_DIFFERENCE
+    return direction, "mean" if is_mean_notable and not is_median_notable else "median"
+
+
+def _compute_relative_change(before: Spread, after: Spread) -> float:
+    """Compute the change of a latency relative to the greater value. It is 0 if a value is missing."""
+    if before.value is None or after.value is None or before.value == after.value:
+        return 0
+    return (after.value - before.value) / max(before.value, after.value)
+
+
+def _are_intervals_disjoint(first: Spread, second: Spread) -> bool:
+    if first.low is None or first.high is None or second.low is None or second.high is None:
+        return False
+    return first.high < second.low or second.high < first.low
+
+
 def _build_shift(
-    metric: FigureTold, estimates: Mapping[str, FigureInCell], differences: Sequence[_TestedDifference]
+    metric: FigureTold,
+    estimates: Mapping[str, FigureInCell],
+    differences: Sequence[_TestedDifference],
+    estimator: Estimator,
 ) -> MetricShift:
-    before = [estimates[difference.baseline] for difference, _ in differences]
-    after = [estimates[difference.cell] for difference, _ in differences]
-    mean_shift = MetricShift(
+    def get_value(cell: str) -> float:
+        estimate = estimates[cell].mean if estimator == "mean" else get_leading_estimate(metric, estimates[cell])
+        return estimate.value or 0
+
+    return MetricShift(
         metric,
-        cells=tuple(estimate.cell for estimate in after),
-        before=tuple(estimate.mean.value or 0 for estimate in before),
-        after=tuple(estimate.mean.value or 0 for estimate in after),
+        cells=tuple(difference.cell for difference, _ in differences),
+        before=tuple(get_value(difference.baseline) for difference, _ in differences),
+        after=tuple(get_value(difference.cell) for difference, _ in differences),
         seeds=min(difference.pairs for difference, _ in differences),
         is_significant=all(is_significant for _, is_significant in differences),
+        estimator=estimator,
     )
-    if metric.leading == "mean":
-        return mean_shift
-
-    median_shift = replace(
-        mean_shift,
-        before=tuple(get_leading_estimate(metric, estimate).value or 0 for estimate in before),
-        after=tuple(get_leading_estimate(metric, estimate).value or 0 for estimate in after),
-        estimator="median",
-    )
-    return mean_shift if _is_hidden_by_median(mean_shift, median_shift) else median_shift
-
-
-def _is_hidden_by_median(mean_shift: MetricShift, median_shift: MetricShift) -> bool:
-    """Return whether some median does not move with the means, or only the means move by 5 %."""
-    mean_change = mean_shift.after[0] - mean_shift.before[0]
-    median_pairs = zip(median_shift.before, median_shift.after, strict=True)
-    if any((after - before) * mean_change <= 0 for before, after in median_pairs):
-        return True
-    return median_shift.size < _MIN_RELATIVE_DIFFERENCE <= mean_shift.size

@@ -6,12 +6,14 @@ A cell's estimate is the median or the mean over its runs, whichever leads.
 """
 
 from collections.abc import Mapping, Sequence
+from fractions import Fraction
 from math import comb
 from statistics import fmean
 from typing import Final
 
 from ipchain.experiment.comparisons.finished_runs import Replied
-from ipchain.metrics.order_statistics import compute_sample_median
+from ipchain.metrics.bootstrap import Interval
+from ipchain.metrics.order_statistics import compute_sample_median, estimate_median
 from ipchain.metrics.paired_difference import pair_by_seed, run_sign_flip_test
 from ipchain.random_streams import RandomStream
 from ipchain.report.comparison.contrasts import BOUNDED_UNITS
@@ -229,7 +231,7 @@ class _MetricAnswerWriter:
         return clause
 
     def _are_distinct(self, lowest: _Cells, highest: _Cells, group_count: int) -> bool:
-        """Return whether the runs of two groups do not overlap, or differ significantly in a paired test.
+        """Return whether two groups differ significantly in a paired test, or their runs or medians do not overlap.
 
         The groups were picked as the extremes, so the test is adjusted for all pairs of groups (Bonferroni).
         """
@@ -237,12 +239,23 @@ class _MetricAnswerWriter:
         high_values = [value for cell in highest for value in self._values[cell].values()]
         if max(low_values) < min(high_values):
             return True
+        is_median = self._question.leading == "median"
+        if is_median and max(self._list_median_bounds(lowest)) < min(self._list_median_bounds(highest)):
+            return True
 
         pairs = pair_by_seed(self._compute_means_by_seed(highest), self._compute_means_by_seed(lowest))
         test = run_sign_flip_test(pairs.differences, RandomStream(0, "signs:question"))
         if test is None or sum(pairs.differences) <= 0:
             return False
         return test.p * comb(group_count, 2) <= 1 - self._summary.confidence
+
+    def _list_median_bounds(self, cells: _Cells) -> list[Fraction]:
+        """List both ends of the interval of each cell's median. Where the median leads, every cell has one."""
+        confidence = Fraction(str(self._summary.confidence))
+        intervals = (estimate_median(list(self._values[cell].values()), confidence).interval for cell in cells)
+        return [
+            end for interval in intervals if isinstance(interval, Interval) for end in (interval.low, interval.high)
+        ]
 
     def _compute_means_by_seed(self, cells: _Cells) -> Mapping[int, float]:
         values_by_seed: dict[int, list[float]] = {}

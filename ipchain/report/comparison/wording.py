@@ -303,10 +303,10 @@ def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
         yield f"Intervals: {summary.interval}; {100 * summary.confidence:g} % confidence; the unit is the run."
     seed_count = len(summary.made_from.seeds)
     if BOOTSTRAP in methods and seed_count < MIN_RELIABLE_SEEDS:
-        has_medians = ORDER_STATISTICS in methods
-        yield (
-            words.say("compared.narrow-means", count=seed_count) if has_medians else say("few-seeds", count=seed_count)
-        )
+        if ORDER_STATISTICS in methods:
+            yield words.say("compared.narrow-means", count=seed_count)
+        else:
+            yield say("few-seeds", count=seed_count)
     if outlier_rule := describe_outlier_rule(summary.figures, words):
         yield outlier_rule
     if any(0 < estimate.runs < MIN_INTERVAL_RUNS for metric in summary.figures for estimate in metric.cells):
