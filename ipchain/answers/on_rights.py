@@ -1005,10 +1005,8 @@ def answer_owed(run: RunFacts, question: Question) -> QuestionReply:
     overpayments = [(account.overpaid, account.currency) for account in known_accounts if account.overpaid]
     value = {"owes": list(map(list, debts)), "overpaid": list(map(list, overpayments))}
 
-    if debts:
-        clauses = [join_with_and(_describe_debt(run, *debt) for debt in debts)]
-    else:
-        clauses = [question_clause("nothing" if accounts else "nothing-played")]
+    debt_clauses = [_describe_debt(run, *debt) for debt in debts]
+    clauses = [join_with_and(debt_clauses) if debts else question_clause("nothing")]
     clauses += [
         question_clause("overpaid", amount=format_currency_amount(amount, currency))
         for amount, currency in overpayments
@@ -1021,7 +1019,7 @@ def answer_owed(run: RunFacts, question: Question) -> QuestionReply:
 
     missing_facts = merge_missing_facts(*missing_by_account.values())
     grounds = (*explain_missing_facts(run, missing_facts), *duties.explain_debt(run, known_accounts))
-    answer = join_clauses(clauses)
+    answer = join_clauses(clauses) if accounts else question_clause("nothing-played")
     return QuestionReply(question_text, value, answer, grounds, tuple(dict.fromkeys(step_ids)), {}, missing_facts)
 
 

@@ -12,7 +12,7 @@ from ipchain.answers.first_screen import choose_main_grounds
 from ipchain.answers.late_recordals import add_late_recordals
 from ipchain.answers.law_questions import format_assume_yaml, list_law_questions
 from ipchain.answers.member_states import answer_with_regional_right
-from ipchain.answers.missing_rights import explain_missing_right
+from ipchain.answers.missing_subjects import explain_missing_subject
 from ipchain.answers.model import Asked, Cause, QuestionReply
 from ipchain.answers.statements import state_answer, state_question
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -41,8 +41,7 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
     """Answer the question, without repeating any ground. The run must have the steps that the question names."""
     run_on_day = run.as_of(question.as_of)
     reply = answer_with_regional_right(run_on_day, question, _READERS[question.kind])
-    if reply.answer.key == "no-such-right":
-        reply = replace(reply, answer=explain_missing_right(run_on_day, question.right))
+    reply = explain_missing_subject(run_on_day, question, reply)
     reply = add_late_recordals(run, question, reply)
     reply = _add_dating_rules(run_on_day, reply)
     if run.scenario.is_law_assumed:
