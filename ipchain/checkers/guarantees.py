@@ -136,10 +136,8 @@ class GuaranteeChecker:
             observed = observation_sentence("run.cut-short", why=self._timeline.end_reason or "interrupted", end=end)
         elif tally.evaluation_count == 0 and not tally.is_gap_excused:
             finding = Finding.NOT_TESTED
-            if missing_event := self._timeline.find_missing_reference(self._window):
-                observed = observation_sentence("never-happened", name=missing_event)
-            else:
-                observed = tally.untested_reason or observation_sentence("never-checked")
+            missing_window = self._timeline.explain_missing_window(self._window)
+            observed = missing_window or tally.untested_reason or observation_sentence("never-checked")
         elif tally.coverage_gap or self._lacks_entry:
             finding = Finding.NOT_TESTED
             observed = tally.coverage_gap or observation_sentence("saw-no-entry")

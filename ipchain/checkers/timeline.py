@@ -60,6 +60,10 @@ class HeightTracker:
         """Return the greatest height committed anywhere up to and including this time, or 0 if there is none."""
         return bisect_right(self._first_commit_times, time_us)
 
+    def find_first_commit_time(self, height: Height) -> Micros:
+        """Return when any office first committed this height, which one of them must have."""
+        return self._first_commit_times[height - 1]
+
     def find_office_height(self, office: OfficeId, time_us: Micros) -> Height:
         """Return the office's height at this time, or 0 if it had never been up."""
         times, heights = self._history.get(office, ((), ()))
@@ -185,6 +189,11 @@ class Timeline:
         """Return the latest time at which a fault ended, or None if none has ended."""
         return max((self._end_times[name] for name in self._fault_start_times if name in self._end_times), default=None)
 
+    def find_last_permanent_fault(self) -> Micros | None:
+        """Return when the last of the faults began that have not ended, or None if all have."""
+        start_times = (start for name, start in self._fault_start_times.items() if name not in self._end_times)
+        return max(start_times, default=None)
+
     def find_anchor_time(self, when: CheckTiming) -> Micros | None:
         """Return the time that `when.after` refers to, or None if it is not set or has not happened."""
         if when.after is None:
@@ -198,6 +207,14 @@ class Timeline:
         if when.after is not None and self.find_anchor_time(when) is None:
             return when.after
         return ""
+
+    def explain_missing_window(self, when: CheckTiming) -> str:
+        """Say why the window never opened. Empty if it did."""
+        name = self.find_missing_reference(when)
+        if not name:
+            return ""
+        key = "never-happened" if self.get_start_time(name) is None else "never-ended"
+        return observation_sentence(key, name=name)
 
     def is_check_active(self, when: CheckTiming, now: Micros) -> bool:
         """Return whether the check applies at the current time."""

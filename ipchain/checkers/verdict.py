@@ -12,7 +12,7 @@ from typing import Any, Final, Protocol
 from msgspec import Struct
 
 from ipchain.names import Micros, OfficeId
-from ipchain.scenario.sections.expectations import Expectation
+from ipchain.scenario.sections.expectations import Always, Expectation, Limit
 from ipchain.sentences.sentence import OBSERVED, Section
 from ipchain.structs import reads_old_pickles, replaceable
 from ipchain.trace import Event, Watcher
@@ -115,7 +115,14 @@ class CheckResult(Struct, frozen=True):
 
 
 def build_verdict(expectation: Expectation, result: CheckResult) -> Verdict:
-    """Combine an expectation and its result into a verdict."""
+    """Combine an expectation and its result into a verdict. A check that observed nothing does not hold.
+
+    A limit may hold without samples, since a count of zero is an observation. Invariants have their own rule.
+    """
+    is_unobserved = not result.evaluation_count and not isinstance(expectation.check, Always | Limit)
+    if result.finding is Finding.HOLDS and is_unobserved:
+        result = build_untested_result(observation_sentence("nothing-observed"))
+
     return Verdict(
         id=expectation.id,
         kind=expectation.kind,

@@ -6,7 +6,7 @@ from ipchain.checkers.verdict import Finding
 from ipchain.metrics.metric import Folds
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Eventually, Expectation
-from ipchain.trace import LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped, SteppedDown
+from ipchain.trace import FaultBegan, LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped, SteppedDown
 
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 
@@ -24,6 +24,38 @@ def blocks(*placed):
 
 FIRST = blocks((1, "AU", 1), (1, "EM", 1), (1, "RU", 1))
 CUT = [*FIRST, *fault("cut", 100, 200), *blocks((150, "EM", 2), (150, "RU", 2))]
+
+
+class TestObservation:
+    FOR_GOOD = ((570 * SECOND, FaultBegan("cut", "partition", ("AU",))),)
+
+    def test_an_office_that_is_cut_off_for_good_and_ends_behind_does_not_pass(self):
+        for at in (580, 599):
+            found = judged([*FIRST, *self.FOR_GOOD, *blocks((at, "EM", 2), (at, "RU", 2))], "same_ledger")
+            assert (found.finding, found.observed.key) == (UNTESTED, "eventually.behind")
+
+    def test_the_connected_offices_pass_with_a_block_in_transit(self):
+        later = blocks((580, "EM", 2), (580, "RU", 2), (599, "EM", 3))
+        assert judged([*FIRST, *self.FOR_GOOD, *later], "same_ledger", offices=("EM", "RU")).finding is HOLDS
+
+    def test_a_block_in_transit_may_take_as_long_as_is_usual_in_the_run(self):
+        last = blocks((590, "EM", 3), (590, "RU", 3))
+        for arrival, finding in ((101, UNTESTED), (108, HOLDS)):
+            earlier = blocks((100, "EM", 2), (100, "RU", 2), (arrival, "AU", 2))
+            assert judged([*FIRST, *earlier, *last], "same_ledger").finding is finding
+
+    def test_an_office_that_is_down_throughout_is_not_observed(self):
+        found = judged([*FIRST, *self.FOR_GOOD, (570 * SECOND, OfficeStopped("AU", 0))], "same_ledger")
+        assert (found.finding, found.observed.key) == (UNTESTED, "eventually.down")
+
+    def test_a_leader_from_before_a_permanent_fault_must_last_to_the_end(self):
+        records = [(SECOND, LeaderChosen("EM", 1)), *self.FOR_GOOD]
+        assert judged(records, "leader").finding is HOLDS
+        assert judged([*records, (575 * SECOND, SteppedDown("EM", 1, "no-quorum"))], "leader").finding is BROKEN
+
+    def test_the_end_of_a_permanent_fault_opens_no_window(self):
+        found = judged([*FIRST, *self.FOR_GOOD], "same_ledger", after="cut")
+        assert (found.finding, found.observed.key) == (UNTESTED, "never-ended")
 
 
 class TestSameLedger:

@@ -1,8 +1,9 @@
 """`at_end`: checks a right in the offices' copies, or whether an office is running, at the end of the run.
 
-A right's status at an office is its state in that office's own register. If that register has no part of the right,
-every register in the office's copy counts. The same goes for classes, pledgees, lost challenges, names and owners in
-law; where the law leaves one of these unknown, the expectation is not tested.
+A right's status at an office is its state in that office's own register. The same goes for classes, pledgees, lost
+challenges, names and owners in law; where the law leaves one of these unknown, the expectation is not tested.
+If a register has no part of the right, every register in the office's copy counts. That is enough for a check of all
+offices, but one that selects such an office is not tested.
 The order of licensees does not matter. The last day is that of each office's own register; at least one of them must
 have the right.
 """
@@ -131,9 +132,19 @@ class AtEndChecker:
             )
         if stopped:
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=stopped))
+        if without_part := self._list_offices_without_part():
+            sentence = observation_sentence("at_end.no-part", offices=without_part, right=check.right)
+            return build_untested_result(sentence)
         if unknown:
             return build_untested_result(observation_sentence("at_end.unknown", offices=tuple(sorted(unknown))))
         return CheckResult(Finding.HOLDS, observation_sentence("observed:at_end.right", checks=checks), checks)
+
+    def _list_offices_without_part(self) -> tuple[OfficeId, ...]:
+        """List the selected offices whose own register cannot show the expected facts. Empty if all are checked."""
+        check = self._check
+        if not check.asks_for_own_register or set(check.at_offices) >= set(self._names.offices):
+            return ()
+        return tuple(office for office in check.at_offices if office not in dict(self._registers[office][1].statuses))
 
     def _find_differences(self, office: OfficeId, unknown: set[OfficeId]) -> tuple[str, ...]:
         """Describe each way in which this office's copy differs from the expectation.

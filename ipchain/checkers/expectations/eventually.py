@@ -1,7 +1,7 @@
 """`eventually`: checks that a condition becomes true between the start of the check and `within`.
 
 The check starts at `after`. Without it, `entry` starts when its step is due, `leader` with the run, and `same_ledger`
-when the last fault ended, or with the run.
+when the last fault ended, or with the run. A permanent fault that begins later moves the start of these two to its own.
 
 - `same_ledger`: all named offices reach the greatest height that any of them had at the start (at least 1), with equal
   blocks.
@@ -12,7 +12,11 @@ when the last fault ended, or with the run.
 
 The condition must last until the next fault begins or the run ends. Blocks that an office loses in a restart count only
 from when it has them again. Under `same_ledger`, no office may by then lag by more than `within` (60 s without it). A
-new leader must stay until `within` is over or its turn ends.
+new leader must stay until `within` is over or its turn ends. Without `after` and `within`, a permanent fault does not
+excuse a condition that ceases to be true.
+
+A condition that seems true is not tested if the window has no observation of it: a named office was down throughout,
+the entry or evidence predates the fault or step of `after`, or the run ends while an office is unusually far behind.
 """
 
 from collections.abc import Collection, Sequence
@@ -36,32 +40,46 @@ from ipchain.checkers.verdict import (
 )
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.metric import BulkFold, Folds
-from ipchain.names import Micros, OfficeId
+from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.sections.expectations import Eventually, Expectation
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, FaultEnded, OfficeStarted, StoreOpened
+from ipchain.trace import (
+    BlockCommitted,
+    EntryExecuted,
+    Event,
+    FaultBegan,
+    FaultEnded,
+    OfficeStarted,
+    OfficeStopped,
+    StoreOpened,
+)
 from ipchain.trace.events import NEW_STORE, EvidenceHeld
+
+_ORDINARY_LAG_US: Final = 5 * SECOND
+"""Without `within`, a block may be in transit for so long at the end of the run."""
 
 Attainment = tuple[Micros | None, tuple[OfficeId, ...]]
 """When the condition became true (None: never), and the offices that met it last or that still do not meet it."""
 
 
 class DisturbanceTimeline(Timeline):
-    """A timeline that also records when a fault began or an office got a new store, and when a fault ended."""
+    """A timeline that also records when faults began and ended, and when offices stopped or got a new store."""
 
-    __slots__ = ("disturbance_times_us", "fault_end_times_us", "targets_by_fault")
-    watches = (*Timeline.watches, StoreOpened)
+    __slots__ = ("disturbance_times_us", "down_since_us", "fault_end_times_us", "targets_by_fault")
+    watches = (*Timeline.watches, OfficeStarted, OfficeStopped, StoreOpened)
 
     def __init__(self) -> None:
         super().__init__()
         self.disturbance_times_us: list[Micros] = []
+        self.down_since_us: dict[OfficeId, Micros] = {}
+        """The offices that are down, and when each stopped."""
         self.fault_end_times_us: list[Micros] = []
         self.targets_by_fault: dict[str | None, tuple[OfficeId, ...]] = {}
         """The offices that each fault targets."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Record the start or end of a fault or step, or a new store."""
+        """Record the start or end of a fault or step, an office's start or stop, or a new store."""
         super().observe(now, event)
         if type(event) is FaultBegan:
             self.disturbance_times_us.append(now)
@@ -70,6 +88,10 @@ class DisturbanceTimeline(Timeline):
             self.fault_end_times_us.append(now)
         elif type(event) is StoreOpened and event.row == NEW_STORE:
             self.disturbance_times_us.append(now)
+        elif type(event) is OfficeStopped:
+            self.down_since_us.setdefault(event.office, now)
+        elif type(event) is OfficeStarted:
+            self.down_since_us.pop(event.office, None)
 
 
 class LedgerHistory(BulkFold):
@@ -164,10 +186,13 @@ class EventuallyChecker:
 
     def _evaluate(self, end: Micros) -> CheckResult:
         check = self._check
-        missing = self._timeline.find_missing_reference(self._window)
-        start = None if missing else self._find_start()
+        if missing_window := self._timeline.explain_missing_window(self._window):
+            return build_untested_result(missing_window)
+        if not check.offices:  # evidence against the only office
+            return build_untested_result(observation_sentence("nothing-observed"))
+        start = self._find_start()
         if start is None:
-            return build_untested_result(observation_sentence("never-happened", name=missing or check.entry))
+            return build_untested_result(observation_sentence("never-happened", name=check.entry))
         if fork := self._ledgers.find_fork(check.offices):
             return CheckResult(Finding.DOES_NOT_HOLD, fork.observed, 1, fork.at, fork.offices, fork.evidence)
         if check.what == "entry" and self._entry is None and self._refusal is not None:
@@ -183,7 +208,13 @@ class EventuallyChecker:
         deadline = None if within is None else start + within
         if reached_at is not None and (deadline is None or reached_at <= deadline):
             success = CheckResult(Finding.HOLDS, self._describe_attainment(reached_at, start), len(check.offices))
-            return self._check_keeps_up(start, reached_at, end) or success
+            return (
+                self._check_keeps_up(start, reached_at, end)
+                or self._check_offices_ran(start)
+                or self._check_is_recent(start, reached_at, end)
+                or self._check_final_lag(start, reached_at, end)
+                or success
+            )
         if deadline is not None and end < deadline:
             return build_untested_result(observation_sentence("too-early", end=end))
         if deadline is None and not self._timeline.is_run_completed:
@@ -206,9 +237,13 @@ class EventuallyChecker:
             return anchor
         if self._check.what == "entry":
             return self._timeline.get_start_time(self._check.entry)
+        if self._check.what == "evidence":
+            return 0
+
+        permanent_fault_start = self._timeline.find_last_permanent_fault() or 0
         if self._check.what == "same_ledger":
-            return self._timeline.find_last_fault_end() or 0
-        return 0
+            return max(permanent_fault_start, self._timeline.find_last_fault_end() or 0)
+        return permanent_fault_start
 
     def _find_when_true(self, start: Micros, end: Micros) -> Attainment:
         """Find the first time from `start` on at which the condition was true and stayed so."""
@@ -220,9 +255,7 @@ class EventuallyChecker:
         if self._check.what == "same_ledger":
             height = max(1, *(self._heights.find_office_height(office, start) for office in self._check.offices))
         elif self._entry is not None:
-            _, entry = self._entry
-            assert isinstance(entry, EntryExecuted)
-            height = entry.height
+            height = self._get_entry_height()
         else:
             return None, self._check.offices
 
@@ -237,6 +270,10 @@ class EventuallyChecker:
 
         After the deadline, the end of a fault counts as a disturbance too, because it may restart an office.
         """
+        has_window = self._window.after is not None or self._window.within_us is not None
+        if not has_window and self._timeline.find_last_permanent_fault() is not None:
+            return end
+
         deadline = max(reached_at, start + (self._expectation.within_us or 0))
         disturbances = [time for time in self._timeline.disturbance_times_us if time > reached_at]
         disturbances += [time for time in self._timeline.fault_end_times_us if time > deadline]
@@ -263,6 +300,75 @@ class EventuallyChecker:
             height=height,
         )
         return CheckResult(Finding.DOES_NOT_HOLD, observed, len(offices), calm_end, lagging)
+
+    def _check_offices_ran(self, start: Micros) -> CheckResult | None:
+        """Return a not-tested result if an office whose ledger is checked was down from `start` on; otherwise None."""
+        if self._check.what not in {"same_ledger", "entry"}:
+            return None
+        down_since_us = self._timeline.down_since_us
+        stopped = tuple(
+            office for office in self._check.offices if office in down_since_us and down_since_us[office] <= start
+        )
+        if not stopped:
+            return None
+        return build_untested_result(observation_sentence("eventually.down", offices=stopped, since=start))
+
+    def _check_is_recent(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
+        """Return a not-tested result if the entry or evidence was there before the fault or step of `after` began."""
+        if self._window.after is None or self._check.what not in {"entry", "evidence"}:
+            return None
+        if self._check.what == "evidence":
+            true_since, _ = self._find_when_proven(0)
+        else:
+            true_since, _ = self._find_when_all_reach(
+                self._get_entry_height(), 0, self._find_calm_end(start, reached_at, end)
+            )
+
+        began_at = self._timeline.get_start_time(self._window.after)
+        assert true_since is not None, self._check
+        assert began_at is not None, self._window
+        if true_since >= began_at:
+            return None
+        return build_untested_result(observation_sentence("before-window", at=true_since, since=start))
+
+    def _check_final_lag(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
+        """Return a not-tested result if `same_ledger` must last to the end, and an office is behind then.
+
+        Under load some block is always in transit. It may take `within`, or twice as long as the slowest since `start`.
+        Under a permanent fault it is excused only if another block has reached all offices since `start`.
+        """
+        if self._check.what != "same_ledger" or self._find_calm_end(start, reached_at, end) < end:
+            return None
+        final_heights = {office: self._heights.find_office_height(office, end) for office in self._check.offices}
+        common_height = min(final_heights.values())
+        # An office can restart with a block that it wrote but never reported.
+        if common_height >= min(max(final_heights.values()), self._heights.find_max_height(end)):
+            return None
+
+        missing_height = common_height + 1
+        lag_us = end - self._heights.find_first_commit_time(missing_height)
+        heights_since_start = range(self._heights.find_max_height(start) + 1, missing_height)
+        is_connected = bool(heights_since_start) or self._timeline.find_last_permanent_fault() is None
+        if is_connected and lag_us <= (self._expectation.within_us or _ORDINARY_LAG_US):
+            return None
+        if any(lag_us <= 2 * self._measure_spread(height) for height in reversed(heights_since_start)):
+            return None
+
+        lagging = tuple(sorted(office for office, height in final_heights.items() if height == common_height))
+        return build_untested_result(observation_sentence("eventually.behind", offices=lagging, height=missing_height))
+
+    def _measure_spread(self, height: int) -> Micros:
+        """Measure how long a block that all named offices hold took from its first commit to the last of them."""
+        committed_at = self._heights.find_first_commit_time(height)
+        reached_at, _ = self._find_when_all_reach(height, committed_at, committed_at)
+        assert reached_at is not None, height
+        return reached_at - committed_at
+
+    def _get_entry_height(self) -> int:
+        assert self._entry is not None, self._check
+        _, entry = self._entry
+        assert isinstance(entry, EntryExecuted)
+        return entry.height
 
     def _find_when_all_reach(self, height: int, start: Micros, until: Micros) -> Attainment:
         """Find when all offices reached this height without losing it again by `until`."""
@@ -295,13 +401,16 @@ class EventuallyChecker:
             if reign.until is not None and reign.until <= start:
                 continue
             lasts_long_enough = reign.until is None or reign.until > deadline or reign.ended_by_rotation
+            led_since = max(reign.since, start)
+            outlasts_calm = reign.until is None or reign.until > self._find_calm_end(start, led_since, end)
             if reign.since > start:
-                outlasts_calm = reign.until is None or reign.until > self._find_calm_end(start, reign.since, end)
                 qualifies = outlasts_calm or reign.ended_by_rotation or (lasts_long_enough and deadline > start)
-            else:
+            elif self._window.after is not None:
                 qualifies = lasts_long_enough and reign.office not in fault_targets
+            else:
+                qualifies = (outlasts_calm or reign.ended_by_rotation) and reign.office not in fault_targets
             if qualifies and reign.office in self._check.offices:
-                return max(reign.since, start), (reign.office,)
+                return led_since, (reign.office,)
         return None, ()
 
     def _describe_attainment(self, reached_at: Micros, start: Micros) -> Sentence:

@@ -31,6 +31,7 @@ from ipchain.metrics.deals import DealStatus, DealTracker
 from ipchain.metrics.flaws import FlawedEntries
 from ipchain.metrics.legal_effect import LegalEffects, ReportedEffect
 from ipchain.names import Micros, OfficeId
+from ipchain.rights.items import ROYALTY
 from ipchain.rights.legal_effect import build_flawed_effect, choose_decisive_flaw
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario
@@ -47,9 +48,11 @@ from ipchain.trace import (
     EffectShown,
     EntryExecuted,
     Event,
+    LedgerShown,
     LifeShown,
     RankShown,
     RunEnded,
+    StepDecided,
 )
 
 
@@ -372,10 +375,17 @@ class RankChecker:
 
 
 class AmountOwedChecker:
-    """Checks what one party owes another party or an office, summed over the registers (`DutyShown`)."""
+    """Checks what one party owes another party or an office, summed over the registers (`DutyShown`).
 
-    __slots__ = ("_check", "_ending", "_expectation", "_relevant_offices", "_reports", "id")
-    watches: Final[tuple[type[Event], ...]] = (DutyShown, *RunEnding.watches)
+    A sum of zero needs an account that could have shown the debt: the debtor's royalty, or a fee of the creditor.
+    No sum holds while a licence that could add to it is undecided.
+    """
+
+    __slots__ = (
+        "_accounts", "_check", "_ending", "_expectation", "_offices", "_open_licences", "_relevant_offices", "_reports",
+        "id",
+    )  # fmt: skip
+    watches: Final[tuple[type[Event], ...]] = (DutyShown, StepDecided, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation, steps: Iterable[Step]) -> None:
         assert isinstance(expectation.check, Owed)
@@ -383,22 +393,55 @@ class AmountOwedChecker:
         self._expectation = expectation
         self._check = check = expectation.check
         self._ending = RunEnding()
-        licences = (step.act for step in steps if isinstance(step.act, License) and step.act.royalty)
-        self._relevant_offices = {
-            check.to,
-            *(licence.at_office for licence in licences if licence.licensee == check.by),
+        licences = {
+            step.id: step.act
+            for step in steps
+            if isinstance(step.act, License) and step.act.royalty and step.act.licensee == check.by
         }
+        self._relevant_offices = {check.to, *(licence.at_office for licence in licences.values())}
+        self._open_licences = {step_id for step_id, licence in licences.items() if self._covers(licence.right, ROYALTY)}
+        """The steps with a royalty that are neither decided nor in any account."""
+        self._offices: set[str] = set()
+        self._accounts: list[DutyShown] = []
+        """The accounts of the checked rights and duties, whoever their parties are."""
         self._reports: list[tuple[Micros, DutyShown]] = []
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Record each duty between the debtor and the creditor."""
-        check = self._check
-        if type(event) is not DutyShown:
+        """Record each duty between the debtor and the creditor, and which licences are decided."""
+        if type(event) is StepDecided:
+            self._open_licences.discard(event.step)
+        elif type(event) is DutyShown:
+            self._record_account(now, event)
+        else:
             self._ending.observe(now, event)
+        if type(event) is LedgerShown:
+            self._offices.add(event.office)
+
+    def _record_account(self, now: Micros, account: DutyShown) -> None:
+        self._open_licences.discard(account.reference)
+        if not self._covers(account.right, account.duty):
             return
-        is_between_parties = check.by in event.debtors and check.to in dict(event.owed)
-        if is_between_parties and check.right in {None, event.right} and check.duty in {"", event.duty}:
-            self._reports.append((now, event))
+        self._accounts.append(account)
+        if self._check.by in account.debtors and self._check.to in dict(account.owed):
+            self._reports.append((now, account))
+
+    def _covers(self, right: str, duty: str) -> bool:
+        return self._check.right in {None, right} and self._check.duty in {"", duty}
+
+    def _explain_missing_observation(self) -> Sentence | None:
+        """Say why the accounts do not show what is owed. Return None if they do."""
+        check = self._check
+        is_fee = check.to in self._offices
+        if self._open_licences and not is_fee:
+            return observation_sentence("owed.undecided", steps=tuple(sorted(self._open_licences)))
+
+        if is_fee:
+            has_account = any(account.duty != ROYALTY and account.office == check.to for account in self._accounts)
+        else:
+            has_account = any(account.duty == ROYALTY and check.by in account.debtors for account in self._accounts)
+        if self._reports or has_account:
+            return None
+        return observation_sentence("owed.no-account")
 
     def evaluate(self, end: Micros) -> Verdict:
         """Compare the sum with the expected amount."""
@@ -423,9 +466,11 @@ class AmountOwedChecker:
         sentence = observation_sentence("observed:owed", amounts=amounts)
         check_count = max(len(self._reports), 1)
         evidence = tuple(self._reports[:3])
-        if totals == {expected.currency: expected.amount}:
-            return CheckResult(Finding.HOLDS, sentence, check_count, evidence=evidence)
-        return CheckResult(Finding.DOES_NOT_HOLD, sentence, check_count, end, evidence=evidence)
+        if totals != {expected.currency: expected.amount}:
+            return CheckResult(Finding.DOES_NOT_HOLD, sentence, check_count, end, evidence=evidence)
+        if reason := self._explain_missing_observation():
+            return build_untested_result(reason)
+        return CheckResult(Finding.HOLDS, sentence, check_count, evidence=evidence)
 
 
 class StatusSettlementChecker:

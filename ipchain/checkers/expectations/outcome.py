@@ -20,7 +20,10 @@ from ipchain.trace import Event, Requested, StepDecided
 
 
 class OutcomeChecker:
-    """Watches one step. `within` counts from `after`, or else from the moment the step was due."""
+    """Watches one step. `within` counts from `after`, or else from the moment the step was due.
+
+    The step must be decided inside the window. The expected outcome before `after` says nothing about the time after.
+    """
 
     __slots__ = ("_check", "_clock", "_decided", "_expectation", "_is_in_window", "_timeline", "_window", "id")
     watches: Final[tuple[type[Event], ...]] = Timeline.watches
@@ -61,10 +64,11 @@ class OutcomeChecker:
     def _evaluate(self, end: Micros) -> CheckResult:
         check = self._check
         timeline = self._timeline
-        missing = timeline.find_missing_reference(self._window)
+        if missing_window := timeline.explain_missing_window(self._window):
+            return build_untested_result(missing_window)
         due_at = timeline.get_start_time(check.step)
-        if missing or due_at is None:
-            return build_untested_result(observation_sentence("never-happened", name=missing or check.step))
+        if due_at is None:
+            return build_untested_result(observation_sentence("never-happened", name=check.step))
 
         anchor = timeline.find_anchor_time(self._window)
         start = due_at if anchor is None else anchor
@@ -75,14 +79,18 @@ class OutcomeChecker:
 
         decided_at, decision = self._decided
         assert isinstance(decision, StepDecided)
+        is_expected_outcome = decision.outcome == check.outcome and check.because in {"", decision.reason}
+        is_early = anchor is not None and decided_at < anchor
+        if is_expected_outcome and is_early:
+            return build_untested_result(observation_sentence("before-window", at=decided_at, since=anchor))
+
         observed = observation_sentence(
             "observed:outcome" if self._is_in_window else "observed:outcome.elsewhere",
             word=decision.outcome,
             reason=observation_sentence("because", reason=decision.reason) if decision.reason else "",
-            took=max(self._clock.measure(start, decided_at), 0),
+            took=self._clock.measure(due_at if is_early else start, decided_at),
             allowed="" if within is None else observation_sentence("allowed", within=within),
         )
-        is_expected_outcome = decision.outcome == check.outcome and check.because in {"", decision.reason}
         is_late = deadline is not None and decided_at > deadline
         if is_expected_outcome and not is_late and self._is_in_window:
             return CheckResult(Finding.HOLDS, observed, evidence=(self._decided,))

@@ -244,7 +244,7 @@ def _judge_run_count(required_runs: Runs, results: Sequence[InCell]) -> Word:
     passed = sum(len(result.passed_seeds) for result in results)
     failed = sum(len(result.failed_seeds) for result in results)
     undecided = sum(len(result.untested_seeds) + len(result.skipped_seeds) for result in results)
-    required = required_runs.needed(passed + undecided + failed)
+    required = max(1, required_runs.needed(passed + undecided + failed))  # a share of no runs is no pass
     if passed >= required:
         return "holds"
     return "not-tested" if passed + undecided >= required else "does-not-hold"

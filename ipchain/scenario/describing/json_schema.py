@@ -101,6 +101,7 @@ def _build_mapping(shape: MappingOf) -> Schema:
         "propertyNames": {"anyOf": [{"pattern": f"^{NOTE_PREFIX}"}, key_schema]},
         "patternProperties": _NOTES,
         "additionalProperties": value_schema,
+        **({} if shape.may_be_empty else {"minProperties": 1}),
     }
 
 

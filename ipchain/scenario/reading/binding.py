@@ -86,6 +86,7 @@ class MappingOf(Struct, frozen=True):
 
     key: "Scalar | OneOf"
     value: "Shape"
+    may_be_empty: bool = True
 
 
 @replaceable

@@ -207,6 +207,10 @@ class TreeReader:
             value = self.value(value_node, shape.value, name, entry.key.spot)
             if key is not None and value is not None:
                 fields[name] = value
+
+        if not key_positions and not shape.may_be_empty:
+            self._report.add("E206", position, f"'{label}' needs at least one entry", "fill it, or remove the key")
+            return None
         return ParsedMapping(position, key_positions, fields)
 
     def _read_by_form(self, node: Node, shape: ShapeByYamlForm, label: str, position: Position) -> ParsedValue | None:

@@ -137,6 +137,11 @@ class AtEnd(Struct, frozen=True):
         """Whether it checks the owner in law, classes, pledgees or `lost_from`, beyond the basic facts of a right."""
         return (self.owner_in_law, self.classes, self.pledgees, self.lost_from) != (None, None, None, None)
 
+    @property
+    def asks_for_own_register(self) -> bool:
+        """Whether it checks a fact that differs by register, unlike the owner of record and the licensees."""
+        return self.asks_for_items or (self.status, self.last_day, self.holder_name) != (None, None, None)
+
 
 @replaceable
 class Limit(Struct, frozen=True):
@@ -270,7 +275,18 @@ _WINDOW_KEYS: Final = ("during", "after", "outside_faults")
 _FORBIDDEN_WINDOW_KEYS: Final[Mapping[str, tuple[str, ...]]] = {
     "eventually": ("during", "outside_faults"),
     **dict.fromkeys(
-        ("at_end", "decision", "power", "fits", "legal_effect", "deal", "settles", "ranks_from", "confidential"),
+        (
+            "at_end",
+            "decision",
+            "power",
+            "fits",
+            "legal_effect",
+            "deal",
+            "settles",
+            "ranks_from",
+            "confidential",
+            "owed",
+        ),
         _WINDOW_KEYS,
     ),
 }

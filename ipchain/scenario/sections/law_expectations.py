@@ -160,6 +160,7 @@ def _check_confidential(fields: Fields, details: ParsedMapping, context: ReadCon
 
 
 _OFFICES: Final = ListOf(Scalar("office"), drops_duplicates=True)
+_DAYS_BY_OFFICE: Final = MappingOf(Scalar("office"), Scalar("whole"), may_be_empty=False)
 
 
 LAW_CHECKS: Final = (
@@ -178,7 +179,7 @@ LAW_CHECKS: Final = (
         Key("not_in", _OFFICES, "offices where it has no such effect", attribute="has_not"),
         Key("unknown_in", _OFFICES, "offices whose file does not say", attribute="unknown"),
         Key("coverage", Scalar("share"), "the share of the offices addressed where it has effect"),
-        Key("gap_days", MappingOf(Scalar("office"), Scalar("whole")), "days from the contract to the effect"),
+        Key("gap_days", _DAYS_BY_OFFICE, "days from the contract to the effect"),
         check=_check_legal_effect,
     ),
     make_dataclass_key(
@@ -207,7 +208,7 @@ LAW_CHECKS: Final = (
         Settles,
         "a right's status is settled: it can no longer be opposed",
         Key("right", Scalar("right"), "the right concerned", is_required=True),
-        Key("days", MappingOf(Scalar("office"), Scalar("whole")), "days from the filing there until it is settled"),
+        Key("days", _DAYS_BY_OFFICE, "days from the filing there until it is settled"),
         Key("open_at", _OFFICES, "offices where it is still open at the end"),
         check=_check_settles,
     ),
