@@ -7,21 +7,23 @@ from ipchain.answers.model import RegisterState
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.expectations import decides_verdict
-from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause
+from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.sentence import Sentence
 
 
 def summarise_expectations(run: RunFacts, register: RegisterState) -> Sentence:
     """Give the overall verdict in a few words, followed by the counts of checks behind it."""
     result = run.result
-    switched_off = run.scenario.switched_off
-    # The scenario's own expectations are suspended while anything is switched off.
-    expectations = [] if switched_off else [verdict for verdict in result.verdicts if not verdict.built_in]
-    counts = join_clauses(_describe_counts(run, expectations))
-
-    if switched_off:
+    scenario = run.scenario
+    switched_off = scenario.switched_off
+    is_any_resumed = scenario.resumes_expectations and bool(scenario.expect)
+    if switched_off and not is_any_resumed:
         switches = join_with_and(map(make_literal_clause, switched_off))
+        counts = join_clauses(_describe_counts(run, []))
         return answer_clause("expected-rest", switches=switches, count=len(switched_off), counts=counts)
+
+    expectations = [verdict for verdict in result.verdicts if not verdict.built_in]
+    counts = join_clauses(_describe_counts(run, expectations))
     if not result.verdicts:
         return answer_clause("expected-nothing")
     outcome = _classify_outcome(run, register, has_expectations=bool(expectations))
@@ -44,6 +46,9 @@ def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sen
     unmet = [verdict for verdict in expectations if verdict.finding is not Finding.HOLDS]
     if unmet and not any(decides_verdict(verdict.severity, strict=result.strict) for verdict in unmet):
         yield answer_clause("count-optional", count=len(unmet))
+
+    if expectations and run.scenario.suspended_ids:
+        yield question_clause("checks-suspended", checks=_name_checks(run.scenario.suspended_ids))
 
     guarantees = [verdict for verdict in result.verdicts if verdict.built_in]
     violated_ids = [verdict.id for verdict in guarantees if verdict.finding is Finding.DOES_NOT_HOLD]

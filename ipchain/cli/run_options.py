@@ -111,7 +111,8 @@ class RunFlags:
         flag(
             "--strict",
             group=_CI,
-            help="Require optional ('should') checks too, and treat warnings as errors. Without it, a fork beyond the "
+            help="Require optional ('should') checks too, judge the expectations that name nothing under "
+            "'switched_off', and treat warnings as errors. Without it, a fork beyond the "
             "protocol's fault tolerance can exit 0.",
         ),
     ] = False

@@ -1,4 +1,4 @@
-"""Finds which steps and faults of a scenario depend on each other, and which ones a question is about.
+"""Finds which steps and faults of a scenario depend on each other, and which ones a question or check is about.
 
 A step depends on the steps that it names, and on the filing of each right that it names. A step by a key thief also
 depends on the theft. Removing a step or fault from a scenario has to take its dependants into account.
@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterator
 from typing import Final
 
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.faults import Fault, KeyFault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Step
@@ -17,6 +18,9 @@ _STEP_FIELDS: Final = ("certificate_of", "contents_of", "entry_of", "decision_of
 
 _RIGHT_FIELDS: Final = ("right", "priority_of", "transforms")
 """The fields of an act that name a right."""
+
+_CHECK_FIELDS: Final = ("step", "entry", "proposal", "except_hit_by")
+"""The fields of a check that name a step or fault."""
 
 
 def list_referenced_steps(step: Step) -> tuple[str, ...]:
@@ -76,6 +80,22 @@ def _add_dependants(scenario: Scenario, ids: set[str]) -> set[str]:
             break
         ids |= dependants
     return ids
+
+
+def find_named_events(expectation: Expectation, scenario: Scenario) -> Iterator[str]:
+    """Yield the steps and faults that an expectation names, and the steps that make up its right or deal."""
+    check = expectation.check
+    yield from filter(None, (expectation.during, expectation.after))
+    yield from filter(None, (getattr(check, field, "") for field in _CHECK_FIELDS))
+
+    deal = getattr(check, "deal", "")
+    yield from (step.id for step in scenario.steps if deal and step.deal == deal)
+
+    right = getattr(check, "right", None) or ""
+    yield from _find_filings(scenario, {right})
+    for step in scenario.steps:
+        if step.verb == "assign" and right.startswith(f"{step.right}/"):  # it may split off the named right
+            yield step.id
 
 
 def find_subject_among(ids: Collection[str], question: Question, scenario: Scenario) -> str | None:

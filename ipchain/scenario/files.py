@@ -273,6 +273,8 @@ class ScenarioText(Struct, frozen=True):
     """The parsed records that a run has stored (`data.parsed_registers`). They stand in for its register files."""
     reader_release: str = ""
     """The release before 0.4 that made a run. It stored no records, so its files are read as it read them."""
+    resumes_expectations: bool = False
+    """As in `Scenario`."""
 
 
 def make_source_from_text(text: ScenarioText) -> ScenarioSource:

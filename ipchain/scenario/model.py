@@ -132,6 +132,10 @@ class Scenario:
     """For each office, the assumptions that hold there, and the corrections under `law` that its file lacks."""
     reader_release: str = field(default="", compare=False, repr=False)
     """As in `ScenarioText`."""
+    resumes_expectations: bool = field(default=False, compare=False, repr=False)
+    """True in strict mode if anything is switched off: `expect` has the expectations that name none of it."""
+    suspended_ids: tuple[str, ...] = field(default=(), compare=False, repr=False)
+    """With `resumes_expectations`: the ids of the other expectations."""
 
     @property
     def is_law_assumed(self) -> bool:

@@ -4,7 +4,8 @@
 
 A setting is reset to its default before the file is read. Steps, faults and loads are read and checked, and then
 removed in the same way as by a change under `but_for`. The expectations were written for the complete scenario, so they
-are suspended. `Scenario.written` keeps the scenario with all its steps, faults and loads.
+are suspended; strict mode resumes those that name nothing switched off (`loader.resume_expectations`).
+`Scenario.written` keeps the scenario with all its steps, faults and loads.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -16,17 +17,25 @@ from msgspec import structs
 from ipchain.problems import truncate
 from ipchain.scenario.changes import CounterfactualChange, apply_change
 from ipchain.scenario.checking.questions import list_checked_guarantees
+from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.scenario.completing.questions import list_questions
-from ipchain.scenario.dependencies import find_subject_among, find_written_fault_id, include_dependants
+from ipchain.scenario.dependencies import (
+    find_named_events,
+    find_subject_among,
+    find_written_fault_id,
+    include_dependants,
+)
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Load, Step, assign_ids
 from ipchain.scenario.sections.top_level import SWITCHED_OFF
+from ipchain.scenario.sections.witness import TIME_TO_WITNESSED, WITNESS_AGREES
 from ipchain.scenario.settings import KeyPath, iter_written_settings, remove_settings
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.suggestions import did_you_mean, format_short_list
@@ -35,7 +44,7 @@ _SWITCHABLE_LISTS: Final = ("steps", "faults", "load")
 _CHECKS_FOR_QUESTIONS: Final = frozenset({"always", "violates", "confidential"})
 
 
-def remove_switched_off_settings(tree: MapNode) -> MapNode:
+def remove_switched_off_settings(tree: MapNode, *, keeps_expectations: bool = False) -> MapNode:
     """Remove the switched-off settings from the YAML tree, and the expectations that this may have made invalid."""
     names = [node.text for node in _get_list_items(tree.get(SWITCHED_OFF.name)) if isinstance(node, ScalarNode)]
     if not names:
@@ -44,7 +53,7 @@ def remove_switched_off_settings(tree: MapNode) -> MapNode:
     item_ids = _collect_written_ids(tree)
     tree = remove_settings(tree, [name for name in names if name not in item_ids])
     # An expectation may supply the question, or name the imported right that the question is about.
-    if tree.get("ask") is None or tree.get("holdings") is not None:
+    if keeps_expectations or tree.get("ask") is None or tree.get("holdings") is not None:
         return tree
     return _remove_expectations(tree)
 
@@ -194,6 +203,21 @@ def _iter_needed_expectations(
         for expectation in complete_scenario.expect:
             if isinstance(expectation.check, ReadBy) and expectation.check.step == question.of:
                 yield structs.replace(expectation, severity="should", answers="", central="")
+
+
+def names_switched_off(expectation: Expectation, scenario: Scenario) -> bool:
+    """Return whether the expectation names a step, fault, right, deal or witness that the scenario leaves out."""
+    complete_scenario = scenario.written or scenario
+    removed_ids = set(list_switchable_ids(complete_scenario)) - set(list_switchable_ids(scenario))
+    if not removed_ids.isdisjoint(find_named_events(expectation, complete_scenario)):
+        return True
+
+    subject = getattr(expectation.check, "guarantee", "") or getattr(expectation.check, "metric", "")
+    if subject in {WITNESS_AGREES, TIME_TO_WITNESSED}:
+        return scenario.witness is None
+    if subject in {FAULTS_TAKE_EFFECT, AGREE_AFTER_FAULTS}:
+        return bool(complete_scenario.faults or complete_scenario.chaos) and not (scenario.faults or scenario.chaos)
+    return False
 
 
 def check_switches(

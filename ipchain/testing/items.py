@@ -31,7 +31,7 @@ from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import SUFFIX, CodeAccess
-from ipchain.scenario.loader import load, load_cell, to_scenario_text
+from ipchain.scenario.loader import load, load_cell, resume_expectations, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
 from ipchain.sentences.clauses import as_sentence
@@ -82,6 +82,8 @@ class ScenarioFile(pytest.File):
         where: list[str] = self.config.getoption("ipchain_where")
         seeds_option: str = self.config.getoption("ipchain_seeds")
         seeds = parse_seeds(seeds_option) if seeds_option else ()
+        if self.config.getoption("ipchain_strict"):
+            scenario = resume_expectations(scenario)
         comparing = scenario.compare
         if comparing is None:
             # It has no cells, so `--ipchain-where` excludes it.

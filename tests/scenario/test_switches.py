@@ -6,11 +6,12 @@ import pytest
 
 import ipchain
 from ipchain.api.result import reading_of
+from ipchain.problems import ScenarioError
 from ipchain.report.page.alone import render_standalone_picture
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.completing.setting_names import describe_changed_settings
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import load_all_cells, parse
+from ipchain.scenario.loader import load_all_cells, parse, resume_expectations
 
 STORY = """\
 ipchain: 1
@@ -147,3 +148,64 @@ def test_the_picture_of_a_switched_story_lacks_the_captions_of_the_whole_one():
     runs = (ipchain.run(one) for one in (ipchain.load_text(text, "small"), loaded("cut", text=text)))
 
     assert ["line is down" in render_standalone_picture(*reading_of(one))["en"] for one in runs] == [True, False]
+
+
+def resume(*off, expectations, more=""):
+    lines = "".join(f"  - {{{expectation}}}\n" for expectation in expectations)
+    return resume_expectations(loaded(*off, text=STORY.replace("expect:\n", f"expect:\n{lines}"), more=more))
+
+
+def test_strict_mode_resumes_the_expectations_that_name_nothing_switched_off():
+    scenario = resume(
+        "other",
+        "cut",
+        "witness",
+        expectations=[
+            "id: step, outcome: {step: other, is: final}",
+            "id: dependant, outcome: {step: paper, is: issued}",
+            "id: right, at_end: {right: other, owner: ann}",
+            "id: window, eventually: {same_ledger: all}, after: cut ends",
+            "id: faults, always: faults-strike",
+            "id: setting, always: witness-agrees",
+            "id: owner, at_end: {right: mark, owner: bob}",
+        ],
+        more="witness: {every: 10 s}\n",
+    )
+
+    assert [expectation.id for expectation in scenario.expect] == ["owner", "sold"]
+    assert scenario.suspended_ids == ("step", "dependant", "right", "window", "faults", "setting")
+
+
+@pytest.mark.slow
+def test_strict_mode_reports_a_mistake_in_a_suspended_expectation():
+    with pytest.raises(ScenarioError, match="E404"):
+        resume("cut", expectations=["outcome: {step: sael, is: final}"])
+
+
+@pytest.mark.slow
+def test_a_false_expectation_fails_only_a_strict_run():
+    scenario = loaded("cut", text=STORY.replace("is: final}}\nask", "is: refused}}\nask"))
+
+    assert ipchain.run(scenario).ok
+    assert not ipchain.run(scenario, strict=True).ok
+
+
+@pytest.mark.slow
+def test_a_suspended_expectation_fails_no_strict_run_and_is_named():
+    text = STORY.replace("expect:\n", "expect:\n  - {id: healed, eventually: {same_ledger: all}, after: cut ends}\n")
+    result = ipchain.run(loaded("cut", text=text), strict=True)
+
+    assert result.ok
+    assert "healed" in result.answer.expected.en
+    assert ipchain.run(loaded("cut", "sale", text=text), strict=True).ok
+
+
+@pytest.mark.slow
+def test_every_cell_of_a_comparison_resumes_its_own_expectations():
+    more = "variants: {consensus: {a: raft, b: hub}}\ncompare: {axes: {consensus: [a, b]}}\n"
+    scenario = resume(
+        "cut", expectations=["id: own, at_end: {right: mark, owner: ann}, where: {consensus: b}"], more=more
+    )
+
+    ids_by_cell = [[expectation.id for expectation in cell.expect] for cell in load_all_cells(scenario)]
+    assert ids_by_cell == [["sold"], ["own", "sold"]]

@@ -69,7 +69,7 @@ def parse_witness(top: ParsedMapping, context: ReadContext) -> Witness | None:
 def check_has_witness(top: ParsedMapping, report: ProblemReport) -> None:
     """Report each expectation that needs a witness in a scenario that has none (E209).
 
-    Nothing is reported if the scenario has `switched_off`, because that suspends its expectations.
+    Nothing is reported if the scenario has `switched_off`, because that suspends such an expectation.
     """
     if "witness" in top.key_positions or "switched_off" in top.key_positions:
         return
