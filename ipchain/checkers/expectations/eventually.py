@@ -1,7 +1,7 @@
 """`eventually`: checks that a condition becomes true between the start of the check and `within`.
 
 The check starts at `after`. Without it, `entry` starts when its step is due, `leader` with the run, and `same_ledger`
-when the last fault ended, or with the run. A permanent fault that begins later moves the start of these two to its own.
+when the last fault ended, or with the run. If a permanent fault begins later, both start with that fault.
 
 - `same_ledger`: all named offices reach the greatest height that any of them had at the start (at least 1), with equal
   blocks.
