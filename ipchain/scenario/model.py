@@ -135,6 +135,10 @@ class Scenario:
     """As in `ScenarioText`."""
     deadline_us: Micros = DEFAULT_DEADLINE_US
     """How soon a request must be decided to count for the metric `availability`."""
+    resumes_expectations: bool = field(default=False, compare=False, repr=False)
+    """True in strict mode if anything is switched off: `expect` has the expectations that name none of it."""
+    suspended_ids: tuple[str, ...] = field(default=(), compare=False, repr=False)
+    """With `resumes_expectations`: the ids of the other expectations."""
 
     @property
     def is_law_assumed(self) -> bool:
