@@ -77,6 +77,8 @@ class QuestionReply(Struct, frozen=True):
     law_questions: tuple[LawQuestion, ...] = ()
     assume_yaml: str = ""
     is_lower_bound: bool = False
+    few_samples: int = 0
+    """The number of samples, if the value is a percentile of so few that it is their maximum."""
 
 
 class Cause(Struct, frozen=True, kw_only=True):

@@ -453,12 +453,19 @@ def answer_metric(run: RunFacts, question: Question) -> QuestionReply:
         answer = make_literal_clause(in_every_language(Amount(value, unit).in_language))
 
     grounds = list(filter(None, _explain_metric(run, check)))
+    few_samples = sample_count if has_too_few_samples(check.stat, sample_count) else 0
     if is_percentile and 1 < sample_count < _FEW_SAMPLES:
-        key = "samples-give-maximum" if has_too_few_samples(check.stat, sample_count) else "samples"
-        grounds.append(question_clause(key, count=Count(sample_count)))
+        grounds.append(question_clause("samples-give-maximum" if few_samples else "samples", count=Count(sample_count)))
     if reading.unfinished and not reading.is_lower_bound:
         grounds.append(question_clause("also-unfinished", count=Count(reading.unfinished)))
-    return QuestionReply(question_text, float(value), answer, tuple(grounds), is_lower_bound=reading.is_lower_bound)
+    return QuestionReply(
+        question_text,
+        float(value),
+        answer,
+        tuple(grounds),
+        is_lower_bound=reading.is_lower_bound,
+        few_samples=few_samples,
+    )
 
 
 def _name_metric(run: RunFacts, check: Limit) -> LocalizedText:

@@ -292,6 +292,8 @@ class Comparison:
             `median_estimate` is the median, between `median_low` and `median_high` from six runs on. Report it where
             `leading` is `median`, as for latencies: there the mean's interval, and so `half_width` and `more_runs`,
             are unreliable. `outlying_seeds` and `outlying_values` list the runs that the median hides.
+            Where `is_lower_bound` is set, unfinished waits could raise the estimates. `requests_offered` and the
+            columns after it are sums over the cell's runs.
 
         Raises:
             UsageError: No run has this statistic.

@@ -18,15 +18,18 @@ from ipchain.experiment.comparisons.estimates import (
     compute_differences,
     describe_how_to_measure,
     estimate_metrics,
+    is_lower_bound,
     list_metric_names,
     parse_metric,
 )
+from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.comparisons.swept import find_plot_settings
 from ipchain.metrics.paired_difference import adjust_by_holm
 from ipchain.problems import InvalidValue
-from ipchain.report.comparison.build_summary import summarize_metrics
+from ipchain.report.comparison.build_summary import average_offered_load, sum_requests_of_runs, summarize_metrics
 from ipchain.report.comparison.summary import DifferenceTold, FigureInCell, FigureTold
-from ipchain.report.comparison.tables import add_swept_columns
+from ipchain.report.comparison.tables import add_swept_columns, append_columns
+from ipchain.report.request_counts import REQUEST_COLUMNS, list_request_values
 from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.suggestions import did_you_mean
@@ -69,6 +72,15 @@ _MEDIAN_COLUMNS: Final = (
     Column("outlying_seeds", "text", "seeds beyond Tukey's outer fences, the farthest first, separated by spaces"),
     Column("outlying_values", "text", "the values of these runs, in the same order"),
 )
+_QUALIFYING_COLUMNS: Final = (
+    Column("is_lower_bound", "yes-no", "unfinished waits could raise the values of some runs, and so the estimates"),
+    Column("few_samples", "whole", "fewest samples of a run whose percentile is merely their maximum; else 0"),
+    Column("undecided", "whole", "of a share: the open outcomes of all runs, which it leaves out"),
+    Column("deadline_us", "whole", "of availability: how soon a request had to be decided"),
+    Column("offered_load", "number", "requests per second while the load ran, mean over the runs"),
+    *REQUEST_COLUMNS,
+)
+_BOUNDS_COLUMN: Final = Column("has_lower_bounds", "yes-no", "some runs of either cell gave only a lower bound")
 
 
 class BaselineSelector:
@@ -139,15 +151,16 @@ def build_summary_table(comparison: Comparison, figure_name: str) -> Table:
 
     rows: list[tuple[Value, ...]] = []
     last_values = []
-    for metric in summarize_metrics(estimates, comparison.plan.confidence):
+    for metric in summarize_metrics(estimates, comparison.plan.confidence, comparison.scenario.deadline_us):
         for estimate in metric.cells:
             values = _list_summary_values(estimate, metric.unit, comparison)
             rows.append((metric.name, *_list_cell_keys(comparison, estimate.cell), *values))
-            last_values.append((estimate.mean.interval_method, *_list_median_values(metric, estimate)))
+            qualifications = _list_qualifications(metric, estimate, runs_by_cell[estimate.cell])
+            last_values.append((estimate.mean.interval_method, *_list_median_values(metric, estimate), *qualifications))
 
     columns = (*_list_key_columns(comparison), *_SUMMARY_COLUMNS)
     table = add_swept_columns(Table("summary", "metric x cell", columns, tuple(rows)), comparison)
-    return _append_columns(table, (_METHOD_COLUMN, *_MEDIAN_COLUMNS), last_values)
+    return append_columns(table, (_METHOD_COLUMN, *_MEDIAN_COLUMNS, *_QUALIFYING_COLUMNS), last_values)
 
 
 def build_difference_table(comparison: Comparison, figure_name: str, baseline: BaselineSelector) -> Table:
@@ -159,7 +172,7 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
 
     adjusted_differences = _adjust_p_values(_estimate_differences(comparison, figure, pairs))
     estimates = Estimates(comparison.baseline, (figure,), (), adjusted_differences)
-    (summary,) = summarize_metrics(estimates, comparison.plan.confidence)
+    (summary,) = summarize_metrics(estimates, comparison.plan.confidence, comparison.scenario.deadline_us)
     rows: list[tuple[Value, ...]] = []
     for difference in summary.differences:
         values = _list_difference_values(difference, summary.unit, comparison)
@@ -167,14 +180,12 @@ def build_difference_table(comparison: Comparison, figure_name: str, baseline: B
 
     columns = (*_list_key_columns(comparison), *_DIFFERENCE_COLUMNS)
     table = add_swept_columns(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
-    methods = [(difference.mean.interval_method,) for difference in summary.differences]
-    return _append_columns(table, (_METHOD_COLUMN,), methods)
-
-
-def _append_columns(table: Table, columns: Sequence[Column], values_by_row: Sequence[tuple[Value, ...]]) -> Table:
-    """Append columns after the swept settings, so that released columns keep their place."""
-    rows = tuple((*row, *values) for row, values in zip(table.rows, values_by_row, strict=True))
-    return Table(table.name, table.grain, (*table.columns, *columns), rows)
+    bounded_cells = {run.cell for run in comparison.runs if is_lower_bound(run, figure)}
+    last_values = [
+        (difference.mean.interval_method, not bounded_cells.isdisjoint((difference.cell, difference.baseline)))
+        for difference in summary.differences
+    ]
+    return append_columns(table, (_METHOD_COLUMN, _BOUNDS_COLUMN), last_values)
 
 
 def _estimate_differences(
@@ -243,6 +254,11 @@ def _list_median_values(metric: FigureTold, estimate: FigureInCell) -> tuple[Val
     outlying_seeds = " ".join(str(run.seed) for run in estimate.outliers)
     outlying_values = " ".join(str(run.value) for run in estimate.outliers)
     return (metric.leading, *interval, outlying_seeds, outlying_values)
+
+
+def _list_qualifications(metric: FigureTold, estimate: FigureInCell, runs: Sequence[FinishedRun]) -> tuple[Value, ...]:
+    marks = (bool(estimate.lower_bound_seeds), estimate.few_samples, estimate.undecided, metric.deadline_us)
+    return (*marks, average_offered_load(runs), *list_request_values(sum_requests_of_runs(runs)))
 
 
 def _list_difference_values(difference: DifferenceTold, unit: str, comparison: Comparison) -> tuple[Value, ...]:

@@ -14,6 +14,7 @@ from ipchain.report import run_tables, tables
 from ipchain.report.comparison import tables as comparison_tables
 from ipchain.report.comparison.folder import is_comparison, read_comparison
 from ipchain.report.folder import PROVENANCE
+from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_summary
 from ipchain.report.run_lookup import find_run_folder
@@ -81,10 +82,11 @@ def _merge_tables(source_tables: list[tables.Table]) -> Table:
     """Concatenate the tables. Common columns and comparison axes come first, then the metrics as they first appear."""
     columns = {column.name: column for table in source_tables for column in table.columns}
     common_names = [name for name in _COMMON_COLUMNS if name in columns]
-    other_names = [name for name in columns if name not in _COMMON_COLUMNS]
+    last_names = [column.name for column in (*REQUEST_COLUMNS, LOWER_BOUNDS_COLUMN) if column.name in columns]
+    other_names = [name for name in columns if name not in {*_COMMON_COLUMNS, *last_names}]
     axes = [name for name in other_names if columns[name].kind == "text"]
     metrics = [name for name in other_names if columns[name].kind == "number"]
-    names = [*common_names[:_COLUMNS_BEFORE_AXES], *axes, *common_names[_COLUMNS_BEFORE_AXES:], *metrics]
+    names = [*common_names[:_COLUMNS_BEFORE_AXES], *axes, *common_names[_COLUMNS_BEFORE_AXES:], *metrics, *last_names]
 
     rows: list[tuple[Value, ...]] = []
     for table in source_tables:

@@ -7,6 +7,7 @@ Each seed draws a protocol, a size, a block interval and a network, with timeout
 
 import random
 import sys
+from itertools import pairwise
 
 import ipchain
 
@@ -24,9 +25,7 @@ LIMITS = (
 def draw_network(rng, offices):
     """Return the network's keys, and roughly its longest delay in milliseconds."""
     delay_ms = rng.choice((20, 300, 1000))
-    chain = [
-        {"between": pair, "delay": f"{delay_ms} ms"} for pair in map(list, zip(offices, offices[1:], strict=False))
-    ]
+    chain = [{"between": list(pair), "delay": f"{delay_ms} ms"} for pair in pairwise(offices)]
     return rng.choice(
         (
             ({}, 200),

@@ -55,12 +55,15 @@ def assert_verdicts(text, expected):
     [
         ("settles: {right: nova, days: {}}", "E206"),
         ("legal_effect: {of: sale, gap_days: {}}", "E206"),
-        ("owed: {by: Bob, to: Ann, exactly: 0 USD}, during: sale", "E209"),
     ],
 )
-def test_an_empty_selection_and_a_window_without_effect_are_errors(expectation, code):
+def test_an_empty_selection_is_an_error(expectation, code):
     _, problems = parse(SALE + write_expectations([expectation]), "observed")
     assert [problem.code for problem in problems if problem.severity == "error"] == [code]
+
+
+def test_an_amount_owed_is_not_observed_in_a_window():
+    assert_verdicts(SALE, {"owed: {by: Bob, to: Ann, exactly: 0 USD}, during: sale": "owed.no-window"})
 
 
 def test_only_a_limit_holds_without_an_evaluation():

@@ -1,10 +1,14 @@
-"""A comparison shows pending requests beside the latency, so that a variant that stalls does not just look fastest."""
+"""A comparison accounts for every request and marks lower bounds, so that a variant that stalls never looks fastest."""
+
+import csv
+import json
 
 import pytest
-from wording import pattern, wording
+from wording import pattern
 
 import ipchain
 from ipchain.cli.app import main
+from ipchain.names import SECOND
 
 pytestmark = pytest.mark.slow
 
@@ -43,34 +47,153 @@ def count_undecided(offices=("QM", "QN", "QO")):
     return sum(row["final_us"] is None and row["at_office"] in offices for row in result.requests)
 
 
-def test_the_terminal_and_the_page_show_the_pending_requests_of_a_stalled_variant(file, tmp_path, capsys, monkeypatch):
+def run_command(file, capsys, monkeypatch, *options):
+    """Return what the terminal printed, on one line, and the comparison's folder."""
+    monkeypatch.chdir(file.parent)
+    assert main(["run", str(file), "--jobs", "1", *options]) == 0
+    return " ".join(capsys.readouterr().out.split()), file.parent / "runs" / "stall"
+
+
+def test_every_output_has_the_account_and_marks_the_latency_of_a_stalled_variant(file, capsys, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "200")
     file.write_text(SCENARIO + "ask: {metric: time_to_final}", encoding="utf-8")
-    monkeypatch.chdir(tmp_path)
-    assert main(["run", str(file), "--jobs", "1"]) == 0
-    terminal = capsys.readouterr().out
-    page = next(tmp_path.glob("runs/*/report.html")).read_text(encoding="utf-8")
+    terminal, folder = run_command(file, capsys, monkeypatch)
+    pending = count_undecided()
 
-    for output in (terminal, page):
-        assert wording("compared.with-pending", value="", count=count_undecided()).strip() in output
-        assert pattern("compared.pending").search(" ".join(output.split()))
-    assert terminal.count(" pending)") == 1
+    for output in (terminal, *((folder / name).read_text("utf-8") for name in ("report.html", "summary.md"))):
+        text = " ".join(output.split())
+        assert f"committed, {pending} pending" in text
+        assert pattern("compared.lower-bounds").search(text)
+        assert "and at least " in text
+
+    with (folder / "data" / "runs.csv").open(encoding="utf-8-sig") as table:
+        healthy, stalled = csv.DictReader(table)
+    assert (healthy["requests_pending"], stalled["requests_pending"]) == ("0", str(pending))
+    assert "time_to_final.p95" in stalled["lower_bounds"].split()
+    assert not healthy["lower_bounds"]
+
+    summary = json.loads((folder / "summary.json").read_text("utf-8"))
+    assert [cell["requests"]["pending"] for cell in summary["cells"]] == [0, pending]
+    assert [cell["lower_bound_seeds"] for cell in summary["figures"][0]["cells"]] == [[], [1]]
+    assert ipchain.load_runs(folder)["requests_pending"] == (0, pending)
 
 
-def test_a_latency_that_excludes_offices_excludes_their_pending_requests(file):
-    file.write_text(SCENARIO.replace("[time_to_final]", "[time_to_final except_hit_by outage]"), encoding="utf-8")
+def test_python_tables_and_plots_mark_the_lower_bound(file):
+    comparison = ipchain.compare(file, jobs=1)
+    assert [(row["is_lower_bound"], row["requests_pending"]) for row in comparison.summary()] == [
+        (False, 0),
+        (True, count_undecided()),
+    ]
+    assert [row["has_lower_bounds"] for row in comparison.difference("time_to_final.p95")] == [True]
+    labels = [line.get_label() for line in comparison.plot().axes[0].lines]
+    assert labels.count("a lower bound") == 1
+
+
+def test_a_lower_bound_below_another_value_shows_no_difference(file):
+    slow_and_stalled = """
+variants:
+  trial:
+    slow: {consensus: {model: raft, first_leader: QM, block_interval: 5 s}, duration: 30 s}
+    stalls: {faults: [{at: 11 s, crash: all}], load: [{register: {kind: patent}, rate: 3 / s, from: 4 s}]}
+compare: {axes: {trial: [slow, stalls]}, seeds: 1, metrics: [time_to_final]}
+"""
+    file.write_text(COMMON_KEYS + slow_and_stalled, encoding="utf-8")
+    comparison = ipchain.compare(file, jobs=1)
+    slow, stalled = comparison.summary()
+    assert stalled["estimate"] < slow["estimate"] / 2
+    assert not any("fell" in sentence.en for sentence in (*comparison.answer.sentences, *comparison.answer.differences))
+
+
+def test_a_share_names_the_requests_that_it_leaves_out(file):
+    file.write_text(SCENARIO.replace("[time_to_final]", "[availability]"), encoding="utf-8")
     _, stalled_row = ipchain.compare(file, jobs=1).answer.table.rows
-
-    assert f"({count_undecided(['QM'])} pending)" in stalled_row.fields[0].text.en
-
-
-def test_pending_requests_are_not_mentioned_if_no_latency_is_compared(file):
-    file.write_text(SCENARIO.replace("[time_to_final]", "[throughput]"), encoding="utf-8")
-
-    assert ipchain.compare(file, jobs=1).answer.table.note is None
+    assert stalled_row.fields[0].text.en.endswith(f"({count_undecided()} undecided)")
 
 
-def test_pending_requests_are_not_blamed_on_the_latency_of_one_office(file):
-    question = "ask: {metric: {name: time_to_final, at_office: QM}}"
-    file.write_text(SCENARIO.replace("[time_to_final]", "[throughput]") + question, encoding="utf-8")
+def test_availability_is_named_with_the_deadline_of_the_scenario(file, capsys, monkeypatch):
+    text = SCENARIO.replace("[time_to_final]", "[availability]").replace("warm_up: 0 s", "deadline: 3 s")
+    file.write_text(text, encoding="utf-8")
+    terminal, folder = run_command(file, capsys, monkeypatch, "-v")
+    for output in (terminal, *((folder / name).read_text("utf-8") for name in ("report.html", "summary.md"))):
+        text = " ".join(output.split())
+        assert "within 3 s" in text
+        assert "within 10 s" not in text
 
-    assert ipchain.compare(file, jobs=1).answer.table.note is None
+
+def test_refused_load_is_counted_and_throughput_stands_beside_the_offered_load(file, capsys, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "200")
+    file.write_text(
+        """\
+ipchain: 1
+title: A quarter of the load is for an office that registers no patents
+offices: [EM, GB, JP, US]
+duration: 8 s
+load: [{rate: 3 / s, register: {kind: patent}, model: evenly-spaced, until: 5 s}]
+variants: {consensus: {raft: raft, pbft: pbft}}
+compare: {axes: {consensus: [raft, pbft]}, seeds: 1, metrics: [throughput]}
+""",
+        encoding="utf-8",
+    )
+    terminal, folder = run_command(file, capsys, monkeypatch)
+    for output in (terminal, *((folder / name).read_text("utf-8") for name in ("report.html", "summary.md"))):
+        assert "45 of 60 committed, 15 refused" in output
+        assert "of 12 offered" in output
+
+
+def test_a_percentile_of_too_few_samples_says_so(file):
+    file.write_text(
+        SCENARIO.replace("rate: 1 / s", "rate: 1 / s, share: equal, model: evenly-spaced"), encoding="utf-8"
+    )
+    assert pattern("compared.few-samples").search(ipchain.compare(file, jobs=1).answer.table.note.en)
+
+
+LONG_LOAD = """\
+ipchain: 1
+title: Do small blocks cope with a burst?
+duration: 2 min
+offices: 4
+variants: {consensus: {large: {model: pbft, block_size: 500}, small: {model: pbft, block_size: 4}}}
+compare: {axes: {consensus: [large, small]}, seeds: 1-2, metrics: [time_to_final.max, availability]}
+load:
+  - {register: {kind: trade-mark}, share: equal, rate: 1 / s, model: evenly-spaced, from: 3 s, until: 115 s}
+"""
+BURST = "  - {register: {kind: trade-mark}, share: equal, rate: 10 / s, model: evenly-spaced, from: 10 s, until: 20 s}"
+
+
+def test_a_burst_is_not_cut_as_a_warm_up():
+    comparison = ipchain.compare(ipchain.load_text(LONG_LOAD + BURST), jobs=1)
+    large, small = comparison.summary("time_to_final.max")
+    assert set(comparison.runs["warm_up_us"]) == {0}
+    # The burst leaves a backlog of 70 entries, and a block of 4 each second takes over 17 s for them.
+    assert large["greatest"] < 2 * SECOND < 15 * SECOND < small["least"]
+
+
+def test_all_runs_share_one_warm_up_which_the_terminal_states(file, capsys, monkeypatch):
+    file.write_text(LONG_LOAD, encoding="utf-8")
+    terminal, folder = run_command(file, capsys, monkeypatch)
+    assert set(ipchain.load_runs(folder)["warm_up_us"]) == {14 * SECOND}
+    assert "exclude the first 14 s of every run" in terminal
+
+
+def test_congestion_gives_no_higher_throughput_than_the_offered_load():
+    scenario = {
+        "offices": 4,
+        "duration": "12 s",
+        "network": {"profile": "lan", "delay": "5 ms"},
+        "costs": {"send": "1 ms", "receive": "2 ms", "sign": "1 ms", "verify": "3 ms", "execute": "5 ms"},
+        "consensus": {"block_interval": "20 ms", "first_leader": "QM"},
+        "load": [{"register": {"kind": "trade-mark"}, "rate": "40 / s", "share": "equal", "until": "8 s"}],
+        "measure": {"warm_up": "2 s"},
+    }
+    swept = ipchain.load(scenario).sweep({"consensus.model": ["raft", "pbft"]}, seeds=[1, 2])
+    raft, pbft = ipchain.compare(swept, jobs=1).summary("throughput.mean")
+    assert raft["estimate"] == pytest.approx(raft["offered_load"], rel=0.05)
+    assert pbft["estimate"] < raft["estimate"]
+
+
+def test_a_strict_comparison_judges_what_names_nothing_switched_off(file):
+    false_limit = "expect: [{limit: {metric: final_entries, exactly: 0}}]\n"
+    text = f"{COMMON_KEYS}faults: {OUTAGE}\nswitched_off: [outage]\n{false_limit}"
+    swept = ipchain.load_text(text).sweep({"network.delay": ["5 ms", "9 ms"]}, seeds=[1])
+    assert ipchain.compare(swept, jobs=1).ok
+    assert ipchain.compare(swept, jobs=1, strict=True).verdict == "does-not-hold"

@@ -9,6 +9,7 @@ from math import nan
 from typing import Any
 
 from matplotlib.axes import Axes
+from matplotlib.markers import CARETRIGHTBASE, CARETUPBASE
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.plots.figure import (
@@ -59,7 +60,7 @@ def plot_comparison(
         if run.get(metric) is not None:
             samples[run["cell"]].append(run[metric])
     factor, label = choose_axis_scale(
-        _name_metric(metric), first_row["unit"], (value for values in samples.values() for value in values)
+        _name_metric(first_row), first_row["unit"], (value for values in samples.values() for value in values)
     )
 
     if kind != "lines" and x != "":
@@ -70,7 +71,7 @@ def plot_comparison(
     x_factor, x_label = 1.0, x
     if first_x_row := next(iter(x_rows.values()), None):
         x_estimates = (row["estimate"] or 0 for row in x_rows.values())
-        x_factor, x_label = choose_axis_scale(_name_metric(first_x_row["figure"]), first_x_row["unit"], x_estimates)
+        x_factor, x_label = choose_axis_scale(_name_metric(first_x_row), first_x_row["unit"], x_estimates)
 
     series_by_panel = _group_cells(rows, settings, x, line)
     line_values = list(dict.fromkeys(settings[line].values())) if line else [""]
@@ -92,6 +93,9 @@ def plot_comparison(
                     options["linestyle"] = "none"
                 point_labels = [settings[x][cell] for cell in cells]
                 _draw_two_metrics(axes, points, point_labels, [cell in failed_cells for cell in cells], options)
+                for cell, ((x_value, _, _), (y_value, _, _)) in zip(cells, points, strict=True):
+                    _mark_lower_bound(axes, x_value, y_value, x_rows[cell], CARETRIGHTBASE)
+                    _mark_lower_bound(axes, x_value, y_value, rows[cell], CARETUPBASE)
             elif kind == "lines":
                 _draw_estimates(axes, [rows[cell] for cell in cells], settings[x], factor, options, failed_cells)
             elif values := [sample * factor for cell in cells for sample in samples[cell]]:
@@ -123,10 +127,13 @@ def _read_leading_estimates(summary: Table) -> dict[Any, Row]:
     return rows
 
 
-def _name_metric(name: str) -> str:
-    """Name a metric as reports do: `commit latency (p95)` for `time_to_final.p95`."""
+def _name_metric(row: Row) -> str:
+    """Name the metric of a row as reports do: `commit latency (p95)` for `time_to_final.p95`."""
+    name = str(row["figure"])
     metric = parse_metric(name, [name])
-    return name if isinstance(metric, InvalidValue) else name_compared_metric(metric, Localizer(ENGLISH))
+    if isinstance(metric, InvalidValue):
+        return name
+    return name_compared_metric(metric, Localizer(ENGLISH), row["deadline_us"])
 
 
 def _group_cells(cells: Iterable[str], settings: Settings, x: str, line: str) -> dict[str, dict[str, list[str]]]:
@@ -201,9 +208,15 @@ def _draw_estimates(
         axes.fill_between(xs, lows, highs, color=options["color"], alpha=0.18, linewidth=0)
 
     for row, x, estimate in zip(rows, xs, estimates, strict=True):
+        _mark_lower_bound(axes, x, estimate, row, CARETUPBASE)
         if row["cell"] in failed_cells:
             axes.plot(x, estimate, "kx", markersize=10, label="a run does not hold")
     axes.set_xticks(list(positions.values()), [escape_plot_text(text) for text in positions])
+
+
+def _mark_lower_bound(axes: Axes, x: float, y: float, row: Row, arrow: int) -> None:
+    if row["is_lower_bound"]:
+        axes.plot(x, y, color="k", marker=arrow, linestyle="none", markersize=7, label="a lower bound")
 
 
 def _scale_interval(row: Row, factor: float) -> list[float]:
@@ -239,7 +252,8 @@ def _format_footer(rows: Sequence[Row], x_rows: Sequence[Row], runs: Table, kind
     if kind != "lines":
         failed_count = runs["verdict"].count("does-not-hold")
         failures = f"; {failed_count} runs do not hold" if failed_count else ""
-        return f"{seeds} in each cell{failures}."
+        bounds = "; some values are lower bounds" if any(row["is_lower_bound"] for row in rows) else ""
+        return f"{seeds} in each cell{failures}{bounds}."
 
     estimators = _name_estimators(rows[0], x_rows[0] if x_rows else rows[0])
     methods = {row["interval_method"] for row in (*rows, *x_rows)}

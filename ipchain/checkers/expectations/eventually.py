@@ -40,7 +40,8 @@ from ipchain.checkers.verdict import (
 )
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.metric import BulkFold, Folds
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.metrics.waits import WaitClassifier
+from ipchain.names import Micros, OfficeId
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.sections.expectations import Eventually, Expectation
 from ipchain.sentences.sentence import Sentence
@@ -55,9 +56,6 @@ from ipchain.trace import (
     StoreOpened,
 )
 from ipchain.trace.events import NEW_STORE, EvidenceHeld
-
-_ORDINARY_LAG_US: Final = 5 * SECOND
-"""Without `within`, a block may be in transit for so long at the end of the run."""
 
 Attainment = tuple[Micros | None, tuple[OfficeId, ...]]
 """When the condition became true (None: never), and the offices that met it last or that still do not meet it."""
@@ -132,8 +130,8 @@ class EventuallyChecker:
     """
 
     __slots__ = (
-        "_check", "_clock", "_entry", "_evidence_since", "_expectation", "_heights", "_leadership", "_ledgers",
-        "_refusal", "_timeline", "_window", "handlers", "id", "watches",
+        "_check", "_classifier", "_clock", "_entry", "_evidence_since", "_expectation", "_heights", "_leadership",
+        "_ledgers", "_refusal", "_timeline", "_window", "handlers", "id", "watches",
     )  # fmt: skip
 
     def __init__(self, expectation: Expectation, folds: Folds | None = None, clock: RunClock = CONTINUOUS) -> None:
@@ -147,6 +145,7 @@ class EventuallyChecker:
         condition = self._check.what
         private_folds = Folds()
         folds = folds or private_folds
+        self._classifier = WaitClassifier(folds.scenario)
         self._timeline = folds.get_or_create(DisturbanceTimeline)
         self._ledgers = folds.get_or_create(LedgerHistory) if condition in {"same_ledger", "entry"} else LedgerHistory()
         self._heights = self._ledgers.heights
@@ -334,8 +333,9 @@ class EventuallyChecker:
     def _check_final_lag(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
         """Return a not-tested result if `same_ledger` must last to the end, and an office is behind then.
 
-        Under load some block is always in transit. It may take `within`, or twice as long as the slowest since `start`.
-        Under a permanent fault it is excused only if another block has reached all offices since `start`.
+        Under load some block is always in transit. It may take `within` (or else ordinary latency), or twice as long as
+        the slowest since `start`. Under a permanent fault it is excused only if another block has reached all offices
+        since `start`.
         """
         if self._check.what != "same_ledger" or self._find_calm_end(start, reached_at, end) < end:
             return None
@@ -349,7 +349,7 @@ class EventuallyChecker:
         lag_us = end - self._heights.find_first_commit_time(missing_height)
         heights_since_start = range(self._heights.find_max_height(start) + 1, missing_height)
         is_connected = bool(heights_since_start) or self._timeline.find_last_permanent_fault() is None
-        if is_connected and lag_us <= (self._expectation.within_us or _ORDINARY_LAG_US):
+        if is_connected and lag_us <= (self._expectation.within_us or self._classifier.find_ordinary_latency(())):
             return None
         if any(lag_us <= 2 * self._measure_spread(height) for height in reversed(heights_since_start)):
             return None

@@ -17,6 +17,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.checkers.guarantees import build_window
 from ipchain.checkers.timeline import RunEnding, Timeline
 from ipchain.checkers.verdict import (
     CheckResult,
@@ -430,6 +431,9 @@ class AmountOwedChecker:
 
     def _explain_missing_observation(self) -> Sentence | None:
         """Say why the accounts do not show what is owed. Return None if they do."""
+        if not build_window(self._expectation).is_always:
+            return observation_sentence("owed.no-window")
+
         check = self._check
         is_fee = check.to in self._offices
         if self._open_licences and not is_fee:

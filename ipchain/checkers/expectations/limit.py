@@ -100,8 +100,8 @@ class LimitChecker:
 
     def _explain_missing_value(self, reading: Reading, end: Micros) -> str:
         timeline = self._timeline
-        if missing := timeline.find_missing_reference(self._window):
-            return observation_sentence("never-happened", name=missing)
+        if missing_window := timeline.explain_missing_window(self._window):
+            return missing_window
         if not timeline.is_run_completed:
             return observation_sentence("run.cut-short", why=timeline.end_reason or "interrupted", end=end)
         if not timeline.list_check_periods(self._window, end):

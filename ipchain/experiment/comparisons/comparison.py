@@ -41,7 +41,7 @@ from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics.warm_up import choose_warm_up
 from ipchain.names import Micros
 from ipchain.scenario.describing.writer import list_distinct_expectations, redact_secrets
-from ipchain.scenario.loader import load_all_cells, to_scenario_text
+from ipchain.scenario.loader import load_all_cells, resume_expectations, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.cells import CellCoordinates
@@ -193,6 +193,8 @@ def compare(
     if plan is None:
         raise UsageError(f"'{scenario.name}' compares nothing: it has no 'compare'")
     scenario = redact_secrets(scenario, allow_large=allow_large)
+    if strict:
+        scenario = resume_expectations(scenario)
     all_cells = load_all_cells(scenario, allow_large=allow_large)
     selected_cells = _select_cells(all_cells, plan, cells)
     # Decided by all cells, so that the metrics of a cell do not depend on the selection. Advice runs its trials in
@@ -271,6 +273,8 @@ def rebuild_comparison(
     plan = scenario.compare
     invariant(plan is not None, "comparison.compares", scenario=scenario.name)
     assert plan is not None
+    if strict:
+        scenario = resume_expectations(scenario)
     choices = [cell.choice for cell in plan.cells if cell.name in cells]
     selected_cells = _select_cells(load_all_cells(scenario, allow_large=True), plan, choices)
     planned_seeds = {name: set(plan.seeds_of(name, seeds)) for name in selected_cells}

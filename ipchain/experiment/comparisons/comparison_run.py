@@ -5,7 +5,7 @@ that it has the same code and data as the caller, so that all runs are comparabl
 """
 
 import hashlib
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import lru_cache
@@ -18,7 +18,7 @@ from ipchain.errors import ComputerError
 from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, Replied, Word, compute_cache_key
 from ipchain.experiment.comparisons.opening_election import measure_wait_for_first_leader, omit_opening_election
 from ipchain.experiment.comparisons.pending_requests import count_pending_requests
-from ipchain.experiment.comparisons.run_metrics import collect_metrics
+from ipchain.experiment.comparisons.run_metrics import collect_metrics, count_few_samples, count_undecided
 from ipchain.experiment.facts.bottlenecks import list_bottlenecks
 from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.overload import Overload, find_overload
@@ -27,7 +27,6 @@ from ipchain.experiment.facts.stalls import has_stalled
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.transports import Speed, Transport
 from ipchain.metrics import interop_metrics
-from ipchain.metrics.metric import MetricReading, has_too_few_samples
 from ipchain.metrics.packets import measure_links
 from ipchain.metrics.requests import RequestTracker
 from ipchain.metrics.table import measure_run
@@ -165,7 +164,8 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         pending_requests={} if was_late else count_pending_requests(facts.result, task.metrics),
         requests=facts.request_counts,
         lower_bounds=tuple(name for name, reading in metrics.items() if reading.is_lower_bound),
-        few_samples=_count_few_samples(metrics, task.metrics),
+        few_samples=count_few_samples(metrics),
+        undecided=count_undecided(metrics),
     )
     if task.question_reader is None:
         return record
@@ -185,12 +185,6 @@ def _list_steady_states(result: Result) -> list[SteadyState | NoSteadyState]:
     return [
         find_steady_state(ledger.scenario, ledger.trace, ledger.folds) for ledger in ledgers if ledger.scenario.load
     ]
-
-
-def _count_few_samples(metrics: Mapping[str, MetricReading], requested: Iterable[Compared]) -> dict[str, int]:
-    """Count the samples of each requested percentile that has so few that it is their maximum."""
-    counts = {figure: metrics[figure.name].samples for figure in requested if figure.name in metrics}
-    return {figure.name: count for figure, count in counts.items() if has_too_few_samples(figure.stat, count)}
 
 
 def list_cell_questions(cell: Scenario) -> tuple[Question, ...]:

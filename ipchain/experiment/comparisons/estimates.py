@@ -14,6 +14,7 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
+from ipchain.experiment.comparisons.pending_requests import format_pending_key
 from ipchain.metrics.bootstrap import (
     CONFIDENCE,
     RESAMPLES,
@@ -50,7 +51,9 @@ class BootstrapSettings:
 class CellMetric:
     """One metric of one cell: its value for each seed, and its estimates. All values are in `unit`.
 
-    `estimate` and `precision` are those of the mean.
+    `estimate` and `precision` are those of the mean. The values of the `lower_bound_seeds` are only lower bounds.
+    `few_samples` is the fewest samples of a run whose percentile is merely their maximum; 0 if there is no such run.
+    `undecided` counts the open outcomes of all runs that a share leaves out.
     """
 
     cell: str
@@ -63,6 +66,9 @@ class CellMetric:
     precision: Precision | NoAnswer
     median: Estimate
     outlying_seeds: tuple[int, ...]
+    lower_bound_seeds: tuple[int, ...] = ()
+    few_samples: int = 0
+    undecided: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,9 +187,19 @@ def _estimate_cells(
             precision=compute_precision(mean),  # clipping makes an estimate no more precise
             median=estimate_median(tuple(values_by_seed.values()), bootstrap.confidence),
             outlying_seeds=find_outlying_seeds(values_by_seed),
+            lower_bound_seeds=tuple(run.seed for run in runs[cell] if is_lower_bound(run, figure)),
+            few_samples=min(filter(None, (run.few_samples.get(figure.name) for run in runs[cell])), default=0),
+            undecided=sum(run.undecided.get(figure.name, 0) for run in runs[cell]),
         )
         for (figure, cell), values_by_seed, mean in zip(keys, samples, means, strict=True)
     )
+
+
+def is_lower_bound(run: FinishedRun, figure: Compared) -> bool:
+    """Return whether unfinished waits could still raise the run's value of this metric."""
+    if run.requests is None:  # before 0.5.0, a record had only the pending requests of each latency
+        return format_pending_key(figure.metric, figure.except_hit_by) in run.pending_requests
+    return figure.name in run.lower_bounds
 
 
 def _collect_values(runs: Iterable[FinishedRun], figure: Compared) -> dict[int, Fraction]:

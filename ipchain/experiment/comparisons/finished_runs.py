@@ -50,7 +50,10 @@ class Finding(Struct, frozen=True, kw_only=True):
 
 
 class Replied(Struct, frozen=True, kw_only=True):
-    """One run's answer to one question. Runs are compared by `value`; `answer` states it in words."""
+    """One run's answer to one question. Runs are compared by `value`; `answer` states it in words.
+
+    The last two fields mark the value of a metric, like `lower_bounds` and `few_samples` of `FinishedRun`.
+    """
 
     kind: str
     slots: dict[str, str]
@@ -58,6 +61,7 @@ class Replied(Struct, frozen=True, kw_only=True):
     value: Any
     answer: LocalizedText
     is_lower_bound: bool = False
+    few_samples: int = 0
 
 
 class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -77,6 +81,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `requests` is the account of all requests. A record of a release before 0.5.0 has none.
     - `lower_bounds` names the `figures` that unfinished waits could still raise.
     - `few_samples` has the number of samples of each requested percentile that is merely their maximum.
+    - `undecided` counts, for each share, the stuck requests or open motions that it does not cover.
     """
 
     cell: str
@@ -100,6 +105,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     requests: RequestCounts | None = None
     lower_bounds: tuple[str, ...] = ()
     few_samples: dict[str, int] = {}
+    undecided: dict[str, int] = {}
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

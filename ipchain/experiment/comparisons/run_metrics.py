@@ -1,14 +1,23 @@
 """Collects the metrics that a comparison keeps of one run, under names like `time_to_final.p95`."""
 
+from collections.abc import Mapping
 from fractions import Fraction
 
 from ipchain.experiment.runner import Result
 from ipchain.metrics.entries import FinalEntries, measure_overall_rate
-from ipchain.metrics.metric import MetricReading, SampleFilter, choose_worst_reading, read_statistic, to_metric_reading
+from ipchain.metrics.metric import (
+    MetricReading,
+    SampleFilter,
+    choose_worst_reading,
+    has_too_few_samples,
+    read_statistic,
+    to_metric_reading,
+)
 from ipchain.metrics.packets import PROPAGATION_RULES, build_link_metric_fold
 from ipchain.metrics.packets import RULES as OF_PACKETS
 from ipchain.metrics.table import build_metric
 from ipchain.names import Micros
+from ipchain.scenario.reading.scalars import split_excepted_fault
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_METRIC_NAMES
 from ipchain.trace.journal import build_dispatching_reader
@@ -39,6 +48,23 @@ def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us:
 
     readings |= _measure_extra_statistics(result, requested, warm_up_us)
     return {name: readings[name] for name in sorted(readings) if readings[name].value is not None}
+
+
+def count_few_samples(readings: Mapping[str, MetricReading]) -> dict[str, int]:
+    """Count the samples of each percentile that has so few that it is their maximum."""
+    stats = {name: split_excepted_fault(name)[0].partition(".")[2] for name in readings}
+    return {
+        name: readings[name].samples for name in readings if has_too_few_samples(stats[name], readings[name].samples)
+    }
+
+
+def count_undecided(readings: Mapping[str, MetricReading]) -> dict[str, int]:
+    """Count the open outcomes that each share leaves out. A duration includes its open waits instead."""
+    return {
+        name: reading.unfinished
+        for name, reading in readings.items()
+        if reading.unfinished and ALL_METRICS[name.partition(".")[0]].unit != "time"
+    }
 
 
 def _measure_offices(result: Result, warm_up_us: Micros) -> dict[str, MetricReading]:

@@ -52,6 +52,9 @@ _CATEGORY_SPREAD: Final = 0.5
 _SHAPES: Final = ("square", "up", "diamond", "ring", "down", "plus", "right")
 """Seven shapes and eight colours distinguish 56 lines."""
 
+_UP_ARROW: Final = "m0-5v-11m-4 4l4-4l4 4"
+_RIGHT_ARROW: Final = "m5 0h11m-4-4l4 4l-4 4"
+
 _Box = tuple[float, float, float, float]
 
 
@@ -75,6 +78,7 @@ class ValueWithInterval(Struct, frozen=True):
     value: float
     low: float | None = None
     high: float | None = None
+    is_lower_bound: bool = False
 
     @property
     def bounds(self) -> tuple[float, float]:
@@ -149,8 +153,8 @@ def draw_scatter(
     rows = [
         (
             point.name,
-            x.setting_values.get(point.x.value) or format_rounded_amount(words, point.x.value, x.unit, 3),
-            format_rounded_amount(words, point.y.value, y.unit, 3),
+            x.setting_values.get(point.x.value) or _format_value(point.x, x, words),
+            _format_value(point.y, y, words),
         )
         for point in points
     ]
@@ -165,10 +169,16 @@ def draw_scatter(
     note = words.sentences(
         points_note or words.say("charts.scatter_note"),
         words.say("charts.scatter_along", axis=along) if along and not x.setting_values else "",
+        words.say("charts.scatter_bounds") if any(value.is_lower_bound for value in (*x_ranges, *y_ranges)) else "",
         words.say("charts.scatter_log") if isinstance(y_scale, LogScale) else "",
     )
     svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT + legend_height), *parts, legend_svg)
     return ChartBlock(id_, title, finding, svg, Table((words.say("charts.cell"), x.name, y.name), rows), note)
+
+
+def _format_value(estimate: ValueWithInterval, axis: ScatterAxis, words: Localizer) -> str:
+    amount = format_rounded_amount(words, estimate.value, axis.unit, 3)
+    return words.say("compared.at-least", amount=amount) if estimate.is_lower_bound else amount
 
 
 def _shorten_for_legend(name: str) -> str:
@@ -226,6 +236,10 @@ def _draw_series(
         bottom, top = map(y_scale.to_coordinate, point.y.bounds)
         yield line(left, y, right, y, f"interval {colour}") + line(x, bottom, x, top, f"interval {colour}")
     yield element("path", d=build_shape_path(positions, SHAPES[shape]), class_=format_marker_class(shape, colour))
+    for point, position in zip(points, positions, strict=True):
+        for estimate, arrow in ((point.x, _RIGHT_ARROW), (point.y, _UP_ARROW)):
+            if estimate.is_lower_bound:
+                yield element("path", d=build_shape_path([position], arrow), class_=f"stroked {colour}")
     if failed := [position for point, position in zip(points, positions, strict=True) if point.has_failed]:
         yield element("path", d=build_shape_path(failed, "m-7-7l14 14m0-14l-14 14"), class_="stroked s7")
 

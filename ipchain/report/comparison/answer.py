@@ -583,6 +583,8 @@ class _AnswerWriter:
         needs_estimators = any(shift.figure.leading == "median" for shift in shifts)
         for shift in shifts:
             clause = self._describe_shift_size(shift)
+            if shift.is_lower_bound:
+                clause = self._say("compared.or-more", what=clause)
             if needs_estimators:
                 clause = self._add_estimator(clause, shift)
             if not needs_scopes:

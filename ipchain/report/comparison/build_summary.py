@@ -32,7 +32,9 @@ from ipchain.experiment.facts.overload import Overload
 from ipchain.metrics.binomial import BinomialCount, compute_bounds, describe_bounds
 from ipchain.metrics.bootstrap import ORDER_STATISTICS, STUDENT_T, Estimate, Precision
 from ipchain.metrics.packets import PROPAGATION_RULES
-from ipchain.metrics.statistics import NoAnswer
+from ipchain.metrics.request_counts import RequestCounts, sum_request_counts
+from ipchain.metrics.statistics import NoAnswer, mean
+from ipchain.names import Micros
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_stored_methods, name_interval_methods
 from ipchain.report.comparison.leading import choose_leading_estimator
@@ -102,7 +104,7 @@ def summarize_comparison(
         expectation.id: expectation for expectation in list_distinct_expectations(comparison.cells.values())
     }
     captions = {step.id: " ".join(step.say.split()) for cell in comparison.cells.values() for step in cell.steps}
-    metric_summaries = summarize_metrics(estimates, settings.confidence)
+    metric_summaries = summarize_metrics(estimates, settings.confidence, comparison.scenario.deadline_us)
     effects = tuple(_list_single_axis_effects(comparison, estimates, bootstrap))
     methods = find_stored_methods(metric_summaries, effects)
     summary = ComparisonSummary(
@@ -157,12 +159,12 @@ def collect_comparison_inputs(comparison: Comparison) -> ComparedFrom:
     )
 
 
-def summarize_metrics(estimates: Estimates, confidence: Fraction) -> tuple[FigureTold, ...]:
+def summarize_metrics(estimates: Estimates, confidence: Fraction, deadline_us: Micros) -> tuple[FigureTold, ...]:
     """Summarize each metric, with its estimate in every cell and its differences from the baseline."""
-    return tuple(_summarize_metric(metric, estimates, confidence) for metric in estimates.metrics)
+    return tuple(_summarize_metric(metric, estimates, confidence, deadline_us) for metric in estimates.metrics)
 
 
-def _summarize_metric(metric: Compared, estimates: Estimates, confidence: Fraction) -> FigureTold:
+def _summarize_metric(metric: Compared, estimates: Estimates, confidence: Fraction, deadline_us: Micros) -> FigureTold:
     declaration = ALL_METRICS[metric.metric]
     cell_estimates = [estimate for estimate in estimates.by_cell if estimate.metric == metric]
     metric_differences = [difference for difference in estimates.differences if difference.metric == metric]
@@ -172,12 +174,13 @@ def _summarize_metric(metric: Compared, estimates: Estimates, confidence: Fracti
         metric=metric.metric,
         stat=metric.stat,
         unit=declaration.stored_unit,
-        definition=declaration.definition,
+        definition=str(declaration.define(deadline_us)),
         source=declaration.source,
         cells=tuple(map(_summarize_metric_in_cell, cell_estimates)),
         differences=tuple(map(_summarize_difference, metric_differences)),
         except_hit_by=metric.except_hit_by,
         leading=choose_leading_estimator(metric.metric, metric.stat, run_counts, confidence),
+        deadline_us=deadline_us if declaration.has_deadline else None,
     )
 
 
@@ -254,7 +257,13 @@ def _summarize_question(comparison: Comparison, replies: list[tuple[FinishedRun,
     run_counts = map(len, collect_run_values(question).values())
     statistic = find_asked_statistic(question)
     leading = choose_leading_estimator(question.slots["name"], statistic, run_counts, comparison.plan.confidence)
-    return replace(question, leading=leading)
+    has_deadline = ALL_METRICS[question.slots["name"]].has_deadline
+    return replace(
+        question,
+        leading=leading,
+        deadline_us=comparison.scenario.deadline_us if has_deadline else None,
+        few_samples=min(filter(None, (reply.few_samples for _, reply in replies)), default=0),
+    )
 
 
 def _merge_equal_replies(replies: Iterable[tuple[FinishedRun, Replied]]) -> tuple[ReplyInCell, ...]:
@@ -264,7 +273,9 @@ def _merge_equal_replies(replies: Iterable[tuple[FinishedRun, Replied]]) -> tupl
         key = (run.cell, json.dumps(reply.value, sort_keys=True), reply.answer)
         earlier_seeds = merged[key].seeds if key in merged else ()
         seeds = (*earlier_seeds, run.seed)
-        merged[key] = ReplyInCell(cell=run.cell, seeds=seeds, value=reply.value, answer=reply.answer)
+        merged[key] = ReplyInCell(
+            cell=run.cell, seeds=seeds, value=reply.value, answer=reply.answer, is_lower_bound=reply.is_lower_bound
+        )
     return tuple(merged.values())
 
 
@@ -291,7 +302,23 @@ def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTo
         opening_election_us=sum(run.opening_election_us for run in runs) // max(1, len(runs)),
         omits_opening_election=any(run.omits_opening_election for run in runs),
         pending_requests=_average_pending_requests(runs),
+        requests=sum_requests_of_runs(runs),
+        offered_load=average_offered_load(runs),
+        stuck_runs=sum("time_to_final.max" in run.lower_bounds for run in runs),
     )
+
+
+def sum_requests_of_runs(runs: Sequence[FinishedRun]) -> RequestCounts | None:
+    """Add up the accounts of these runs. None without runs, or if one was stored without its account."""
+    accounts = [run.requests for run in runs if run.requests is not None]
+    return sum_request_counts(accounts) if runs and len(accounts) == len(runs) else None
+
+
+def average_offered_load(runs: Sequence[FinishedRun]) -> float | None:
+    """Average the requests per second that these runs were offered. None if they had no load."""
+    rates = (run.figure("offered_load.mean") for run in runs)
+    mean_rate = mean([rate for rate in rates if rate is not None])
+    return None if mean_rate is None else float(mean_rate)
 
 
 def _average_pending_requests(runs: Sequence[FinishedRun]) -> dict[str, float]:
@@ -418,6 +445,9 @@ def _summarize_metric_in_cell(cell_metric: CellMetric) -> FigureInCell:
             OutlyingRun(seed=seed, value=to_json_number(cell_metric.values[seed]))
             for seed in cell_metric.outlying_seeds
         ),
+        lower_bound_seeds=cell_metric.lower_bound_seeds,
+        few_samples=cell_metric.few_samples,
+        undecided=cell_metric.undecided,
     )
 
 

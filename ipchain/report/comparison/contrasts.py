@@ -6,7 +6,7 @@ apart (for shares: one percentage point). Any other difference is inconclusive (
 
 The test concerns the mean. Where the median over runs leads, it gives the size of a difference, unless it hides it.
 Outliers can mask a difference from the test, so medians also differ, with the warning, if they are 5 % apart and their
-intervals do not overlap.
+intervals do not overlap. If the lower of two values is only a lower bound, their order is inconclusive.
 
 `ipchain.metrics` has the statistical tests, and `answer` writes the sentences.
 """
@@ -49,6 +49,8 @@ class MetricShift:
     seeds: int
     is_significant: bool
     estimator: Estimator = "mean"
+    is_lower_bound: bool = False
+    """Whether unfinished waits could still enlarge the change."""
 
     @property
     def ratios(self) -> tuple[float, ...]:
@@ -237,8 +239,10 @@ def _build_contrast(
         by_change: dict[tuple[_Direction, Estimator], list[_TestedDifference]] = {}
         for difference, is_significant in differences_by_metric[metric.name]:
             before, after = estimates[difference.baseline], estimates[difference.cell]
-            change = _find_change(metric, before, after, difference, is_significant=is_significant)
-            by_change.setdefault(change, []).append((difference, is_significant))
+            direction, estimator = _find_change(metric, before, after, difference, is_significant=is_significant)
+            if _is_order_unknown(direction, before, after):
+                direction = "open"
+            by_change.setdefault((direction, estimator), []).append((difference, is_significant))
 
         metric_shifts = [
             _build_shift(metric, estimates, differences, estimator)
@@ -304,6 +308,14 @@ def _find_change(
     return direction, "mean" if is_mean_notable and not is_median_notable else "median"
 
 
+def _is_order_unknown(direction: _Direction, before: FigureInCell, after: FigureInCell) -> bool:
+    """Return whether unfinished waits could still undo this result."""
+    could_before_rise = bool(before.lower_bound_seeds) and direction != "down"
+    could_after_rise = bool(after.lower_bound_seeds) and direction != "up"
+    could_change = direction == "same" and bool(before.undecided or after.undecided)
+    return could_before_rise or could_after_rise or could_change
+
+
 def _compute_relative_change(before: Spread, after: Spread) -> float:
     """Compute the change of a latency relative to the greater value. It is 0 if a value is missing."""
     if before.value is None or after.value is None or before.value == after.value:
@@ -335,4 +347,8 @@ def _build_shift(
         seeds=min(difference.pairs for difference, _ in differences),
         is_significant=all(is_significant for _, is_significant in differences),
         estimator=estimator,
+        is_lower_bound=any(
+            estimates[difference.cell].lower_bound_seeds or estimates[difference.baseline].lower_bound_seeds
+            for difference, _ in differences
+        ),
     )

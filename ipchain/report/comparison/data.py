@@ -22,7 +22,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_fault_tolerance, split_by_ledger
 from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.sections.comparison import Plot
-from ipchain.scenario.sections.metric_words import DEFINITIONS
+from ipchain.scenario.sections.metric_words import translate_definition
 from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.models import describe_model_caution
@@ -121,7 +121,7 @@ def gather_comparison(
             check.id: localize_sentence(describe_guarantee(check.id)) for check in summary.checks if check.built_in
         },
         definitions={
-            metric.metric: localize_sentence(DEFINITIONS.get(metric.metric, metric.definition))
+            metric.metric: localize_sentence(translate_definition(metric.metric, metric.definition, metric.deadline_us))
             for metric in summary.figures
         },
         withstands={name: _describe_fault_tolerance(cell) for name, cell in comparison.cells.items()},

@@ -35,7 +35,14 @@ def get_leading_estimate(metric: FigureTold, estimate: FigureInCell) -> Spread:
 def format_leading_value(metric: FigureTold, estimate: FigureInCell, format_amount: Callable[[float], str]) -> str:
     """Format the value that stands for this cell in a table. Empty if no run has a value."""
     value = get_leading_estimate(metric, estimate).value
-    return "" if value is None else format_amount(value)
+    if value is None:
+        return ""
+    return mark_lower_bound(format_amount(value)) if estimate.lower_bound_seeds else format_amount(value)
+
+
+def mark_lower_bound(amount: str) -> str:
+    """Mark a value in a table as a lower bound."""
+    return f"\N{GREATER-THAN OR EQUAL TO}\N{NO-BREAK SPACE}{amount}"
 
 
 def get_second_estimator(metric: FigureTold) -> Estimator:

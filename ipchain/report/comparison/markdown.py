@@ -13,6 +13,7 @@ from ipchain.report.comparison.interval_methods import describe_student_t, find_
 from ipchain.report.comparison.leading import format_leading_value, get_leading_estimate, get_second_estimator
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.outliers import describe_cell_outliers
+from ipchain.report.comparison.qualifications import append_offered_load, append_undecided, describe_cell_requests
 from ipchain.report.comparison.summary import (
     AnswerTable,
     CellTold,
@@ -124,9 +125,14 @@ def _has_medians(summary: ComparisonSummary) -> bool:
 
 def _build_interval_table(summary: ComparisonSummary) -> Table:
     """Build the overview: a row for each cell, with the leading value and the interval of each metric."""
+    words = Localizer(ENGLISH)
     rows = []
     for index, cell in enumerate(summary.cells):
-        estimates = [_format_value_with_interval(metric, metric.cells[index]) for metric in summary.figures]
+        estimates = []
+        for metric in summary.figures:
+            text = _format_value_with_interval(metric, metric.cells[index])
+            text = append_undecided(text, metric.cells[index], words)
+            estimates.append(append_offered_load(text, cell, words, metric.metric, metric.stat))
         rows.append((cell.name, str(cell.runs), *estimates))
 
     headings = [metric.name for metric in summary.figures]
@@ -147,8 +153,10 @@ def _build_cell_table(summary: ComparisonSummary) -> Table:
     rows = []
     for cell in summary.cells:
         verdict = _format_cell_verdict(summary, cell, registers[cell.name])
-        rows.append((cell.name, verdict, f"{cell.holding} of {cell.runs + cell.left_over}", cell.promise))
-    return Table(("Cell", "Verdict", "Runs that hold", "Faults that the protocol tolerates"), rows)
+        holding = f"{cell.holding} of {cell.runs + cell.left_over}"
+        rows.append((cell.name, verdict, holding, cell.promise, describe_cell_requests(cell, Localizer(ENGLISH))))
+    headings = ("Cell", "Verdict", "Runs that hold", "Faults that the protocol tolerates", "Requests of all runs")
+    return Table(headings, rows)
 
 
 def _format_cell_verdict(summary: ComparisonSummary, cell: CellTold, register: RegisterState) -> str:

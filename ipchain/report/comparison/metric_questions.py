@@ -60,6 +60,11 @@ def compute_leading_values(question: QuestionTold) -> dict[str, float]:
     return {cell: fmean(values.values()) for cell, values in values_by_cell.items()}
 
 
+def find_lower_bound_cells(question: QuestionTold) -> set[str]:
+    """Find the cells in which some run gave only a lower bound."""
+    return {reply.cell for reply in question.replies if reply.is_lower_bound}
+
+
 def asks_for_whole_metric(question: QuestionTold | Replied) -> bool:
     """Return whether the question is about a metric that it does not limit to an office, a period or some requests."""
     return question.kind == "metric" and question.slots.keys() <= {"name", "stat"}
@@ -76,7 +81,7 @@ def name_asked_metric(question: QuestionTold, words: Localizer) -> str:
     if "name" not in question.slots:
         return words.say("compared.value")
     name = name_asked_office_maximum(question, words)
-    return name or name_metric(question.slots["name"], find_asked_statistic(question), words)
+    return name or name_metric(question.slots["name"], find_asked_statistic(question), words, question.deadline_us)
 
 
 def name_asked_office_maximum(question: QuestionTold | Replied, words: Localizer) -> str | None:
@@ -101,6 +106,7 @@ class _MetricAnswerWriter:
         self._choices = {cell.name: cell.choice for cell in summary.cells}
         self._values = collect_run_values(question)
         self._estimates = compute_leading_values(question)
+        self._lower_bound_cells = find_lower_bound_cells(question)
         self._metric_name = name_asked_metric(question, words)
 
     def write(self) -> str:
@@ -221,13 +227,16 @@ class _MetricAnswerWriter:
         """Add that the extremes do not differ clearly, or else, if `has_factor`, their ratio."""
         clause = self._mark_as_median(clause)
         lowest, highest = self._find_extremes(groups)
+        if not self._lower_bound_cells.isdisjoint(lowest):
+            return self._say("compared.order-unknown", what=clause)
         if not self._are_distinct(lowest, highest, len(groups)):
             return self._say("compared.overlap", what=clause)
 
         low_estimate = self._pool_estimates(lowest)
         high_estimate = self._pool_estimates(highest)
         if has_factor and self._question.unit not in BOUNDED_UNITS and 0 < MIN_FACTOR * low_estimate <= high_estimate:
-            return self._say("compared.factor", what=clause, ratio=format_factor(high_estimate / low_estimate))
+            key = "compared.factor" if self._lower_bound_cells.isdisjoint(highest) else "compared.least-factor"
+            return self._say(key, what=clause, ratio=format_factor(high_estimate / low_estimate))
         return clause
 
     def _are_distinct(self, lowest: _Cells, highest: _Cells, group_count: int) -> bool:
@@ -280,10 +289,12 @@ class _MetricAnswerWriter:
         if len({self._format_estimate([cell]) for cell in cells}) == 1:
             return self._format_estimate(cells)
         amount = format_localized_amount(self._pool_estimates(cells), self._question.unit, self._words, 2)
-        return self._say("compared.about", amount=amount)
+        key = "compared.about" if self._lower_bound_cells.isdisjoint(cells) else "compared.at-least"
+        return self._say(key, amount=amount)
 
     def _format_estimate(self, cells: _Cells) -> str:
-        return format_localized_amount(self._pool_estimates(cells), self._question.unit, self._words)
+        amount = format_localized_amount(self._pool_estimates(cells), self._question.unit, self._words)
+        return amount if self._lower_bound_cells.isdisjoint(cells) else self._say("compared.at-least", amount=amount)
 
     def _add_missing_values(self, clause: str) -> str:
         """Add where the metric was not measured: by name if only whole cells lack it, else as a number of runs."""

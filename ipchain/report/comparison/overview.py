@@ -10,7 +10,12 @@ from typing import Final
 
 from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.contrasts import find_differing_outcomes, select_reported_metrics
-from ipchain.report.comparison.leading import describe_estimators, format_leading_value, get_leading_estimate
+from ipchain.report.comparison.leading import (
+    describe_estimators,
+    format_leading_value,
+    get_leading_estimate,
+    mark_lower_bound,
+)
 from ipchain.report.comparison.metric_questions import (
     asks_for_whole_metric,
     collect_run_values,
@@ -19,7 +24,13 @@ from ipchain.report.comparison.metric_questions import (
     has_numeric_answer,
     name_asked_metric,
 )
-from ipchain.report.comparison.pending import add_pending_counts, describe_pending_requests
+from ipchain.report.comparison.qualifications import (
+    add_offered_load,
+    append_undecided,
+    build_request_columns,
+    describe_qualifications,
+    has_unserved_load,
+)
 from ipchain.report.comparison.questions import describe_cell_answer
 from ipchain.report.comparison.summary import (
     AnswerField,
@@ -97,7 +108,7 @@ def build_answer_table(
         words = localizers[language]
         estimator_note = describe_column_estimators(summary, column_metrics, words) if has_estimates else ""
         omission_note = _describe_omitted_metrics(summary, registers, column_metrics, words)
-        return words.sentences(estimator_note, describe_pending_requests(summary, words), omission_note)
+        return words.sentences(estimator_note, describe_qualifications(summary, words), omission_note)
 
     note = in_every_language(write_note)
     return AnswerTable(
@@ -125,6 +136,7 @@ def _build_short_columns(
     return [
         *build_answer_columns(summary, words),
         *(build_metric_column(metric, summary, {}, words) for metric in metrics),
+        *(build_request_columns(summary, words) if any(map(has_unserved_load, summary.cells)) else ()),
         *build_register_columns(summary, registers, words),
         *_build_verdict_columns(summary, words),
     ]
@@ -222,7 +234,7 @@ def _build_question_column(question: QuestionTold, summary: ComparisonSummary, w
             fields[cell] = GridCell(describe_cell_answer(replies, variants, words))
 
     if asks_for_whole_metric(question):
-        fields = add_pending_counts(fields, summary, words, question.slots["name"])
+        fields = add_offered_load(fields, summary, words, question.slots["name"], find_asked_statistic(question))
     return _format_question_heading(question, words), fields
 
 
@@ -242,6 +254,8 @@ def _build_numeric_fields(
     for cell, leading_value in compute_leading_values(question).items():
         values = values_by_cell[cell]
         text = format_localized_amount(leading_value, question.unit, words)
+        if any(reply.is_lower_bound for reply in replies_by_cell[cell]):
+            text = mark_lower_bound(text)
         run_count = len({seed for reply in replies_by_cell[cell] for seed in reply.seeds})
         if len(values) < run_count:
             text = words.say("compared.in-some", what=text, count=len(values), total=run_count)
@@ -317,8 +331,8 @@ def build_metric_column(
             continue
         bar = _build_bar(value, values_by_cell.get(estimate.cell, ())) if has_bars else None
         text = format_leading_value(metric, estimate, partial(format_localized_amount, unit=metric.unit, words=words))
-        fields[estimate.cell] = GridCell(text, bar=bar)
-    fields = add_pending_counts(fields, summary, words, metric.metric, metric.except_hit_by)
+        fields[estimate.cell] = GridCell(append_undecided(text, estimate, words), bar=bar)
+    fields = add_offered_load(fields, summary, words, metric.metric, metric.stat)
     return format_metric_title(metric, words), fields
 
 

@@ -14,8 +14,6 @@ from typing import Final
 
 from ipchain.answers.layout import QuestionLayout
 from ipchain.metrics.bootstrap import ORDER_STATISTICS
-from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
-from ipchain.names import SECOND
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.answer import build_comparison_answer
@@ -23,10 +21,10 @@ from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, describe_student_t, find_interval_methods
 from ipchain.report.comparison.legal_content import has_legal_results
 from ipchain.report.comparison.overview import build_answer_columns, describe_column_estimators, select_column_metrics
-from ipchain.report.comparison.pending import describe_pending_requests
+from ipchain.report.comparison.qualifications import build_request_columns, describe_qualifications
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
 from ipchain.report.comparison.variants import VariantNamer
-from ipchain.report.comparison.wording import describe_holm_families, describe_outlier_rule
+from ipchain.report.comparison.wording import describe_holm_families, describe_outlier_rule, describe_window
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.report.document.blocks import (
     Block,
@@ -182,9 +180,11 @@ def _list_notes(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
 def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGrid:
     """Build the overview grid, with a row for each cell and columns for the questions, metrics and checks."""
     summary = page_data.summary
+    has_load = any(cell.offered_load is not None for cell in summary.cells)
     columns = (
         *build_answer_columns(summary, words),
         *page_figures.build_metric_columns(page_data, words),
+        *(build_request_columns(summary, words) if has_load else ()),
         *page_checks.build_check_columns(page_data, words),
     )
     headings = [heading for heading, _ in columns]
@@ -200,8 +200,8 @@ def _build_grid(page_data: ComparisonPageData, words: Localizer) -> ComparisonGr
     if has_rings:
         estimator_note = describe_column_estimators(summary, select_column_metrics(summary), words)
         legend = words.sentences(estimator_note, words.say("comparison.bars"))
-    pending_note = describe_pending_requests(summary, words)
-    note = words.sentences(legend, pending_note, *page_figures.describe_metrics_without_column(summary, words))
+    qualifications = describe_qualifications(summary, words)
+    note = words.sentences(legend, qualifications, *page_figures.describe_metrics_without_column(summary, words))
     return ComparisonGrid("cells", VariantNamer(summary, words).name_options(), headings, rows, note)
 
 
@@ -230,7 +230,7 @@ def _build_method_blocks(page_data: ComparisonPageData, words: Localizer) -> tup
     assumptions = (
         *_describe_interval_methods(summary, words),
         *map(words.say, ("comparison.rests-seeds", "comparison.rests-test", "comparison.rests-bounds")),
-        *_describe_warm_up(summary, words),
+        *describe_window(summary, words),
         *map(words.say, ("comparison.rests-not-modelled", "comparison.rests-order")),
     )
 
@@ -261,27 +261,6 @@ def _describe_interval_methods(summary: ComparisonSummary, words: Localizer) -> 
         yield words.say("comparison.rests-interval", sure=confidence)
     if outlier_rule := describe_outlier_rule(summary.figures, words):
         yield outlier_rule
-
-
-def _describe_warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
-    warm_up = summary.warm_up
-    if warm_up.stated_us is not None:
-        yield words.say("comparison.warm-up-stated", length=words.length(warm_up.stated_us))
-        return
-
-    examined_runs = warm_up.settled + warm_up.unsettled
-    if not examined_runs:
-        yield words.say("comparison.warm-up-none")
-    if warm_up.settled:
-        shortest = words.number(warm_up.least_us // SECOND)
-        longest = words.number(warm_up.greatest_us // SECOND)
-        yield words.say("comparison.warm-up-found", least=shortest, greatest=longest)
-    if warm_up.too_short:
-        yield words.say(
-            "comparison.warm-up-too-short", count=warm_up.too_short, total=examined_runs, seconds=MIN_LOAD_SECONDS
-        )
-    if unsteady_runs := warm_up.unsettled - warm_up.too_short:
-        yield words.say("comparison.warm-up-unsettled", count=unsteady_runs, total=examined_runs)
 
 
 def _build_setting_blocks(page_data: ComparisonPageData, words: Localizer) -> tuple[Block, ...]:

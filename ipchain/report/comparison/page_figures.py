@@ -144,7 +144,9 @@ def _collect_leading_estimates(metric: FigureTold) -> dict[str, ValueWithInterva
     for estimate in metric.cells:
         leading = get_leading_estimate(metric, estimate)
         if leading.value is not None:
-            estimates[estimate.cell] = ValueWithInterval(leading.value, leading.low, leading.high)
+            estimates[estimate.cell] = ValueWithInterval(
+                leading.value, leading.low, leading.high, bool(estimate.lower_bound_seeds)
+            )
     return estimates
 
 

@@ -48,12 +48,13 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
     record = localize_reply(question, reply)
     answer = question_clause(reply.value) if needs_no_explanation else reply.answer
     short_reply = Replied(
-        is_lower_bound=reply.is_lower_bound,
         kind=record.kind,
         slots=record.slots,
         question=record.question,
         value=reply.value,
         answer=answer.localize(),
+        is_lower_bound=reply.is_lower_bound,
+        few_samples=reply.few_samples,
     )
     return _ask_about_busiest_office(short_reply)
 

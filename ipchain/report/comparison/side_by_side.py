@@ -15,7 +15,10 @@ from ipchain.answers.what_changed import WhatChanged
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.estimates import BootstrapSettings, estimate_metrics, list_metric_names
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
+from ipchain.experiment.comparisons.run_metrics import count_few_samples, count_undecided
 from ipchain.metrics.bootstrap import CONFIDENCE
+from ipchain.metrics.metric import MetricReading
+from ipchain.names import Micros
 from ipchain.report.comparison.build_summary import summarize_metrics
 from ipchain.report.comparison.summary import FigureTold
 from ipchain.report.document.blocks import Block, Paragraph
@@ -24,7 +27,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.summary import SIMULATED_NOTE, RunVerdictName, Summary, merge_disclaimers
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
-from ipchain.scenario.sections.metric_words import METRICS
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
 
@@ -74,7 +77,7 @@ def compare_stored_runs(summaries: Sequence[Summary], baseline: str, choose: Met
     scenario_by_cell = {name: next(iter(runs.values())).made_from.scenario for name, runs in cells.items()}
     pairable_cells = {name for name in cells if scenario_by_cell[name] == scenario_by_cell[baseline_cell]}
     metric_summaries = []
-    for metric in summarize_metrics(estimates, CONFIDENCE):
+    for metric in summarize_metrics(estimates, CONFIDENCE, _find_deadline(summaries, estimates.metrics)):
         differences = tuple(difference for difference in metric.differences if difference.cell in pairable_cells)
         metric_summaries.append(msgspec.structs.replace(metric, differences=differences))
 
@@ -142,11 +145,24 @@ def _select_default_metrics(available_names: Sequence[str]) -> tuple[Compared, .
     return tuple(metric for metric in defaults if metric.name in available_names)
 
 
+def _find_deadline(summaries: Sequence[Summary], metrics: Sequence[Compared]) -> Micros:
+    """Find the deadline of the runs' availability. Raise UsageError if it is compared and the deadlines differ."""
+    stated_deadlines = (
+        next(filter(None, (metric.deadline_us for metric in summary.metrics)), None) for summary in summaries
+    )
+    deadlines = {deadline_us or DEFAULT_DEADLINE_US for deadline_us in stated_deadlines}
+    if len(deadlines) > 1 and any(metric.metric == "availability" for metric in metrics):
+        raise UsageError("these runs measure availability with different deadlines; choose others with --metrics")
+    return min(deadlines)
+
+
 def _to_finished_run(cell: str, summary: Summary) -> FinishedRun:
-    values = {
-        f"{metric.name}.{statistic}": str(Fraction(value))
+    readings = {
+        f"{metric.name}.{stat}": MetricReading(
+            Fraction(value), metric.samples, metric.unfinished, stat in metric.lower_bounds
+        )
         for metric in summary.metrics
-        for statistic, value in metric.stats.items()
+        for stat, value in metric.stats.items()
     }
     return FinishedRun(
         cell=cell,
@@ -155,9 +171,13 @@ def _to_finished_run(cell: str, summary: Summary) -> FinishedRun:
         ended_at_us=summary.ended_at_us,
         trace_sha256=summary.trace_sha256,
         findings=(),
-        figures=values,
+        figures={name: str(reading.value) for name, reading in readings.items()},
         warm_up_us=0,
         settled=None,
+        requests=summary.requests,
+        lower_bounds=tuple(name for name, reading in readings.items() if reading.is_lower_bound),
+        few_samples=count_few_samples(readings),
+        undecided=count_undecided(readings),
     )
 
 

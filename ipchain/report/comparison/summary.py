@@ -14,6 +14,7 @@ from msgspec import Meta, Struct
 
 from ipchain.answers.model import RegisterState
 from ipchain.experiment.transports import Transport
+from ipchain.metrics.request_counts import RequestCounts
 from ipchain.report.summary import INVARIANT_CHECK_KINDS, CheckVerdictName, Hash, RunVerdictName
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
 from ipchain.sentences.localized import LocalizedText
@@ -24,6 +25,8 @@ Number = int | float
 Estimator = Literal["mean", "median"]
 """How the values of a cell's runs are reduced to one."""
 
+_FewSamples = Annotated[int, Meta(description="fewest samples of a run whose percentile is their maximum; else 0")]
+_Deadline = Annotated[int | None, Meta(description="of availability; null for other metrics and before version 0.5.0")]
 _Leading = Annotated[Estimator, Meta(description="the estimate over the runs that sentences, tables and plots give")]
 
 
@@ -90,6 +93,9 @@ class CellTold(Struct, frozen=True, kw_only=True):
     pending_requests: Annotated[
         dict[str, float], Meta(description="requests still pending at the end, by latency; mean over the runs")
     ] = {}
+    requests: Annotated[RequestCounts | None, Meta(description="sums over its runs; null before version 0.5.0")] = None
+    offered_load: Annotated[float | None, Meta(description="requests per second, mean; null without load")] = None
+    stuck_runs: Annotated[int, Meta(description="runs whose pending requests were not merely in flight")] = 0
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):
@@ -177,6 +183,11 @@ class FigureInCell(Struct, frozen=True, kw_only=True):
         Spread | None, Meta(description="the median; of two middle values, their midpoint; older files lack it")
     ] = None
     outliers: Annotated[tuple[OutlyingRun, ...], Meta(description="the farthest from the median first")] = ()
+    lower_bound_seeds: Annotated[
+        tuple[int, ...], Meta(description="runs whose value unfinished waits could raise, and so every estimate")
+    ] = ()
+    few_samples: _FewSamples = 0
+    undecided: Annotated[int, Meta(description="of a share: open outcomes of all runs, which it leaves out")] = 0
 
 
 class DifferenceTold(Struct, frozen=True, kw_only=True):
@@ -204,6 +215,7 @@ class FigureTold(Struct, frozen=True, kw_only=True):
     differences: Annotated[tuple[DifferenceTold, ...], Meta(description="every other cell less the baseline")]
     except_hit_by: Annotated[str, Meta(description="the fault at whose offices no request counts; or empty")] = ""
     leading: _Leading = "mean"
+    deadline_us: _Deadline = None
 
 
 class OnlyOne(Struct, frozen=True, kw_only=True):
@@ -220,11 +232,11 @@ class OnlyOne(Struct, frozen=True, kw_only=True):
 class WarmUp(Struct, frozen=True, kw_only=True):
     """The initial part of the runs that the metrics exclude."""
 
-    stated_us: Annotated[int | None, Meta(description="as the file states it; null: found in every run by MSER-5")]
-    least_us: int
+    stated_us: Annotated[int | None, Meta(description="as the file states it; null: chosen from the scenario")]
+    least_us: Annotated[int, Meta(description="since version 0.5.0 all runs have the same warm-up")]
     greatest_us: int
     settled: Annotated[int, Meta(description="runs that were seen to settle")]
-    unsettled: Annotated[int, Meta(description="runs in which no steady state was seen; nothing was left out")]
+    unsettled: Annotated[int, Meta(description="runs in which no steady state was seen")]
     too_short: Annotated[int, Meta(description="those 'unsettled' runs that were too short to test")] = 0
 
 
@@ -235,6 +247,7 @@ class ReplyInCell(Struct, frozen=True, kw_only=True):
     seeds: tuple[int, ...]
     value: Annotated[Any, Meta(description="the answer as data, as in the summary of a single run")]
     answer: Annotated[LocalizedText, Meta(description="the value as a clause")]
+    is_lower_bound: Annotated[bool, Meta(description="of a metric: unfinished waits could still raise it")] = False
 
 
 class QuestionTold(Struct, frozen=True, kw_only=True):
@@ -246,6 +259,8 @@ class QuestionTold(Struct, frozen=True, kw_only=True):
     unit: Annotated[str, Meta(description="of a metric, as in 'figures'; else empty")]
     replies: tuple[ReplyInCell, ...]
     leading: _Leading = "mean"
+    deadline_us: _Deadline = None
+    few_samples: _FewSamples = 0
 
 
 class AnswerField(Struct, frozen=True, kw_only=True):

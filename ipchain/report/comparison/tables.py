@@ -3,12 +3,13 @@
 A cell is one combination of the variants that are compared. Estimates over several runs are in the summary instead.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.comparisons.swept import find_numeric_settings
 from ipchain.report.figure_columns import sort_metric_columns
+from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS, list_request_values
 from ipchain.report.summary import to_json_number
 from ipchain.report.tables import Column, Table, Value, mark_assumed_law
 from ipchain.scenario.sections.metric_words import ALL_METRICS
@@ -50,7 +51,7 @@ def build_comparison_tables(comparison: Comparison) -> tuple[Table, ...]:
 def build_runs_table(comparison: Comparison) -> Table:
     """Build a table with a row for each run: its cell, seed and verdict, and every metric that any run measured."""
     metric_names = sort_metric_columns(sorted({name for run in comparison.runs for name in run.figures}))
-    metric_columns = tuple(Column(name, "number", _describe_metric(name)) for name in metric_names)
+    metric_columns = tuple(Column(name, "number", _describe_metric(name, comparison)) for name in metric_names)
     columns = (*_insert_axis_columns(_RUN_COLUMNS, comparison), *metric_columns)
     rows = tuple(
         (
@@ -67,7 +68,15 @@ def build_runs_table(comparison: Comparison) -> Table:
         )
         for run in comparison.runs
     )
-    return add_swept_columns(Table("runs", "run", columns, rows), comparison)
+    table = add_swept_columns(Table("runs", "run", columns, rows), comparison)
+    last_values = [(*list_request_values(run.requests), " ".join(run.lower_bounds)) for run in comparison.runs]
+    return append_columns(table, (*REQUEST_COLUMNS, LOWER_BOUNDS_COLUMN), last_values)
+
+
+def append_columns(table: Table, columns: Sequence[Column], values_by_row: Sequence[tuple[Value, ...]]) -> Table:
+    """Append columns after the swept settings, so that released columns keep their place."""
+    rows = tuple((*row, *values) for row, values in zip(table.rows, values_by_row, strict=True))
+    return Table(table.name, table.grain, (*table.columns, *columns), rows)
 
 
 def build_expectations_table(comparison: Comparison) -> Table:
@@ -125,6 +134,7 @@ def _read_metric(run: FinishedRun, name: str) -> float | None:
     return None if value is None else float(to_json_number(value))
 
 
-def _describe_metric(name: str) -> str:
+def _describe_metric(name: str, comparison: Comparison) -> str:
     metric, _, statistic = name.partition(".")
-    return f"{statistic} in {ALL_METRICS[metric].stored_unit}: {ALL_METRICS[metric].definition}"
+    declaration = ALL_METRICS[metric]
+    return f"{statistic} in {declaration.stored_unit}: {declaration.define(comparison.scenario.deadline_us)}"

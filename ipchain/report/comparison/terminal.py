@@ -14,6 +14,7 @@ from ipchain.report.comparison.answer import build_comparison_answer, find_regis
 from ipchain.report.comparison.interval_methods import find_interval_methods
 from ipchain.report.comparison.leading import get_second_estimator
 from ipchain.report.comparison.outliers import describe_cell_outliers
+from ipchain.report.comparison.qualifications import describe_cell_requests
 from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, ComparisonSummary, FigureTold
 from ipchain.report.comparison.terminal_table import format_answer_table
 from ipchain.report.comparison.wording import (
@@ -31,7 +32,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import VERDICT_TONES
-from ipchain.sentences.amounts import format_count
+from ipchain.sentences.amounts import format_count, format_measured_rate
 from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_wall_time
@@ -95,6 +96,7 @@ def format_comparison_results(
 
     shows_tables = tables or verbose
     if shows_tables:
+        yield from _format_requests(summary)
         yield from format_metric_tables(summary.figures, summary.name_baseline(), summary.confidence)
     notes = list_assumptions(summary) if shows_tables else dict.fromkeys(cell.caution for cell in summary.cells)
     for note in notes:
@@ -109,6 +111,19 @@ def format_comparison_results(
         hint = say("more-tables") if find_interval_methods(summary.figures) else say("more-tables-without-intervals")
         yield Paragraph(f"  {hint}", "faint")
     yield BLANK
+
+
+def _format_requests(summary: ComparisonSummary) -> Iterator[Block]:
+    """Yield a table with each cell's account of requests, and its offered load."""
+    words = Localizer(ENGLISH)
+    rows = []
+    for cell in summary.cells:
+        if cell.requests is not None:
+            offered = "" if cell.offered_load is None else format_measured_rate(cell.offered_load)
+            rows.append((cell.name, describe_cell_requests(cell, words), offered))
+    if rows:
+        yield Table(("cell", "requests of all runs", "offered per second"), rows)
+        yield BLANK
 
 
 def _format_differences_and_caveats(summary: ComparisonSummary, *, shows_differences: bool) -> Iterator[Block]:

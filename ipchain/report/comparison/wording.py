@@ -14,7 +14,7 @@ from ipchain.metrics.binomial import format_share_as_percent
 from ipchain.metrics.bootstrap import MIN_INTERVAL_RUNS, ORDER_STATISTICS
 from ipchain.metrics.order_statistics import FENCE_FACTOR
 from ipchain.metrics.warm_up import MIN_LOAD_SECONDS
-from ipchain.names import HOUR, MINUTE, SECOND
+from ipchain.names import HOUR, MINUTE, Micros
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.comparison.contrasts import find_holm_families, find_seed_shortfall
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_interval_methods
@@ -32,6 +32,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
 from ipchain.scenario.sections.comparison import Compared
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.catalogue import ENGLISH, find_template
 from ipchain.sentences.sentence import Section, format_argument
 
@@ -82,9 +83,11 @@ def describe_run_share(count: int, total: int, words: Localizer) -> str:
     return words.say("compared.some-runs", count=count, total=total)
 
 
-def name_metric(metric: str, statistic: str, words: Localizer) -> str:
+def name_metric(metric: str, statistic: str, words: Localizer, deadline_us: Micros | None = None) -> str:
     """Name a metric, with its statistic unless that is the mean or the total: `median commit latency`."""
     name = words.word("figure", metric)
+    if metric in METRICS and METRICS[metric].has_deadline:
+        name = words.say(f"compared.{metric}", deadline=deadline_us or DEFAULT_DEADLINE_US)
     if statistic in {"", "mean", "total"}:
         return name
     if statistic in _STATISTIC_KEYS:
@@ -97,10 +100,12 @@ def name_busiest_office_metric(metric: str, statistic: str, words: Localizer) ->
     return find_template(words.language, "word-busiest", metric) if statistic == "max" else None
 
 
-def name_compared_metric(metric: FigureTold | Compared, words: Localizer) -> str:
-    """Name a compared metric, with the offices that it leaves out."""
+def name_compared_metric(metric: FigureTold | Compared, words: Localizer, deadline_us: Micros | None = None) -> str:
+    """Name a compared metric, with the offices that it leaves out. A summarized one has its own deadline."""
+    if isinstance(metric, FigureTold):
+        deadline_us = metric.deadline_us
     name = name_busiest_office_metric(metric.metric, metric.stat, words)
-    name = name or name_metric(metric.metric, metric.stat, words)
+    name = name or name_metric(metric.metric, metric.stat, words, deadline_us)
     if metric.except_hit_by:
         return words.say("compared.except-hit-by", figure=name, fault=metric.except_hit_by)
     return name
@@ -315,29 +320,32 @@ def list_assumptions(summary: ComparisonSummary) -> Iterator[str]:
     if summary.baseline_variants:
         yield say("baseline-variants", variants=summary.name_baseline())
     yield say("p-values")
-    yield from describe_warm_up(summary)
+    yield from describe_window(summary, words)
     yield from dict.fromkeys(cell.caution for cell in summary.cells)
     yield say("not-modelled")
     yield say("not-ranked")
 
 
-def describe_warm_up(summary: ComparisonSummary) -> Iterator[str]:
-    """Describe the excluded warm-up, and the runs in which no steady state was found."""
+def describe_window(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
+    """Say which part of the runs the metrics cover, and how many runs reached no steady state."""
+    yield describe_excluded_time(summary, words) or words.say("comparison.window-whole")
+
     warm_up = summary.warm_up
-    if warm_up.stated_us is not None:
-        yield f"The metrics exclude the first {warm_up.stated_us / SECOND:g} s of every run, as the scenario specifies."
-        return
-
     examined_runs = warm_up.settled + warm_up.unsettled
-    if not examined_runs:
-        yield say("warm-up-none")
-        return
-
-    if warm_up.settled:
-        shortest_s, longest_s = warm_up.least_us // SECOND, warm_up.greatest_us // SECOND
-        lengths = f"{shortest_s} s" if shortest_s == longest_s else f"{shortest_s} s to {longest_s} s"
-        yield say("warm-up-found", lengths=lengths)
     if warm_up.too_short:
-        yield say("warm-up-too-short", count=warm_up.too_short, total=examined_runs, seconds=MIN_LOAD_SECONDS)
+        yield words.say(
+            "comparison.warm-up-too-short", count=warm_up.too_short, total=examined_runs, seconds=MIN_LOAD_SECONDS
+        )
     if unsteady_runs := warm_up.unsettled - warm_up.too_short:
-        yield say("warm-up-unsettled", count=unsteady_runs, total=examined_runs)
+        yield words.say("comparison.warm-up-unsettled", count=unsteady_runs, total=examined_runs)
+
+
+def describe_excluded_time(summary: ComparisonSummary, words: Localizer) -> str:
+    """State the warm-up. Empty if there is none."""
+    warm_up = summary.warm_up
+    if warm_up.least_us < warm_up.greatest_us:  # before 0.5.0, each run had its own
+        return words.say("comparison.warm-up-varied", least=warm_up.least_us, greatest=warm_up.greatest_us)
+    if not warm_up.greatest_us:
+        return ""
+    key = "comparison.warm-up-chosen" if warm_up.stated_us is None else "comparison.warm-up-stated"
+    return words.say(key, length=warm_up.greatest_us)

@@ -15,9 +15,9 @@ from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.names import Micros
 from ipchain.report.costs import list_busy_shares, tabulate_office_payments
 from ipchain.report.data.localized import localize_sentence
-from ipchain.report.summary import Measured, Summary
+from ipchain.report.summary import Summary
 from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
-from ipchain.scenario.sections.metric_words import ALL_METRICS, DEFAULT_DEADLINE_US, DEFINITIONS, YEARLY_METRIC_NAMES
+from ipchain.scenario.sections.metric_words import YEARLY_METRIC_NAMES, translate_definition
 from ipchain.sentences.localized import LocalizedText
 
 
@@ -94,7 +94,7 @@ def gather_measurements(result: Result, summary: Summary, requests: int) -> Meas
             MetricData(
                 name=metric.name,
                 unit=metric.unit,
-                definition=localize_sentence(_define(metric)),
+                definition=localize_sentence(translate_definition(metric.name, metric.definition, metric.deadline_us)),
                 samples=metric.samples,
                 stats=tuple(metric.stats.items()),
                 unfinished=metric.unfinished,
@@ -105,13 +105,6 @@ def gather_measurements(result: Result, summary: Summary, requests: int) -> Meas
         paid=tuple(_list_resource_use(result)),
         request_counts=summary.requests,
     )
-
-
-def _define(metric: Measured) -> str:
-    """Define a metric in translatable words, unless it is a plugin's."""
-    if metric.name not in DEFINITIONS:
-        return metric.definition
-    return ALL_METRICS[metric.name].define(metric.deadline_us or DEFAULT_DEADLINE_US)
 
 
 def _list_resource_use(result: Result) -> Iterator[OfficeResourceUse]:

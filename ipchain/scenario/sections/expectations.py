@@ -275,18 +275,7 @@ _WINDOW_KEYS: Final = ("during", "after", "outside_faults")
 _FORBIDDEN_WINDOW_KEYS: Final[Mapping[str, tuple[str, ...]]] = {
     "eventually": ("during", "outside_faults"),
     **dict.fromkeys(
-        (
-            "at_end",
-            "decision",
-            "power",
-            "fits",
-            "legal_effect",
-            "deal",
-            "settles",
-            "ranks_from",
-            "confidential",
-            "owed",
-        ),
+        ("at_end", "decision", "power", "fits", "legal_effect", "deal", "settles", "ranks_from", "confidential"),
         _WINDOW_KEYS,
     ),
 }

@@ -405,6 +405,12 @@ LINK_METRICS: Final = _build_catalogue(
 
 ALL_METRICS: Final = _build_catalogue(*METRICS.values(), *LINK_METRICS.values())
 
+
+def translate_definition(name: str, stored_definition: str, deadline_us: Micros | None) -> str:
+    """Return the definition of a stored metric as a translatable sentence, unless the metric is a plugin's."""
+    return ALL_METRICS[name].define(deadline_us or DEFAULT_DEADLINE_US) if name in DEFINITIONS else stored_definition
+
+
 METRICS_OVERRIDABLE_BY_PLUGINS: Final = frozenset(
     {"motions_adopted", "downtime", "offered_load", *(metric.name for metric in _INTEROPERABILITY)}
 )

@@ -1,0 +1,87 @@
+"""Says what qualifies the numbers of a comparison: its requests, its warm-up, lower bounds and small samples."""
+
+from collections.abc import Iterator, Mapping
+
+from msgspec.structs import replace
+
+from ipchain.report.comparison.metric_questions import find_lower_bound_cells, name_asked_metric
+from ipchain.report.comparison.summary import CellTold, ComparisonSummary, FigureInCell
+from ipchain.report.comparison.variants import VariantNamer
+from ipchain.report.comparison.wording import describe_excluded_time, format_localized_amount, name_compared_metric
+from ipchain.report.document.blocks import GridCell
+from ipchain.report.page.words import Localizer
+from ipchain.report.request_counts import describe_request_counts
+from ipchain.sentences.sentence import format_argument
+
+
+def describe_qualifications(summary: ComparisonSummary, words: Localizer) -> str:
+    """Write the notes that belong under every table of metrics. Empty if there are none."""
+    return words.sentences(
+        _describe_lower_bounds(summary, words),
+        _describe_few_samples(summary, words),
+        describe_excluded_time(summary, words),
+    )
+
+
+def _describe_lower_bounds(summary: ComparisonSummary, words: Localizer) -> str:
+    cells = {estimate.cell for metric in summary.figures for estimate in metric.cells if estimate.lower_bound_seeds}
+    cells.update(*map(find_lower_bound_cells, summary.questions))
+    if not cells:
+        return ""
+    return words.say("compared.lower-bounds", where=VariantNamer(summary, words).describe_cells(cells))
+
+
+def _describe_few_samples(summary: ComparisonSummary, words: Localizer) -> str:
+    counts = {name_asked_metric(question, words): question.few_samples for question in summary.questions}
+    for metric in summary.figures:
+        sample_counts = filter(None, (estimate.few_samples for estimate in metric.cells))
+        counts[name_compared_metric(metric, words)] = min(sample_counts, default=0)
+
+    names = tuple(name for name, count in counts.items() if count)
+    if not names:
+        return ""
+    fewest = min(filter(None, counts.values()))
+    return words.say("compared.few-samples", figures=format_argument(names, "and", words.language), count=fewest)
+
+
+def describe_cell_requests(cell: CellTold, words: Localizer) -> str:
+    """Give the account of all runs of a cell. Empty if it has none."""
+    return "" if cell.requests is None else describe_request_counts(cell.requests, is_brief=True).text(words.language)
+
+
+def has_unserved_load(cell: CellTold) -> bool:
+    """Return whether the cell has a load, and requests were refused, lost or stuck."""
+    if cell.requests is None or cell.offered_load is None:
+        return False
+    return bool(cell.requests.refused or cell.requests.lost or cell.stuck_runs)
+
+
+def build_request_columns(summary: ComparisonSummary, words: Localizer) -> Iterator[tuple[str, Mapping[str, GridCell]]]:
+    """Yield a column with the account of each cell, unless no cell has one."""
+    fields = {cell.name: GridCell(describe_cell_requests(cell, words)) for cell in summary.cells}
+    if any(field.text for field in fields.values()):
+        yield words.say("compared.head-requests"), fields
+
+
+def add_offered_load(
+    fields: Mapping[str, GridCell], summary: ComparisonSummary, words: Localizer, metric: str, stat: str
+) -> dict[str, GridCell]:
+    """Put each cell's offered load beside its field, if the column has the mean throughput."""
+    annotated_fields = dict(fields)
+    for cell in summary.cells:
+        field = fields[cell.name]
+        annotated_fields[cell.name] = replace(field, text=append_offered_load(field.text, cell, words, metric, stat))
+    return annotated_fields
+
+
+def append_offered_load(text: str, cell: CellTold, words: Localizer, metric: str, stat: str) -> str:
+    """Append the cell's offered load to the text of its mean throughput. Leave any other text as it is."""
+    if (metric, stat) != ("throughput", "mean") or cell.offered_load is None:
+        return text
+    offered = format_localized_amount(cell.offered_load, "entries/s", words)
+    return words.say("compared.with-offered", value=text, offered=offered)
+
+
+def append_undecided(text: str, estimate: FigureInCell, words: Localizer) -> str:
+    """Append to the text of a share how many outcomes it leaves out, if any."""
+    return words.say("compared.with-undecided", value=text, count=estimate.undecided) if estimate.undecided else text
