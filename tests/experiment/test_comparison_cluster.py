@@ -48,6 +48,17 @@ def test_advice_from_a_cluster_is_the_same(cluster):
     assert ipchain.advise(needs, scheduler=cluster).data == ipchain.advise(needs, jobs=1).data
 
 
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore")
+def test_a_cluster_of_one_thread_gets_every_run():
+    distributed = pytest.importorskip("dask.distributed")
+    with distributed.LocalCluster(n_workers=1, threads_per_worker=1, dashboard_address=None, host="127.0.0.1") as made:
+        comparison = compare(small(), where=WorkerPool(scheduler=made.scheduler_address))
+        with distributed.Client(made) as client:
+            task_counts = client.run(lambda dask_worker: dask_worker.state.executed_count)
+    assert list(task_counts.values()) == [comparison.new_run_count] == [12]
+
+
 def test_without_the_extra_the_remedy_is_reported(monkeypatch):
     monkeypatch.setitem(sys.modules, "dask.distributed", None)
     with pytest.raises(ComputerError, match=r"needs Dask: pip install 'dask\[distributed\]'"):

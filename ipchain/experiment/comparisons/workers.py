@@ -123,6 +123,9 @@ def _run_on_cluster(tasks: Iterator[RunTask], scheduler: str) -> Generator[TaskR
         if not thread_count:
             message = f"the scheduler has no workers; start some with 'dask worker {scheduler} --nthreads 1'"
             raise ComputerError(f"--scheduler {scheduler}: {message}")
+        if thread_count == 1:  # joblib would run the tasks in this process
+            yield from (client.submit(_try_task, task, pure=False).result() for task in tasks)
+            return
         with parallel_config(backend="dask", n_jobs=-1):
             # One task at a time for each worker: queued tasks could not be cancelled at the deadline.
             parallel = Parallel(return_as="generator_unordered", batch_size=1, pre_dispatch=thread_count)
