@@ -41,6 +41,9 @@ COST_ADVICE_CODE: Final = "W627"
 SPELLING_CODE: Final = "W607"
 """The code of the advice on another accepted spelling. The file is valid, so `--strict` lets it pass."""
 
+REFUSED_LOAD_CODE: Final = "W632"
+"""The code of the warning that an office will refuse a load. A scenario may intend that, so `--strict` lets it pass."""
+
 _NAME_ERROR_CODES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
 _WRAPPED_CODES: Final = frozenset({"E320", "E321", "W630"})
 """The problems of register files, whose messages list columns and values."""

@@ -13,7 +13,15 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, AllowLarge, OutputOptions, flag
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import find_scenario_files
-from ipchain.problems import COST_ADVICE_CODE, IGNORED_OPTION_CODE, SPELLING_CODE, Problem, has_errors, in_order
+from ipchain.problems import (
+    COST_ADVICE_CODE,
+    IGNORED_OPTION_CODE,
+    REFUSED_LOAD_CODE,
+    SPELLING_CODE,
+    Problem,
+    has_errors,
+    in_order,
+)
 from ipchain.report.folder import check_writable, write_atomically
 from ipchain.report.github import is_github_actions
 from ipchain.scenario.checking.estimate import estimate_run_cost, sum_sequential_costs
@@ -71,9 +79,8 @@ def check(
 
     if has_errors(problems):
         return Exit.USAGE_ERROR
-    if strict and any(
-        problem.code not in {COST_ADVICE_CODE, IGNORED_OPTION_CODE, SPELLING_CODE} for problem in problems
-    ):
+    tolerated_codes = {COST_ADVICE_CODE, IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SPELLING_CODE}
+    if strict and any(problem.code not in tolerated_codes for problem in problems):
         return Exit.USAGE_ERROR
     return Exit.SUCCESS
 

@@ -173,6 +173,8 @@ def _parse_speed(text: str) -> Speed:
     return speed
 
 
+_SCHEDULER_UNUSED: Final = "--scheduler applies only to comparisons; scenarios without 'compare' run on this computer"
+
 _CHOICE: Final = SelectionFlags()
 _RUN_FLAGS: Final = RunFlags()
 _FILE_FLAGS: Final = FileFlags()
@@ -244,6 +246,8 @@ def _run(
         raise UsageError("a cluster runs only simulated comparisons; live runs need a computer to themselves")
     if flags.searches_causes and comparisons and not planned:
         raise UsageError("--why searches the causes of a single run, and this is a comparison; remove --why")
+    if flags.scheduler and planned:
+        print(f"ipchain: {_SCHEDULER_UNUSED}", file=sys.stderr)
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs_folder, as_json=output.json)
 

@@ -11,8 +11,17 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
-from ipchain.problems import IGNORED_OPTION_CODE, SPELLING_CODE, InvalidValue, Problem, ScenarioError, has_errors
+from ipchain.problems import (
+    IGNORED_OPTION_CODE,
+    REFUSED_LOAD_CODE,
+    SPELLING_CODE,
+    InvalidValue,
+    Problem,
+    ScenarioError,
+    has_errors,
+)
 from ipchain.scenario.checking.ignored import asks_for_changes, build_ignored_override_warning, split_override_path
+from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
@@ -86,22 +95,15 @@ def plan_runs(
 ) -> tuple[Plan, tuple[PlannedComparison, ...]]:
     """Load the named scenarios, and list the selected runs and comparisons in order.
 
-    `on_corrections` receives the warnings about spellings, about the budget, and about settings that have no effect.
+    `on_corrections` receives the warnings of the selected scenarios that bear on the result, and those on spellings.
     Raises ScenarioError with the problems of all files (under `strict`, also if there are only warnings), and
     NothingToRun if the selection leaves no scenario.
     """
-    scenarios, warnings = _load_scenarios(find_scenario_files(named), selection, strict=strict)
+    selected, warnings = _load_scenarios(find_scenario_files(named), selection, strict=strict)
     if on_corrections is not None:
         warnings += _find_overruled(selection, is_live=is_live)
-        on_corrections(
-            [
-                problem
-                for problem in dict.fromkeys(warnings)
-                if problem.code in {SPELLING_CODE, "W660", IGNORED_OPTION_CODE}
-            ]
-        )
+        on_corrections([warning for warning in dict.fromkeys(warnings) if _is_printed_before_run(warning)])
 
-    selected = [(location, scenario) for location, scenario in scenarios if _is_selected(scenario, selection)]
     if not selected:
         raise NothingToRun(_describe_no_match(named, selection))
 
@@ -125,6 +127,10 @@ def plan_runs(
     if run_count > MAX_RUNS and not selection.allow_large:
         raise UsageError(f"{run_count} runs are too many for one command; at most {MAX_RUNS}. Split the seeds.")
     return tuple(runs), tuple(comparisons)
+
+
+def _is_printed_before_run(warning: Problem) -> bool:
+    return warning.code == SPELLING_CODE or BEARS_ON_RESULT[warning.code]
 
 
 def _find_overruled(selection: RunSelection, *, is_live: bool) -> Iterator[Problem]:
@@ -238,19 +244,21 @@ def _is_exclusion(file: Path) -> bool:
     return file.parent.name == EXCLUSIONS_FOLDER and is_stored_run(file.parent.parent)
 
 
-_TOLERATED_UNDER_STRICT: Final = frozenset({"W601", "W660", IGNORED_OPTION_CODE, SPELLING_CODE})
+_TOLERATED_UNDER_STRICT: Final = frozenset({"W601", "W660", IGNORED_OPTION_CODE, REFUSED_LOAD_CODE, SPELLING_CODE})
 """Warnings that do not stop a run under `strict`.
 
-Guarantees are then enforced anyway, the run itself shows whether its budget holds, and neither an accepted spelling nor
-a setting without effect changes a verdict.
+Guarantees are then enforced anyway, the run itself shows whether its budget holds and what was refused, and neither an
+accepted spelling nor a setting without effect changes a verdict.
 """
 
 
 def _load_scenarios(
     locations: Iterable[str], selection: RunSelection, *, strict: bool
 ) -> tuple[list[tuple[str, Scenario]], list[Problem]]:
+    """Return the selected scenarios and their warnings. A problem in any other file can stop the command too."""
     scenarios: list[tuple[str, Scenario]] = []
     problems: list[Problem] = []
+    selected_warnings: list[Problem] = []
     for location in locations:
         # Files that `--only` excludes are not parsed, so their errors do not matter.
         if (
@@ -261,13 +269,14 @@ def _load_scenarios(
             continue
         scenario, file_problems = examine(location, overrides=selection.overrides, allow_large=selection.allow_large)
         problems += file_problems
-        if scenario is not None:
+        if scenario is not None and _is_selected(scenario, selection):
             scenarios.append((location, scenario))
+            selected_warnings += file_problems
 
     is_stopped_by_strict = strict and any(problem.code not in _TOLERATED_UNDER_STRICT for problem in problems)
     if has_errors(problems) or is_stopped_by_strict:
         raise ScenarioError(problems)
-    return scenarios, problems
+    return scenarios, selected_warnings
 
 
 def _is_selected(scenario: Scenario, selection: RunSelection) -> bool:

@@ -255,6 +255,16 @@ CASES = [
         "6 entries a second come in, and blocks have room for 1",
     ),
     (
+        "W614",
+        "consensus: {block_size: 1, model: raft}\nload: [{register: {kind: trade-mark}, rate: ⟦2 / s⟧, clients: 1}]",
+        "clients aim at 6 entries a second",
+    ),
+    (
+        "W632",
+        "load:\n  - {⟦register⟧: {kind: patent}, rate: 1 / s, at_offices: all}",
+        "EM will refuse every filing of this load (patent)",
+    ),
+    (
         "W615",
         ("faults:\n  - {id: first, at: 3 s, for: 6 s, key: {office: EM, event: stolen}}\n"
         "  - {id: again, at: 4 s, for: 6 s, ⟦key⟧: {office: EM, event: stolen}}"),

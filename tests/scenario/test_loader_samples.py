@@ -273,10 +273,13 @@ def test_weighted_governance_is_stated():
 
 
 def test_kinds_and_loads_are_read():
-    loads = valid_scenario(
+    piece = (
         "load:\n"
         "  - {register: {kind: gi}, rate: 2 / s, share: equal, from: 1 min, until: 2 min, at_offices: [EM, AU]}\n"
-    ).load
+    )
+    scenario, problems = parse(whole(piece), "x")
+    loads = scenario.load
+    assert [problem.code for problem in problems] == ["W632"]
     assert (loads[0].kind, loads[0].shared) == (Kind.GEOGRAPHICAL_INDICATION, True)
     assert (loads[0].from_us, loads[0].until_us, loads[0].at_offices) == (MINUTE, 2 * MINUTE, ("EM", "AU"))
 

@@ -1,8 +1,8 @@
 """Warnings (codes W6xx) about scenarios that are valid but doubtful. They do not stop a run.
 
 Each check takes the parsed file (`top`), which gives the positions for messages, and the scenario built from it.
-Those on consensus, votes and links are in `consensus_advice`, `vote_advice` and `link_advice`. A warning about a single
-value or fault is reported where that is read.
+Those on consensus, load, votes and links are in `consensus_advice`, `load_advice`, `vote_advice` and `link_advice`. A
+warning about a single value or fault is reported where that is read. `warning_codes` says which a run prints.
 """
 
 from collections.abc import Collection
@@ -10,7 +10,7 @@ from collections.abc import Collection
 from ipchain.names import Micros, OfficeId
 from ipchain.problems import has_errors
 from ipchain.rights import clauses
-from ipchain.scenario.checking import consensus_advice, vote_advice
+from ipchain.scenario.checking import consensus_advice, load_advice, vote_advice
 from ipchain.scenario.checking.consensus_advice import ConsensusVariants
 from ipchain.scenario.checking.link_advice import advise_on_links
 from ipchain.scenario.model import Scenario
@@ -47,6 +47,7 @@ def advise_on_scenario(
     _warn_of_untested_limits(top, scenario, report)
     _warn_of_upheld_without_challenge(top, scenario, report)
     if not has_errors(report.problems):
+        load_advice.warn_of_refused_load(top, scenario, report)
         vote_advice.advise_on_votes(top, scenario, report)
         vote_advice.warn_of_rival_majorities(top, scenario, report)
 

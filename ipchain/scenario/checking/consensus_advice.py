@@ -196,10 +196,14 @@ def warn_of_overload(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
         return
 
     load_block = next(block for block in top.blocks("load") if block.locate_key("register").line == peak_load.line)
-    message = (
-        f"{format_decimal(peak_rate)} entries a second come in, and blocks have room for {format_decimal(capacity)}"
-    )
-    advice = "They will wait longer and longer. Write a larger 'block_size' or a shorter 'block_interval'."
+    if peak_load.clients:  # a closed loop builds no backlog
+        demand = f"clients aim at {format_decimal(peak_rate)} entries a second"
+        consequence = "They cannot reach that rate."
+    else:
+        demand = f"{format_decimal(peak_rate)} entries a second come in"
+        consequence = "They will wait longer and longer."
+    message = f"{demand}, and blocks have room for {format_decimal(capacity)}"
+    advice = f"{consequence} Write a larger 'block_size' or a shorter 'block_interval'."
     report.add("W614", load_block.fields["rate"].position, message, "", advice)
 
 
