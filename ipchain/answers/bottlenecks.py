@@ -1,16 +1,18 @@
-"""Names the saturated links and processors of a run, and decides whether they belong in the first lines of its answer.
+"""Names what limited a run, and decides whether its bottlenecks belong in the first lines of its answer.
 
-The sentence states what was measured. It claims no cause, because a stall can have several.
+The sentence on them states what was measured. It claims no cause, because a stall can have several.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from ipchain.answers.model import TopicStatement
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.bottlenecks import Bottleneck
+from ipchain.experiment.facts.lost_load import measure_held_back_share
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
+from ipchain.sentences.amounts import format_whole_percentage
 from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause, round_duration
 from ipchain.sentences.sentence import Sentence
 
@@ -19,7 +21,7 @@ _TIMED_CHECK_KINDS: Final = frozenset({"limit", "eventually", "outcome"})
 
 
 def describe_bottlenecks(bottlenecks: Sequence[Bottleneck]) -> Sentence:
-    """Say when the first of these resources was saturated, and name the others."""
+    """Say when the first of these resources was saturated, name the others, and say which settings to change."""
     worst, *others = bottlenecks
     clause = answer_clause(
         "saturated" if worst.periods == 1 else "saturated-repeatedly",
@@ -29,8 +31,15 @@ def describe_bottlenecks(bottlenecks: Sequence[Bottleneck]) -> Sentence:
         until=round_duration(worst.until_us),
         count=worst.periods,
     )
-    if not others:
+    remedies = dict.fromkeys(bottleneck.remedy for bottleneck in bottlenecks if bottleneck.remedy)
+    if not others and not remedies:
         return clause
+    return join_clauses((clause, _name_others(others), *map(make_literal_clause, remedies)))
+
+
+def _name_others(others: Sequence[Bottleneck]) -> Sentence | None:
+    if not others:
+        return None
 
     names = [make_literal_clause(other.name) for other in others[:_MAX_NAMED_OTHERS]]
     unnamed_count = len(others) - len(names)
@@ -38,9 +47,13 @@ def describe_bottlenecks(bottlenecks: Sequence[Bottleneck]) -> Sentence:
     if unnamed_count:
         resources = answer_clause("list-and-more", items=tuple(names), count=unnamed_count)
     longest_us = round_duration(others[0].saturated_us)
-    return join_clauses(
-        (clause, answer_clause("saturated-too", resources=resources, count=len(others), length=longest_us))
-    )
+    return answer_clause("saturated-too", resources=resources, count=len(others), length=longest_us)
+
+
+def describe_held_back_load(run: RunFacts) -> Iterator[Sentence]:
+    """Say that closed-loop clients held back requests, if they did."""
+    if share := measure_held_back_share(run):
+        yield answer_clause("load-held-back", share=format_whole_percentage(share))
 
 
 def is_about_delay(failure: TopicStatement) -> bool:
@@ -63,7 +76,7 @@ def coincides_with_waiting(run: RunFacts, bottlenecks: Sequence[Bottleneck]) -> 
 
 
 def has_failed_timed_check(run: RunFacts) -> bool:
-    """Return whether an expectation failed that a slow link or processor can make fail."""
+    """Return whether an expectation failed that a bottleneck can make fail."""
     return any(
         verdict.kind in _TIMED_CHECK_KINDS and verdict.finding is Finding.DOES_NOT_HOLD
         for verdict in run.result.verdicts

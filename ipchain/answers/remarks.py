@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from ipchain.answers import deadlines, deposits, duties, failures, faults, items, members, moves, rights, window
+from ipchain.answers.bottlenecks import describe_held_back_load
 from ipchain.answers.competent_register import describe_recordals_in_place_of_wipo
 from ipchain.answers.diagnosis import prefix_with_ledger
 from ipchain.answers.entitlement import describe_unknown_entitlement
@@ -19,6 +20,7 @@ from ipchain.sentences.sentence import Count, Sentence
 def collect_remarks(run: RunFacts) -> Iterator[Sentence]:
     """Yield every remark, in the order in which they are shown."""
     yield from faults.describe_missed_faults(run)
+    yield from describe_held_back_load(run)
     yield from list_setting_remarks(run)
     if sizes := run.scenario.signature_sizes:
         yield answer_clause("signature-sizes", signature=Count(sizes.signature), frame=Count(sizes.frame_signature))

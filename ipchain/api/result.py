@@ -432,7 +432,7 @@ class Result:
 
     @property
     def bottlenecks(self) -> tuple[Bottleneck, ...]:
-        """The links, uplinks and processors that were saturated, the longest first. Empty if there were none."""
+        """The links, processors, disks and blocks that were saturated, the longest first. Empty if there were none."""
         return list_bottlenecks(self._facts)
 
     @property

@@ -30,7 +30,7 @@ MAX_BODY_BYTES: Final = 32 * 1024
 BATCH_BYTES: Final = 160 * 1024
 """The size limit of a batch. It leaves room for a proof in the same message."""
 
-_OVERHEAD_BYTES: Final = 80
+ENTRY_OVERHEAD_BYTES: Final = 80
 """The size of an entry's signature and framing."""
 
 _NEVER_ADMITTED: Final = (1 << 63, None)
@@ -227,11 +227,11 @@ class Mempool:
         note = self.create_date_note(now, islice(unproposed.values(), limit))
         if note is not None and note.content.legal_date != self._noted_day:
             notes = (note,)
-            free_bytes -= len(note.body) + _OVERHEAD_BYTES
+            free_bytes -= len(note.body) + ENTRY_OVERHEAD_BYTES
 
         digests = []
         for digest, entry in islice(unproposed.items(), limit - len(notes)):
-            free_bytes -= len(entry.body) + _OVERHEAD_BYTES
+            free_bytes -= len(entry.body) + ENTRY_OVERHEAD_BYTES
             if free_bytes < 0:
                 break
             digests.append(digest)

@@ -1,9 +1,11 @@
-"""Finds the links, uplinks and processors that are saturated, and reports each as `Saturated` when the run ends.
+"""Finds the links, processors and disks that are saturated, and reports each as `Saturated` when the run ends.
 
 A resource is saturated during a period of at least 2 s in which it is busy for at least 90 % of the time. The length
 of its queue does not matter, so the definition also holds for senders that limit their backlog.
 """
 
+from array import array
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import Final
@@ -18,6 +20,9 @@ MIN_SATURATION_US: Final[Micros] = 2 * SECOND
 IDLE_WEIGHT: Final = 9
 """Idle time cancels nine times as much busy time, so the balance is positive exactly above 90 % utilisation."""
 
+Period = tuple[Micros, Micros, Micros]
+"""The start, end and busy time of a saturated period."""
+
 
 class BusyTime:
     """Finds the saturated periods of one resource from the intervals in which it is busy.
@@ -30,7 +35,7 @@ class BusyTime:
 
     def __init__(self) -> None:
         self.free_at: Micros = 0
-        self._periods: list[tuple[Micros, Micros, Micros]] = []
+        self._periods: list[Period] = []
         self._since: Micros = 0
         self._busy_us: Micros = 0
         self._balance = 0
@@ -67,8 +72,8 @@ class BusyTime:
         self._busy_us = self._balance = 0
         self._peak = (0, now, 0)
 
-    def list_periods(self, end: Micros) -> list[tuple[Micros, Micros, Micros]]:
-        """List the start, end and busy time of each saturated period, without the backlog that remains at `end`."""
+    def list_periods(self, end: Micros) -> list[Period]:
+        """List the saturated periods, without the backlog that remains at `end`."""
         _, peak_at, peak_busy_us = self._peak
         periods = []
         for since, until, busy_us in (*self._periods, (self._since, peak_at, peak_busy_us)):
@@ -78,10 +83,38 @@ class BusyTime:
         return periods
 
 
+class OfficeBusyTime(BusyTime):
+    """The busy time of a processor that does nothing while its disk syncs, as under `costs`.
+
+    The two can saturate the office together although neither is 90 % busy, so their time is added up.
+    """
+
+    __slots__ = ("_sync_lengths_us", "_sync_starts")
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._sync_starts = array("q")
+        self._sync_lengths_us = array("q")
+
+    def wait_for_disk(self, now: Micros, duration_us: Micros) -> Micros:
+        """Count a sync as busy time, and return when it ends."""
+        self._sync_starts.append(now)
+        self._sync_lengths_us.append(duration_us)
+        return self.occupy(now, duration_us)
+
+    def find_main_resource(self, period: Period) -> Resource:
+        """Return which of the two took the larger part of the busy time in this period."""
+        since, until, busy_us = period
+        first_index = bisect_left(self._sync_starts, since)
+        end_index = bisect_left(self._sync_starts, until)
+        disk_us = sum(self._sync_lengths_us[first_index:end_index])
+        return "disk" if 2 * disk_us > busy_us else "processor"
+
+
 class SaturationMonitor:
     """The busy time of all limited resources of one ledger.
 
-    Processors and the links of clients report their own work. That of the network is derived from the `Sent` events.
+    Processors, disks and the links of clients report their own work. That of the network comes from the `Sent` events.
     """
 
     def __init__(self, world: DriverHost) -> None:
@@ -93,6 +126,11 @@ class SaturationMonitor:
     ) -> BusyTime:
         """Return the busy time of a resource. The arguments are those of `Saturated`."""
         return self._resources[resource, office, peer, bandwidth_bps]
+
+    def track_office(self, office: OfficeId) -> OfficeBusyTime:
+        """Begin to track the processor and the disk of an office as one resource."""
+        busy_time = self._resources["processor", office, None, None] = OfficeBusyTime()
+        return busy_time
 
     def begin(self) -> None:
         """Begin to read the messages, if any bandwidth is limited."""
@@ -130,7 +168,12 @@ class SaturationMonitor:
     def close(self, now: Micros) -> None:
         """Record each resource that was saturated. The trace must have been flushed."""
         for (resource, office, peer, bandwidth_bps), busy_time in self._resources.items():
-            if periods := busy_time.list_periods(now):
+            periods_by_resource: dict[Resource, list[Period]] = defaultdict(list)
+            for period in busy_time.list_periods(now):
+                cause = busy_time.find_main_resource(period) if isinstance(busy_time, OfficeBusyTime) else resource
+                periods_by_resource[cause].append(period)
+
+            for cause, periods in periods_by_resource.items():
                 windows = tuple((since, until) for since, until, _ in periods)
                 busy_us = sum(period_busy_us for _, _, period_busy_us in periods)
-                self._world.record(now, Saturated(resource, office, peer, bandwidth_bps, windows, busy_us))
+                self._world.record(now, Saturated(cause, office, peer, bandwidth_bps, windows, busy_us))

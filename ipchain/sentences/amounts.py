@@ -96,6 +96,12 @@ def format_rounded_percentage(value: Fraction, *, up: bool = False) -> str:
     return f"{_format_decimal(hundredths, 100)} %"
 
 
+def format_whole_percentage(share: float) -> str:
+    """Format an estimated share above 0 as a whole percentage: `25 %`. Only a share of 1 is shown as 100 %."""
+    per_cent = 100 if share >= 1 else min(99, max(1, round(100 * share)))
+    return f"{per_cent} %"
+
+
 def format_metric_value(value: Fraction, unit: Unit) -> str:
     """Format a value in the unit of its metric, truncated to three decimals."""
     match unit:

@@ -46,6 +46,7 @@ from ipchain.scenario_driver.office_setup import (
     make_byzantine,
     with_equivocation_detector,
 )
+from ipchain.scenario_driver.saturation import BusyTime
 from ipchain.simulation.crash_point import CrashNow, Effects, ProcessorWork, cut_at_crash_point
 from ipchain.simulation.disk import Disk
 from ipchain.simulation.scheduler import Scheduler
@@ -90,6 +91,7 @@ class OfficeHost:
 
     __slots__ = (
         "_behaviours",
+        "_disk_time",
         "_flow_control",
         "_garbles",
         "_network",
@@ -119,6 +121,7 @@ class OfficeHost:
         "office",
         "office_id",
         "on_sent",
+        "on_sync",
         "peer_ids",
         "processor",
         "receive",
@@ -137,6 +140,7 @@ class OfficeHost:
         trace: Trace,
         *,
         stopped: Callable[[Micros, OfficeId], None],
+        disk_time: BusyTime,
         garbles: GarbleCheck | None = None,
         short: ShortTrace | None = None,
         sizes: RecordSizeCache | None = None,
@@ -165,6 +169,8 @@ class OfficeHost:
         self.processor: ProcessorModel | None = None
         """None in a scenario without `costs`."""
         self.on_sent: OnSent | None = None
+        self.on_sync: Callable[[Micros, Micros], object] = disk_time.occupy
+        """Called with the start and the length of each sync, to count it as busy time."""
         self.recording: MessageRecording | None = None
         """None unless the run is repeated for its diagram."""
         self.receive: Callable[[Micros, OfficeId, Message], Sequence[Effect]] = self._drop
@@ -173,6 +179,7 @@ class OfficeHost:
         self._scheduler = scheduler
         self._network = network
         self._trace = trace
+        self._disk_time = disk_time
         self._record_sizes = None if trace.stored is None else sizes or RecordSizeCache()
         self._written_bytes: list[int] = []
         self._written_at: list[Micros] = []
@@ -282,6 +289,7 @@ class OfficeHost:
         self.inbox.clear()
         self._drop_queued_messages()
         self.update_receiver()
+        self._disk_time.abort(now)
         if self.processor is not None:
             self.processor.stop(now)
         self._trace.record(now, OfficeStopped(self.office_id, self.disk.crash()))
@@ -364,6 +372,7 @@ class OfficeHost:
                     return
                 # Consecutive records share one sync.
                 if effect_index == len(effects) or type(effects[effect_index]) is not Persist:
+                    self.on_sync(now, disk.sync_us)
                     self._wait(now + disk.sync_us, effects, effect_index)
                     return
             elif type(effect) is Broadcast:

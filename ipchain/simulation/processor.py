@@ -24,7 +24,7 @@ from ipchain.rights.receipt import Receipt
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import PICOS_PER_MICRO
 from ipchain.scenario.sections.costs import REPLY, REQUEST, ClientLine, Costs, Picos, Prices
-from ipchain.scenario_driver.saturation import BusyTime
+from ipchain.scenario_driver.saturation import OfficeBusyTime
 from ipchain.simulation.crash_point import CrashNow, Effects, ProcessorWork
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.scheduler import Scheduler
@@ -38,7 +38,7 @@ class Processor:
     """Takes the place of the host's service queue, and counts the signatures of its office."""
 
     def __init__(
-        self, scenario: Scenario, costs: Costs, host: OfficeHost, scheduler: Scheduler, busy_time: BusyTime
+        self, scenario: Scenario, costs: Costs, host: OfficeHost, scheduler: Scheduler, busy_time: OfficeBusyTime
     ) -> None:
         self.office_id: Final = host.office_id
         self._host = host
@@ -59,6 +59,7 @@ class Processor:
         self._busy_us: Micros = 0
         self._busy_until: Micros = 0
         self._last_report_at: Micros = 0
+        host.on_sync = busy_time.wait_for_disk
         host.processor, host.config = self, self._with_signature_counters(host.config)
 
     def _with_signature_counters(self, config: OfficeConfig) -> OfficeConfig:

@@ -135,6 +135,7 @@ class SimulatedWorld:
         self._flow_control: FlowControl | None = None
         if self.network.has_bandwidth_limit:
             self._flow_control = FlowControl(scenario, self.network, self.scheduler.at)
+        saturation = self.driver.saturation
         self.hosts = {
             office: OfficeHost(
                 scenario,
@@ -143,6 +144,7 @@ class SimulatedWorld:
                 self.network,
                 self.trace,
                 stopped=self._reached_crash_point,
+                disk_time=saturation.track("disk", office),
                 garbles=garbles,
                 short=short,
                 sizes=sizes,
@@ -150,9 +152,8 @@ class SimulatedWorld:
             )
             for office in topology.offices
         }
-        saturation = self.driver.saturation
         self._processors = {
-            office: Processor(scenario, scenario.costs, host, self.scheduler, saturation.track("processor", office))
+            office: Processor(scenario, scenario.costs, host, self.scheduler, saturation.track_office(office))
             for office, host in self.hosts.items()
             if scenario.costs is not None
         }

@@ -4,6 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.answers.compose import build_answer
+from ipchain.experiment.facts.bottlenecks import list_bottlenecks
 from ipchain.experiment.facts.overload import find_overload
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
@@ -61,9 +62,11 @@ HEALTHY = {
 def test_only_a_queue_that_the_load_makes_grow_is_an_overload(model, case):
     seconds, rate, load, more = (OVERLOADED | HEALTHY)[case]
 
-    answer = build_answer(facts_of(file_of(model, seconds, rate, load, **more)))
+    facts = facts_of(file_of(model, seconds, rate, load, **more))
+    answer = build_answer(facts)
 
     assert (answer.topic == "overload") == (case in OVERLOADED), str(answer)
+    assert list_bottlenecks(facts) or case not in OVERLOADED
 
 
 def test_a_processor_that_falls_behind_is_an_overload_after_five_seconds():

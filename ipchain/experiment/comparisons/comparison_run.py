@@ -19,6 +19,7 @@ from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun, R
 from ipchain.experiment.comparisons.opening_election import measure_wait_for_first_leader, omit_opening_election
 from ipchain.experiment.comparisons.pending_requests import count_pending_requests
 from ipchain.experiment.facts.bottlenecks import list_bottlenecks
+from ipchain.experiment.facts.lost_load import find_refused_load, measure_held_back_share
 from ipchain.experiment.facts.missed_faults import list_missed_faults
 from ipchain.experiment.facts.overload import Overload, find_overload
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -162,6 +163,8 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         stalled=any(map(_has_stalled, ledgers)),
         overload=next(filter(None, map(_find_overload, ledgers)), None),
         bottleneck=next(iter(list_bottlenecks(facts)), None),
+        refused_load=find_refused_load(facts),
+        held_back_share=measure_held_back_share(facts),
         missed_faults=list_missed_faults(facts),
         opening_election_us=max(measure_wait_for_first_leader(ledger.result) for ledger in ledgers),
         omits_opening_election=task.omits_opening_election,

@@ -16,6 +16,7 @@ from msgspec import Struct
 
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.experiment.facts.bottlenecks import Bottleneck
+from ipchain.experiment.facts.lost_load import RefusedLoad
 from ipchain.experiment.facts.overload import Overload
 from ipchain.names import Micros
 from ipchain.sentences.localized import LocalizedText
@@ -73,6 +74,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `opening_election_us` is the longest time that a measured request waited for the first leader.
     - `omits_opening_election` is True if the time without a leader counts from the first leader on.
     - `pending_requests` counts, for each latency, the measured requests that were still pending at the end.
+    - `refused_load` and `held_back_share` are the load that registers refused, and that closed-loop clients held back.
     """
 
     cell: str
@@ -93,6 +95,8 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     omits_opening_election: bool = False
     too_short_to_settle: bool = False
     pending_requests: dict[str, int] = {}
+    refused_load: RefusedLoad | None = None
+    held_back_share: float = 0.0
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

@@ -1,38 +1,44 @@
-"""Lists the bottlenecks of a run: the links, uplinks and processors that were saturated.
+"""Lists the bottlenecks of a run: the links, processors, disks and blocks that were saturated.
 
-`ipchain.scenario_driver.saturation` defines saturation, and measures it during the run.
+`ipchain.scenario_driver.saturation` defines saturation, and measures it during the run. `full_blocks` finds the periods
+in which the blocks had no room left.
 """
 
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
-from typing import Annotated, Final
+from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.experiment.facts.full_blocks import FullBlocks, find_full_blocks
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import sum_window_lengths
+from ipchain.metrics.metric import Window, sum_window_lengths
+from ipchain.office.mempool import BATCH_BYTES
 from ipchain.sentences.amounts import format_truncated_number
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Sentence
+from ipchain.sentences.sentence import Count, Sentence
 from ipchain.trace import Saturated
 from ipchain.trace.events import Resource
 
 _BANDWIDTH_UNITS: Final = ((10**9, "Gbit/s"), (10**6, "Mbit/s"), (1_000, "kbit/s"), (1, "bit/s"))
 
+BottleneckResource = Literal[Resource, "blocks"]
+
 
 class Bottleneck(Struct, frozen=True, kw_only=True):
-    """A resource that was at least 90 % busy for 2 s or longer, in one period or in several."""
+    """A resource that was at least 90 % busy, or blocks that were full, for 2 s or longer in one period or several."""
 
-    resource: Resource
-    """`link`, `uplink`, `processor`, or `client-requests` or `client-replies` for the link to the clients."""
-    office: Annotated[str, Meta(description="ST.3 code of its office; of a link, the sender")]
-    """The code of its office; for a link, that of the sender."""
+    resource: BottleneckResource
+    """`link`, `uplink`, `processor`, `disk`, `blocks`, or `client-requests` or `client-replies` for a client link."""
+    office: Annotated[str, Meta(description="ST.3 code of its office; of a link, the sender; empty for blocks")]
+    """The code of its office; for a link, that of the sender. Empty for blocks."""
     peer: Annotated[str | None, Meta(description="the receiver of a link; else null")]
     """The receiver of a link; otherwise `None`."""
     ledger: Annotated[str, Meta(description="empty for one ledger")]
     """The name of the ledger; empty unless the run has several."""
-    bandwidth_bps: Annotated[int | None, Meta(description="null for a processor")]
-    """The capacity in bits per second; `None` for a processor."""
+    bandwidth_bps: Annotated[int | None, Meta(description="null unless it is a link")]
+    """The capacity of a link in bits per second; otherwise `None`."""
     name: LocalizedText
     """The resource in words."""
     saturated_us: Annotated[int, Meta(description="total length of the periods")]
@@ -45,17 +51,64 @@ class Bottleneck(Struct, frozen=True, kw_only=True):
     """The number of periods."""
     utilisation: Annotated[float, Meta(description="share of the periods in which it was busy")]
     """The share of these periods in which it was busy, from 0 to 1."""
+    remedy: Annotated[LocalizedText | None, Meta(description="for blocks, the settings to change; else null")] = None
+    """For blocks, the settings to change; otherwise `None`."""
 
 
 def list_bottlenecks(run: RunFacts) -> tuple[Bottleneck, ...]:
     """List the saturated resources of all ledgers, the one that was saturated longest first."""
-    bottlenecks = [
-        _build_bottleneck(ledger, event)
-        for ledger in run.ledgers.values() or (run,)
-        for _, event in ledger.trace.only(Saturated)
-        if type(event) is Saturated
-    ]
+    ledgers = run.ledgers.values() or (run,)
+    bottlenecks = [bottleneck for ledger in ledgers for bottleneck in _find_ledger_bottlenecks(ledger)]
     return tuple(sorted(bottlenecks, key=lambda bottleneck: -bottleneck.saturated_us))
+
+
+def _find_ledger_bottlenecks(ledger: RunFacts) -> Iterator[Bottleneck]:
+    events = [event for _, event in ledger.trace.only(Saturated) if type(event) is Saturated]
+    yield from (_build_bottleneck(ledger, event) for event in events)
+
+    full_blocks = find_full_blocks(ledger)
+    if full_blocks is None:
+        return
+    # Blocks also fill up behind a saturated resource that delays them. They are then a symptom, not the limit.
+    is_saturated_elsewhere = any(_covers_most(event, full_blocks.periods) for event in events)
+    if full_blocks.pace == "interval" or not is_saturated_elsewhere:
+        yield _build_block_bottleneck(ledger, full_blocks)
+
+
+def _covers_most(event: Saturated, periods: Sequence[Window]) -> bool:
+    """Return whether the resource was saturated for more than half of these periods."""
+    overlap_us = sum(
+        max(0, min(until_us, saturated_until_us) - max(since_us, saturated_since_us))
+        for since_us, until_us in periods
+        for saturated_since_us, saturated_until_us in event.periods
+    )
+    return 2 * overlap_us > sum_window_lengths(periods)
+
+
+def _build_block_bottleneck(ledger: RunFacts, full_blocks: FullBlocks) -> Bottleneck:
+    if full_blocks.is_limited_by_bytes:
+        name = answer_clause("resource-block-bytes", size=Count(BATCH_BYTES // 1024))
+        more_room = answer_clause("blocks-shrink-entries")
+    else:
+        name = answer_clause("resource-blocks", count=ledger.scenario.consensus.settings.block_size)
+        more_room = answer_clause("blocks-raise-size")
+
+    more_blocks = answer_clause(f"blocks-pace-{full_blocks.pace}")
+    periods = full_blocks.periods
+    return Bottleneck(
+        resource="blocks",
+        office="",
+        peer=None,
+        ledger=ledger.scenario.ledger,
+        bandwidth_bps=None,
+        name=_add_ledger_name(ledger, name).localize(),
+        saturated_us=sum_window_lengths(periods),
+        since_us=periods[0][0],
+        until_us=periods[-1][1],
+        periods=len(periods),
+        utilisation=1.0,
+        remedy=answer_clause("blocks-remedy", more_room=more_room, more_blocks=more_blocks).localize(),
+    )
 
 
 def _build_bottleneck(ledger: RunFacts, event: Saturated) -> Bottleneck:
@@ -80,6 +133,10 @@ def _name_resource(ledger: RunFacts, event: Saturated) -> Sentence:
     bandwidth = _format_bandwidth(event.bandwidth_bps) if event.bandwidth_bps else ""
     peer = ledger.names.office(event.peer) if event.peer else ""
     name = answer_clause(f"resource-{event.resource}", office=office, peer=peer, bandwidth=bandwidth)
+    return _add_ledger_name(ledger, name)
+
+
+def _add_ledger_name(ledger: RunFacts, name: Sentence) -> Sentence:
     if ledger.scenario.ledger:
         return answer_clause("resource-on-ledger", resource=name, ledger=ledger.scenario.ledger)
     return name

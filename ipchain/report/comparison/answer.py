@@ -10,7 +10,6 @@ single run.
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import islice
 from typing import Final
 
 from ipchain.answers.model import RegisterState
@@ -22,6 +21,7 @@ from ipchain.report.comparison.contrasts import (
     find_differing_outcomes,
     find_seed_shortfall,
 )
+from ipchain.report.comparison.limits import LimitWriter
 from ipchain.report.comparison.overview import (
     build_answer_table,
     select_column_metrics,
@@ -29,7 +29,7 @@ from ipchain.report.comparison.overview import (
     select_measured_metrics,
 )
 from ipchain.report.comparison.questions import answer_question_over_runs
-from ipchain.report.comparison.summary import CellTold, CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
+from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
 from ipchain.report.comparison.variants import VariantNamer
 from ipchain.report.comparison.wording import (
     MIN_FACTOR,
@@ -257,13 +257,14 @@ class _AnswerWriter:
         self._variants = VariantNamer(summary, words)
         self._describe_cells = self._variants.describe_cells
         self._cells = {cell.name: cell for cell in summary.cells}
+        self._limits = LimitWriter(summary.cells, words, self._describe_cells, self._describe_runs)
         self._compares_models = len({model for cell in summary.cells for model in cell.model.split("+")}) > 1
         self._broken_cells = {
             cell for violation in violations for cell, count in violation.violating_runs.items() if count
         }
 
     def write_headlines(self) -> tuple[str, ...]:
-        """Write the sentences that open the report. They end with the bottleneck of a cell that failed."""
+        """Write the sentences that open the report. They end with what limited the results."""
         if not self._summary.runs:
             return (self._say("compared.no-runs"),)
         failed_cells = [
@@ -271,7 +272,7 @@ class _AnswerWriter:
             for cell in self._summary.cells
             if cell.overload or cell.verdict == "does-not-hold" or cell.name in self._broken_cells
         ]
-        return (*self._write_findings(), *islice(self._describe_bottlenecks(failed_cells), 1))
+        return (*self._write_findings(), *self._limits.write_headlines(failed_cells))
 
     def _write_findings(self) -> tuple[str, ...]:
         register_failures = self._describe_register_failures()
@@ -295,7 +296,7 @@ class _AnswerWriter:
         is_omitted = any(cell.omits_opening_election for cell in self._summary.cells)
         if is_omitted and any(figure.metric == "time_without_leader" for figure in self._summary.figures):
             sentences.append(self._say("compared.opening-left-out"))
-        return (*sentences, *self._describe_differing_outcomes(), *self._describe_bottlenecks(self._summary.cells))
+        return (*sentences, *self._describe_differing_outcomes(), *self._limits.describe_all_bottlenecks())
 
     def write_tentative_differences(self) -> Iterator[str]:
         """Yield those differences that are not statistically significant."""
@@ -307,6 +308,7 @@ class _AnswerWriter:
         yield from self._describe_unmeasured_metrics()
         yield from self._describe_opening_election()
         yield from self._describe_missed_faults()
+        yield from self._limits.describe_held_back_load()
         if self._broken_cells and self._contrasts:
             yield self._say("compared.broken-figures", where=self._describe_cells(self._broken_cells))
 
@@ -479,21 +481,6 @@ class _AnswerWriter:
         affected_cells = {*overload_by_cell, *self._broken_cells}
         unaffected_runs = {name: cell.runs for name, cell in self._cells.items() if name not in affected_cells}
         yield self._locate_problem(problem, overload_by_cell, unaffected_runs)
-
-    def _describe_bottlenecks(self, cells: Sequence[CellTold]) -> Iterator[str]:
-        """Yield one sentence for each resource that was the bottleneck of any of these cells."""
-        bottlenecks = {cell.name: cell.bottleneck for cell in cells if cell.bottleneck}
-        for resource in dict.fromkeys(bottleneck.name for bottleneck in bottlenecks.values()):
-            by_cell = {name: bottleneck for name, bottleneck in bottlenecks.items() if bottleneck.name == resource}
-            saturated_runs = sum(bottleneck.runs for bottleneck in by_cell.values())
-            total_us = sum(bottleneck.runs * bottleneck.saturated_us for bottleneck in by_cell.values())
-            clause = self._say(
-                "compared.saturated",
-                resource=self._words.said(resource),
-                runs=self._describe_runs(saturated_runs, sum(self._cells[name].runs for name in by_cell), by_cell),
-                length=round_duration(total_us // saturated_runs),
-            )
-            yield self._say("compared.here", where=self._describe_cells(by_cell), what=clause)
 
     def _describe_failed_checks(self) -> Iterator[str]:
         """Describe the required checks that failed, except those that are reported as violated guarantees."""

@@ -27,7 +27,6 @@ from ipchain.experiment.comparisons.estimates import (
 from ipchain.experiment.comparisons.finished_runs import FinishedRun, Replied, record_sha256
 from ipchain.experiment.comparisons.swept import find_varied_settings
 from ipchain.experiment.comparisons.tally import Check, InCell
-from ipchain.experiment.facts.bottlenecks import Bottleneck
 from ipchain.experiment.facts.overload import Overload
 from ipchain.metrics.binomial import BinomialCount, compute_bounds, describe_bounds
 from ipchain.metrics.bootstrap import STUDENT_T, Estimate, Precision
@@ -35,10 +34,10 @@ from ipchain.metrics.packets import PROPAGATION_RULES
 from ipchain.metrics.statistics import NoAnswer
 from ipchain.report.comparison.answer import build_comparison_answer
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_interval_methods, name_interval_methods
+from ipchain.report.comparison.limits import summarize_bottlenecks, summarize_held_back_load, summarize_refused_load
 from ipchain.report.comparison.summary import (
     FORMAT,
     AxisTold,
-    CellBottleneck,
     CellTold,
     CheckInCell,
     CheckTold,
@@ -274,11 +273,13 @@ def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTo
         lock_holes=sum(_has_title_doubled_by_lock(run) for run in runs),
         stalled=sum(run.stalled for run in runs),
         overload=_summarize_overload([run.overload for run in runs if run.overload]),
-        bottleneck=_summarize_bottlenecks([run.bottleneck for run in runs if run.bottleneck]),
+        bottleneck=summarize_bottlenecks(runs),
         missed_faults=dict(Counter(fault for run in runs for fault in run.missed_faults)),
         opening_election_us=sum(run.opening_election_us for run in runs) // max(1, len(runs)),
         omits_opening_election=any(run.omits_opening_election for run in runs),
         pending_requests=_average_pending_requests(runs),
+        refused_load=summarize_refused_load(runs),
+        held_back_load=summarize_held_back_load(runs),
     )
 
 
@@ -287,15 +288,6 @@ def _average_pending_requests(runs: Sequence[FinishedRun]) -> dict[str, float]:
     for run in runs:
         totals.update(run.pending_requests)
     return {latency: total / len(runs) for latency, total in sorted(totals.items())}
-
-
-def _summarize_bottlenecks(bottlenecks: Sequence[Bottleneck]) -> CellBottleneck | None:
-    """Summarize the most frequent bottleneck among the runs of a cell. Return None if no run had one."""
-    if not bottlenecks:
-        return None
-    ((name, run_count),) = Counter(bottleneck.name for bottleneck in bottlenecks).most_common(1)
-    total_us = sum(bottleneck.saturated_us for bottleneck in bottlenecks if bottleneck.name == name)
-    return CellBottleneck(name=name, runs=run_count, saturated_us=total_us // run_count)
 
 
 def _has_title_doubled_by_lock(run: FinishedRun) -> bool:

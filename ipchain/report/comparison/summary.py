@@ -13,6 +13,8 @@ from typing import Annotated, Any, Final, Literal
 from msgspec import Meta, Struct
 
 from ipchain.answers.model import RegisterState
+from ipchain.experiment.facts.bottlenecks import BottleneckResource
+from ipchain.experiment.facts.lost_load import RefusedLoad
 from ipchain.experiment.transports import Transport
 from ipchain.report.summary import INVARIANT_CHECK_KINDS, CheckVerdictName, Hash, RunVerdictName
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template
@@ -60,6 +62,15 @@ class CellBottleneck(Struct, frozen=True, kw_only=True):
     name: LocalizedText
     runs: Annotated[int, Meta(description="runs in which it was saturated longest")]
     saturated_us: Annotated[int, Meta(description="mean over these runs")]
+    resource: Annotated[BottleneckResource | None, Meta(description="null in a result of an earlier release")] = None
+    remedy: Annotated[LocalizedText | None, Meta(description="for blocks, the settings to change; else null")] = None
+
+
+class CellHeldBackLoad(Struct, frozen=True, kw_only=True):
+    """The runs of a cell in which closed-loop clients held back requests."""
+
+    runs: int
+    share: Annotated[float, Meta(description="of the requests at the load's rate; mean over these runs")]
 
 
 class CellTold(Struct, frozen=True, kw_only=True):
@@ -86,6 +97,8 @@ class CellTold(Struct, frozen=True, kw_only=True):
     pending_requests: Annotated[
         dict[str, float], Meta(description="requests still pending at the end, by latency; mean over the runs")
     ] = {}
+    refused_load: Annotated[RefusedLoad | None, Meta(description="mean over the runs; null below 5 %")] = None
+    held_back_load: CellHeldBackLoad | None = None
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):

@@ -33,16 +33,27 @@ def compute_time_per_entry_us(consensus: Consensus, delay_us: Micros) -> Fractio
 
 def compute_max_throughput(scenario: Scenario) -> Fraction | None:
     """Compute an upper bound on entries per second from the fastest link. Return None if there is no bound."""
-    entry_us = compute_time_per_entry_us(scenario.consensus, min(_list_validator_delays(scenario), default=0))
+    entry_us = compute_time_per_entry_us(scenario.consensus, min(list_validator_delays(scenario), default=0))
     return SECOND / entry_us if entry_us else None
 
 
 def compute_backlog_entry_us(scenario: Scenario) -> Fraction:
     """Compute the microseconds per queued entry when every message takes the slowest link and a disk write."""
+    return compute_time_per_entry_us(scenario.consensus, _compute_slowest_hop_us(scenario))
+
+
+def estimate_commit_latency_us(scenario: Scenario) -> Micros:
+    """Estimate the longest wait of a request that fits into the next block, with the hop that relays it."""
+    consensus = scenario.consensus
+    hop_count = MODELS[consensus.model].delays_for(len(consensus.members)) + 1
+    return consensus.settings.block_interval_us + hop_count * _compute_slowest_hop_us(scenario)
+
+
+def _compute_slowest_hop_us(scenario: Scenario) -> Micros:
     network = scenario.network
-    delay_us = max(_list_validator_delays(scenario), default=0)
+    delay_us = max(list_validator_delays(scenario), default=0)
     jitter_us = int(delay_us * network.jitter.share) + (network.jitter.absolute_us or 0)
-    return compute_time_per_entry_us(scenario.consensus, delay_us + jitter_us + network.disk_us)
+    return delay_us + jitter_us + network.disk_us
 
 
 def find_peak_load(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
@@ -63,7 +74,8 @@ def find_peak_load(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
     return rate_by_time[peak_load.from_us], peak_load
 
 
-def _list_validator_delays(scenario: Scenario) -> Iterable[Micros]:
+def list_validator_delays(scenario: Scenario) -> Iterable[Micros]:
+    """List the delays of the links between the offices that order the ledger."""
     members = [office for office in scenario.offices if office.code in scenario.consensus.members]
     return compute_delays(members, scenario.network).values()
 
