@@ -16,6 +16,7 @@ from msgspec import Struct
 
 from ipchain.errors import ComputerError, IpchainError
 from ipchain.experiment.facts.bottlenecks import Bottleneck
+from ipchain.experiment.facts.lost_load import RefusedLoad
 from ipchain.experiment.facts.overload import Overload
 from ipchain.metrics.request_counts import RequestCounts
 from ipchain.names import Micros
@@ -80,8 +81,9 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `pending_requests` counts, for each latency, the measured requests that were still pending at the end.
     - `requests` is the account of all requests. A record of a release before 0.5.0 has none.
     - `lower_bounds` names the `figures` that unfinished waits could still raise.
-    - `few_samples` has the number of samples of each requested percentile that is merely their maximum.
+    - `few_samples` has the number of samples of each percentile that is merely their maximum.
     - `undecided` counts, for each share, the stuck requests or open motions that it does not cover.
+    - `refused_load` and `held_back_share` are the load that registers refused, and that closed-loop clients held back.
     """
 
     cell: str
@@ -106,6 +108,8 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     lower_bounds: tuple[str, ...] = ()
     few_samples: dict[str, int] = {}
     undecided: dict[str, int] = {}
+    refused_load: RefusedLoad | None = None
+    held_back_share: float = 0.0
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""
