@@ -64,7 +64,8 @@ The counts are `requests` in `summary.json`, the columns `requests_*` of the tab
 ## Unfinished waits
 
 A wait that is not over when the run ends counts with its length so far.
-A statistic that such waits could still raise is a lower bound: reports print "at least" or ≥, and JSON, tables and Python name it in `lower_bounds`.
+A statistic that such waits could still raise is a lower bound.
+Reports print "at least" or ≥, and JSON, tables and Python name it in `lower_bounds`.
 A `limit` is decided only if its verdict is the same however these waits end.
 Otherwise it is NOT TESTED, and says how to decide it.
 With a request that has been stuck for 9 s:
@@ -80,7 +81,8 @@ A limit on it is NOT TESTED if the stuck requests or open motions could change t
 
 Every run under load ends with some requests in flight.
 They are pending in the account, but are left out of the statistics unless there is no other sample.
-A request is in flight unless one at its office has waited longer than ordinary latency, or a fault is still active and its office has decided no request that was due under it.
+A request is in flight unless one at its office has waited longer than ordinary latency,
+or a fault is still active and its office has decided no request that was due under it.
 An open motion or import is always unfinished.
 
 ### Ordinary latency
@@ -89,13 +91,16 @@ Ordinary latency is how long a request can take while nothing is wrong.
 It is the longest of these, and so about 2 to 4 s with the default settings:
 
 - 1 s, and two block intervals;
-- one block interval, plus the message delays of two decisions and one round trip, over the slowest route and with jitter, bandwidth, disk and CPU costs; on a lossy network, plus half the leader's timeout;
+- one block interval, plus the message delays of two decisions and one round trip,
+  over the slowest route and with jitter, bandwidth, disk and CPU costs;
+  on a lossy network, plus half the leader's timeout;
 - three times the first decile of the latencies before the first fault, if there are ten or more.
 
 ## Statistics and filters
 
 Percentiles use the nearest rank. `p99` needs 1,000 samples; with fewer, a limit on it is not tested.
-`p90` of fewer than 10 samples and `p95` of fewer than 20 are the maximum, and reports say so.
+`p90` of fewer than 10 samples and `p95` of fewer than 20 are the maximum.
+The Consensus line then prints `(max)`, and other reports say so.
 Each metric below names the statistics that tables show, and the first is its default.
 """
 _FILTERS: Final = (

@@ -90,7 +90,7 @@ def _describe_time(metrics: Mapping[str, Measurement], name: str, stat: str) -> 
         return say("not-measured", metric=say(name))
     length = _describe_length(metrics[name], stat)
     if has_too_few_samples(stat, metrics[name].samples):
-        return say("time-of-few", metric=say(name), length=length, stat=stat, count=Count(metrics[name].samples))
+        return say("time-of-few", metric=say(name), length=length)  # the value is the maximum, so call it that
     return say("time", metric=say(name), length=length, stat=stat)
 
 

@@ -28,15 +28,11 @@ def list_request_values(counts: RequestCounts | None) -> tuple[int | None, ...]:
     return counts.offered, counts.committed, counts.refused, counts.pending, counts.lost
 
 
-def describe_request_counts(counts: RequestCounts, *, is_brief: bool = False) -> Sentence:
-    """Say how many requests were committed, and name every other end that some request met.
-
-    The brief form suits a column whose heading names the requests.
-    """
+def describe_request_counts(counts: RequestCounts) -> Sentence:
+    """Say how many requests were committed, and name every other end that some request met."""
     if not counts.offered:
         return _say("no-requests")
-    key = "requests-committed-brief" if is_brief else "requests-committed"
-    clause = _say(key, count=Count(counts.committed), offered=Count(counts.offered))
+    clause = _say("requests-committed", count=Count(counts.committed), offered=Count(counts.offered))
     for fate, count in (("refused", counts.refused), ("lost", counts.lost), ("pending", counts.pending)):
         if count:
             clause = _say(f"requests-{fate}", before=clause, count=Count(count))

@@ -14,7 +14,7 @@ from ipchain.answers.compose import build_answer
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.rights import legal_effect
 from ipchain.rights.legal_effect import LegalEffect
-from ipchain.scenario.checking.limits import _list_validator_delays
+from ipchain.scenario.checking.limits import list_validator_delays
 from ipchain.scenario.data.law_editions import EDITIONS, load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file, list_real_offices, load_profile
 from ipchain.scenario.data.st3 import load_st3_offices
@@ -104,7 +104,7 @@ def test_a_written_place_sets_the_delay_and_is_stored(tmp_path):
     assert stored.offices == here.offices
     assert [one.city for one in here.offices] == ["Mombasa", "Alicante", "0, 0", "Yaoundé"]
     file.write_text(file.read_text().replace("39.67", "139.67"))
-    assert list(_list_validator_delays(load(str(file)))) != list(_list_validator_delays(here))
+    assert list(list_validator_delays(load(str(file)))) != list(list_validator_delays(here))
 
 
 @pytest.mark.parametrize(

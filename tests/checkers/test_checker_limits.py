@@ -8,6 +8,7 @@ from wording import wording
 
 from ipchain.checkers.expectations.limit import LimitChecker, is_within_bounds
 from ipchain.checkers.verdict import Finding
+from ipchain.metrics.metric import Reading
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Expectation, Limit
 from ipchain.trace import OfficeResumed
@@ -29,10 +30,11 @@ class Fixed:
     def observe(self, now, event):
         self.seen.append((now, event.waiting))
 
-    def compute_statistic(self, stat, windows, *, end, verb=None, office=None, whole=False, except_hit_by=None):
-        self.asked.append((stat, tuple(windows), verb, office, whole))
-        values = [value for now, value in self.seen if any(first <= now < last for first, last in windows)]
-        return (Fraction(sum(values)), len(values)) if values else (None, 0)
+    def read(self, stat, sample_filter):
+        windows = tuple(sample_filter.windows)
+        self.asked.append((stat, windows, sample_filter.verb, sample_filter.office, sample_filter.requires_containment))
+        values = [value for now, value in self.seen if sample_filter.covers(now)]
+        return Reading(Fraction(sum(values)), len(values)) if values else Reading(None, 0)
 
 
 def seen(at, value):
@@ -53,12 +55,27 @@ def below(high, **fields):
 def test_a_figure_within_its_bounds_holds_and_tells_figure_bound_and_samples():
     found = judged([seen(5, 1_200 * MS)], below(3 * SECOND))
     assert (found.finding, found.checks) == (HOLDS, 1)
-    assert found.observed == wording("observed.observed:limit", value="1.2 s", bound="below 3 s", samples=1)
+    assert found.observed == wording(
+        "observed.limit.few-samples", value="1.2 s", bound="below 3 s", samples=1, stat="p95"
+    )
 
 
 def test_a_figure_outside_is_flagged_with_its_office():
     found = judged([seen(5, 3 * SECOND)], below(3 * SECOND, at_office="AU"))
     assert (found.finding, found.offices) == (BROKEN, ("AU",))
+
+
+@pytest.mark.parametrize(
+    ("low", "high", "finding"),
+    [(None, 1, BROKEN), (None, 3, UNTESTED), (None, 4, HOLDS), (2, None, HOLDS), (3, None, UNTESTED), (5, None, BROKEN),
+     (3, 3, UNTESTED), (1, 5, HOLDS)],
+)  # fmt: skip
+def test_a_limit_is_decided_only_if_the_whole_possible_range_agrees(low, high, finding):
+    class Open(Fixed):
+        def read(self, *_args):
+            return Reading(Fraction(2), 5, unfinished=1, possible_range=(Fraction(2), Fraction(4)))
+
+    assert judged([], Limit("time_to_final", "median", low=low, high=high), gauge=Open()).finding is finding
 
 
 def test_no_sample_is_no_test():
@@ -71,8 +88,8 @@ def test_a_run_cut_short_is_no_test():
 
 def test_a_figure_refused_for_too_few_samples_says_so():
     class TooFew(Fixed):
-        def compute_statistic(self, *_args, **_kwargs):
-            return None, 12
+        def read(self, *_args):
+            return Reading(None, 12)
 
     found = judged([], Limit("time_to_final", "p99", high=Fraction(1)), gauge=TooFew())
     assert (found.finding, found.observed) == (UNTESTED, wording("observed.limit.too-few", samples=12, stat="p99"))

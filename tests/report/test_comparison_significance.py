@@ -22,7 +22,7 @@ from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.comparison.terminal import format_comparison_results
-from ipchain.report.comparison.wording import describe_warm_up
+from ipchain.report.comparison.wording import describe_window
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.comparison import Compared
 
@@ -161,10 +161,13 @@ def test_the_count_of_checks_in_every_cell_agrees_with_the_detailed_list():
 @pytest.mark.slow
 def test_runs_too_short_for_the_steady_state_test_are_counted_apart():
     summary = plant(2)
-    assert list(describe_warm_up(summary)) == [wording("terminal.warm-up-too-short", count=4, total=4, seconds=50)]
+    whole_run = wording("comparison.window-whole")
+    too_short = wording("comparison.warm-up-too-short", count=4, total=4, seconds=50)
+    assert list(describe_window(summary, Localizer("en"))) == [whole_run, too_short]
 
     mixed = replace(summary, warm_up=replace(summary.warm_up, too_short=3))
-    assert list(describe_warm_up(mixed)) == [
-        wording("terminal.warm-up-too-short", count=3, total=4, seconds=50),
-        wording("terminal.warm-up-unsettled", count=1, total=4),
+    assert list(describe_window(mixed, Localizer("en"))) == [
+        whole_run,
+        wording("comparison.warm-up-too-short", count=3, total=4, seconds=50),
+        wording("comparison.warm-up-unsettled", count=1, total=4),
     ]

@@ -22,7 +22,7 @@ def lines_of(text):
 
 def test_what_was_not_measured_is_never_zero():
     lines = lines_of(IDLE)
-    assert lines["consensus"] == "0 leader changes; commit latency and availability not measured"
+    assert lines["consensus"] == "no requests; 0 leader changes; commit latency and downtime not measured"
     assert lines["interoperability"] == "round-trip loss, lowest pass rate and divergence not measured"
     assert lines["governance"].endswith("; no motions")
 
@@ -32,23 +32,32 @@ ONE_FILING = IDLE.replace("3 s", "8 s") + "parties: [Ann, Bob]\nsteps:\n" + FILI
 
 
 @pytest.mark.parametrize(
-    ("faults", "remark"),
+    ("faults", "downtime"),
     [
-        ("", ""),
-        ("{at: 3 s, for: 2 s, crash: all}", " (not uptime: no request was due during a fault of 2 s)"),
-        ("{at: 500 ms, for: 2 s, crash: US}", ""),
-        ("{at: 1001 ms, for: 2 s, crash: all}", ""),
+        ("", "no downtime"),
+        ("{at: 3 s, for: 2 s, crash: EM}", "no downtime observed (no request was due during a fault of 2 s)"),
+        ("{at: 500 ms, for: 2 s, crash: US}", "no downtime"),
+        ("{at: 3 s, for: 2 s, crash: all}", "downtime 2 s"),
+        ("{at: 3 s, crash: all}", "downtime at least 5 s"),
     ],
 )
-def test_availability_has_its_number_of_requests_and_names_an_outage_that_it_missed(faults, remark):
-    assert f"; availability 100 % of 1 request{remark}; " in lines_of(f"{ONE_FILING}faults: [{faults}]\n")["consensus"]
+def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
+    account, latency, actual_downtime, _ = lines_of(f"{ONE_FILING}faults: [{faults}]\n")["consensus"].split("; ")
+    assert (account, actual_downtime) == ("1 of 1 committed", downtime)
+    assert latency.endswith("(max)")
+
+
+def test_the_consensus_line_of_a_load_has_its_throughput_beside_the_offered_load():
+    load = "load: [{register: {kind: trade-mark}, rate: 4 / min, model: evenly-spaced}]"
+    line = lines_of(IDLE.replace("3 s", "90 s") + load)["consensus"]
+    assert " (p95); throughput " in line
+    assert "/s of 0.267/s offered; " in line
 
 
 @pytest.mark.slow
 def test_a_ledger_that_only_refused_says_why_it_has_no_latency():
     lines = [line.text.en for line in describe_measures(RunFacts(run("five-in-a-row"))) if line.topic == "consensus"]
-    assert ["not uptime" in line for line in lines] == [False, False, False, True, False]
-    assert lines[-1].startswith("south: no commit latency (only refused requests); availability 100 % of 1 request;")
+    assert lines[-1].startswith("south: 0 of 1 committed, 1 refused; no commit latency (only refused requests); ")
 
 
 @pytest.mark.sampled(4)

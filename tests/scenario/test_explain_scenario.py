@@ -194,7 +194,7 @@ def test_under_a_hub_it_is_said_which_office_all_depends_on(consensus, hub):
             as_sentence(
                 required(
                     "figure-is",
-                    what=required("at-office", what=required("metric-availability"), office="EUIPO"),
+                    what=required("at-office", what=required("metric-availability", deadline="10 s"), office="EUIPO"),
                     bound=required("above", low="99 %"),
                 )
             ),

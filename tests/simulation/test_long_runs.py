@@ -12,7 +12,7 @@ from ipchain.checkers import first_shown
 from ipchain.experiment import spill_file
 from ipchain.experiment.runner import run
 from ipchain.metrics.table import measure_run
-from ipchain.metrics.warm_up import find_warm_up_period
+from ipchain.metrics.warm_up import find_steady_state
 from ipchain.office import office
 from ipchain.office.config import SharedExecution
 from ipchain.report.data import messages
@@ -160,7 +160,7 @@ def test_the_metrics_of_ten_quiet_days_take_less_than_a_byte_per_simulated_secon
     result = run(load(file, allow_large=True), measured=False)
     tracemalloc.start()
     figures = {one.name: one for one in measure_run(result.scenario, result.trace)}
-    find_warm_up_period(result.scenario, result.trace)
+    find_steady_state(result.scenario, result.trace)
     _, peak = tracemalloc.get_traced_memory()
     tracemalloc.stop()
 

@@ -46,7 +46,7 @@ def _describe_few_samples(summary: ComparisonSummary, words: Localizer) -> str:
 
 def describe_cell_requests(cell: CellTold, words: Localizer) -> str:
     """Give the account of all runs of a cell. Empty if it has none."""
-    return "" if cell.requests is None else describe_request_counts(cell.requests, is_brief=True).text(words.language)
+    return "" if cell.requests is None else describe_request_counts(cell.requests).text(words.language)
 
 
 def has_unserved_load(cell: CellTold) -> bool:
