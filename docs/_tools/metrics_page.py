@@ -82,7 +82,7 @@ A limit on it is NOT TESTED if the stuck requests or open motions could change t
 Every run under load ends with some requests in flight.
 They are pending in the account, but are left out of the statistics unless there is no other sample.
 A request is in flight unless one at its office has waited longer than ordinary latency,
-or a fault is still active and its office has decided no request that was due under it.
+or a fault is active or has just ended, and its office has served no request since that fault began or ended.
 An open motion or import is always unfinished.
 
 ### Ordinary latency
@@ -92,9 +92,12 @@ It is the longest of these, and so about 2 to 4 s with the default settings:
 
 - 1 s, and two block intervals;
 - one block interval, plus the message delays of two decisions and one round trip,
-  over the slowest route and with jitter, bandwidth, disk and CPU costs;
+  over the slowest route and with jitter, bandwidth, disk, CPU costs and the clients' link;
   on a lossy network, plus half the leader's timeout;
 - three times the first decile of the latencies before the first fault, if there are ten or more.
+
+A queue lengthens latencies, but not the gaps between commits.
+So for `downtime` the last item is three times the median gap before the first fault, if there are five or more.
 
 ## Statistics and filters
 
@@ -108,19 +111,24 @@ _FILTERS: Final = (
     ("`of`", "the requests of one action, such as `assign`"),
     ("`except_hit_by`", "the requests at the offices that a given fault does not hit"),
 )
+_PROPOSAL_NOTE: Final = (
+    "There are no samples once a clock is wrong or a node is Byzantine. "
+    "It is a lower bound if the ledger is down at the end."
+)
 _NOTES: Final = {
     "time_to_final": "A refused request gives no sample.",
     "time_to_reply": "A refusal is a response too.",
     "throughput": "The minimum, the maximum and percentiles are over whole seconds. A limit whose window has no load "
     "uses all of its window. The detail `whole run` includes the time without load.",
     "availability": "`measure.deadline` sets this time.",
-    "downtime": "A period counts in full, and the wait for the first leader does not count. Without any request and "
-    "with some office running, it is not measured.",
+    "downtime": "A period counts in full, and the wait for the first leader does not count. It is not measured "
+    "unless a request reaches a running office or all are down. It is a lower bound, even at 0, if a request waits at "
+    "the end and none was served since a fault last began or ended.",
     "messages_per_final": "Lost messages count too. With few requests, it describes an idle protocol.",
     "messages_per_decision": "With few requests, it describes an idle protocol. "
     "A comparison also has each kind of message, as in `messages_per_decision.Prepare`.",
-    "proposal_to_first_commit": "There are no samples once a clock is wrong or a node is Byzantine.",
-    "proposal_to_last_commit": "There are no samples once a clock is wrong or a node is Byzantine.",
+    "proposal_to_first_commit": _PROPOSAL_NOTE,
+    "proposal_to_last_commit": _PROPOSAL_NOTE,
     "recovery_time": "An episode counts from the end of its last fault, unless an earlier recovery within it took "
     "longer. A recovery that the next fault or the end of the run cuts short is unfinished.",
     "decision_time": "A refused motion gives no sample.",

@@ -161,7 +161,7 @@ def describe_waiting_requests(run: RunFacts, waiting: Sequence[Request]) -> Sent
     """
     offices = run.names.offices(request.office for request in waiting)
     waited_us = round_duration(run.measure_wait(waiting[0]))
-    total = sum(request.decided_us is None for request in run.requests.values())
+    total = run.request_counts.pending
     if total == len(waiting):
         return answer_clause("left-waiting", count=total, offices=offices, waited=waited_us)
 

@@ -1,25 +1,52 @@
 """Measures downtime: the periods in which the ledger did not serve its clients.
 
 The ledger is down while a request waits at a running office and nothing is committed, and while every office is down.
-A period counts in full if it outlasts ordinary latency or contains such a total outage. The election of the first
-leader is start-up, not downtime, unless a fault interferes with it.
+A period counts in full if it outlasts an ordinary gap between commits or contains such a total outage. The election of
+the first leader is start-up, not downtime, unless a fault interferes with it.
 """
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction
-from functools import cache
+from functools import cache, partial
 from itertools import pairwise
 from operator import itemgetter
-from typing import Final
+from statistics import median_low
+from typing import Final, NamedTuple
 
 from ipchain.metrics.decisions import FirstCommits
 from ipchain.metrics.leadership import Leadership
-from ipchain.metrics.metric import Folds, Reading, RuleFactory, SampleFilter, Window, measure_overlap, merge_windows
-from ipchain.metrics.requests import RequestTracker, find_ordinary_latency, get_request_tracker
-from ipchain.metrics.waits import read_periods
+from ipchain.metrics.metric import (
+    Folds,
+    Reading,
+    RuleFactory,
+    SampleFilter,
+    StatisticRule,
+    Window,
+    measure_overlap,
+    merge_windows,
+)
+from ipchain.metrics.requests import RequestTimeline, RequestTracker, get_request_tracker
+from ipchain.metrics.waits import read_durations, select_periods
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
+
+_MIN_OBSERVED_GAPS: Final = 5
+"""Fewer gaps between commits say too little about what is ordinary."""
+
+_OBSERVED_MARGIN: Final = 3
+"""A gap is ordinary up to this multiple of the median. Unlike the latency, it does not grow with a queue."""
+
+
+class Downtime(NamedTuple):
+    """The periods of downtime, in order.
+
+    `open_since` is set if the ledger was down at the end, or may have been: a request waited, and none had been served
+    since the faults last changed. In the second case the wait is too short to be one of the `periods`.
+    """
+
+    periods: Sequence[Window] = ()
+    open_since: Micros | None = None
 
 
 class Uptimes:
@@ -48,31 +75,66 @@ class Uptimes:
         return periods
 
 
-def list_downtime_periods(folds: Folds, end: Micros) -> list[Window]:
-    """List the periods of downtime of a run that the folds have read, in order."""
+def find_downtime(folds: Folds, end: Micros) -> Downtime:
+    """Find the downtime of a run that the folds have read."""
     requests = get_request_tracker(folds)
     uptimes = folds.get_or_create(Uptimes).list_periods(end)
     outages = _list_total_outages(uptimes, end)
-    ordinary_us = find_ordinary_latency(requests, end)
+    if not outages and _is_undisturbed(requests, end):
+        return Downtime()
 
-    # Without an outage to extend it, an ordinary wait cannot be part of a longer period.
-    min_wait_us = 0 if outages else ordinary_us
-    waits = _iter_waits(requests, uptimes, _find_end_of_start_up(folds), end, min_wait_us)
-    periods = merge_windows((*outages, *waits))
-    if not periods:
-        return []
+    waits = _iter_waits(requests, uptimes, _find_end_of_start_up(folds), end)
+    gaps = _split_at_commits(merge_windows((*outages, *waits)), folds)
+    ordinary_us = _find_ordinary_gap(gaps, requests, end)
+    outage_starts = [start for start, _ in outages]
+    periods = []
+    for since, until in gaps:
+        has_outage = bisect_left(outage_starts, since) < bisect_left(outage_starts, until)
+        if has_outage or until - since > ordinary_us:
+            periods.append((since, until))
 
+    if not gaps or gaps[-1][1] < end:
+        return Downtime(periods)
+    is_open = periods[-1:] == gaps[-1:] or not _has_served_since_faults(requests)
+    return Downtime(periods, gaps[-1][0] if is_open else None)
+
+
+def _is_undisturbed(requests: RequestTracker, end: Micros) -> bool:
+    """Return whether there was neither a fault nor a long wait, which spares most runs the search for gaps."""
+    if requests.classifier.first_fault_at is not None:
+        return False
+    ordinary_us = requests.classifier.estimated_latency_us
+    return all(_find_end_of_wait(request, end) - request.submitted_at <= ordinary_us for request in requests)
+
+
+def _has_served_since_faults(requests: RequestTracker) -> bool:
+    """Return whether a request was both submitted and executed since the faults last changed; True without faults."""
+    changed_at = requests.classifier.last_fault_change_at
+    if changed_at is None:
+        return True
+    return any(request.submitted_at >= changed_at and request.first_executed_at is not None for request in requests)
+
+
+def _split_at_commits(periods: Sequence[Window], folds: Folds) -> list[Window]:
+    """Split the periods into gaps, in which nothing was committed."""
+    requests = get_request_tracker(folds)
     executions = (request.first_executed_at for request in requests if request.first_executed_at is not None)
     commit_times = sorted({*executions, *folds.get_or_create(FirstCommits).commit_times})
-    outage_starts = [start for start, _ in outages]
-    downtime = []
+    gaps: list[Window] = []
     for first, last in periods:
         commits = commit_times[bisect_right(commit_times, first) : bisect_left(commit_times, last)]
-        for since, until in pairwise((first, *commits, last)):
-            has_outage = bisect_left(outage_starts, since) < bisect_left(outage_starts, until)
-            if has_outage or until - since > ordinary_us:
-                downtime.append((since, until))
-    return downtime
+        gaps += pairwise((first, *commits, last))
+    return gaps
+
+
+def _find_ordinary_gap(gaps: Sequence[Window], requests: RequestTracker, end: Micros) -> Micros:
+    """Return the ordinary latency of the settings, or more if the gaps before the first fault were longer."""
+    classifier = requests.classifier
+    undisturbed_until = end if classifier.first_fault_at is None else classifier.first_fault_at
+    lengths_us = [until - since for since, until in gaps if until < undisturbed_until]
+    if len(lengths_us) < _MIN_OBSERVED_GAPS:
+        return classifier.estimated_latency_us
+    return max(classifier.estimated_latency_us, _OBSERVED_MARGIN * median_low(lengths_us))
 
 
 def _list_total_outages(uptimes: Mapping[OfficeId, Sequence[Window]], end: Micros) -> list[Window]:
@@ -91,49 +153,69 @@ def _find_end_of_start_up(folds: Folds) -> Micros:
     return tenures[0].since if first_fault_at is None else min(tenures[0].since, first_fault_at)
 
 
+def _find_end_of_wait(request: RequestTimeline, end: Micros) -> Micros:
+    """Return when the first office executed the request, or when it was refused without an entry, or else `end`."""
+    if request.first_executed_at is not None:
+        return request.first_executed_at
+    return end if request.decided_at is None else request.decided_at
+
+
 def _iter_waits(
-    requests: RequestTracker,
-    uptimes: Mapping[OfficeId, Sequence[Window]],
-    start_us: Micros,
-    end: Micros,
-    min_wait_us: Micros,
+    requests: RequestTracker, uptimes: Mapping[OfficeId, Sequence[Window]], start_us: Micros, end: Micros
 ) -> Iterator[Window]:
     """Yield the periods in which a request that no office had executed waited at its running office."""
     for request in requests:
         since = max(request.submitted_at, start_us)
-        until = request.first_executed_at or request.decided_at or end
-        if until - since <= min_wait_us:
-            continue
-        periods = uptimes.get(request.office, ())
-        first_index = bisect_right(periods, since, key=itemgetter(1))
-        last_index = bisect_left(periods, until, key=itemgetter(0))
-        for started_at, stopped_at in periods[first_index:last_index]:
-            yield max(since, started_at), min(until, stopped_at)
+        until = _find_end_of_wait(request, end)
+        if until > since:
+            yield from _clip_to_uptime(since, until, uptimes.get(request.office, ()))
 
 
-def build_downtime_rule(folds: Folds) -> Callable[[str, SampleFilter], Reading]:
-    """Build the rule. Each period is a sample, and one that lasts to the end of the run is unfinished.
+def _clip_to_uptime(since: Micros, until: Micros, uptime: Sequence[Window]) -> Iterator[Window]:
+    """Yield the parts of a period in which an office ran."""
+    first_index = bisect_right(uptime, since, key=itemgetter(1))
+    last_index = bisect_left(uptime, until, key=itemgetter(0))
+    for started_at, stopped_at in uptime[first_index:last_index]:
+        yield max(since, started_at), min(until, stopped_at)
 
-    Without downtime the value is 0 only if a request was open inside the windows; otherwise nothing was observed.
-    """
-    requests = get_request_tracker(folds)
+
+def _is_observed(folds: Folds, sample_filter: SampleFilter) -> bool:
+    """Return whether a request was open at a running office inside the windows."""
+    end = sample_filter.end
+    uptimes = folds.get_or_create(Uptimes).list_periods(end)
+    spans = sample_filter.clipped_windows
+    for request in get_request_tracker(folds):
+        decided_at = end if request.decided_at is None else request.decided_at
+        periods = _clip_to_uptime(request.due_at, decided_at + 1, uptimes.get(request.office, ()))
+        if any(measure_overlap(since, until, spans) for since, until in periods):
+            return True
+    return False
+
+
+def bind_downtime(folds: Folds) -> Callable[[Micros], Downtime]:
+    """Create the folds that downtime needs, and return the function that finds it for the end of the run."""
+    get_request_tracker(folds)
     for kind in (FirstCommits, Leadership, Uptimes):
         folds.get_or_create(kind)
+    return cache(partial(find_downtime, folds))
 
-    @cache
-    def list_periods(end: Micros) -> list[Window]:
-        return list_downtime_periods(folds, end)
+
+def build_downtime_rule(folds: Folds) -> StatisticRule:
+    """Build the rule. Each period is a sample, and one that lasts to the end of the run is unfinished.
+
+    Without downtime the value is 0 only if a request could have revealed some; otherwise nothing was observed.
+    """
+    get_downtime = bind_downtime(folds)
 
     def compute(stat: str, sample_filter: SampleFilter) -> Reading:
-        end = sample_filter.end
-        reading = read_periods(stat, list_periods(end), sample_filter)
-        if reading.samples:
-            return reading
-        spans = sample_filter.clipped_windows
-        is_observed = any(
-            measure_overlap(request.due_at, (request.decided_at or end) + 1, spans) for request in requests
+        downtime = get_downtime(sample_filter.end)
+        finished, lower_bounds = select_periods(downtime.periods, sample_filter)
+        may_have_begun = (
+            downtime.open_since is not None and not lower_bounds and sample_filter.covers(sample_filter.end - 1)
         )
-        return Reading(Fraction(0), 1) if is_observed else reading
+        if finished or lower_bounds or not _is_observed(folds, sample_filter):
+            return read_durations(stat, finished, lower_bounds, has_unseen_wait=may_have_begun)
+        return read_durations(stat, [], [0]) if may_have_begun else Reading(Fraction(0), 1)
 
     return compute
 

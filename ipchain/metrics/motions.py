@@ -8,7 +8,7 @@ taken over the motions that ended, with the range that the open ones allow.
 Whether a result follows from the ballots is judged by a checker, not here.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from math import lcm
 from typing import Final
@@ -20,7 +20,6 @@ from ipchain.metrics.metric import (
     RuleFactory,
     Sample,
     SampleFilter,
-    ValueAndCount,
     bind_to_fold,
     select_sample_values,
 )
@@ -178,20 +177,36 @@ def build_voting_records(motions: Iterable[Motion]) -> dict[OfficeId, OfficeVoti
     return records
 
 
-def measure_losing_share(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-    """Measure the share of each office's yes and no ballots that lost. The statistic is over the offices."""
-    records = build_voting_records(motion for motion in motions if sample_filter.covers(motion.due_at))
-    selected = [record for office, record in records.items() if record.sided and sample_filter.office in {None, office}]
-    if not selected:
-        return None, 0
+def measure_losing_share(motions: MotionTracker, stat: str, sample_filter: SampleFilter) -> Reading:
+    """Measure the share of each office's yes and no ballots that lost. The statistic is over the offices.
 
-    shares = [Fraction(record.lost, record.sided) for record in selected]
-    ballot_count = sum(record.sided for record in selected)
+    Its range allows each office to win or to lose all motions that are still open.
+    """
+    selected = [motion for motion in motions if sample_filter.covers(motion.due_at)]
+    open_count = sum(not motion.outcome for motion in selected)
+    records_by_office = {office: OfficeVotingRecord() for motion in selected for office in motion.votes_by_office}
+    records_by_office |= build_voting_records(selected)
+    records = [record for office, record in records_by_office.items() if sample_filter.office in {None, office}]
+    ballot_count = sum(record.sided for record in records)
+    if not ballot_count:
+        return Reading(None, 0, open_count)
+
+    value = _summarise_shares(stat, [Fraction(record.lost, record.sided) for record in records if record.sided])
+    if not open_count:
+        return Reading(value, ballot_count)
+    lowest, highest = (
+        _summarise_shares(stat, [Fraction(record.lost + losses, record.sided + open_count) for record in records])
+        for losses in (0, open_count)
+    )
+    return Reading(value, ballot_count, open_count, (lowest, highest))
+
+
+def _summarise_shares(stat: str, shares: Sequence[Fraction]) -> Fraction:
     if stat == "max":
-        return max(shares), ballot_count
+        return max(shares)
     if stat == "min":
-        return min(shares), ballot_count
-    return sum(shares, Fraction(0)) / len(shares), ballot_count
+        return min(shares)
+    return sum(shares, Fraction(0)) / len(shares)
 
 
 RULES: Final[Mapping[str, RuleFactory]] = {

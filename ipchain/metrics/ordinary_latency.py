@@ -22,6 +22,8 @@ _JITTER_MARGIN: Final = 2
 
 _PICOS_PER_US: Final = 1_000_000
 
+_PER_BYTE_OPERATIONS: Final = frozenset(("send_byte", "receive_byte"))
+
 _RELAYING_US: Final = 10 * SECOND
 """Allows for the relayers' polls and their staggered turns, in both directions."""
 
@@ -38,8 +40,7 @@ def estimate_ordinary_latency(scenario: Scenario) -> Micros:
     # A request travels to the leader, waits for the decision in progress and for its own, and the result travels back.
     message_delays = 2 * max(1, model.delays_for(len(consensus.members))) + 2
     latency_us = interval_us + consensus.relay_window_us + message_delays * _estimate_message_delay(scenario)
-    if scenario.clients is not None:
-        latency_us += 2 * scenario.clients.delay_us
+    latency_us += _estimate_client_round_trip(scenario)
     if _is_lossy(scenario.network):  # a lost message is sent again well before the leader is suspected
         latency_us += model.message_table.leader_timeout_us(consensus.settings) // 2
     return max(MIN_ORDINARY_LATENCY_US, 2 * interval_us, latency_us)
@@ -50,6 +51,22 @@ def _estimate_round_trip(scenario: Scenario) -> Micros:
     commit_us = max(map(estimate_ordinary_latency, split_by_ledger(scenario)))
     review_us = max(office.review_us for office in scenario.offices)
     return 2 * commit_us + review_us + _RELAYING_US
+
+
+def _estimate_client_round_trip(scenario: Scenario) -> Micros:
+    """Estimate the time that a request and its reply spend on the link between a client and its office."""
+    clients = scenario.clients
+    if clients is None:
+        return 0
+    bits = 8 * (_estimate_message_size(scenario) + clients.reply_bytes)
+    transmission_us = 0 if clients.bandwidth_bps is None else bits * SECOND // clients.bandwidth_bps
+    return 2 * clients.delay_us + transmission_us
+
+
+def _estimate_message_size(scenario: Scenario) -> int:
+    """Estimate the bytes of a message with the largest entry."""
+    request_bytes = 0 if scenario.clients is None else scenario.clients.request_bytes
+    return _MESSAGE_BYTES + max((request_bytes, *(load.size_bytes for load in scenario.load)))
 
 
 def _estimate_message_delay(scenario: Scenario) -> Micros:
@@ -82,7 +99,7 @@ def _find_longest_delay(scenario: Scenario) -> Micros:
 def _estimate_transmission(scenario: Scenario) -> Micros:
     """Estimate the time to send one message over the narrowest link, and to every peer over the uplink."""
     network = scenario.network
-    bits = 8 * (_MESSAGE_BYTES + max((load.size_bytes for load in scenario.load), default=0))
+    bits = 8 * _estimate_message_size(scenario)
     bandwidths = filter(None, (network.bandwidth_bps, *(link.bandwidth_bps for link in network.links)))
     link_us = max((bits * SECOND // bandwidth_bps for bandwidth_bps in bandwidths), default=0)
     if network.uplink_bps is None:
@@ -91,11 +108,17 @@ def _estimate_transmission(scenario: Scenario) -> Micros:
 
 
 def _estimate_cpu_time(scenario: Scenario) -> Micros:
-    """Estimate the processor time of one message at the slowest office: each operation once."""
+    """Estimate the processor time of the dearest message at the slowest office: each operation once."""
     costs = scenario.costs
     if costs is None:
         return 0
-    return max(sum(costs.of(office.code).values()) for office in scenario.offices) // _PICOS_PER_US
+    size = _estimate_message_size(scenario)
+    price_lists = (costs.of(office.code, kind) for office in scenario.offices for kind in ("", *costs.messages))
+    totals = (
+        sum(price * size if operation in _PER_BYTE_OPERATIONS else price for operation, price in prices.items())
+        for prices in price_lists
+    )
+    return max(totals) // _PICOS_PER_US
 
 
 def _is_lossy(network: Network) -> bool:

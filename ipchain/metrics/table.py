@@ -20,6 +20,7 @@ from ipchain.metrics import (
     leadership,
     motions,
     processors,
+    proposals,
     recovery,
     requests,
     usage,
@@ -54,6 +55,7 @@ def _measure_nothing(_stat: str, _filter: SampleFilter) -> ValueAndCount:
 RULES: Final[Mapping[str, RuleFactory]] = {
     **requests.RULES,
     **entries.RULES,
+    **proposals.RULES,
     **decisions.RULES,
     **processors.RULES,
     **usage.RULES,

@@ -50,19 +50,23 @@ class WaitClassifier:
     def __init__(self, scenario: Scenario | None = None) -> None:
         self.scenario = scenario
         self.first_fault_at: Micros | None = None
-        self._active_since: dict[str, Micros] = {}
+        self.last_fault_change_at: Micros | None = None
+        """When a fault last began or ended."""
+        self._active_faults: set[str] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
         """Note the start or the end of a fault."""
+        self.last_fault_change_at = now
         if type(event) is FaultBegan:
-            self._active_since[event.fault] = now
+            self._active_faults.add(event.fault)
             if self.first_fault_at is None:
                 self.first_fault_at = now
         elif type(event) is FaultEnded:
-            self._active_since.pop(event.fault, None)
+            self._active_faults.discard(event.fault)
 
     @cached_property
-    def _estimated_latency_us(self) -> Micros:
+    def estimated_latency_us(self) -> Micros:
+        """The ordinary latency that follows from the settings alone."""
         return MIN_ORDINARY_LATENCY_US if self.scenario is None else estimate_ordinary_latency(self.scenario)
 
     def find_ordinary_latency(self, finished: Sequence[Sample]) -> Micros:
@@ -71,25 +75,27 @@ class WaitClassifier:
         if first_fault_at is not None:
             finished = [wait for wait in finished if wait.until <= first_fault_at]
         if len(finished) < _MIN_OBSERVED_WAITS:
-            return self._estimated_latency_us
+            return self.estimated_latency_us
         first_decile_us = sorted([wait.value for wait in finished])[len(finished) // 10]
-        return max(self._estimated_latency_us, _OBSERVED_MARGIN * first_decile_us)
+        return max(self.estimated_latency_us, _OBSERVED_MARGIN * first_decile_us)
 
     def classify(self, finished: Sequence[Sample], open_waits: Sequence[Sample]) -> Waits:
         """Divide the open waits into those that are unfinished and those in flight.
 
-        An office is stuck if one of its waits exceeds ordinary latency, or if none has begun and finished under the
-        faults that are still active. All open waits of such an office are unfinished.
+        An office is stuck if one of its waits exceeds ordinary latency, or if a fault may have delayed one and none has
+        begun and finished since the faults last changed. All open waits of such an office are unfinished.
         """
         if not open_waits:
             return Waits(finished)
 
         ordinary_us = self.find_ordinary_latency(finished)
         stuck_offices = {wait.office for wait in open_waits if wait.until - wait.since > ordinary_us}
-        if self._active_since:
-            fault_began_at = max(self._active_since.values())
-            working_offices = {wait.office for wait in finished if wait.since >= fault_began_at}
-            stuck_offices |= {wait.office for wait in open_waits} - working_offices
+        if (changed_at := self.last_fault_change_at) is not None:
+            exposed_offices = {
+                wait.office for wait in open_waits if self._active_faults or wait.since <= changed_at + ordinary_us
+            }
+            working_offices = {wait.office for wait in finished if wait.since >= changed_at}
+            stuck_offices |= exposed_offices - working_offices
         return Waits(
             finished,
             unfinished=[wait for wait in open_waits if wait.office in stuck_offices],
@@ -114,16 +120,22 @@ def read_waits(stat: str, waits: Waits, sample_filter: SampleFilter) -> Reading:
     return read_durations(stat, *select_waits(waits, sample_filter))
 
 
-def read_durations(stat: str, finished: Sequence[int], lower_bounds: Sequence[int]) -> Reading:
-    """Compute a statistic of durations. Its range reaches up to the value that it has if the open ones never end."""
-    if not lower_bounds:
+def read_durations(
+    stat: str, finished: Sequence[int], lower_bounds: Sequence[int], *, has_unseen_wait: bool = False
+) -> Reading:
+    """Compute a statistic of durations. Its range reaches up to the value that it has if the open ones never end.
+
+    An unseen wait is one that may have begun, but has left no sample. It widens the range and leaves the value alone.
+    """
+    open_count = len(lower_bounds) + has_unseen_wait
+    if not open_count:
         return Reading(*compute_sample_statistic(stat, finished))
 
     value, count = compute_sample_statistic(stat, [*finished, *lower_bounds])
-    highest, _ = compute_sample_statistic(stat, [*finished, *[_ENDLESS_US] * len(lower_bounds)])
+    highest, _ = compute_sample_statistic(stat, [*finished, *[_ENDLESS_US] * open_count])
     if value is None or highest is None:
         return Reading(None, count, len(lower_bounds))
-    return Reading(value, count, len(lower_bounds), (value, highest))
+    return Reading(value, count, open_count, (value, highest))
 
 
 def read_shares(stat: str, decided: Sequence[int], undecided_count: int, denominator: int = 1) -> Reading:
@@ -146,7 +158,12 @@ def read_shares(stat: str, decided: Sequence[int], undecided_count: int, denomin
 
 
 def read_periods(stat: str, periods: Sequence[Window], sample_filter: SampleFilter) -> Reading:
-    """Compute a statistic of the parts of these periods inside the windows. One cut off by the end is unfinished."""
+    """Compute a statistic of the parts of these periods inside the windows."""
+    return read_durations(stat, *select_periods(periods, sample_filter))
+
+
+def select_periods(periods: Sequence[Window], sample_filter: SampleFilter) -> tuple[list[Micros], list[Micros]]:
+    """Return the lengths inside the windows of the finished periods, and of one that the end of the run cut off."""
     spans = sample_filter.clipped_windows
     finished: list[Micros] = []
     lower_bounds: list[Micros] = []
@@ -154,4 +171,4 @@ def read_periods(stat: str, periods: Sequence[Window], sample_filter: SampleFilt
         if duration_us := measure_overlap(since, until, spans):
             is_cut_off = until == sample_filter.end and sample_filter.covers(until - 1)
             (lower_bounds if is_cut_off else finished).append(duration_us)
-    return read_durations(stat, finished, lower_bounds)
+    return finished, lower_bounds

@@ -120,6 +120,8 @@ def _describe_downtime(run: RunFacts, metrics: Mapping[str, Measurement]) -> Sen
     downtime = metrics["downtime"]
     if downtime.stats["total"]:
         return say("downtime-of", length=_describe_length(downtime, "total"))
+    if "total" in downtime.lower_bounds:
+        return say("downtime-unknown")
     if outage_us := _measure_longest_unsampled_outage(run):
         return remark("unobserved-fault", length=round_duration(outage_us))
     return say("no-downtime")
@@ -170,7 +172,10 @@ def _describe_consensus(run: RunFacts) -> Sentence:
     if run.clock.is_dated:
         return _join_metrics((counts, say("dated-latency"), leaders))
     clauses = (_describe_latency(run, metrics), _describe_throughput(metrics), _describe_downtime(run, metrics))
-    return _join_metrics((counts, *filter(None, clauses), leaders))
+    line = _join_metrics((counts, *filter(None, clauses), leaders))
+    if warm_up_us := run.scenario.warm_up_us:
+        return say("after-warm-up", clause=line, length=round_duration(warm_up_us))
+    return line
 
 
 def _describe_interoperability(run: RunFacts) -> Sentence:

@@ -215,7 +215,7 @@ def names_switched_off(expectation: Expectation, scenario: Scenario) -> bool:
     subject = getattr(expectation.check, "guarantee", "") or getattr(expectation.check, "metric", "")
     if subject in {WITNESS_AGREES, TIME_TO_WITNESSED}:
         return scenario.witness is None
-    if subject in {FAULTS_TAKE_EFFECT, AGREE_AFTER_FAULTS}:
+    if subject in {FAULTS_TAKE_EFFECT, AGREE_AFTER_FAULTS, "recovery_time"}:
         return bool(complete_scenario.faults or complete_scenario.chaos) and not (scenario.faults or scenario.chaos)
     return False
 

@@ -197,3 +197,44 @@ def test_a_strict_comparison_judges_what_names_nothing_switched_off(file):
     swept = ipchain.load_text(text).sweep({"network.delay": ["5 ms", "9 ms"]}, seeds=[1])
     assert ipchain.compare(swept, jobs=1).ok
     assert ipchain.compare(swept, jobs=1, strict=True).verdict == "does-not-hold"
+
+
+def test_a_difference_from_a_lower_bound_is_a_bound_without_an_interval(file, capsys, monkeypatch):
+    file.write_text(SCENARIO.replace("seeds: 1", "seeds: 1-2"), encoding="utf-8")
+    _, folder = run_command(file, capsys, monkeypatch)
+    rows = [line.split("|")[1:-1] for line in (folder / "summary.md").read_text("utf-8").splitlines()]
+    *_, amount, interval, p_value = next(row for row in rows if len(row) == 5 and "+" in row[2])
+    assert (amount.split()[0], interval.strip(), p_value.strip()) == ("≥", "", "")
+    assert "≥\N{NO-BREAK SPACE}+" in (folder / "report.html").read_text("utf-8")
+
+
+def test_stored_runs_are_compared_with_their_account(file, capsys, monkeypatch):
+    file.write_text(f"{COMMON_KEYS}faults: {OUTAGE}".replace("warm_up: 0 s", "warm_up: 1 s"), encoding="utf-8")
+    terminal, _ = run_command(file, capsys, monkeypatch, "--seed", "1")
+    assert "metrics exclude a warm-up of 1 s" in terminal
+    run_command(file, capsys, monkeypatch, "--seed", "2")
+
+    folders = sorted((file.parent / "runs").glob("stall-*"))
+    pending = sum(json.loads((folder / "summary.json").read_text("utf-8"))["requests"]["pending"] for folder in folders)
+    assert main(["compare", *map(str, folders)]) == 0
+    assert f"committed, {pending} pending" in " ".join(capsys.readouterr().out.split())
+
+
+def test_throughput_and_offered_load_are_those_of_one_ledger():
+    loads = [
+        {"register": {"kind": "trade-mark"}, "rate": rate, "at_offices": [office], "model": "evenly-spaced"}
+        for office, rate in (("JP", "4 / s"), ("US", "1 / s"))
+    ]
+    ledgers = {"west": {"offices": ["JP", "GB"]}, "east": {"offices": ["US", "EM"]}}
+    keys = {"offices": ["EM", "GB", "JP", "US"], "duration": "10 s", "consensus": "hub", "load": loads}
+    scenario = ipchain.load({**keys, "ledgers": ledgers, "links": [{"id": "bridge", "between": ["west", "east"]}]})
+    swept = scenario.sweep({"network.delay": ["5 ms", "9 ms"]}, seeds=[1])
+    for row in ipchain.compare(swept, jobs=1).runs:
+        assert row["throughput.mean"] <= row["offered_load.mean"] == 1
+
+
+def test_a_limit_on_recovery_is_switched_off_with_the_last_fault(file, capsys, monkeypatch):
+    limit = "expect: [{limit: {metric: recovery_time, below: 10 s}}]\n"
+    file.write_text(f"{COMMON_KEYS}faults: {OUTAGE}\nswitched_off: [outage]\n{limit}", encoding="utf-8")
+    terminal, _ = run_command(file, capsys, monkeypatch, "--strict")
+    assert "NOT TESTED" not in terminal

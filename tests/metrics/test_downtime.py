@@ -75,3 +75,46 @@ def test_throughput_covers_the_time_under_load_and_stands_beside_the_offered_loa
     assert result.metrics["offered_load"].mean == 10
     assert 9.5 <= result.metrics["throughput"].mean <= 10
     assert result.metrics["throughput"].detail["whole run"] == 1
+
+
+def test_a_queue_before_the_fault_hides_no_outage():
+    consensus = {"model": "raft", "block_size": 1, "first_leader": "QM"}
+    load = {"register": {"kind": "trade-mark"}, "rate": "20 / s", "clients": 2}
+    faults = [{"at": "80 s", "for": "8 s", "partition": HALVES}]
+    result = run(duration="100 s", consensus=consensus, load=[load], faults=faults)
+    assert result.metrics["time_to_final"].median > 5 * SECOND
+    assert result.metrics["downtime"].max >= 8 * SECOND
+
+
+def test_a_quorum_lost_just_before_the_end_decides_no_limit():
+    limits = [
+        {"metric": "downtime", "exactly": "0 s"},
+        {"metric": "proposal_to_first_commit", "stat": "max", "below": "1 s"},
+    ]
+    faults = [{"at": "5 s", "crash": ["QM", "QN"]}]
+    expect = [{"limit": limit} for limit in limits]
+    result = run(duration="6 s", consensus="pbft", load=[LOAD], faults=faults, expect=expect)
+    assert [verdict.finding.name for verdict in result.verdicts[:2]] == ["NOT_TESTED", "NOT_TESTED"]
+    assert (result.metrics["downtime"].total, "total" in result.metrics["downtime"].lower_bounds) == (0, True)
+
+
+def test_requests_at_a_crashed_office_do_not_observe_its_peers():
+    faults = [{"id": "outage", "at": "3 s", "for": "5 s", "crash": ["QM", "QN", "QO"]}]
+    expect = [{"limit": {"metric": "downtime", "exactly": "0 s"}, "during": "outage"}]
+    result = run(duration="15 s", parties=["Ann"], steps=[file_at("QM", "4 s")], faults=faults, expect=expect)
+    assert result.verdicts[0].finding.name == "NOT_TESTED"
+
+
+@pytest.mark.parametrize(
+    ("settings", "size"),
+    [
+        ({"clients": {"bandwidth": "20 kbit/s", "request": "10000 B"}}, {}),
+        ({"costs": {"send_byte": "20 us", "receive_byte": "20 us"}}, {"size": "20000 B"}),
+        ({"costs": {"messages": {"Prepare": {"receive": "1500 ms"}}}}, {}),
+    ],
+)
+def test_slow_clients_and_processors_are_no_downtime(settings, size):
+    load = {"register": {"kind": "trade-mark"}, "at_offices": ["QN"], "rate": "4 / min", "model": "evenly-spaced"}
+    result = run(duration="30 s", consensus="pbft", load=[{**load, **size}], **settings)
+    assert result.metrics["time_to_final"].max > 2 * SECOND
+    assert result.metrics["downtime"].total == 0

@@ -193,3 +193,19 @@ def test_availability_is_printed_with_the_deadline_of_the_scenario():
 def test_a_deadline_of_nothing_is_refused():
     with pytest.raises(ScenarioError, match="E302"):
         ipchain.load({**STORY, "measure": {"deadline": "0 s"}})
+
+
+def test_requests_that_a_fault_stalled_until_just_before_the_end_are_unfinished():
+    faults = [{"at": "4600 ms", "until": "5900 ms", "crash": "all"}]
+    limit = {"metric": "time_to_final", "stat": "max", "below": "1 min"}
+    assert list_findings(run(DEAD_NETWORK, limit, duration="6 s", faults=faults)) == ["NOT_TESTED"]
+
+
+def test_an_open_motion_could_still_outvote_an_office():
+    steps = []
+    for name, second, ballots in (("adopted", 3, ["EM", "GB", "JP"]), ("open", 8, ["EM"])):
+        motion = {"at_office": "JP", "decision": "upgrade", "version": name}
+        steps.append({"id": name, "at": f"{second} s", "propose": motion})
+        steps.append({"vote": {"proposal": name, "ballots": dict.fromkeys(ballots, "yes")}})
+    limits = [{"metric": "losing_share", "at_most": share} for share in ("0 %", "100 %")]
+    assert list_findings(run(STORY, *limits, duration="12 s", steps=steps)) == ["NOT_TESTED", "HOLDS"]

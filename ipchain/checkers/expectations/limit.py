@@ -111,8 +111,8 @@ class LimitChecker:
         return observation_sentence(f"limit.{ALL_METRICS[self._check.metric].no_sample_sentence_key}")
 
     def _scale_bounds(self, factor: Fraction) -> tuple[Fraction | None, Fraction | None]:
-        low, high = self._check.low, self._check.high
-        return None if low is None else low * factor, None if high is None else high * factor
+        low, high = (None if bound is None else bound * factor for bound in (self._check.low, self._check.high))
+        return low, high
 
     def _judge(self, lowest: Fraction, highest: Fraction, factor: Fraction) -> Finding:
         """Judge a range of possible values against the bounds, multiplied by the factor."""

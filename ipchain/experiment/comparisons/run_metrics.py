@@ -1,7 +1,9 @@
 """Collects the metrics that a comparison keeps of one run, under names like `time_to_final.p95`."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
+from operator import itemgetter
+from typing import Final
 
 from ipchain.experiment.runner import Result
 from ipchain.metrics.entries import FinalEntries, measure_overall_rate
@@ -21,6 +23,9 @@ from ipchain.scenario.reading.scalars import split_excepted_fault
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_METRIC_NAMES
 from ipchain.trace.journal import build_dispatching_reader
+
+_THROUGHPUT: Final = "throughput.mean"
+_OFFERED_LOAD: Final = "offered_load.mean"
 
 
 def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, MetricReading]:
@@ -42,12 +47,22 @@ def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us:
     for name in {name for ledger in ledgers for name in ledger}:
         metric = ALL_METRICS[name.partition(".")[0]]
         readings[name] = choose_worst_reading(metric, [ledger[name] for ledger in ledgers if name in ledger])
+    readings |= _select_offered_load(ledgers)
     if not result.scenario.whole.ledgers:  # one shared ledger has no window
         no_delay = MetricReading(Fraction(0), 0)
         readings |= {figure.name: no_delay for figure in requested if figure.metric in PROPAGATION_RULES}
 
     readings |= _measure_extra_statistics(result, requested, warm_up_us)
     return {name: readings[name] for name in sorted(readings) if readings[name].value is not None}
+
+
+def _select_offered_load(ledgers: Sequence[Mapping[str, MetricReading]]) -> dict[str, MetricReading]:
+    """Select the offered load of the ledger with the lowest throughput, because reports print the two together."""
+    loaded_ledgers = [ledger for ledger in ledgers if {_THROUGHPUT, _OFFERED_LOAD} <= ledger.keys()]
+    if not loaded_ledgers:
+        return {}
+    slowest_ledger = min(loaded_ledgers, key=itemgetter(_THROUGHPUT))
+    return {name: slowest_ledger[name] for name in (_THROUGHPUT, _OFFERED_LOAD)}
 
 
 def count_few_samples(readings: Mapping[str, MetricReading]) -> dict[str, int]:

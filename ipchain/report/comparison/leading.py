@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 from fractions import Fraction
 
 from ipchain.metrics.order_statistics import count_median_runs
-from ipchain.report.comparison.summary import Estimator, FigureInCell, FigureTold, Number, Spread
+from ipchain.report.comparison.summary import DifferenceTold, Estimator, FigureInCell, FigureTold, Number, Spread
 from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.sentence import format_argument
@@ -35,9 +35,31 @@ def get_leading_estimate(metric: FigureTold, estimate: FigureInCell) -> Spread:
 def format_leading_value(metric: FigureTold, estimate: FigureInCell, format_amount: Callable[[float], str]) -> str:
     """Format the value that stands for this cell in a table. Empty if no run has a value."""
     value = get_leading_estimate(metric, estimate).value
-    if value is None:
-        return ""
-    return mark_lower_bound(format_amount(value)) if estimate.lower_bound_seeds else format_amount(value)
+    return "" if value is None else mark_cell_value(estimate, format_amount(value))
+
+
+def mark_cell_value(estimate: FigureInCell, amount: str) -> str:
+    """Mark a statistic over the runs of a cell as a lower bound if the value of any run is one."""
+    return mark_lower_bound(amount) if estimate.lower_bound_seeds else amount
+
+
+def is_exact_difference(metric: FigureTold, difference: DifferenceTold) -> bool:
+    """Return whether neither cell is a lower bound. Otherwise an interval or a test says nothing of the true values."""
+    return _find_lower_bound_cells(metric).isdisjoint((difference.cell, difference.baseline))
+
+
+def mark_difference(metric: FigureTold, difference: DifferenceTold, amount: str, words: Localizer) -> str:
+    """Mark a difference as the bound that it is. That of two lower bounds is not known."""
+    cells = _find_lower_bound_cells(metric)
+    if difference.baseline not in cells:
+        return mark_lower_bound(amount) if difference.cell in cells else amount
+    if difference.cell in cells:
+        return words.say("compared.difference-unknown")
+    return f"\N{LESS-THAN OR EQUAL TO}\N{NO-BREAK SPACE}{amount}"
+
+
+def _find_lower_bound_cells(metric: FigureTold) -> set[str]:
+    return {estimate.cell for estimate in metric.cells if estimate.lower_bound_seeds}
 
 
 def mark_lower_bound(amount: str) -> str:

@@ -27,10 +27,10 @@ from ipchain.report.comparison.wording import (
     describe_holm_families,
     describe_passing_cells,
     explain_check_result,
+    format_difference,
     format_difference_row,
     format_estimate_row,
     format_interval,
-    format_signed_amount,
     format_table_amount,
     format_verdict_label,
     list_assumptions,
@@ -188,9 +188,7 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
             headings = (f"Minus {summary.name_baseline()}", "Pairs", "Mean difference", interval_heading, "p, adjusted")
             yield Table(headings, [format_difference_row(metric, difference) for difference in metric.differences])
 
-        effect_rows = [
-            _format_effect_row(effect, metric.unit) for effect in summary.only if effect.figure == metric.name
-        ]
+        effect_rows = [_format_effect_row(effect, metric) for effect in summary.only if effect.figure == metric.name]
         if effect_rows:
             yield Table(("When only this changes", "and this stays", "Mean change", interval_heading), effect_rows)
 
@@ -208,11 +206,9 @@ def _build_estimate_table(metric: FigureTold, interval_heading: str) -> Table:
     return Table(headings, rows)
 
 
-def _format_effect_row(effect: OnlyOne, unit: str) -> tuple[str, ...]:
-    mean_change = effect.change.mean
+def _format_effect_row(effect: OnlyOne, metric: FigureTold) -> tuple[str, ...]:
     return (
         f"{effect.axis}: {effect.before} to {effect.after}",
         ", ".join(effect.same.values()),
-        "" if mean_change.value is None else format_signed_amount(mean_change.value, unit),
-        format_interval(mean_change, unit, signed=True),
+        *format_difference(metric, effect.change),
     )

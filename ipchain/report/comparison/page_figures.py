@@ -26,6 +26,9 @@ from ipchain.report.comparison.leading import (
     get_leading_estimate,
     get_second_estimator,
     get_second_value,
+    is_exact_difference,
+    mark_cell_value,
+    mark_difference,
 )
 from ipchain.report.comparison.outliers import describe_cell_outliers
 from ipchain.report.comparison.overview import (
@@ -64,6 +67,7 @@ _NO_INTERVAL_KEYS: Final[Mapping[str, str]] = {
     Why.BEYOND_RESAMPLES.value: "comparison.why-beyond",
     Why.TOO_SKEWED.value: "comparison.why-skewed",
 }
+_DIFFERENCE_COLUMNS: Final = ("comparison.head-difference", "comparison.head-difference-interval")
 _ESTIMATOR_COLUMNS: Final[Mapping[Estimator, str]] = {
     "mean": "comparison.head-mean",
     "median": "comparison.head-median",
@@ -258,14 +262,16 @@ def _format_row(metric: FigureTold, estimate: FigureInCell, words: Localizer) ->
     difference = next((candidate for candidate in metric.differences if candidate.cell == estimate.cell), None)
     format_amount = partial(_format_amount, unit=unit, words=words)
     leading = get_leading_estimate(metric, estimate)
+    second_value = mark_cell_value(estimate, format_amount(get_second_value(metric, estimate)))
+    p_value = difference.adjusted_p if difference and is_exact_difference(metric, difference) else None
     row = {
         "comparison.head-runs": words.number(estimate.runs),
         _ESTIMATOR_COLUMNS[metric.leading]: format_leading_value(metric, estimate, format_amount) or _NO_VALUE,
         "comparison.head-interval": _format_range(leading.low, leading.high, unit, words),
-        _ESTIMATOR_COLUMNS[get_second_estimator(metric)]: format_amount(get_second_value(metric, estimate)),
+        _ESTIMATOR_COLUMNS[get_second_estimator(metric)]: second_value,
         "comparison.head-extremes": _format_range(estimate.least, estimate.greatest, unit, words),
-        **_format_difference(difference, unit, words),
-        "comparison.head-p": _format_p_value(difference.adjusted_p if difference else None),
+        **_format_difference(metric, difference, words),
+        "comparison.head-p": _format_p_value(p_value),
     }
     # The forecast of further runs rests on the interval of the mean.
     if metric.leading == "mean":
@@ -291,11 +297,10 @@ def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -
         after = variants.label_variant(effect.axis, effect.after)
         change = words.say("comparison.change", axis=effect.axis, before=before, after=after)
         fixed_variants = words.join_list(variants.label_variant(axis, variant) for axis, variant in effect.same.items())
-        difference = _format_difference(effect.change, metric.unit, words)
+        difference = _format_difference(metric, effect.change, words)
         rows.append((change, fixed_variants, format_metric_title(metric, words), *difference.values()))
 
-    difference_keys = _format_difference(None, "", words).keys()
-    heading_keys = ("comparison.head-change", "comparison.head-same", "comparison.head-figure", *difference_keys)
+    heading_keys = ("comparison.head-change", "comparison.head-same", "comparison.head-figure", *_DIFFERENCE_COLUMNS)
     headings = [words.say(key) for key in heading_keys]
     yield SectionFinding(words.say("comparison.only-lead"))
     yield Table(headings, rows, "changes", words.say("comparison.title-only"), ("named", "named"))
@@ -303,15 +308,15 @@ def build_single_axis_section(page_data: ComparisonPageData, words: Localizer) -
         yield Paragraph(assumption, "note")
 
 
-def _format_difference(difference: DifferenceTold | None, unit: str, words: Localizer) -> dict[str, str]:
+def _format_difference(metric: FigureTold, difference: DifferenceTold | None, words: Localizer) -> dict[str, str]:
     """Format a difference and its interval, keyed by the sentence keys of their headings."""
-    value = low = high = None
-    if difference is not None:
-        value, low, high = difference.mean.value, difference.mean.low, difference.mean.high
-    return {
-        "comparison.head-difference": _format_amount(value, unit, words, signed=True),
-        "comparison.head-difference-interval": _format_range(low, high, unit, words, signed=True),
-    }
+    amount = interval = _NO_VALUE
+    if difference is not None and difference.mean.value is not None:
+        mean = difference.mean
+        amount = mark_difference(metric, difference, _format_amount(mean.value, metric.unit, words, signed=True), words)
+        if is_exact_difference(metric, difference):
+            interval = _format_range(mean.low, mean.high, metric.unit, words, signed=True)
+    return dict(zip(_DIFFERENCE_COLUMNS, (amount, interval), strict=True))
 
 
 def _format_amount(value: float | None, unit: str, words: Localizer, *, signed: bool = False, like: float = 0) -> str:

@@ -18,17 +18,20 @@ from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.comparisons.run_metrics import count_few_samples, count_undecided
 from ipchain.metrics.bootstrap import CONFIDENCE
 from ipchain.metrics.metric import MetricReading
+from ipchain.metrics.request_counts import RequestCounts, sum_request_counts
 from ipchain.names import Micros
 from ipchain.report.comparison.build_summary import summarize_metrics
 from ipchain.report.comparison.summary import FigureTold
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICT_LABELS
+from ipchain.report.request_counts import describe_request_counts
 from ipchain.report.summary import SIMULATED_NOTE, RunVerdictName, Summary, merge_disclaimers
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
 from ipchain.sentences.amounts import format_count
+from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.visible_text import escape_controls
 
 FORMAT: Final = "ipchain.side-by-side/1"
@@ -43,6 +46,7 @@ class ComparedCell(Struct, frozen=True, kw_only=True):
     name: str
     seeds: tuple[int, ...]
     verdicts: Annotated[dict[RunVerdictName, int], Meta(description="how many runs have which verdict")]
+    requests: Annotated[RequestCounts | None, Meta(description="of all its runs; null if any lacks them")] = None
 
 
 class StoredRunComparison(Struct, frozen=True, kw_only=True):
@@ -98,6 +102,8 @@ def format_cell_verdict_lines(comparison: StoredRunComparison) -> Iterator[Block
     for cell in comparison.cells:
         verdicts = ", ".join(f"{count} {VERDICT_LABELS[verdict].lower()}" for verdict, count in cell.verdicts.items())
         run_count = format_count(len(cell.seeds), "run")
+        if cell.requests is not None:
+            verdicts += f"; {describe_request_counts(cell.requests).text(ENGLISH)}"
         common_verdict = next(iter(cell.verdicts)) if len(cell.verdicts) == 1 else None
         text = f"  {escape_controls(cell.name):<{width}}  {run_count}: {verdicts}"
         yield Paragraph(text, VERDICT_TONES[common_verdict] if common_verdict else "")
@@ -185,4 +191,6 @@ def _summarize_cell(name: str, runs: dict[int, Summary]) -> ComparedCell:
     verdict_counts: dict[RunVerdictName, int] = {}
     for run in runs.values():
         verdict_counts[run.verdict] = verdict_counts.get(run.verdict, 0) + 1
-    return ComparedCell(name=name, seeds=tuple(sorted(runs)), verdicts=verdict_counts)
+    accounts = [run.requests for run in runs.values() if run.requests is not None]
+    requests = sum_request_counts(accounts) if len(accounts) == len(runs) else None
+    return ComparedCell(name=name, seeds=tuple(sorted(runs)), verdicts=verdict_counts, requests=requests)

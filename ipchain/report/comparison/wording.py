@@ -18,7 +18,14 @@ from ipchain.names import HOUR, MINUTE, Micros
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.comparison.contrasts import find_holm_families, find_seed_shortfall
 from ipchain.report.comparison.interval_methods import BOOTSTRAP, find_interval_methods
-from ipchain.report.comparison.leading import format_leading_value, get_leading_estimate, get_second_value
+from ipchain.report.comparison.leading import (
+    format_leading_value,
+    get_leading_estimate,
+    get_second_value,
+    is_exact_difference,
+    mark_cell_value,
+    mark_difference,
+)
 from ipchain.report.comparison.summary import (
     CheckInCell,
     CheckTold,
@@ -261,7 +268,7 @@ def format_estimate_row(metric: FigureTold, estimate: FigureInCell) -> tuple[str
         str(estimate.runs),
         format_leading_value(metric, estimate, partial(format_table_amount, unit=unit)),
         format_interval(get_leading_estimate(metric, estimate), unit),
-        format_table_amount(second_value, unit),
+        mark_cell_value(estimate, format_table_amount(second_value, unit)),
         join_range_ends(format_table_amount(estimate.least, unit), format_table_amount(estimate.greatest, unit)),
     )
 
@@ -270,13 +277,18 @@ def format_difference_row(metric: FigureTold, difference: DifferenceTold) -> tup
     """Format a difference from the baseline as a table row: cell, pairs, difference, interval, adjusted p-value."""
     if difference.mean.value is None:
         return (difference.cell, "0", "no pair", "", "")
-    return (
-        difference.cell,
-        str(difference.pairs),
-        format_signed_amount(difference.mean.value, metric.unit),
-        format_interval(difference.mean, metric.unit, signed=True),
-        _format_p_value(difference.adjusted_p),
-    )
+    p_value = difference.adjusted_p if is_exact_difference(metric, difference) else None
+    return (difference.cell, str(difference.pairs), *format_difference(metric, difference), _format_p_value(p_value))
+
+
+def format_difference(metric: FigureTold, difference: DifferenceTold) -> tuple[str, str]:
+    """Format the mean difference between two cells, and its interval."""
+    if difference.mean.value is None:
+        return "", ""
+    amount = format_signed_amount(difference.mean.value, metric.unit)
+    if is_exact_difference(metric, difference):
+        return amount, format_interval(difference.mean, metric.unit, signed=True)
+    return mark_difference(metric, difference, amount, Localizer(ENGLISH)), ""
 
 
 def _format_p_value(p_value: float | None) -> str:
