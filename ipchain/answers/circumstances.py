@@ -6,7 +6,7 @@ from ipchain.experiment.facts.records import FaultSpan
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.completing.change_names import name_fault
-from ipchain.scenario.sections.faults import Broker, FullDisk, Partition
+from ipchain.scenario.sections.faults import Broker, Fault, FullDisk, Partition, Slow
 from ipchain.sentences.clauses import answer_clause, format_period
 from ipchain.sentences.sentence import Sentence
 
@@ -63,13 +63,28 @@ def describe_fault_span(run: RunFacts, span: FaultSpan, *, is_named: bool = Fals
     if isinstance(details, Broker) and details.state == "down":
         return answer_clause("while-broker")
 
-    is_cut_off = False
-    if isinstance(details, Partition) and not details.every_us:
-        is_cut_off = bool(details.groups) or details.isolate is not None
-    is_stopped = fault.kind in ("crash", "pause") and not fault.can_miss
-    has_simple_description = is_cut_off or is_stopped or isinstance(details, FullDisk) or fault.kind == "slow"
-
-    if span.affected_offices and has_simple_description:
-        key = f"while-own-{fault.kind}" if is_named else f"while-{fault.kind}"
+    state = _find_simple_state(fault)
+    if span.affected_offices and state:
+        key = f"while-own-{state}" if is_named else f"while-{state}"
         return answer_clause(key, offices=run.names.offices(span.affected_offices), count=len(span.affected_offices))
     return answer_clause("while-fault", fault=name_fault(fault, run.names))
+
+
+def _find_simple_state(fault: Fault) -> str:
+    """Name the state of the targets throughout the fault, as in `while-STATE`. Empty if no such sentence is true."""
+    if fault.can_miss:
+        return ""
+    if fault.effect == "stops":
+        return "crash"
+    if fault.effect == "pauses":
+        return "pause"
+
+    match fault.what:
+        case Partition(every_us=0) as partition if partition.groups or partition.isolate is not None:
+            return "partition"
+        case FullDisk():
+            return "disk"
+        case Slow():
+            return "slow"
+        case _:
+            return ""

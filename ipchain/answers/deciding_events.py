@@ -59,7 +59,7 @@ def _describe_fault(run: RunFacts, span: FaultSpan, mentioned: set[Sentence]) ->
     began = round_moment(span.from_us, run.clock)
     if isinstance(details, KeyFault) and details.event == "stolen":
         return answer_clause("key-stolen", office=run.names.office(details.office), at=began)
-    if span.fault.kind == "byzantine" and span.targets:
+    if span.fault.effect == "byzantine" and span.targets:
         return answer_clause("was-dishonest", offices=run.names.offices(span.targets))
     if circumstance.key in _OUTAGE_KEYS:
         return answer_clause(

@@ -14,7 +14,6 @@ from ipchain.experiment.facts.stalls import list_undecided_requests
 from ipchain.metrics.requests import LONG_WAIT_US
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
-from ipchain.scenario.sections.faults import Busy, LinkFault, RelayFault
 from ipchain.sentences.clauses import (
     answer_clause,
     as_clause,
@@ -116,7 +115,7 @@ def describe_missed_faults(run: RunFacts) -> Iterator[Sentence]:
         yield answer_clause("fault-missed", what=as_clause(observation_sentence("strikes.missed", faults=unstarted)))
 
     applied = [fault for fault in run.scenario.faults if fault.id in missed_ids and fault.id not in unstarted_ids]
-    if on_messages := tuple(fault.id for fault in applied if isinstance(fault.what, LinkFault | Busy | RelayFault)):
+    if on_messages := tuple(fault.id for fault in applied if fault.acts_on_messages):
         yield answer_clause("fault-met-no-message", faults=on_messages, count=len(on_messages))
     if on_offices := tuple(fault.id for fault in applied if fault.id not in on_messages):
         yield answer_clause("fault-without-effect", faults=on_offices, count=len(on_offices))

@@ -435,7 +435,7 @@ def _is_settled_by_steps(scenario: Scenario, question: Question) -> bool:
         return False
     if any(load.acts for load in scenario.load):
         return False
-    if any(fault.kind == "disk" for fault in scenario.faults):
+    if any(fault.component == "disk" for fault in scenario.faults):
         return False
     if any(step.verb in {"propose", "refound"} for step in scenario.steps):
         return False

@@ -277,7 +277,7 @@ class _LinkDirection:
         Without such a fault the difference proves nothing: ledger times also differ when a block is decided late.
         """
         is_skewed = any(
-            span.fault.kind == "skew" and span.fault.ledger in self._link.between and span.from_us <= at
+            span.fault.component == "clock" and span.fault.ledger in self._link.between and span.from_us <= at
             for span in self._run.faults
         )
         if not is_skewed or ahead_us <= 0:
@@ -390,7 +390,7 @@ class _LinkDirection:
             if any(since <= at < until for since, until in outages):
                 offices.discard(office)
         for span in ledger_facts.faults:
-            if span.fault.kind == "pause" and span.is_active_at(at):
+            if span.fault.effect == "pauses" and span.is_active_at(at):
                 offices.difference_update(span.targets)
         return offices
 

@@ -16,7 +16,6 @@ from ipchain.metrics.requests import LONG_WAIT_US, RequestTimeline
 from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros, OfficeId
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.scenario.completing.run_names import RunNames
-from ipchain.scenario.sections.faults import Broker, Crash, Partition, Pause
 from ipchain.sentences.amounts import format_measured_rate, format_rounded_percentage
 from ipchain.sentences.clauses import join_clauses, join_with_and, round_duration
 from ipchain.sentences.localized import LocalizedText
@@ -144,10 +143,7 @@ def _measure_longest_unsampled_outage(run: RunFacts) -> Micros:
     """Measure the longest fault that stopped or cut off an office while no request was open; 0 if there was none."""
     longest_us = 0
     for span in run.faults:
-        fault = span.fault.what
-        is_outage = isinstance(fault, Crash | Pause | Partition) or (
-            isinstance(fault, Broker) and fault.state == "down"
-        )
+        is_outage = span.fault.interrupts_process or span.fault.effect == "cuts-off"
         if is_outage and not any(_is_open_during(request, span) for request in run.request_timings):
             longest_us = max(longest_us, run.clock.measure(span.from_us, span.until_us))
     return longest_us

@@ -10,11 +10,11 @@ Where the trace cannot tell, such as whether a message was overtaken, the fault 
 Not here: faults of relayers (`ipchain.experiment.relay_hits`).
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple
 
 from ipchain.names import Micros, OfficeId
-from ipchain.scenario.sections.faults import Broker, Crash, Fault, FullDisk, LinkFault, Partition, Pause, Skew
+from ipchain.scenario.sections.faults import Broker, Fault, LinkFault, Partition
 from ipchain.scenario_driver.host import DriverHost
 from ipchain.scenario_driver.link_faults import find_affected_pairs
 from ipchain.scenario_driver.topology import Pair
@@ -40,7 +40,13 @@ _STATE_EVENTS: Final = frozenset(
     | {FaultBegan, FaultEnded, QuietSkipped}
 )
 
-_STOPPING_KINDS: Final = frozenset({"crash", "pause", "disk"})
+
+def _can_stop_office(fault: Fault) -> bool:
+    return fault.interrupts_process or fault.component == "disk"
+
+
+def _needs_running_office(fault: Fault) -> bool:
+    return fault.effect == "pauses" or fault.component == "clock"
 
 
 class _LinkWatch(NamedTuple):
@@ -133,14 +139,14 @@ class MissedFaultDetector:
                 self._watch(self._faults[event.fault], event.targets)
             case FaultEnded():
                 self._stop_watching(event.fault)
-                if self._faults[event.fault].kind in _STOPPING_KINDS:
-                    self._credit_office_faults(self._targets[event.fault], _STOPPING_KINDS)
+                if _can_stop_office(self._faults[event.fault]):
+                    self._credit_office_faults(self._targets[event.fault], _can_stop_office)
             case OfficeStopped() | OfficeHalted():
                 self._stopped.add(event.office)
-                self._credit_office_faults(frozenset({event.office}), frozenset({"disk"}))
+                self._credit_office_faults(frozenset({event.office}), lambda fault: fault.component == "disk")
             case OfficeStarted() | PeersAwaited():
                 self._stopped.discard(event.office)
-                self._credit_office_faults(frozenset({event.office}), frozenset({"pause", "skew"}))
+                self._credit_office_faults(frozenset({event.office}), _needs_running_office)
                 for silent_peer in event.peers if isinstance(event, PeersAwaited) else ():
                     self._credit_link_faults(event.office, silent_peer, frozenset({"partition", "lose"}))
             case OfficePaused():
@@ -172,13 +178,11 @@ class MissedFaultDetector:
 
     def _needs_later_hit(self, fault: Fault, targets: frozenset[OfficeId]) -> bool:
         """Return whether a fault on offices has no effect at its start."""
-        match fault.what:
-            case Crash() | Skew():
-                return targets <= self._stopped
-            case Pause():
-                return targets <= self._stopped | self._paused
-            case _:
-                return isinstance(fault.what, FullDisk)
+        if fault.effect == "stops" or fault.component == "clock":
+            return targets <= self._stopped
+        if fault.effect == "pauses":
+            return targets <= self._stopped | self._paused
+        return fault.component == "disk"
 
     def _credit_link_faults(self, office: OfficeId, peer: OfficeId, kinds: frozenset[str]) -> None:
         """Credit the faults of these kinds on either direction of a query, for which the trace has no `Sent`."""
@@ -188,7 +192,7 @@ class MissedFaultDetector:
             if watch.kind in kinds and not watch.pairs.isdisjoint({(office, peer), (peer, office)}):
                 self._credit(fault_id)
 
-    def _credit_office_faults(self, offices: frozenset[OfficeId], kinds: frozenset[str]) -> None:
+    def _credit_office_faults(self, offices: frozenset[OfficeId], is_hit: Callable[[Fault], bool]) -> None:
         for fault in tuple(self._office_watches.values()):
-            if fault.kind in kinds and offices & self._targets[fault.id]:
+            if is_hit(fault) and offices & self._targets[fault.id]:
                 self._credit(fault.id)

@@ -176,7 +176,7 @@ def build_core_factory(scenario: Scenario) -> Callable[[CoreContext], Core]:
     if is_audited(scenario):
         from ipchain.audit.audited_core import add_auditors  # noqa: PLC0415 - few runs are audited
 
-        clocks_are_right = not any(fault.kind == "skew" for fault in scenario.faults)
+        clocks_are_right = not any(fault.component == "clock" for fault in scenario.faults)
         make_core = add_auditors(
             make_core, scenario.consensus.settings, find_byzantine_offices(scenario), clocks_are_right=clocks_are_right
         )

@@ -10,13 +10,12 @@ from typing import Protocol
 from ipchain.consensus.core import NOTHING, Effect, Message
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Busy
 from ipchain.simulation.scheduler import Scheduler
 
 
 def needs_service_queue(scenario: Scenario) -> bool:
     """True if messages take processing time, always or during a fault."""
-    return bool(scenario.network.processing_us) or any(isinstance(fault.what, Busy) for fault in scenario.faults)
+    return bool(scenario.network.processing_us) or any(fault.component == "processor" for fault in scenario.faults)
 
 
 class Receiver(Protocol):

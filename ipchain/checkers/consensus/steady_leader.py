@@ -17,7 +17,7 @@ from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Crash, Partition, Pause
+from ipchain.scenario.sections.faults import Partition
 from ipchain.trace import (
     BlockCommitted,
     DecisionEnacted,
@@ -73,7 +73,7 @@ class SteadyLeaderGuarantee:
         self._local_faults = {
             fault.id
             for fault in scenario.faults
-            if isinstance(fault.what, Crash | Pause) or (isinstance(fault.what, Partition) and fault.what.isolate)
+            if fault.interrupts_process or (isinstance(fault.what, Partition) and fault.what.isolate)
         }
         """The faults that disturb only their targets."""
         self._active_faults: dict[str, tuple[OfficeId, ...]] = {}

@@ -14,7 +14,6 @@ from ipchain.rights.calendar import compute_latest_legal_date
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.completing.guarantees import TRUE_DATES
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Byzantine, Skew
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, Requested
 
@@ -43,7 +42,7 @@ class TrueDatesGuarantee:
         self.tally = CheckTally()
         self.tally.untested_reason = observation_sentence("true-dates.no-entry")
         self._start = find_latest_start_date(scenario)
-        self._excluding_faults = {fault.id for fault in scenario.faults if isinstance(fault.what, Skew | Byzantine)}
+        self._excluding_faults = {fault.id for fault in scenario.faults if fault.falsifies_times}
         self._excluded_offices: set[OfficeId] = set()
         self._requests: dict[tuple[OfficeId, str], tuple[Micros, Event]] = {}
         self._latest_blocks: dict[OfficeId, BlockCommitted] = {}

@@ -387,7 +387,7 @@ class RunFacts:
 
         Only a disk fault can roll back a final entry.
         """
-        if not any(fault.kind == "disk" for fault in self.scenario.faults):
+        if not any(fault.component == "disk" for fault in self.scenario.faults):
             return {}
 
         rollback_times = self.ledger_history.rolled_back_at

@@ -252,7 +252,7 @@ def _name_fault(fault: Fault, office_count: int) -> Sentence:
         return answer_clause(f"mark-relay-{fault.what.how}")
     if isinstance(fault.what, KeyFault):
         return answer_clause(f"mark-key-{fault.what.event}")
-    if fault.kind == "crash":
+    if fault.effect == "stops":
         return answer_clause("mark-crash", count=office_count)
     return answer_clause("mark-partition" if fault.kind == "partition" else "mark-fault")
 

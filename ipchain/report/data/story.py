@@ -156,7 +156,7 @@ def _list_faults(run: RunFacts, summary: Summary) -> Iterator[FaultData]:
             began_us=occurrence.began_us,
             ended_us=occurrence.ended_us,
             offices=occurrence.offices,
-            lies=hit_counts.get(fault.id) if fault.kind == "byzantine" else None,
+            lies=hit_counts.get(fault.id) if fault.effect == "byzantine" else None,
             period=period.localize() if period else None,
         )
 

@@ -6,7 +6,7 @@ from typing import Final
 
 from ipchain.names import OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Broker, Fault, LinkFault, Partition
+from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, Broker, Fault, LinkFault, Partition
 from ipchain.scenario_driver.partitions import list_cut_links
 from ipchain.trace import (
     DecisionEnacted,
@@ -34,7 +34,10 @@ MEMBERSHIP_AFTER: Final = {
 }
 """The condition in which each decision on membership leaves the office."""
 
-_NOT_A_TROUBLE: Final = frozenset({"partition", "crash", "pause", "key"})
+_NOT_A_TROUBLE: Final = frozenset(
+    {"partition"}
+    | {kind for kind, declaration in FAULT_DECLARATIONS.items() if declaration.component in {"process", "key"}}
+)
 """A partition shows as `cut-off`, a crash or pause when the office stops, and a key fault leaves the node working."""
 
 

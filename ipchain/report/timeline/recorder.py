@@ -18,7 +18,7 @@ from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.sections.faults import Byzantine, Crash, Pause
+from ipchain.scenario.sections.faults import Byzantine
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.sentence import Sentence
@@ -228,7 +228,7 @@ class TimelineRecorder:
             return
         fault = self._faults[fault_id]
         # The office itself reports its restart, which another fault may delay.
-        if isinstance(fault.what, Crash | Pause) or (fault.may_target_no_office and not targets):
+        if fault.interrupts_process or (fault.may_target_no_office and not targets):
             return
         clause = wording.describe_fault_end(fault, targets, len(self.scenario.offices), self.names)
         self._note("recovery", clause, subject=fault_id)
@@ -270,8 +270,8 @@ class TimelineRecorder:
 
     def _is_crash_announced(self, office: OfficeId) -> bool:
         for fault_id, targets in self._active_targets.items():
-            details = self._faults[fault_id].what
-            if isinstance(details, Crash) and details.at is None and office in targets:
+            fault = self._faults[fault_id]
+            if fault.effect == "stops" and not fault.can_miss and office in targets:
                 return True
         return False
 

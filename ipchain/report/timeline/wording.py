@@ -23,7 +23,6 @@ from ipchain.scenario.sections.faults import (
     Crash,
     Fault,
     Partition,
-    Pause,
     RelayFault,
     TargetRole,
 )
@@ -100,8 +99,8 @@ def describe_fault(
         subject = say("the-leader", office=subject)
     if isinstance(details, Crash) and details.at is not None:
         return say("crash-point", offices=names.offices(targets), point=say(f"point-{details.at}"))
-    if isinstance(details, Crash | Pause):
-        return say(fault.kind, offices=subject, count=len(targets))
+    if fault.interrupts_process:
+        return say("crash" if fault.effect == "stops" else "pause", offices=subject, count=len(targets))
     if isinstance(details, Byzantine):
         behaviours = tuple(BEHAVIOURS.get(name, name) for name in details.behaviours)
         return say("byzantine", office=subject, behaviours=behaviours)

@@ -122,7 +122,7 @@ def _estimate_ledger_work(ledger: Scenario, until_us: Micros) -> WorkEstimate:
     heartbeat_us = model.heartbeat_us(settings) if model.heartbeat_us else SECOND
     heartbeats = until_us / heartbeat_us
     if ledger.skip_quiet:
-        disturbed_us = elapsed_fraction * sum(fault.for_us for fault in ledger.faults if fault.kind != "crash")
+        disturbed_us = elapsed_fraction * sum(fault.for_us for fault in ledger.faults if fault.effect != "stops")
         heartbeats = min(heartbeats, disturbed_us / heartbeat_us + _HEARTBEATS_PER_BLOCK * (blocks + 1))
 
     if model.name == "raft":  # each office answers the leader

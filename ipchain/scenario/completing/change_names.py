@@ -75,7 +75,7 @@ def _describe_absent_fault(fault_id: str, scenario: Scenario, names: RunNames) -
     if isinstance(fault.what, Partition):
         is_isolation = offices is not None and not fault.what.groups and fault.what.bridge is None
         return _say("stayed-connected", offices=offices if is_isolation else _say("all-offices"))
-    return _say("not-crashed", offices=offices) if fault.kind == "crash" and offices else None
+    return _say("not-crashed", offices=offices) if fault.effect == "stops" and offices else None
 
 
 def _describe_key_change(

@@ -286,6 +286,16 @@ LinkFault = Partition | Slow | MessageFault | Clog | Broker
 
 FaultDetails = OfficeFault | LinkFault | Byzantine | Insist | KeyFault | RelayFault
 
+FaultComponent = Literal["process", "processor", "disk", "clock", "key", "protocol", "clients", "network", "relayers"]
+"""The part of the system into which a fault is injected."""
+
+FaultEffect = Literal["stops", "pauses", "cuts-off", "degrades", "byzantine"]
+"""What a fault does directly to its target.
+
+`cuts-off` means that no message passes over the affected links. `degrades` covers whatever leaves the office running
+and connected at first, including a faulty disk that later makes it stop.
+"""
+
 
 @replaceable
 class Fault(Struct, frozen=True):
@@ -305,6 +315,31 @@ class Fault(Struct, frozen=True):
     line: int
     ledger: str = ""
     reaches: StepStage = "final"
+
+    @property
+    def component(self) -> FaultComponent:
+        """The part of the system into which the fault is injected."""
+        return FAULT_DECLARATIONS[self.kind].component
+
+    @property
+    def effect(self) -> FaultEffect:
+        """What the fault does directly to its target."""
+        return FAULT_DECLARATIONS[self.kind].effect(self.what)
+
+    @property
+    def interrupts_process(self) -> bool:
+        """Whether the fault stops or pauses its target."""
+        return self.effect in {"stops", "pauses"}
+
+    @property
+    def acts_on_messages(self) -> bool:
+        """Whether the fault has an effect only if there is a message to deliver or to process."""
+        return self.component in {"network", "processor", "relayers"}
+
+    @property
+    def falsifies_times(self) -> bool:
+        """Whether the timestamps in blocks are unreliable once the fault has begun."""
+        return FAULT_DECLARATIONS[self.kind].falsifies_times
 
     @property
     def can_miss(self) -> bool:
@@ -595,17 +630,23 @@ def _is_other_than_full(disk: FullDisk | DiskFault) -> bool:
     return disk.how != "full"
 
 
+def _find_broker_effect(broker: Broker) -> FaultEffect:
+    return "cuts-off" if broker.state == "down" else "degrades"
+
+
 class FaultDeclaration(Struct, frozen=True):
     """The declaration of one kind of fault: its key in scenario files, and its properties.
 
-    `can_miss` and `is_simulated_only` take the details of a fault; see the properties of `Fault` for their meaning.
+    No property has a default, so that a new kind must state each. The functions take the details of a fault. See the
+    properties of `Fault` for their meaning.
     """
 
     key: Key
-    can_miss: Callable[[Any], bool] = _never
-    is_simulated_only: Callable[[Any], bool] = _never
-    falsifies_times: bool = False
-    """Whether the timestamps in blocks are unreliable once such a fault has begun."""
+    component: FaultComponent
+    effect: Callable[[Any], FaultEffect]
+    can_miss: Callable[[Any], bool]
+    is_simulated_only: Callable[[Any], bool]
+    falsifies_times: bool
 
 
 TARGET: Final = ShapeByYamlForm(scalar_shape=Scalar("selection"), list_shape=ListOf(Scalar("office")))
@@ -723,7 +764,12 @@ _WORDS: Final = (
             "a network partition: messages between the groups are lost, even those in flight",
             read=_read_partition,
             write=_write_partition,
-        )
+        ),
+        component="network",
+        effect=lambda _: "cuts-off",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         Key(
@@ -733,8 +779,11 @@ _WORDS: Final = (
             read=_read_crash,
             write=_write_crash,
         ),
+        component="process",
+        effect=lambda _: "stops",
         can_miss=_has_crash_point,
         is_simulated_only=_has_crash_point,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -744,8 +793,11 @@ _WORDS: Final = (
             _REQUIRED_OFFICE,
             Key("each", Scalar("duration"), "the processing time per message", is_required=True),
         ),
+        component="processor",
+        effect=lambda _: "degrades",
         can_miss=_always,
         is_simulated_only=_always,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         Key(
@@ -754,7 +806,12 @@ _WORDS: Final = (
             "the process is paused, then resumes with its memory",
             read=_read_pause,
             write=lambda pause: _write_target(pause.target),
-        )
+        ),
+        component="process",
+        effect=lambda _: "pauses",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -772,17 +829,32 @@ _WORDS: Final = (
             ),
             exclusive=(("office", "link"),),
             check=_check_slow,
-        )
+        ),
+        component="network",
+        effect=lambda _: "degrades",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         _declare_message_fault(
             "lose",
             "a share of the messages is lost",
             Key("burst", Scalar("duration"), "losses come in bursts of this length"),
-        )
+        ),
+        component="network",
+        effect=lambda _: "degrades",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
-        _declare_message_fault("garble", "a share of the messages arrives corrupted, and is rejected"), can_miss=_always
+        _declare_message_fault("garble", "a share of the messages arrives corrupted, and is rejected"),
+        component="network",
+        effect=lambda _: "degrades",
+        can_miss=_always,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -795,10 +867,28 @@ _WORDS: Final = (
             exclusive=(("office", "link"),),
             check=_check_clog,
         ),
+        component="network",
+        effect=lambda _: "degrades",
         can_miss=_always,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
-    FaultDeclaration(_declare_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD)),
-    FaultDeclaration(_declare_message_fault("reorder", "a share of the messages is reordered", _SPREAD)),
+    FaultDeclaration(
+        _declare_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD),
+        component="network",
+        effect=lambda _: "degrades",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
+    ),
+    FaultDeclaration(
+        _declare_message_fault("reorder", "a share of the messages is reordered", _SPREAD),
+        component="network",
+        effect=lambda _: "degrades",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
+    ),
     FaultDeclaration(
         make_dataclass_key(
             "insist",
@@ -814,7 +904,11 @@ _WORDS: Final = (
             ),
             Key("elsewhere", Scalar("yes-no"), "at all other offices too"),
         ),
+        component="clients",
+        effect=lambda _: "degrades",
         can_miss=_always,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -833,6 +927,10 @@ _WORDS: Final = (
             Key("coarse", Scalar("duration"), "the clock's resolution"),
             check=_check_skew,
         ),
+        component="clock",
+        effect=lambda _: "degrades",
+        can_miss=_never,
+        is_simulated_only=_never,
         falsifies_times=True,
     ),
     FaultDeclaration(
@@ -871,8 +969,11 @@ _WORDS: Final = (
             ),
             "the disk of an office fails",
         ),
+        component="disk",
+        effect=lambda _: "degrades",
         can_miss=_is_other_than_full,
         is_simulated_only=_is_other_than_full,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -889,6 +990,8 @@ _WORDS: Final = (
             ),
             check=_check_byzantine,
         ),
+        component="protocol",
+        effect=lambda _: "byzantine",
         can_miss=_always,
         is_simulated_only=_always,
         falsifies_times=True,
@@ -913,7 +1016,12 @@ _WORDS: Final = (
                 is_required=True,
             ),
             KEY_ROLE,
-        )
+        ),
+        component="key",
+        effect=lambda _: "degrades",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         Key(
@@ -922,7 +1030,12 @@ _WORDS: Final = (
             "the message broker fails",
             read=lambda leaf, _: Broker(leaf.text),
             write=lambda broker: broker.state,
-        )
+        ),
+        component="network",
+        effect=_find_broker_effect,
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -968,7 +1081,12 @@ _WORDS: Final = (
                 default="none",
             ),
             check=_check_relay,
-        )
+        ),
+        component="relayers",
+        effect=lambda _: "degrades",
+        can_miss=_never,
+        is_simulated_only=_never,
+        falsifies_times=False,
     ),
 )
 
