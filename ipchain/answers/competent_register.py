@@ -5,7 +5,9 @@ from collections.abc import Iterator
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.run_law import RightChange
 from ipchain.rights import clauses
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.competent_register import is_matter_for_wipo
+from ipchain.rights.lifecycle import Event
 from ipchain.scenario.sections.steps import Assign, Step
 from ipchain.sentences.clauses import MAX_LISTED, answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence
@@ -37,7 +39,7 @@ def describe_recordals_in_place_of_wipo(run: RunFacts) -> Iterator[Sentence]:
 
 
 def _is_in_place_of_wipo(change: RightChange, step: Step) -> bool:
-    if change.before is None or change.entry.verb not in {"assign", "record"}:
+    if change.before is None or get_act_kind(change.entry.verb).event is not Event.ASSIGN:
         return False
     office = change.entry.register
     if isinstance(step.act, Assign):

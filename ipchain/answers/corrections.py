@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.view import OwnerCorrectionView
 from ipchain.scenario.sections.steps import Assign, Simple, Step
 from ipchain.sentences.clauses import answer_clause, format_date, question_clause
@@ -62,7 +63,7 @@ def apply_corrected_assignee(run: RunFacts, step: Step) -> Step:
 def _list_corrections_of(run: RunFacts, step: Step) -> Sequence[OwnerCorrectionView]:
     """List the corrections of a step's entry, in its right or in a division of it."""
     request = run.requests.get(step.id)
-    if step.verb not in {"register", "assign"} or request is None or request.entry is None:
+    if not get_act_kind(step.verb).moves_title or request is None or request.entry is None:
         return ()
     family = run.right_families.get(step.right.partition("/")[0], ())
     corrected_rights = (right for right in family if right.corrections)

@@ -48,6 +48,7 @@ from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights import periods
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.calendar import day_before
 from ipchain.rights.clauses import DEPENDENCY, PRIORITY
 from ipchain.rights.dealing_law import MissingFacts, merge_missing_facts
@@ -78,8 +79,6 @@ from ipchain.sentences.clauses import (
 )
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EffectShown, LifeShown
-
-_VERBS_AFFECTING_STATUS = frozenset({"register", "extend", "renew", "restore", "pay", "surrender"})
 
 _REASONS_BEFORE_REFUSAL = frozenset(
     {"outranked", "rank-unknown", "grantor-not-owner", "grantor-without-title", "grantor-title-unknown"}
@@ -417,10 +416,11 @@ def _explain_status(
     for step in steps:
         yield rights.describe_late_refusals(run, step)
     for step in steps:
-        if step.verb in _VERBS_AFFECTING_STATUS:
+        act_kind = get_act_kind(step.verb)
+        if act_kind.refusal_explains_status:
             yield from _explain_refusal(run, step, question.at_office)
             yield from deciding_facts.describe_restoration(run, step)
-        if step.verb == "surrender":
+        if act_kind.is_surrender:
             yield from deciding_facts.describe_required_consents(run, step)
 
     yield from duties.describe_defaults(run, right_id)

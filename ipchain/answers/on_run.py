@@ -38,6 +38,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import PERCENTILES, MetricReading, has_too_few_samples
 from ipchain.metrics.requests import LONG_WAIT_US
+from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.change_names import describe_event, name_step
 from ipchain.scenario.completing.requirements import describe_limited_metric
@@ -142,7 +143,7 @@ def _format_step_question(run: RunFacts, step: Step) -> Sentence:
         return question_clause("did-follow", purpose=_describe_purpose(run, act.decision_of), **facts)
     if step.verb == "register" and step.by_thief:
         return question_clause("did-register-thief", right=names.right(step.right), **facts)
-    if step.verb in {"challenge", "oppose"} and not step.by_thief:
+    if get_act_kind(step.verb).is_challenge and not step.by_thief:
         return question_clause("did-admit", right=names.right(step.right), **facts)
     if f"did-{step.verb}" in question_clause:
         return question_clause(f"did-{step.verb}", right=names.right(step.right), **facts)

@@ -183,8 +183,9 @@ def _describe_outcome(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
 
     request = run.requests.get(step.id)
     entry = request.entry if request else None
-    if entry and get_act_kind(step.verb).changes_status and entry.status_after != entry.status_before:
-        is_refused = step.verb in {"decide", "refuse"} and rights.has_ended(entry.status_after)
+    act_kind = get_act_kind(step.verb)
+    if entry and act_kind.changes_status and entry.status_after != entry.status_before:
+        is_refused = act_kind.can_rule_against and rights.has_ended(entry.status_after)
         return answer_clause("line-status", state=entry.status_after), "refused" if is_refused else "done"
     return answer_clause("line-entered"), "done"
 

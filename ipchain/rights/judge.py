@@ -2,8 +2,9 @@
 
 from ipchain.identity.confidential import DepositFingerprint
 from ipchain.rights import clauses
+from ipchain.rights.act_kind import ActKind
 from ipchain.rights.actions import VERB_OF, Action, Deposit, Erase, HandOut, Import, License, Publish, Record
-from ipchain.rights.acts import ACTS, ActKind, find_act_kind
+from ipchain.rights.acts import ACTS, find_act_kind
 from ipchain.rights.competent_register import is_recordal_due_at_wipo
 from ipchain.rights.dealing import enter_recordal
 from ipchain.rights.deposits import attach_deposit

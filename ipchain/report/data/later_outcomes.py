@@ -5,6 +5,7 @@ from typing import Final, Literal
 
 from ipchain.answers.rights import has_ended
 from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.rights.acts import get_act_kind
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.sections.identities import Correction
 from ipchain.scenario.sections.steps import Step
@@ -29,7 +30,7 @@ def find_later_outcomes(run: RunFacts) -> dict[str, LaterOutcome]:
             continue
         if step.id in seconded_steps:
             outcomes[step.id] = "seconded"
-        elif step.verb == "surrender":
+        elif get_act_kind(step.verb).is_surrender:
             outcomes[step.id] = _find_end_of_stay(run, step)
         else:
             outcomes[step.id] = _find_challenge_outcome(run, step)

@@ -10,6 +10,7 @@ from collections.abc import Collection
 from ipchain.names import Micros, OfficeId
 from ipchain.problems import has_errors
 from ipchain.rights import clauses
+from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.checking import consensus_advice, load_advice, vote_advice
 from ipchain.scenario.checking.consensus_advice import ConsensusVariants
 from ipchain.scenario.checking.link_advice import advise_on_links
@@ -88,7 +89,7 @@ def _warn_of_upheld_without_challenge(top: ParsedMapping, scenario: Scenario, re
         right = details.get("right", str) if details else None
         if step.type_key == "register":
             unchallenged_rights.add(right)
-        elif step.type_key in {"oppose", "challenge"}:
+        elif get_act_kind(step.type_key).is_challenge:
             unchallenged_rights.discard(right)
         elif step.type_key == "decide" and details and right in unchallenged_rights and details.get("upheld", bool):
             message = f"nobody challenges '{right}', so 'upheld: yes' refuses the application"

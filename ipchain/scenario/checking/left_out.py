@@ -16,7 +16,7 @@ from msgspec import Struct
 from ipchain.governance.motions import Upgrade
 from ipchain.governance.settings import parse_settings_change
 from ipchain.rights import clauses
-from ipchain.rights.acts import get_act_kind
+from ipchain.rights.acts import get_act_kind, list_verbs_where
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION
 from ipchain.rights.law import parse_law_version
@@ -64,7 +64,7 @@ _OFFICES_EXTENDING_OPPOSITION: Final = frozenset({"AU", "CA", "GB", "SG", "US"})
 """The offices that give an opponent more time on request."""
 
 _HARMLESS_AFTER_CROSSING: Final = frozenset(
-    {"register", "extend", "move", "license", "record", "use", "certify", "query"}
+    {"move", "certify", "query", *list_verbs_where(lambda act: not act.outdates_other_ledgers)}
 )
 """The verbs that do not count as a change of which another ledger should be told."""
 
@@ -381,7 +381,7 @@ def _find_further_oppositions(story: StepIndex) -> Iterator[Step]:
 
 def _find_appeals(story: StepIndex) -> Iterator[Step]:
     """Find the decisions that were refused because an earlier decision is final."""
-    decisions = story.select_steps("decide", "refuse")
+    decisions = story.select_steps(*list_verbs_where(lambda act: act.can_rule_against))
     later_decisions = story.find_later(decisions, lambda step: step.verb in {"decide", "grant", "restore"})
     reasons = {"life-cycle", "nothing-to-decide", "challenge-unknown", "nothing-to-restore"}
     return story.find_refused(later_decisions, reasons)

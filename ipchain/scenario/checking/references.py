@@ -11,6 +11,7 @@ from typing import Final
 from ipchain.names import OfficeId
 from ipchain.problems import MAX_PROBLEMS_SHOWN, Edit, Position, truncate
 from ipchain.rights.actions import VERBS
+from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.licences import NO_REGIONS, Regions
 from ipchain.scenario.checking.step_order import check_step_order
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, index_office_names, is_office_code, report_unknown_office
@@ -48,8 +49,8 @@ FORGEABLE_VERBS = frozenset({*VERBS, "propose"}) - {"answer"}
 VERBS_OF_NAMED_STEP: Final = {
     "certificate_of": ("certify",),
     "proposal": ("propose",),
-    "challenge": ("challenge", "oppose"),
-    "knew_of": ("assign", "license", "pledge"),
+    "challenge": tuple(sorted(list_verbs_where(lambda act: act.is_challenge))),
+    "knew_of": list_verbs_where(lambda act: act.has_rank),
 }
 """For each key that refers to a step, the verbs that this step may have."""
 

@@ -3,21 +3,14 @@
 They are those under `ask`. Without `ask`, one is derived from the expectation marked `answers`, or from the last step.
 """
 
-from typing import Final
-
 from msgspec.structs import replace
 
+from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Always, AtEnd, Decision, Expectation, Limit, Outcome
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Challenge, Recognise, Register, Simple, Step, Vote
-
-_TITLE_VERBS: Final = frozenset({"assign", "record", "seize", "insolvency", "discharge"})
-_STATUS_VERBS: Final = frozenset(
-    {"register", "extend", "renew", "restore", "pay", "surrender", "oppose", "challenge", "decide", "advertise"}
-    | {"grant", "refuse", "use", "death"}
-)
 
 
 def list_questions(scenario: Scenario) -> tuple[Question, ...]:
@@ -110,17 +103,19 @@ def _derive_from_step(step: Step, scenario: Scenario) -> Question:
         return Question("decision", proposal=step.id)
     if isinstance(act, Recognise) and act.entry_of:
         return Question("legal_effect", of=act.entry_of)
-    if step.verb in {"license", "pledge"}:
+
+    default_question = get_act_kind(step.verb).default_question
+    if default_question == "legal_effect":
         return Question("legal_effect", of=step.id)
     if isinstance(act, Register) and (act.priority_of or act.transforms):
         return Question("ranks_from", right=step.right)
     if isinstance(act, Simple) and act.new_name:
         return Question("holder_name", right=step.right)
-    if step.verb in _TITLE_VERBS or (isinstance(act, Simple) and act.owner):
+    if default_question == "owner" or (isinstance(act, Simple) and act.owner):
         return Question("owner", right=step.right)
     if step.verb in {"challenge", "decide"} and _is_title_challenged(step.right, scenario):
         return Question("owner", right=step.right)
-    if step.verb in _STATUS_VERBS:
+    if default_question == "status":
         return Question("status", right=step.right)
     return Question("outcome", step=step.id)
 

@@ -95,7 +95,7 @@ class _ChangeFinder:
             yield "decide"
 
         may_be_co_owned = filing is None or right in self._co_owned_rights
-        affects_licensee = step.verb == "surrender" and right in self._licensed_rights
+        affects_licensee = get_act_kind(step.verb).is_surrender and right in self._licensed_rights
         if get_act_kind(step.verb).needs_consent and (may_be_co_owned or affects_licensee):
             yield "consent"
         if isinstance(act, Assign) and has_identical_mark:
