@@ -47,6 +47,24 @@ def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
     assert latency.endswith("(max)")
 
 
+@pytest.mark.sampled(8)
+@pytest.mark.parametrize(
+    ("fault", "is_outage"),
+    [
+        ("clog: {office: JP}", True),
+        ("partition: {isolate: JP}", True),
+        ("lose: {office: JP, share: 100 %}", True),
+        ("garble: {office: JP, share: 100 %}", True),
+        ("lose: {office: JP, share: 50 %}", False),
+        ("duplicate: {office: JP, share: 100 %}", False),
+    ],
+)
+def test_every_fault_that_cuts_an_office_off_between_requests_qualifies_the_downtime(fault, is_outage):
+    line = lines_of(f"{ONE_FILING}faults: [{{at: 3 s, for: 2 s, {fault}}}]\n")["consensus"]
+    unobserved = "no downtime observed (no request was due during a fault of 2 s)"
+    assert line.split("; ")[2] == (unobserved if is_outage else "no downtime")
+
+
 def test_the_consensus_line_of_a_load_has_its_throughput_beside_the_offered_load():
     load = "load: [{register: {kind: trade-mark}, rate: 4 / min, model: evenly-spaced}]"
     line = lines_of(IDLE.replace("3 s", "90 s") + load)["consensus"]

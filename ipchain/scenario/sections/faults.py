@@ -634,6 +634,10 @@ def _find_broker_effect(broker: Broker) -> FaultEffect:
     return "cuts-off" if broker.state == "down" else "degrades"
 
 
+def _find_loss_effect(loss: MessageFault) -> FaultEffect:
+    return "cuts-off" if loss.share == 1 else "degrades"
+
+
 class FaultDeclaration(Struct, frozen=True):
     """The declaration of one kind of fault: its key in scenario files, and its properties.
 
@@ -843,7 +847,7 @@ _WORDS: Final = (
             Key("burst", Scalar("duration"), "losses come in bursts of this length"),
         ),
         component="network",
-        effect=lambda _: "degrades",
+        effect=_find_loss_effect,
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
@@ -851,7 +855,7 @@ _WORDS: Final = (
     FaultDeclaration(
         _declare_message_fault("garble", "a share of the messages arrives corrupted, and is rejected"),
         component="network",
-        effect=lambda _: "degrades",
+        effect=_find_loss_effect,
         can_miss=_always,
         is_simulated_only=_never,
         falsifies_times=False,
@@ -868,7 +872,7 @@ _WORDS: Final = (
             check=_check_clog,
         ),
         component="network",
-        effect=lambda _: "degrades",
+        effect=lambda _: "cuts-off",
         can_miss=_always,
         is_simulated_only=_never,
         falsifies_times=False,
