@@ -16,6 +16,7 @@ from ipchain.metrics.packets import PacketJourneys
 from ipchain.names import SECOND
 from ipchain.report.data.title_places import list_title_locations
 from ipchain.report.summary import TERRITORIAL_NOTE
+from ipchain.rights import judge
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import FaultBegan, MembersBelieved, PacketSent, PacketTaken, ProofRefused, TitleShown
@@ -180,6 +181,25 @@ def test_five_changes_of_members_while_the_relayers_are_silent_are_followed_in_o
     assert (result.ok, outcomes(result)["out"]) == (True, ("final", ""))
     assert [one.epoch for at, _, one in believed if at > 51 * SECOND] == [1, 2, 3, 4, 5]
     assert believed[-1][2].members == ("CH", "EE", "EM", "GB", "MT")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "dealing",
+    [
+        "license: {right: mark, at_office: EM, from: ann, to: ben, territory: [EM]}",
+        "pledge: {right: mark, at_office: EM, from: ann, to: ben}",
+        "surrender: {right: mark, at_office: EM}",
+    ],
+)
+def test_a_dealing_entered_while_the_title_is_in_transit_violates_one_title(dealing, monkeypatch):
+    story = steps(FILED, MOVED, f"{{id: early, after: out, reaches: sent, {dealing}}}")
+    result = played(link(), story)
+    assert (outcomes(result)["early"], broken(result)) == (("refused", "title-in-transit"), {})
+
+    check = judge._check_title_location
+    monkeypatch.setattr(judge, "_check_title_location", lambda *args: check(*args).replace("title-in-transit", ""))
+    assert broken(played(link(), story))["one-title"] == "one-title.dealt"
 
 
 def lying(signers="", when="at: 1 s"):

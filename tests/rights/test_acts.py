@@ -1,11 +1,16 @@
 """Every act is declared whole: its meaning, its step, its sentences and its check."""
 
+from typing import get_args
+
 import pytest
 
+from ipchain.checkers.cross_ledger.one_title import TITLE_CONDITION_BY_VERB
+from ipchain.checkers.second_reading.dealing_refusals import Disposal
 from ipchain.checkers.second_reading.lifecycle import TRANSITIONS_BY_VERB
+from ipchain.checkers.second_reading.periods import VERBS_ENDING_CLASSES
 from ipchain.cli.filing import parse_action
 from ipchain.errors import UsageError
-from ipchain.rights.actions import ALL_VERBS, VERBS
+from ipchain.rights.actions import ALL_VERBS, VERB_OF, VERBS
 from ipchain.rights.acts import ACTS, get_act_kind, list_verbs_where
 from ipchain.scenario.sections.steps import STEP_VERBS, VERBS_WITHOUT_ENTRY
 from ipchain.sentences.catalogue import LANGUAGES, find_template
@@ -45,6 +50,21 @@ def test_an_act_without_sentences_is_noticed():
 @pytest.mark.parametrize("verb", sorted(ACTS.keys() - OPEN_A_PART))
 def test_the_checker_knows_the_transitions_of_an_act(verb):
     assert ACTS[verb].event in {None, *TRANSITIONS_BY_VERB[verb]}
+
+
+def declared_title_condition(act):
+    if act.moves_title:
+        return "held"
+    return "not-leaving" if act.is_dealing else "none"
+
+
+def test_the_title_checker_classifies_every_act_as_it_is_declared():
+    assert {verb: declared_title_condition(act) for verb, act in ACTS.items()} == TITLE_CONDITION_BY_VERB
+
+
+def test_the_oracle_agrees_on_the_acts_that_need_consent_or_end_classes():
+    assert {VERB_OF[action] for action in get_args(Disposal)} == set(list_verbs_where(lambda act: act.needs_consent))
+    assert set(list_verbs_where(lambda act: act.can_end_part)) == VERBS_ENDING_CLASSES
 
 
 @pytest.mark.parametrize("verb", ACTS)

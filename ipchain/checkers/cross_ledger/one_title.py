@@ -4,7 +4,8 @@ The checker follows the title's packets in the combined trace of all ledgers. It
 that each ledger makes, and with what each reports at the end. A violation's key names a sentence `one-title.<key>`.
 """
 
-from typing import Final
+from collections.abc import Mapping
+from typing import Final, Literal
 
 from msgspec import Struct
 
@@ -14,7 +15,15 @@ from ipchain.names import Height, Micros
 from ipchain.scenario.model import Scenario
 from ipchain.trace import EntryExecuted, Event, ItemsKept, OnLedger, PacketSent, PacketSettled, PacketTaken, TitleShown
 
-_DEALINGS: Final = frozenset({"assign", "license", "surrender", "extend"})
+TITLE_CONDITION_BY_VERB: Final[Mapping[str, Literal["held", "not-leaving", "none"]]] = {
+    **dict.fromkeys(("register", "assign"), "held"),
+    **dict.fromkeys(("extend", "license", "pledge", "surrender"), "not-leaving"),
+    **dict.fromkeys(("answer", "advertise", "grant", "refuse", "oppose", "challenge", "decide"), "none"),
+    **dict.fromkeys(("renew", "pay", "restore", "use", "death", "record", "correct", "end-licence"), "none"),
+    **dict.fromkeys(("freeze", "unfreeze", "seize", "insolvency", "discharge"), "none"),
+    **dict.fromkeys(("deposit", "hand-out", "publish", "erase", "hand-over", "import"), "none"),
+}
+"""For every act, what a ledger needs to enter it: to hold the title, or at least not to have it in transit."""
 
 
 class _TitleLocation(Struct):
@@ -87,13 +96,14 @@ class SingleTitleGuarantee:
         return self._titles.setdefault(right, _TitleLocation(ledger, ledger, (now, event)))
 
     def _check_entry(self, now: Micros, event: OnLedger, entry: EntryExecuted) -> None:
-        if entry.verb != "register" and entry.verb not in _DEALINGS:
+        condition = TITLE_CONDITION_BY_VERB.get(entry.verb, "none")
+        if condition == "none":
             return
         title = self._get_or_add_title(entry.right, now, event)
         is_leaving_this_ledger = (
             bool(title.transit_packet) and title.unsettled_packets.get(event.ledger) == title.transit_packet
         )
-        if is_leaving_this_ledger or entry.verb in {"register", "assign"}:
+        if is_leaving_this_ledger or condition == "held":
             self.tally.evaluation_count += 1
             if title.holding_ledger != event.ledger:
                 self._report(now, "two" if title.holding_ledger else "dealt", event, entry.right, title)

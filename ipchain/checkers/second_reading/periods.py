@@ -37,6 +37,8 @@ TREATY_TERMS: Final = {"madrid": Term(years=10), "hague": Term(years=5)}
 _MAX_REFUSAL_MONTHS: Final = {"madrid": 18, "hague": 12}
 """The longest refusal period (Madrid Protocol Art. 5(2); Hague Geneva Act Art. 12)."""
 
+VERBS_ENDING_CLASSES: Final = frozenset({"decide", "refuse", "surrender"})
+
 
 def update_periods(act: acts.Action, case: EntryContext) -> None:
     """Apply an accepted entry to the right's dates. Call it before the part gets its new state."""
@@ -45,11 +47,7 @@ def update_periods(act: acts.Action, case: EntryContext) -> None:
     dates = case.dates
     if dates is not None and event.status_after != case.state_before:
         dates.last_change_day = max(dates.last_change_day, case.day)
-    if (
-        dates is not None
-        and event.verb in {"decide", "refuse", "surrender"}
-        and event.status_after not in ENDED_BY_ENTRY_STATES
-    ):
+    if dates is not None and event.verb in VERBS_ENDING_CLASSES and event.status_after not in ENDED_BY_ENTRY_STATES:
         dates.may_lack_classes = True
         if record.is_divided and record.contents_untracked_reason:
             _stop_tracking_dependants(case)
