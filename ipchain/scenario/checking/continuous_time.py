@@ -10,13 +10,12 @@ from typing import Final
 from ipchain.names import HOUR, Micros
 from ipchain.problems import COST_ADVICE_CODE, Position
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ProblemReport, iter_scalars
+from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.windows import MIN_SETTLING_US
 
 _SECTIONS: Final = ("load", "motions", "ledgers", "links", "witness")
 _VERBS: Final = ("propose", "refound")
-_CHANGING_FAULT_KEYS: Final = {"skew": ("drift", "frozen"), "partition": ("every",)}
-"""With these keys, the effect of a fault changes while it lasts."""
 _LONG_FAULT_US: Final[Micros] = 6 * HOUR
 
 
@@ -100,7 +99,8 @@ def _find_continuous_keys(top: ParsedMapping) -> Iterator[tuple[str, Position]]:
         fault_details = fault.get_mapping(fault.type_key)
         length_us = _find_length(fault)
         fits_one_window = length_us is not None and length_us <= MIN_SETTLING_US
-        for key in _CHANGING_FAULT_KEYS.get(fault.type_key, ()):
+        declaration = FAULT_DECLARATIONS.get(fault.type_key)
+        for key in declaration.time_dependent_keys if declaration else ():
             if fault_details is not None and _is_set(fault_details, key) and not fits_one_window:
                 yield key, fault_details.key_positions[key]
 

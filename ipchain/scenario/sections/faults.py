@@ -651,6 +651,8 @@ class FaultDeclaration(Struct, frozen=True):
     can_miss: Callable[[Any], bool]
     is_simulated_only: Callable[[Any], bool]
     falsifies_times: bool
+    time_dependent_keys: tuple[str, ...]
+    """The keys with which the effect changes while the fault lasts, so that it needs continuous time."""
 
 
 TARGET: Final = ShapeByYamlForm(scalar_shape=Scalar("selection"), list_shape=ListOf(Scalar("office")))
@@ -774,6 +776,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=("every",),
     ),
     FaultDeclaration(
         Key(
@@ -788,6 +791,7 @@ _WORDS: Final = (
         can_miss=_has_crash_point,
         is_simulated_only=_has_crash_point,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -802,6 +806,7 @@ _WORDS: Final = (
         can_miss=_always,
         is_simulated_only=_always,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         Key(
@@ -816,6 +821,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -839,6 +845,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         _declare_message_fault(
@@ -851,6 +858,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         _declare_message_fault("garble", "a share of the messages arrives corrupted, and is rejected"),
@@ -859,6 +867,7 @@ _WORDS: Final = (
         can_miss=_always,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -876,6 +885,7 @@ _WORDS: Final = (
         can_miss=_always,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         _declare_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD),
@@ -884,6 +894,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         _declare_message_fault("reorder", "a share of the messages is reordered", _SPREAD),
@@ -892,6 +903,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -913,6 +925,7 @@ _WORDS: Final = (
         can_miss=_always,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -936,6 +949,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=True,
+        time_dependent_keys=("drift", "frozen"),
     ),
     FaultDeclaration(
         Key(
@@ -978,6 +992,7 @@ _WORDS: Final = (
         can_miss=_is_other_than_full,
         is_simulated_only=_is_other_than_full,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -999,6 +1014,7 @@ _WORDS: Final = (
         can_miss=_always,
         is_simulated_only=_always,
         falsifies_times=True,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -1026,6 +1042,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         Key(
@@ -1040,6 +1057,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
     FaultDeclaration(
         make_dataclass_key(
@@ -1091,6 +1109,7 @@ _WORDS: Final = (
         can_miss=_never,
         is_simulated_only=_never,
         falsifies_times=False,
+        time_dependent_keys=(),
     ),
 )
 
