@@ -6,6 +6,7 @@ from typing import get_args
 
 import pytest
 
+from ipchain.checkers.faults_strike import _MESSAGE_FAULT_KINDS
 from ipchain.experiment.runner import run
 from ipchain.scenario.completing.captions import format_fault_caption
 from ipchain.scenario.completing.display_names import DisplayNames
@@ -30,7 +31,14 @@ load:
   - {{register: {{kind: trade-mark}}, rate: 4 / s}}
 faults: [{fault}]
 """
-VALUES = {"office": "QX", "selection": "QX", "duration": "300 ms", "share": "50 %", "slowing": "+200 ms"}
+VALUES = {
+    "office": "QX",
+    "selection": "QX",
+    "duration": "300 ms",
+    "share": "50 %",
+    "slowing": "+200 ms",
+    "link": "bridge",
+}
 BY_HAND = {
     "partition": "{isolate: QX}",
     "slow": "{office: QX, delay: +200 ms}",
@@ -51,8 +59,12 @@ def example(shape):
     return next(iter(shape.keywords)) if isinstance(shape, OneOf) else VALUES[shape.kind]
 
 
+def write_example(kind):
+    return BY_HAND.get(kind) or example(FAULT_DECLARATIONS[kind].key.shape)
+
+
 def scenario_with(kind):
-    value = kind and (BY_HAND.get(kind) or example(FAULT_DECLARATIONS[kind].key.shape))
+    value = kind and write_example(kind)
     scenario, problems = parse(SCENARIO.format(fault=kind and f"{{at: 2 s, for: 3 s, {kind}: {value}}}"), "one-fault")
     assert scenario is not None, problems
     return scenario
@@ -89,6 +101,13 @@ def test_every_fault_changes_the_run_and_counts_its_hits_if_it_can_miss(kind):
     assert events(result) != healthy()
     assert not result.trace.only(FaultMissed)
     assert any(type(event) is FaultHit for _, event in result.trace) == scenario.faults[0].can_miss
+
+
+@pytest.mark.sampled(4)
+@pytest.mark.parametrize("kind", OF_ONE_LEDGER)
+def test_the_checker_knows_which_faults_count_their_messages(kind):
+    (fault,) = scenario_with(kind).faults
+    assert (kind in _MESSAGE_FAULT_KINDS) == (fault.acts_on_messages and fault.can_miss)
 
 
 @pytest.mark.slow
