@@ -142,16 +142,19 @@ def _describe_rate(per_second: Fraction) -> Sentence:
 
 
 def _measure_longest_unsampled_outage(run: RunFacts) -> Micros:
-    """Measure the longest fault that stopped or cut off an office while no request was open; 0 if there was none."""
+    """Measure the longest fault that stopped or cut off an office while no request could reveal downtime, or 0."""
     longest_us = 0
     for span in run.faults:
         is_outage = span.fault.interrupts_process or span.fault.effect == "cuts-off"
-        if is_outage and not any(_is_open_during(request, span) for request in run.request_timings):
+        if is_outage and not any(_could_reveal_downtime(request, span) for request in run.request_timings):
             longest_us = max(longest_us, run.clock.measure(span.from_us, span.until_us))
     return longest_us
 
 
-def _is_open_during(request: RequestTimeline, span: FaultSpan) -> bool:
+def _could_reveal_downtime(request: RequestTimeline, span: FaultSpan) -> bool:
+    """Return whether the request was open during the fault, at an office that the fault left running."""
+    if span.fault.interrupts_process and request.office in span.targets:
+        return False
     is_due_before_end = span.ended_us is None or request.due_at < span.ended_us
     is_undecided_at_start = request.decided_at is None or request.decided_at > span.from_us
     return is_due_before_end and is_undecided_at_start

@@ -184,7 +184,7 @@ def test_a_wait_across_midnight_without_a_jump_is_given_as_a_duration():
 @pytest.mark.slow
 def test_the_commit_latency_says_that_it_ignores_a_refused_request():
     consensus, *_ = describe_measures(RunFacts(run("asia-cut-off")))
-    assert "(p95), not counting 1 refused request that waited for 56 s; availability 66.67 %" in consensus.text.en
+    assert "(max), not counting 1 refused request that waited for 56 s; downtime 56 s" in consensus.text.en
 
 
 @pytest.mark.slow

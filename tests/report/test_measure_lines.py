@@ -29,13 +29,15 @@ def test_what_was_not_measured_is_never_zero():
 
 FILING = "  - {at: 1 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}}\n"
 ONE_FILING = IDLE.replace("3 s", "8 s") + "parties: [Ann, Bob]\nsteps:\n" + FILING
+UNOBSERVED = "no downtime observed (no request at a running office during a fault of 2 s)"
 
 
 @pytest.mark.parametrize(
     ("faults", "downtime"),
     [
         ("", "no downtime"),
-        ("{at: 3 s, for: 2 s, crash: EM}", "no downtime observed (no request was due during a fault of 2 s)"),
+        ("{at: 3 s, for: 2 s, crash: EM}", UNOBSERVED),
+        ("{at: 500 ms, for: 2 s, crash: EM}", UNOBSERVED),
         ("{at: 500 ms, for: 2 s, crash: US}", "no downtime"),
         ("{at: 3 s, for: 2 s, crash: all}", "downtime 2 s"),
         ("{at: 3 s, crash: all}", "downtime at least 5 s"),
@@ -61,8 +63,7 @@ def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
 )
 def test_every_fault_that_cuts_an_office_off_between_requests_qualifies_the_downtime(fault, is_outage):
     line = lines_of(f"{ONE_FILING}faults: [{{at: 3 s, for: 2 s, {fault}}}]\n")["consensus"]
-    unobserved = "no downtime observed (no request was due during a fault of 2 s)"
-    assert line.split("; ")[2] == (unobserved if is_outage else "no downtime")
+    assert line.split("; ")[2] == (UNOBSERVED if is_outage else "no downtime")
 
 
 def test_the_consensus_line_of_a_load_has_its_throughput_beside_the_offered_load():
