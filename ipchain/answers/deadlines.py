@@ -104,9 +104,9 @@ def explain_dating_rule(run: RunFacts, step: Step) -> Iterator[Sentence]:
     if run.all_profiles[request.office].legal.dated_by.model == "order":
         return
 
-    for entry, receipt in run.legal_state.receipts.get(step.right, ()):
+    for entry, receipt in run.get_step_receipts(step.right, step.id):
         limit = receipt.grounds
-        if entry.reference != step.id or entry.verb != step.verb or limit is None:
+        if entry.verb != step.verb or limit is None:
             continue
         entered_on = run.calendar.date_at(run.entries[entry.entry][0])
         if not is_time_limit(limit, entry.reason) or not limit.is_over(entered_on):

@@ -199,10 +199,11 @@ def _find_day_of_submission(run: RunFacts, row: EffectShown) -> date | None:
     """Find the day as of which this office judged the act, even if it refused it. None if another office did."""
     if row.recorded_at != row.office:
         return None
-    for entry, receipt in run.legal_state.receipts.get(row.right, ()):
-        if entry.reference == row.act:
-            return receipt.effective_on or run.step_results[row.act].decided_on
-    return None
+    receipts = run.get_step_receipts(row.right, row.act)
+    if not receipts:
+        return None
+    _, receipt = receipts[0]
+    return receipt.effective_on or run.step_results[row.act].decided_on
 
 
 def explain_recordal_elsewhere(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:

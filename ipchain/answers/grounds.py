@@ -52,9 +52,15 @@ def find_grounds_by_office(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]
     deliveries = {(journey.received_at, journey.sent.to_office) for journey in journeys}
     right_id = step.right or next((journey.sent.right for journey in journeys), step.id)
 
+    # Responses have other references than the step, so only a step that may get one needs all receipts of the right.
+    receipts = run.get_step_receipts(right_id, step.id)
+    is_accepted = any(entry.outcome != "refused" for entry, _ in receipts)
+    if deliveries or (addressed_offices and is_accepted):
+        receipts = run.legal_state.receipts.get(right_id, ())
+
     grounds_by_office: dict[OfficeId, Grounds] = {}
     awaited_offices: set[OfficeId] = set()
-    for entry, receipt in run.legal_state.receipts.get(right_id, ()):
+    for entry, receipt in receipts:
         office = receipt.grounds.office if receipt.grounds else None
         if receipt.changed_registers:
             office = receipt.changed_registers[0]

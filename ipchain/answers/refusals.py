@@ -93,11 +93,12 @@ def _list_placeholders(key: str) -> set[str]:
 
 def _find_refused_entry(run: RunFacts, step: Step, code: str) -> _RefusedEntry | None:
     """Find the step's own entry, if that was refused for this reason. None if the replay does not reproduce the run."""
-    legal_state = run.find_ledger(step).legal_state
+    ledger = run.find_ledger(step)
+    legal_state = ledger.legal_state
     if not legal_state.is_known:
         return None
-    for entry, receipt in legal_state.receipts.get(step.right, ()):
-        if entry.reference == step.id and entry.reason == code:
+    for entry, receipt in ledger.get_step_receipts(step.right, step.id):
+        if entry.reason == code:
             position = (entry.height, entry.index)
             changes = legal_state.changes.get(step.right, ())
             earlier_changes = [change for change in changes if (change.entry.height, change.entry.index) < position]

@@ -34,8 +34,12 @@ def _find_changes(run: RunFacts, step: Step) -> Iterator[RightChange]:
     if not run.legal_state.is_known:
         return
 
+    changes = run.get_step_changes(step.right, step.id)
+    if changes and isinstance(step.act, Extend):
+        changes = run.legal_state.changes[step.right]
+
     awaited_offices: set[str] = set()
-    for change in run.legal_state.changes.get(step.right, ()):
+    for change in changes:
         entry = change.entry
         if entry.reference == step.id:
             awaited_offices = set(step.act.to) if isinstance(step.act, Extend) else set()

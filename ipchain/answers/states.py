@@ -178,8 +178,8 @@ def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:
         return None
 
     parties: list[str] = []
-    for entry, receipt in run.legal_state.receipts.get(step.right, ()):
-        if entry.reference == step.id and entry.reason == "consent-missing":
+    for entry, receipt in run.get_step_receipts(step.right, step.id):
+        if entry.reason == "consent-missing":
             parties.extend(receipt.lacking_consent)
     if not parties:
         return None

@@ -24,7 +24,7 @@ from ipchain.checkers.verdict import Verdict
 from ipchain.experiment.facts.imported import ImportedRights
 from ipchain.experiment.facts.joined_law import MergedLegalState
 from ipchain.experiment.facts.records import Ballot, Executed, FaultSpan, Motion, Request, StepHeights, StepResult
-from ipchain.experiment.facts.run_law import LegalState
+from ipchain.experiment.facts.run_law import LegalState, RightChange
 from ipchain.experiment.facts.run_registers import RunRegisters, merge_registers, replay_run_registers
 from ipchain.experiment.facts.split import LedgerFork, find_fork_after_refounding, find_ledger_fork
 from ipchain.experiment.runner import Result
@@ -46,6 +46,7 @@ from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, RequestTracker
 from ipchain.metrics.witness import LedgerHistory
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.earlier_marks import normalise_mark
+from ipchain.rights.receipt import Receipt
 from ipchain.rights.right import Right
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
@@ -581,6 +582,24 @@ class RunFacts:
         ledgers = [part.ledger_legal_state for part in self.ledgers.values()]
         execution_times = {digest: at_us for digest, (at_us, _) in self.entries.items()}
         return MergedLegalState(ledgers, execution_times)
+
+    def get_step_receipts(self, right: str, step_id: str) -> Sequence[tuple[EntryExecuted, Receipt]]:
+        """Return those of the right's entries and receipts in `legal_state` that have this step as their reference."""
+        return self._receipts_by_right_and_step.get(right, {}).get(step_id, ())
+
+    @cached_property
+    def _receipts_by_right_and_step(self) -> Mapping[str, Mapping[str, Sequence[tuple[EntryExecuted, Receipt]]]]:
+        receipts_by_right = self.legal_state.receipts.items()
+        return {right: _group_by(receipts, lambda pair: pair[0].reference) for right, receipts in receipts_by_right}
+
+    def get_step_changes(self, right: str, step_id: str) -> Sequence[RightChange]:
+        """Return those of the right's changes in `legal_state` whose entry has this step as its reference."""
+        return self._changes_by_right_and_step.get(right, {}).get(step_id, ())
+
+    @cached_property
+    def _changes_by_right_and_step(self) -> Mapping[str, Mapping[str, Sequence[RightChange]]]:
+        changes_by_right = self.legal_state.changes.items()
+        return {right: _group_by(changes, lambda change: change.entry.reference) for right, changes in changes_by_right}
 
     @cached_property
     def right_families(self) -> Mapping[str, Sequence[Right]]:
