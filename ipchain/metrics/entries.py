@@ -28,6 +28,7 @@ from ipchain.metrics.metric import (
     bind_to_fold,
     compute_statistic_of_pairs,
     compute_weighted_statistic,
+    intersect_windows,
     measure_overlap,
     merge_windows,
     sum_window_lengths,
@@ -158,8 +159,7 @@ def list_load_periods(scenario: Scenario | None) -> list[Window]:
 def _clip_to_load(load_periods: Sequence[Window], sample_filter: SampleFilter) -> Sequence[Window]:
     """Return the parts of the windows in which a load runs; the whole windows if it runs in none of them."""
     spans = sample_filter.clipped_windows
-    overlaps = ((max(first, since), min(last, until)) for first, last in spans for since, until in load_periods)
-    return [(first, last) for first, last in overlaps if first < last] or spans
+    return list(intersect_windows(spans, load_periods)) or spans
 
 
 def build_throughput_rule(folds: Folds) -> StatisticRule:
@@ -286,7 +286,7 @@ class _MessageBatch(Struct, frozen=True):
 class _Totals(Struct, frozen=True):
     """The traffic of one window: rows of kind, copies and bytes; and the bytes that each office sent or was sent."""
 
-    by_kind: Sequence[tuple[str, int, int]]
+    by_kind: list[tuple[str, int, int]]
     bytes_by_office: Counter[OfficeId]
 
 
@@ -370,7 +370,7 @@ class Traffic(BulkFold):
 
     def sum_office_bytes(self, office: OfficeId, windows: Sequence[Window]) -> int:
         """Sum the bytes of the MQTT packets that the office sent, or that were sent to it, inside the windows."""
-        return sum(self._sum_window(window).bytes_by_office[office] for window in windows)
+        return sum(totals.bytes_by_office[office] for totals in self._sum_windows(windows))
 
     def compute_mean_per_event(
         self, moments: Sequence[Micros], sample_filter: SampleFilter, weight: TrafficWeights
@@ -386,33 +386,45 @@ class Traffic(BulkFold):
         total: Counter[str] = Counter()
         per_message, per_byte, per_frame_byte = weight
         per_copy = per_message + per_frame_byte * (FRAME_BYTES + self.extra_frame_bytes)
-        for window in windows:
-            for kind, copies, size in self._sum_window(window).by_kind:
+        for totals in self._sum_windows(windows):
+            for kind, copies, size in totals.by_kind:
                 total[kind] += copies * per_copy + size * per_byte
         return total
 
-    def _sum_window(self, window: Window) -> _Totals:
-        if window not in self._totals:
-            skipped = (periods.estimate_traffic(*window) for periods in self._skips)
-            batches = (*self._clip_batches(*window), *filter(None, skipped))
-            at_offices: Counter[OfficeId] = Counter()
-            for batch in batches:
+    def _sum_windows(self, windows: Sequence[Window]) -> list[_Totals]:
+        """Return the totals of each of the sorted, disjoint windows."""
+        if new_totals := {window: _Totals([], Counter()) for window in windows if window not in self._totals}:
+            for window, batch in self._clip_batches(list(new_totals)):
+                totals = new_totals[window]
+                totals.by_kind.extend(batch.by_kind)
                 for office, packets, size in batch.by_office:
-                    at_offices[office] += packets * (PACKET_BYTES + self.extra_frame_bytes) + size
-            self._totals[window] = _Totals([row for batch in batches for row in batch.by_kind], at_offices)
-        return self._totals[window]
+                    totals.bytes_by_office[office] += packets * (PACKET_BYTES + self.extra_frame_bytes) + size
+            self._totals |= new_totals
+        return [self._totals[window] for window in windows]
 
-    def _clip_batches(self, first: Micros, last: Micros) -> Iterator[_MessageBatch | PackedMessages]:
-        """Yield the messages inside the window. Only batches that cross its edge are unpacked."""
+    def _clip_batches(self, windows: Sequence[Window]) -> Iterator[tuple[Window, _MessageBatch | PackedMessages]]:
+        """Yield the messages inside the windows, then the estimates for skipped time, each with its window.
+
+        A batch is unpacked only if it crosses the edge of a window, and only once.
+        """
+        starts = [first for first, _ in windows]
+        ends = [last for _, last in windows]
         for batch in self._batches:
-            if first <= batch.first_us and batch.last_us < last:
-                yield batch
-            elif first <= batch.last_us and batch.first_us < last:
-                records = batch.unpack()
+            records = None
+            for first, last in windows[bisect_right(ends, batch.first_us) : bisect_right(starts, batch.last_us)]:
+                if first <= batch.first_us and batch.last_us < last:
+                    yield (first, last), batch
+                    continue
+                records = records or batch.unpack()
                 start = bisect_left(records, first, key=_MOMENT)
                 stop = bisect_left(records, last, key=_MOMENT)
                 if sent := records[start:stop]:
-                    yield _build_batch(sent)
+                    yield (first, last), _build_batch(sent)
+
+        for periods in self._skips:
+            for window in windows:
+                if estimate := periods.estimate_traffic(*window):
+                    yield window, estimate
 
 
 def _sum_by_kind(records: Iterable[tuple[Micros, Event]]) -> list[tuple[str, int, int]]:

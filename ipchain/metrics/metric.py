@@ -6,13 +6,13 @@ equal traces give equal results on every machine. Each metric module ends with i
 """
 
 from abc import ABC, abstractmethod
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
 from functools import partial
 from itertools import accumulate, compress
-from operator import mul
+from operator import itemgetter, mul
 from typing import Final, NamedTuple, Protocol, TypeVar
 
 from msgspec import Struct
@@ -26,6 +26,8 @@ from ipchain.trace.journal import Reader, build_dispatching_reader, feed_readers
 
 Window = tuple[Micros, Micros]
 """A half-open period of a run: from, until."""
+
+_WINDOW_END: Final = itemgetter(1)
 
 ValueAndCount = tuple[Fraction | None, int]
 """The value of a statistic and its number of samples. The value is None without samples, or with too few for it."""
@@ -93,7 +95,8 @@ class SampleFilter(Struct, frozen=True):
 
     def covers(self, moment: Micros) -> bool:
         """Return whether the moment lies inside a window."""
-        return any(first <= moment < last for first, last in self.windows)
+        index = bisect_right(self.windows, moment, key=_WINDOW_END)
+        return index < len(self.windows) and self.windows[index][0] <= moment
 
     @property
     def clipped_windows(self) -> tuple[Window, ...]:
@@ -106,6 +109,9 @@ PERCENTILES: Final[Mapping[str, int]] = {"median": 50, "p50": 50, "p90": 90, "p9
 
 MIN_SAMPLES_FOR_P99: Final = 1_000
 """The minimum number of samples for a 99th percentile. Source: docs/reference/metrics.md."""
+
+_MAX_SCANNED_WINDOWS: Final = 2
+"""Up to this many windows, each scans all samples. That spares runs with at most one fault a bisection per sample."""
 
 
 def has_too_few_samples(stat: str, sample_count: int) -> bool:
@@ -245,12 +251,26 @@ def select_sample_values(samples: Sequence[Sample], sample_filter: SampleFilter)
         samples = [sample for sample in samples if sample.verb == sample_filter.verb]
     if sample_filter.office is not None:
         samples = [sample for sample in samples if sample.office == sample_filter.office]
+
+    windows = sample_filter.windows
     return [
         sample.value
-        for first, last in sample_filter.windows  # windows are disjoint, so no sample counts twice
-        for sample in samples
+        for (first, last), candidates in zip(windows, _distribute_samples(samples, windows), strict=True)
+        for sample in candidates
         if first <= sample.since < last and (not sample_filter.requires_containment or sample.until <= last)
     ]
+
+
+def _distribute_samples(samples: Sequence[Sample], windows: Sequence[Window]) -> Sequence[Sequence[Sample]]:
+    """Return for each of the sorted, disjoint windows the samples that may begin in it. Samples need not be sorted."""
+    if len(windows) <= _MAX_SCANNED_WINDOWS:
+        return [samples] * len(windows)
+
+    later_starts = [first for first, _ in windows[1:]]
+    groups: list[list[Sample]] = [[] for _ in windows]
+    for sample in samples:
+        groups[bisect_right(later_starts, sample.since)].append(sample)
+    return groups
 
 
 def sum_window_lengths(windows: Sequence[Window]) -> Micros:
@@ -270,9 +290,31 @@ def merge_windows(windows: Iterable[Window]) -> list[Window]:
     return merged
 
 
+def intersect_windows(first: Sequence[Window], second: Sequence[Window]) -> Iterator[Window]:
+    """Yield the intersections of two sorted sequences of windows."""
+    first_index = second_index = 0
+    while first_index < len(first) and second_index < len(second):
+        first_start, first_end = first[first_index]
+        second_start, second_end = second[second_index]
+        since = max(first_start, second_start)
+        until = min(first_end, second_end)
+        if since < until:
+            yield since, until
+        if first_end == until:
+            first_index += 1
+        else:
+            second_index += 1
+
+
 def measure_overlap(first: Micros, last: Micros, windows: Sequence[Window]) -> Micros:
-    """Return how much of the span from `first` until `last` lies inside the windows."""
-    return sum(max(0, min(last, end) - max(first, begin)) for begin, end in windows)
+    """Return how much of the span from `first` until `last` lies inside the sorted, disjoint windows."""
+    overlap_us = 0
+    for index in range(bisect_right(windows, first, key=_WINDOW_END), len(windows)):
+        since, until = windows[index]
+        if since >= last:
+            break
+        overlap_us += max(0, min(last, until) - max(first, since))
+    return overlap_us
 
 
 class Fold(Protocol):

@@ -5,14 +5,17 @@ requests that waited at these offices are decided; it is 0 if there was nothing 
 episode, which gives one sample. A recovery that the end of the run or the next fault cuts short is unfinished.
 """
 
-from collections.abc import Iterator, Mapping
+from collections import deque
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache, partial
+from operator import attrgetter
 from typing import Final
 
 from msgspec import Struct
 
 from ipchain.metrics.metric import Folds, Reading, RuleFactory, Sample, SampleFilter, StatisticRule
 from ipchain.metrics.requests import RequestTracker, find_ordinary_latency, get_request_tracker
-from ipchain.metrics.waits import Waits, read_waits
+from ipchain.metrics.waits import ENDLESS_US, Waits, read_waits
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, FaultBegan, FaultEnded, OfficeStarted, OfficeStopped
 
@@ -85,28 +88,48 @@ class Recoveries:
         self.recoveries.append(_Recovery(now, now, self._max_height, frozenset(self.active_faults), behind, stopped))
 
 
-def _measure_recovery(recovery: _Recovery, requests: RequestTracker, end: Micros) -> Micros | None:
+def _iter_last_decision_times(recoveries: Sequence[_Recovery], requests: RequestTracker) -> Iterator[Micros]:
+    """Yield for each recovery, in order of time, when the last request that it waits for was decided.
+
+    It waits for the requests submitted before it, except at stopped offices. The time is 0 if there are none, and
+    `ENDLESS_US` if one was never decided.
+    """
+    later_requests = deque(sorted(requests, key=attrgetter("submitted_at")))
+    last_by_office: dict[OfficeId, Micros] = {}
+    for recovery in recoveries:
+        while later_requests and later_requests[0].submitted_at < recovery.since:
+            request = later_requests.popleft()
+            decided_at = ENDLESS_US if request.decided_at is None else request.decided_at
+            if decided_at > last_by_office.get(request.office, 0):
+                last_by_office[request.office] = decided_at
+        yield max((at_us for office, at_us in last_by_office.items() if office not in recovery.stopped), default=0)
+
+
+def _measure_recovery(recovery: _Recovery, last_decided_at: Micros, end: Micros) -> Micros | None:
     """Measure how long the recovery took; None if it was not complete when it was cut short."""
-    if recovery.behind:
-        return None
     deadline = end if recovery.interrupted_at is None else recovery.interrupted_at
-    completed_at = recovery.caught_up_at
-    for request in requests:
-        if request.submitted_at < recovery.since and request.office not in recovery.stopped:
-            if request.decided_at is None or request.decided_at > deadline:
-                return None
-            completed_at = max(completed_at, request.decided_at)
-    return completed_at - recovery.since
+    if recovery.behind or last_decided_at > deadline:
+        return None
+    return max(recovery.caught_up_at, last_decided_at) - recovery.since
 
 
-def _iter_episodes(recoveries: Recoveries) -> Iterator[list[_Recovery]]:
-    """Yield the recoveries of each episode. A fault that never ends is the background, and joins no episodes."""
-    episode = []
-    for recovery in recoveries.recoveries:
-        episode.append(recovery)
+def _iter_episodes(
+    recoveries: Recoveries, requests: RequestTracker, end: Micros
+) -> Iterator[tuple[_Recovery, list[Micros | None]]]:
+    """Yield the last recovery of each episode, and the durations of all its recoveries.
+
+    A fault that never ends is the background, and joins no episodes.
+    """
+    if not recoveries.recoveries:
+        return
+
+    decision_times = _iter_last_decision_times(recoveries.recoveries, requests)
+    durations_us = []
+    for recovery, last_decided_at in zip(recoveries.recoveries, decision_times, strict=True):
+        durations_us.append(_measure_recovery(recovery, last_decided_at, end))
         if recovery.other_faults <= recoveries.active_faults:
-            yield episode
-            episode = []
+            yield recovery, durations_us
+            durations_us = []
 
 
 def _collect_recovery_times(recoveries: Recoveries, requests: RequestTracker, end: Micros) -> Waits:
@@ -114,19 +137,19 @@ def _collect_recovery_times(recoveries: Recoveries, requests: RequestTracker, en
 
     A longer recovery that was completed within the episode counts instead, so that a long harmless fault hides nothing.
     """
+    get_ordinary_latency = cache(partial(find_ordinary_latency, requests, end))
     finished = []
     unfinished = []
     in_flight = []
-    for *earlier, last in _iter_episodes(recoveries):
-        longest_earlier_us = max((_measure_recovery(recovery, requests, end) or 0 for recovery in earlier), default=0)
-        duration_us = _measure_recovery(last, requests, end)
+    for last, (*earlier_durations_us, duration_us) in _iter_episodes(recoveries, requests, end):
+        longest_earlier_us = max((earlier_us or 0 for earlier_us in earlier_durations_us), default=0)
         if duration_us is not None:
             finished.append(Sample(last.since, last.since + duration_us, max(duration_us, longest_earlier_us)))
             continue
 
         until = end if last.interrupted_at is None else last.interrupted_at
         sample = Sample(last.since, until, max(until - last.since, longest_earlier_us))
-        if last.interrupted_at is not None and sample.value <= find_ordinary_latency(requests, end):
+        if last.interrupted_at is not None and sample.value <= get_ordinary_latency():
             in_flight.append(sample)
         else:
             unfinished.append(sample)

@@ -7,7 +7,7 @@ An office that is a member of several ledgers is charged for all of them.
 See `yearly` for a year at another load, and `ipchain.office.footprint` for the sizes of frames and rows.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
 from functools import partial
 from typing import Final
@@ -18,8 +18,8 @@ from ipchain.metrics.metric import (
     RuleFactory,
     SampleFilter,
     ValueAndCount,
-    Window,
     compute_sample_statistic,
+    intersect_windows,
     sum_window_lengths,
 )
 from ipchain.metrics.processors import ProcessorReports
@@ -78,7 +78,7 @@ def _build_traffic_usage(folds: Folds) -> UsageFunction:
         if not traffic.has_messages or (is_relayed and meters.storage_meter is None):
             return None
         up_windows = tuple(
-            _intersect_windows(entries.list_uptime_spans(office, sample_filter.end), sample_filter.windows)
+            intersect_windows(entries.list_uptime_spans(office, sample_filter.end), sample_filter.windows)
         )
         echo_bytes = (
             2 * (PACKET_BYTES + traffic.extra_frame_bytes) * sum_window_lengths(up_windows) // (ECHO_EVERY_S * SECOND)
@@ -102,22 +102,6 @@ def _build_processor_usage(folds: Folds) -> UsageFunction:
         return round(busy_us)
 
     return sum_busy_time
-
-
-def _intersect_windows(first: Sequence[Window], second: Sequence[Window]) -> Iterator[Window]:
-    """Yield the intersections of two sorted sequences of windows."""
-    first_index = second_index = 0
-    while first_index < len(first) and second_index < len(second):
-        first_start, first_end = first[first_index]
-        second_start, second_end = second[second_index]
-        since = max(first_start, second_start)
-        until = min(first_end, second_end)
-        if since < until:
-            yield since, until
-        if first_end == until:
-            first_index += 1
-        else:
-            second_index += 1
 
 
 def _build_rule(

@@ -24,7 +24,7 @@ from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, FaultBegan, FaultEnded
 
-_ENDLESS_US: Final = 10**30
+ENDLESS_US: Final = 10**30
 """Stands for a wait that never ends. Even its share of a mean exceeds every limit."""
 
 _MIN_OBSERVED_WAITS: Final = 10
@@ -120,7 +120,7 @@ def read_durations(stat: str, finished: Sequence[int], lower_bounds: Sequence[in
         return Reading(*compute_sample_statistic(stat, finished))
 
     value, count = compute_sample_statistic(stat, [*finished, *lower_bounds])
-    highest, _ = compute_sample_statistic(stat, [*finished, *[_ENDLESS_US] * len(lower_bounds)])
+    highest, _ = compute_sample_statistic(stat, [*finished, *[ENDLESS_US] * len(lower_bounds)])
     if value is None or highest is None:
         return Reading(None, count, len(lower_bounds))
     return Reading(value, count, len(lower_bounds), (value, highest))
