@@ -3,12 +3,13 @@
 They are projections of the summary and of `RunFacts`.
 """
 
-from collections.abc import Callable, Mapping
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
 import msgspec
 
-from ipchain.experiment.facts.records import Ballot, Motion
+from ipchain.experiment.facts.records import Ballot, FaultSpan, Motion
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.stored import restore_facts
@@ -254,6 +255,7 @@ def build_requests_table(run: RunFacts) -> Table:
         submitted.setdefault((event.office, event.request), (now, event))
     ledger_requests = [key for key, (_, event) in submitted.items() if event.verb not in VERBS_WITHOUT_ENTRY]
     timings = dict(zip(ledger_requests, run.request_timings, strict=True))
+    faults_by_moment = _format_active_faults(run.faults, (event.due for _, event in submitted.values()))
 
     rows: list[tuple[Value, ...]] = []
     for key, (now, event) in submitted.items():
@@ -266,9 +268,22 @@ def build_requests_table(run: RunFacts) -> Table:
             result = (timing.decided_at, timing.last_executed_at, *outcome_and_reason)
         elif (step := run.step_results.get(event.request)) is not None:
             result = (step.decided_us, None, step.outcome, step.reason)
-        faults = " ".join(span.fault.id for span in run.faults if span.is_active_at(event.due))
+        faults = faults_by_moment[event.due]
         rows.append((event.request, event.step, event.verb, event.right, event.office, event.due, now, *result, faults))
     return Table("requests", "request", _REQUEST_COLUMNS, tuple(rows))
+
+
+def _format_active_faults(spans: Sequence[FaultSpan], moments: Iterable[Micros]) -> dict[Micros, str]:
+    """Join the IDs of the faults that are active at each moment. `spans` must be sorted by their start."""
+    later_spans = deque(spans)
+    active_spans: list[FaultSpan] = []
+    faults_by_moment = {}
+    for moment in sorted(moments):
+        while later_spans and later_spans[0].from_us <= moment:
+            active_spans.append(later_spans.popleft())
+        active_spans = [span for span in active_spans if span.is_active_at(moment)]
+        faults_by_moment[moment] = " ".join([span.fault.id for span in active_spans])
+    return faults_by_moment
 
 
 def build_events_table(run: RunFacts) -> Table:

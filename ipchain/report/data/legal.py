@@ -6,6 +6,7 @@ denominator. `ipchain.rights.legal_effect` has the rules.
 
 from collections.abc import Iterable, Iterator
 from datetime import date
+from functools import cache, partial
 from typing import Annotated
 
 from msgspec import Meta, Struct
@@ -195,6 +196,7 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActData]:
     effects = collect_legal_effects((*run.trace.only(EntryExecuted, Requested), *effect_records))
     contested_steps = {reference for key in story.keys for reference in key.contested}
     captions = {step.id: step.say for step in story.steps}
+    get_freezing_offices = cache(partial(_list_freezing_offices, run))
 
     for step_id in effects.list_acts():
         if step_id not in run.steps:
@@ -214,7 +216,7 @@ def _list_acts(run: RunFacts, story: Story) -> Iterator[ActData]:
             refused=localize_reason(result.reason) if result.outcome == "refused" else None,
             conflicts=first_effect.conflicts,
             contestable=step_id in contested_steps,
-            stopped_at=_list_freezing_offices(run, first_effect.right),
+            stopped_at=get_freezing_offices(first_effect.right),
             rows=tuple(_build_effect_row(office_effect, run) for office_effect in office_effects),
             recordals=_list_recordals(office_effect.report for office_effect in office_effects),
         )

@@ -23,6 +23,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Measurement
 from ipchain.names import SECOND, Micros
 from ipchain.report.data.governance import GovernanceData
+from ipchain.report.data.name_search import NameSearch
 from ipchain.report.data.power import PowerShown
 from ipchain.scenario.data.offices import is_office_code
 from ipchain.scenario.sections.expectations import Always, Outcome
@@ -187,10 +188,11 @@ def _rate_personal_data(inputs: ScorecardInputs) -> _Result:
     if not names and not scenario.holdings:
         return _NOT_MEASURED
 
+    name_search = NameSearch(names)
     exposing_entries = 0
     for entry in inputs.entries:
         # An import has the owners' names as the office's files give them.
-        if entry.verb == "import" or any(name in entry.body for name in names):
+        if entry.verb == "import" or name_search.matches(entry.body):
             exposing_entries += 1
     return _rate_violations(exposing_entries)
 
