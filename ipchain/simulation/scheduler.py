@@ -11,13 +11,14 @@ the main loop need not tell it from a message.
 from bisect import insort
 from collections.abc import Callable
 from contextlib import suppress
-from heapq import heappop, heappush
+from heapq import heapify, heappop, heappush
 from operator import itemgetter
 from typing import Any, Final
 
 from ipchain.names import Micros
 
 BUCKET_BITS: Final = 13
+_FIELDS_PER_ENTRY: Final = 4
 
 Action = Callable[[Micros], None]
 Entry = tuple[Micros, Any, Any, Any]
@@ -84,16 +85,26 @@ class Scheduler:
         heappush(self._bucket_numbers, number)
 
     def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
-        """Remove the unwanted entries and return them in order. Only actions may call this."""
+        """Remove the unwanted messages and return them in order. Only actions may call this.
+
+        Actions stay, and cost little here: every partition calls this, while all later faults wait as actions.
+        """
+
+        def is_unwanted_message(entry: Entry) -> bool:
+            return entry[1] is not self and unwanted(entry)
+
         removed: list[Entry] = []
         for number, fields in self._buckets.items():
+            is_lone_action = len(fields) == _FIELDS_PER_ENTRY and fields[1] is self
+            if is_lone_action:
+                continue
             bucket = _sort_bucket(fields)
-            removed += filter(unwanted, bucket)
-            self._buckets[number] = [field for entry in bucket if not unwanted(entry) for field in entry]
+            removed += filter(is_unwanted_message, bucket)
+            self._buckets[number] = [field for entry in bucket if not is_unwanted_message(entry) for field in entry]
         # `run` is iterating over the current bucket, so replace its entries instead of deleting them.
         running = next((index for index, entry in enumerate(self._current) if self._is_running(entry)), 0)
         for index, entry in enumerate(self._current[running + 1 :], running + 1):
-            if unwanted(entry):
+            if is_unwanted_message(entry):
                 removed.append(entry)
                 self._current[index] = (entry[0], self, _do_nothing, 0)
         # Entries with equal times share a bucket, so the stable sort keeps their order.
@@ -154,15 +165,15 @@ class HeapScheduler(Scheduler):
 
     def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
         """As `Scheduler.remove`."""
-        waiting = sorted(self._heap)
-        self._heap.clear()
-        removed: list[Entry] = []
-        for time, serial, host, sender, message in waiting:
+        messages = sorted([item for item in self._heap if item[2] is not self])
+        removed: dict[int, Entry] = {}
+        for time, serial, host, sender, message in messages:
             if unwanted(entry := (time, host, sender, message)):
-                removed.append(entry)
-            else:
-                self._heap.append((time, serial, host, sender, message))  # a sorted list is a heap
-        return removed
+                removed[serial] = entry
+        if removed:
+            self._heap[:] = [item for item in self._heap if item[1] not in removed]  # in place: `run` holds the list
+            heapify(self._heap)
+        return list(removed.values())
 
     def find_earliest_time(self, is_wanted: Callable[[Entry], bool]) -> Micros:
         """Return the time of the first such entry, which must exist. The cost grows with the entries before it."""

@@ -88,6 +88,22 @@ def test_removed_messages_never_arrive_wherever_they_wait(kind):
     assert [entry[0] for entry in removed] == [100, 110, 900_000]
 
 
+def test_removing_all_messages_leaves_the_actions_in_their_order(kind):
+    scheduler = kind()
+    receiver = Receiver()
+    action_times = []
+    scheduler.at(100, lambda _now: scheduler.remove(lambda _entry: True))
+    for time in (900_000, 110, 500_000, 120):
+        scheduler.put(time, receiver, "EM", "in flight")
+        scheduler.at(time, action_times.append)
+    scheduler.at(700_000, action_times.append)
+    scheduler.put(300_000, receiver, "EM", "alone in its bucket")
+    scheduler.run(lambda *_: None)
+
+    assert receiver.got == []
+    assert action_times == [110, 120, 500_000, 700_000, 900_000]
+
+
 def test_one_message_arrives_at_each_host_at_its_own_moment(kind):
     scheduler = kind()
     one, other = Receiver(), Receiver()
