@@ -1,10 +1,11 @@
 """Ten times the size must take at most twelve times the processor time. Exits with 1 if a case takes more.
 
-    python tests/bench/bench_growth.py                   # all cases; about two minutes
+    python tests/bench/bench_growth.py                   # all cases; about four minutes
     python tests/bench/bench_growth.py licences page
 
 A case is timed from the loaded scenario to its written folder. `page` times only the page and its data, and
-`designations` extensions as in the Madrid System. The two sizes take turns, and the least time counts.
+`designations` extensions as in the Madrid System. The two sizes take turns, and the least time counts. `restarts` is
+only measured, because it is quadratic by design.
 """
 
 import argparse
@@ -51,6 +52,20 @@ def in_steps(*acts):
     return text
 
 
+def repeat_fault(fault, length_s):
+    """Build a light load under this fault, which lasts `length_s` and returns after as long again."""
+
+    def text(count):
+        load = "{register: {kind: trade-mark}, rate: 10 / min, at_offices: all}"
+        period_s = 2 * length_s
+        faults = "\n".join(
+            f"  - {{at: {5 + period_s * number} s, for: {length_s} s, {fault}}}" for number in range(count)
+        )
+        return f"duration: {15 + period_s * count} s\noffices: [EM, GB, JP]\nload: [{load}]\nfaults:\n{faults}"
+
+    return text
+
+
 def many_offices(count):
     acts = "{register: {kind: trade-mark}, rate: 50 / s, share: equal, from: 3 s, until: 13 s}"
     return f"duration: 25 s\noffices: {count}\nload: [{acts}]"
@@ -75,10 +90,16 @@ CASES = {
         in_steps("pledge: {right: r, at_office: EM, from: a, to: b}", "discharge: {right: r, at_office: EM, by: b}"),
         100,
     ),
+    "refusals": (in_steps("assign: {right: r, at_office: EM, from: b, to: a}"), 120),
+    "partitions": (repeat_fault("partition: [[EM, GB], [JP]]", 1), 150),
+    "restarts": (repeat_fault("crash: JP", 2), 50),
     "page": (many_offices, 12),
     "designations": (designations, 12),
 }
-"""The scenario for a size, and the smaller size: acts on one right, or offices."""
+"""The scenario for a size, and the smaller size: acts on one right, faults, or offices."""
+
+UNBOUNDED_CASES = {"restarts"}
+"""Measured, but not held to the bound: every restart replays the whole ledger."""
 
 
 def loaded(name, size, folder):
@@ -109,7 +130,7 @@ def main():
     if not set(chosen.cases) <= set(CASES) or chosen.rounds < 1:
         parser.error(f"cases are {', '.join(CASES)}; rounds are 1 or more")
     print("| Case | Size | Time | At ten times the size | Ratio |\n| --- | --- | --- | --- | --- |")
-    ratios = []
+    exceeds_bound = False
     for name in chosen.cases or CASES:
         size = CASES[name][1]
         with tempfile.TemporaryDirectory() as folder:
@@ -117,9 +138,10 @@ def main():
         seconds(name, pair[0])  # imports and tables
         rounds = [[seconds(name, one) for one in pair] for _ in range(chosen.rounds)]
         small, large = map(min, zip(*rounds, strict=True))
-        ratios.append(large / small)
-        print(f"| {name} | {size} | {small:.2f} s | {large:.2f} s | {ratios[-1]:.1f} |", flush=True)
-    sys.exit(max(ratios) > MOST)
+        ratio = large / small
+        exceeds_bound |= ratio > MOST and name not in UNBOUNDED_CASES
+        print(f"| {name} | {size} | {small:.2f} s | {large:.2f} s | {ratio:.1f} |", flush=True)
+    sys.exit(exceeds_bound)
 
 
 if __name__ == "__main__":
