@@ -27,6 +27,16 @@ class ExportFile(NamedTuple):
     content: bytes
     description: str
 
+    def preserves(self, old_content: bytes) -> bool:
+        """Return whether this file has all of the old content. A table of an older release lacks the last columns."""
+        if not self.name.endswith(".csv"):
+            return self.content == old_content
+        old_lines = old_content.splitlines()
+        new_lines = self.content.splitlines()
+        if len(old_lines) != len(new_lines):
+            return False
+        return all(new == old or new.startswith(old + b",") for old, new in zip(old_lines, new_lines, strict=True))
+
 
 class Export(NamedTuple):
     """The files of an export, with notes that tell the user what they lack."""
@@ -37,11 +47,11 @@ class Export(NamedTuple):
     def write(self, folder: Path, *, force: bool) -> list[Path]:
         """Write the files and return their paths. Raises ComputerError if writing fails.
 
-        Without `force`, raises UsageError before writing anything if an existing file has different content.
+        Without `force`, raises UsageError before writing anything if an existing file would lose content.
         """
         paths = [folder / file.name for file in self.files]
         for path, file in zip(paths, self.files, strict=True):
-            if not force and path.is_file() and path.read_bytes() != file.content:
+            if not force and path.is_file() and not file.preserves(path.read_bytes()):
                 remedy = "choose another folder, or replace it with --force (in Python, force=True)"
                 raise UsageError(f"{path} already exists and differs; {remedy}")
         for path, file in zip(paths, self.files, strict=True):

@@ -109,7 +109,9 @@ def test_released_fields_keep_their_meaning_and_the_new_ones_follow_them():
 
     row = Comparison(results, asked_of(HOLDING)).summary(LATENCY)[0]
     assert (row["estimate"], row["low"], row["high"]) == (1_200_000, estimate.mean.low, estimate.mean.high)
-    assert list(row.items())[-6:] == [
+    first_new_column = list(row).index("leading")
+    assert first_new_column > list(row).index("more_runs")
+    assert list(row.items())[first_new_column : first_new_column + 6] == [
         ("leading", "median"),
         ("median_estimate", 1_050_000),
         ("median_low", 1_000_000),

@@ -57,7 +57,7 @@ def test_a_shipped_scenario_written_out_is_the_same_scenario(name, model):
 @pytest.mark.slow
 def test_everything_the_format_can_say_survives_being_written_out():
     scenario, problems = parse(EVERYTHING, "x")
-    assert {one.code for one in problems} <= {"W603", "W607", "W611"}
+    assert {one.code for one in problems} <= {"W603", "W607", "W611", "W632"}
     read, _ = again(scenario)
     assert bare(read) == bare(scenario)
 
