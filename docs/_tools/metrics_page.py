@@ -83,6 +83,7 @@ Every run under load ends with some requests in flight.
 They are pending in the account, but are left out of the statistics unless there is no other sample.
 A request is in flight unless one at its office has waited longer than ordinary latency,
 or a fault is active or has just ended, and its office has served no request since that fault began or ended.
+Nor is it in flight after 10 s and two block intervals, if no finished request took as long.
 An open motion or import is always unfinished.
 
 ### Ordinary latency

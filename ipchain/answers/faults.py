@@ -11,7 +11,7 @@ from ipchain.experiment.facts.missed_faults import find_unstarted_faults, list_m
 from ipchain.experiment.facts.records import Request
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.stalls import list_undecided_requests
-from ipchain.metrics.requests import LONG_WAIT_US
+from ipchain.metrics.ordinary_latency import LONG_WAIT_US
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.scenario.completing.guarantees import FAULTS_TAKE_EFFECT
 from ipchain.sentences.clauses import (

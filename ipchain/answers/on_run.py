@@ -37,7 +37,7 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import PERCENTILES, MetricReading, has_too_few_samples
-from ipchain.metrics.requests import LONG_WAIT_US
+from ipchain.metrics.ordinary_latency import LONG_WAIT_US
 from ipchain.rights.acts import get_act_kind
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.completing.change_names import describe_event, name_step

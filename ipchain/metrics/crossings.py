@@ -29,7 +29,8 @@ from ipchain.interop.office_pairs import ExchangePartner, build_partner
 from ipchain.interop.record_form import FieldSupport
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.metrics.requests import EFFECTIVE_OUTCOMES, LONG_WAIT_US
+from ipchain.metrics.ordinary_latency import LONG_WAIT_US
+from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.obligations import format_answer_reference
 from ipchain.rights.actions import VERBS, Answer, Extend, decode_action

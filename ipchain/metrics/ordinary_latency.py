@@ -14,6 +14,9 @@ from ipchain.scenario.sections.network import Network, compute_delays
 
 MIN_ORDINARY_LATENCY_US: Final = SECOND
 
+LONG_WAIT_US: Final = 10 * SECOND
+"""Answers mention a wait of this length, and an exchange between offices that takes longer counts as late."""
+
 _MESSAGE_BYTES: Final = 1_000
 """A generous size for a signed message with one entry, without the padding that a load asks for."""
 
@@ -44,6 +47,13 @@ def estimate_ordinary_latency(scenario: Scenario) -> Micros:
     if _is_lossy(scenario.network):  # a lost message is sent again well before the leader is suspected
         latency_us += model.message_table.leader_timeout_us(consensus.settings) // 2
     return max(MIN_ORDINARY_LATENCY_US, 2 * interval_us, latency_us)
+
+
+def estimate_short_wait(scenario: Scenario) -> Micros:
+    """Estimate how long a wait can be in flight if no finished wait shows that the network is as slow."""
+    if scenario.ledgers:
+        return _estimate_round_trip(scenario)
+    return max(LONG_WAIT_US, 2 * scenario.consensus.settings.block_interval_us)
 
 
 def _estimate_round_trip(scenario: Scenario) -> Micros:

@@ -17,7 +17,7 @@ from msgspec import Struct
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.metrics.metric import BulkFold, Folds, Reading, RuleFactory, Sample, SampleFilter, select_sample_values
 from ipchain.metrics.waits import WaitClassifier, Waits, read_shares, read_waits
-from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
@@ -33,9 +33,6 @@ from ipchain.trace import (
     StepDecided,
 )
 from ipchain.trace.copies import Copies
-
-LONG_WAIT_US: Final = 10 * SECOND
-"""Answers mention a wait of this length, and an exchange between offices that takes longer counts as late."""
 
 EFFECTIVE_OUTCOMES: Final = frozenset(("final", "pending"))
 """The outcomes with which an entry is final on the ledger. "pending" describes the right, not the entry."""

@@ -19,7 +19,12 @@ from ipchain.metrics.metric import (
     measure_overlap,
     select_sample_values,
 )
-from ipchain.metrics.ordinary_latency import MIN_ORDINARY_LATENCY_US, estimate_ordinary_latency
+from ipchain.metrics.ordinary_latency import (
+    LONG_WAIT_US,
+    MIN_ORDINARY_LATENCY_US,
+    estimate_ordinary_latency,
+    estimate_short_wait,
+)
 from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
 from ipchain.trace import Event, FaultBegan, FaultEnded
@@ -79,6 +84,15 @@ class WaitClassifier:
         first_decile_us = sorted([wait.value for wait in finished])[len(finished) // 10]
         return max(self.estimated_latency_us, _OBSERVED_MARGIN * first_decile_us)
 
+    def _find_longest_flight(self, finished: Sequence[Sample]) -> Micros:
+        """Return how long a wait can be in flight. The generous estimate must not hide the longest wait of a run."""
+        short_wait_us = LONG_WAIT_US if self.scenario is None else estimate_short_wait(self.scenario)
+        ordinary_us = self.find_ordinary_latency(finished)
+        if ordinary_us <= short_wait_us:
+            return ordinary_us
+        longest_finished_us = max((wait.value for wait in finished), default=0)
+        return min(ordinary_us, max(short_wait_us, longest_finished_us))
+
     def classify(self, finished: Sequence[Sample], open_waits: Sequence[Sample]) -> Waits:
         """Divide the open waits into those that are unfinished and those in flight.
 
@@ -88,7 +102,7 @@ class WaitClassifier:
         if not open_waits:
             return Waits(finished)
 
-        ordinary_us = self.find_ordinary_latency(finished)
+        ordinary_us = self._find_longest_flight(finished)
         stuck_offices = {wait.office for wait in open_waits if wait.until - wait.since > ordinary_us}
         if (changed_at := self.last_fault_change_at) is not None:
             exposed_offices = {

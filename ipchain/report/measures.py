@@ -12,7 +12,8 @@ from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, 
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.game import build_blocking_game
 from ipchain.metrics.metric import Measurement, has_too_few_samples
-from ipchain.metrics.requests import LONG_WAIT_US, RequestTimeline
+from ipchain.metrics.ordinary_latency import LONG_WAIT_US
+from ipchain.metrics.requests import RequestTimeline
 from ipchain.names import DAY, HOUR, MINUTE, SECOND, Micros, OfficeId
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.scenario.completing.run_names import RunNames

@@ -37,8 +37,11 @@ WORDS = {
     "stands": ("there is nothing to detect", "没有可发现之事"),
     "nobody": ("no single office|none", "没有"),
     None: (
-        "the ledger shows no|from no|nowhere|no:|not known|.*(never|not been)|the application .* (refused|waiting|no )",
-        "不存在|没有|任何地方都不|否|未知|.*(从未|没有|尚未提|申请已被|申请仍在|已不在)",
+        (
+            "the ledger shows no|from no|nowhere|no:|not known|there is no answer: |.*(never|not been)"
+            "|the application .* (refused|waiting|no )"
+        ),
+        "不存在|没有|任何地方都不|否|未知|无从回答：|.*(从未|没有|尚未提|申请已被|申请仍在|已不在)",
     ),
 }
 """How an answer with this value begins."""
@@ -298,6 +301,8 @@ class Reader:
 
     def owed(self, clause, _question, value):
         amounts = [f"{amount:,} {currency}" for *_, amount, currency in (*value["owes"], *value["overpaid"]) if amount]
+        if clause.key == "nothing-since":  # it names the parties of the refused act, who are no creditors
+            return not value["owes"] and not value["overpaid"] and self.begins(clause, "nothing")
         creditors = (*self.named(clause, "party"), *self.named(clause, "office"))
         return (
             re.findall(r"\d[\d,]* [A-Z]{3}", self.text(clause)) == amounts

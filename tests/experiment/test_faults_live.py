@@ -40,7 +40,7 @@ def test_changed_messages_die_at_the_signature_check_and_the_offices_go_on():
     text = TEXT.replace("disk: {office: AU, what: corrupt}", "garble: {share: 40 %}").replace(
         "[EM, RU, AU]", "[EM, RU, AU, JP]"
     )
-    load = "consensus: pbft\nload:\n  - {register: {kind: patent}, rate: 1 / s, until: 30 s}\n"
+    load = "consensus: pbft\nload:\n  - {register: {kind: trade-mark}, rate: 1 / s, until: 30 s}\n"
     scenario, problems = parse(text + load, "noise.ipchain.yaml")
     assert not problems
     result = run(scenario)

@@ -209,3 +209,12 @@ def test_an_open_motion_could_still_outvote_an_office():
         steps.append({"vote": {"proposal": name, "ballots": dict.fromkeys(ballots, "yes")}})
     limits = [{"metric": "losing_share", "at_most": share} for share in ("0 %", "100 %")]
     assert list_findings(run(STORY, *limits, duration="12 s", steps=steps)) == ["NOT_TESTED", "HOLDS"]
+
+
+def test_a_slow_network_hides_no_wait_that_outlasts_all_others():
+    large_filing = {**LOAD, "rate": "1 / s", "from": "8 s", "until": "9 s", "size": "30 kB", "at_offices": ["JP"]}
+    del large_filing["share"]
+    keys = {"steps": [FILING], "duration": "22 s", "load": [large_filing], "network": {"bandwidth": "16 kbit/s"}}
+    result = run(STORY, {"metric": "time_to_final", "stat": "max", "below": "10 s"}, **keys)
+    assert result.request_counts.pending == 1
+    assert list_findings(result) == ["DOES_NOT_HOLD"]

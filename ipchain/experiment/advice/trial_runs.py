@@ -106,6 +106,9 @@ class TrialRuns:
         """Find a run's longest time to finality and what failed in it, regardless of the wait that the needs allow."""
         run = self.require_run(trial, seed)
         wait_us = run.figure("time_to_final.max")
+        if wait_us is not None and run.requests is not None and run.requests.pending:
+            # The metric leaves out a filing in flight, but even the last one has outwaited the trial's patience.
+            wait_us = max(wait_us, Fraction(trial.patience_us + SECOND))
         failed_checks = {finding.id for finding in run.findings if finding.word == "does-not-hold"}
         violations = {check for check in failed_checks if not check.startswith((IN_TIME_CHECK_ID, PROMISED_CHECK_ID))}
         # The first filing, which is due at the start, has then waited for the whole trial.

@@ -39,7 +39,7 @@ from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
 from ipchain.scenario.sections.comparison import Compared
-from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US, METRICS
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.sentences.catalogue import ENGLISH, find_template
 from ipchain.sentences.sentence import Section, format_argument
 
@@ -93,8 +93,8 @@ def describe_run_share(count: int, total: int, words: Localizer) -> str:
 def name_metric(metric: str, statistic: str, words: Localizer, deadline_us: Micros | None = None) -> str:
     """Name a metric, with its statistic unless that is the mean or the total: `median commit latency`."""
     name = words.word("figure", metric)
-    if metric in METRICS and METRICS[metric].has_deadline:
-        name = words.say(f"compared.{metric}", deadline=deadline_us or DEFAULT_DEADLINE_US)
+    if metric == "availability":
+        name = words.say("compared.availability", deadline=deadline_us or DEFAULT_DEADLINE_US)
     if statistic in {"", "mean", "total"}:
         return name
     if statistic in _STATISTIC_KEYS:
