@@ -114,7 +114,8 @@ def measure_run(
     faults if there were any, and by kind of message for metrics per decision. Without `in_detail` it has only the last.
     Message metrics need a trace that kept the messages. `folds` may have read the run already.
     """
-    folds = folds or Folds(scenario)
+    folds = folds or Folds()
+    folds.scenario = scenario
     source = folds.get_or_create(interop_metrics.InteropSource)
     if source.measures is None and isinstance(scenario, Scenario):  # callers may pass less than a scenario
         records = list(records)

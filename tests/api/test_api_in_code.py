@@ -72,16 +72,16 @@ def test_a_wrong_sweep_is_refused(values, error):
 
 
 @pytest.mark.slow
-def test_the_lines_of_a_plot_are_the_means_and_intervals_of_the_summary():
+def test_the_lines_of_a_plot_are_the_medians_and_intervals_of_the_summary():
     rows = {row["cell"]: row for row in swept().summary("time_to_final.max")}
     figure = swept().plot("time_to_final.max", x="offices")
     (axes,) = figure.axes
     lines = {line.get_label(): line for line in axes.lines}
     slow = [rows[f"{size}+90ms-0"] for size in (2, 5)]
     assert list(lines["90 ms"].get_xdata()) == [2, 5]
-    assert list(lines["90 ms"].get_ydata()) == pytest.approx([row["estimate"] / 1000 for row in slow])
+    assert list(lines["90 ms"].get_ydata()) == pytest.approx([row["median_estimate"] / 1000 for row in slow])
     intervals = [end for bar in axes.collections[2].get_segments() for _, end in bar]
-    assert intervals == pytest.approx([row[end] / 1000 for row in slow for end in ("low", "high")])
+    assert intervals == pytest.approx([row[end] / 1000 for row in slow for end in ("median_low", "median_high")])
     assert sum(line.get_label() == "a run does not hold" for line in axes.lines) == 2
     assert figure._repr_png_().startswith(b"\x89PNG")
 

@@ -42,8 +42,8 @@ def compared():
 def test_every_table_ends_with_the_swept_numbers_in_one_unit():
     c = compared()
     for table in (c.runs, c.expectations, c.summary(), c.difference("throughput")):
-        # The columns from `interval_method` on are newer, so they follow the swept ones.
-        names = list(takewhile(lambda name: name != "interval_method", next(iter(table))))
+        # These columns and those after them are newer, so they follow the swept ones.
+        names = list(takewhile(lambda name: name not in {"interval_method", "requests_offered"}, next(iter(table))))
         assert names[-3:] == ["offices_count", "load.f.rate_per_s", "load.f.until_us"]
     assert list(c.runs["offices_count"]) == [3, 3, 3, 4, 4, 4]
     assert list(c.runs["load.f.rate_per_s"]) == [9, 2, 5] * 2

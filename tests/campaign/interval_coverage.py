@@ -18,6 +18,7 @@ from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.report.comparison.build_summary import summarize_metrics
 from ipchain.report.comparison.leading import get_leading_estimate
 from ipchain.scenario.sections.comparison import Compared
+from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 
 LOAD = {"register": {"kind": "trade-mark"}, "rate": "2 / s", "share": "equal", "from": "4 s", "until": "19 s"}
 SCENARIO = {
@@ -60,7 +61,7 @@ def measure_coverage(population, study_size, study_count, bootstrap):
         studies[cell] = [build_run(cell, seed, latency_us) for seed, latency_us in enumerate(latencies_us)]
 
     estimates = estimate_metrics(studies, [LATENCY], "0", bootstrap, baseline_by_cell={})
-    (metric,) = summarize_metrics(estimates, bootstrap.confidence)
+    (metric,) = summarize_metrics(estimates, bootstrap.confidence, DEFAULT_DEADLINE_US)
     leading_estimates = [get_leading_estimate(metric, estimate) for estimate in metric.cells]
     means = [estimate.mean for estimate in metric.cells]
     return compute_coverage(leading_estimates, median(population)), compute_coverage(means, fmean(population))

@@ -146,7 +146,9 @@ def test_a_split_is_the_answer_whether_or_not_the_file_expected_it(text):
     assert (summary.verdict, summary.answer.register, summary.answer.text()) == ("holds", "split", SPLIT_WITH_CAVEAT)
     assert "分叉" in summary.answer.text("zh")
     # The metrics of a forked ledger are left out of the table.
-    assert [[field.ok for field in row.fields] for row in summary.answer.table.rows] == [[False], [True]]
+    # Only the account of requests precedes the state of the ledger.
+    assert [[field.ok for field in row.fields] for row in summary.answer.table.rows] == [[None, False], [None, True]]
+    assert all("committed" in row.fields[0].text.en for row in summary.answer.table.rows)
 
 
 @pytest.mark.slow

@@ -86,7 +86,7 @@ def test_a_bar_is_the_mean_with_a_ring_for_each_run_and_figures_that_are_alike_a
     row = grid_of(shown())["qqpbft · far"]
     assert row["Messages per entry"].bar.value == pytest.approx(sum(runs) / 4)
     assert row["Messages per entry"].bar.run_values == pytest.approx(runs)
-    alike = wording("word-figure.availability")
+    alike = wording("compared.availability", deadline="10 s")
     assert alike.capitalize() not in row
     assert alike in build_comparison_sheet(shown(), "en").tables[0].note
 
