@@ -139,7 +139,8 @@ def test_a_request_still_open_counts_with_its_wait_as_the_metric_says():
     assert latency.open > 0
     whole = cut(latency, "all")
     waited = [due for due, fate in zip(latency.points.due_us, latency.points.fates, strict=True) if fate == "open"]
-    assert whole.open == sum(played.ended_at_us - due >= 10_000_000 for due in waited)
+    assert any(played.ended_at_us - due < 10_000_000 for due in waited)  # a short wait at a stuck office counts too
+    assert whole.open == len(waited)
     metric = next(one for one in played.measurements if one.name == "time_to_final")
     assert whole.p95_us == metric.stats["p95"]
 
