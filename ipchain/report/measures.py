@@ -1,7 +1,12 @@
 """Summarises a run's main metrics in three lines of text: consensus, interoperability and governance."""
 
-from collections.abc import Callable, Mapping, Sequence
+from bisect import bisect_left
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from fractions import Fraction
+from itertools import accumulate
+from math import inf
+from operator import attrgetter
 from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
@@ -144,21 +149,35 @@ def _describe_rate(per_second: Fraction) -> Sentence:
 
 def _measure_longest_unsampled_outage(run: RunFacts) -> Micros:
     """Measure the longest fault that stopped or cut off an office while no request could reveal downtime, or 0."""
+    requests_by_office = defaultdict(list)
+    for request in run.request_timings:
+        requests_by_office[request.office].append(request)
+    open_requests = {office: _OpenRequests(requests) for office, requests in requests_by_office.items()}
+
     longest_us = 0
     for span in run.faults:
-        is_outage = span.fault.interrupts_process or span.fault.effect == "cuts-off"
-        if is_outage and not any(_could_reveal_downtime(request, span) for request in run.request_timings):
+        if not span.fault.interrupts_process and span.fault.effect != "cuts-off":
+            continue
+        stopped_offices = span.targets if span.fault.interrupts_process else ()
+        running_offices = (office for office in open_requests if office not in stopped_offices)
+        if not any(open_requests[office].overlap(span) for office in running_offices):
             longest_us = max(longest_us, run.clock.measure(span.from_us, span.until_us))
     return longest_us
 
 
-def _could_reveal_downtime(request: RequestTimeline, span: FaultSpan) -> bool:
-    """Return whether the request was open during the fault, at an office that the fault left running."""
-    if span.fault.interrupts_process and request.office in span.targets:
-        return False
-    is_due_before_end = span.ended_us is None or request.due_at < span.ended_us
-    is_undecided_at_start = request.decided_at is None or request.decided_at > span.from_us
-    return is_due_before_end and is_undecided_at_start
+class _OpenRequests:
+    """The times during which an office's requests were open, indexed so that a fault need not scan them."""
+
+    def __init__(self, requests: Iterable[RequestTimeline]) -> None:
+        ordered = sorted(requests, key=attrgetter("due_at"))
+        decision_times = (inf if request.decided_at is None else request.decided_at for request in ordered)
+        self._due_times = [request.due_at for request in ordered]
+        self._latest_decision_times = list(accumulate(decision_times, max))
+
+    def overlap(self, span: FaultSpan) -> bool:
+        """Return whether a request was open during the fault."""
+        due_count = bisect_left(self._due_times, inf if span.ended_us is None else span.ended_us)
+        return due_count > 0 and self._latest_decision_times[due_count - 1] > span.from_us
 
 
 def _describe_consensus(run: RunFacts) -> Sentence:

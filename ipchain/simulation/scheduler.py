@@ -11,7 +11,7 @@ the main loop need not tell it from a message.
 from bisect import insort
 from collections.abc import Callable
 from contextlib import suppress
-from heapq import heapify, heappop, heappush
+from heapq import heappop, heappush
 from operator import itemgetter
 from typing import Any, Final
 
@@ -145,11 +145,24 @@ class Scheduler:
 class HeapScheduler(Scheduler):
     """The same order from a heap, which is faster while few entries wait. Serial numbers order equal times."""
 
-    __slots__ = ("_heap",)
+    __slots__ = ("_action_count", "_heap")
 
     def __init__(self) -> None:
         super().__init__()
         self._heap: list[tuple[Micros, int, Any, Any, Any]] = []
+        self._action_count = 0
+        """The waiting actions. They are counted, rather than the messages, because they are far fewer."""
+
+    def at(self, time: Micros, action: Action) -> None:
+        """As `Scheduler.at`."""
+        self._action_count += 1
+        self.put(time, self, action, self.serial + 1)
+
+    def receive(self, time: Micros, action: Action, serial: int) -> None:
+        """As `Scheduler.receive`."""
+        self._action_count -= 1
+        self.now = time
+        action(time)
 
     def put(self, time: Micros, host: Any, sender: Any, message: Any) -> None:
         """As `Scheduler.put`."""
@@ -164,16 +177,27 @@ class HeapScheduler(Scheduler):
         self.serial += len(times)
 
     def remove(self, unwanted: Callable[[Entry], bool]) -> list[Entry]:
-        """As `Scheduler.remove`."""
-        messages = sorted([item for item in self._heap if item[2] is not self])
-        removed: dict[int, Entry] = {}
-        for time, serial, host, sender, message in messages:
-            if unwanted(entry := (time, host, sender, message)):
-                removed[serial] = entry
-        if removed:
-            self._heap[:] = [item for item in self._heap if item[1] not in removed]  # in place: `run` holds the list
-            heapify(self._heap)
-        return list(removed.values())
+        """As `Scheduler.remove`. It does not visit the actions that are due after the last message."""
+        heap = self._heap
+        unvisited_messages = len(heap) - self._action_count
+        removed: list[Entry] = []
+        remaining = []
+        while unvisited_messages:
+            item = heappop(heap)
+            time, _, host, sender, message = item
+            if host is self:
+                remaining.append(item)
+                continue
+            unvisited_messages -= 1
+            entry = (time, host, sender, message)
+            if unwanted(entry):
+                removed.append(entry)
+            else:
+                remaining.append(item)
+
+        for item in remaining:
+            heappush(heap, item)
+        return removed
 
     def find_earliest_time(self, is_wanted: Callable[[Entry], bool]) -> Micros:
         """Return the time of the first such entry, which must exist. The cost grows with the entries before it."""

@@ -123,3 +123,22 @@ def test_copies_of_one_moment_arrive_in_the_order_of_sending(kind):
 
     assert [message for _, _, message in receiver.got] == ["first", "first", "second", "third"]
     assert scheduler.serial == 4
+
+
+def test_removal_finds_the_messages_after_actions_have_run_or_were_added(kind):
+    scheduler = kind()
+    receiver = Receiver()
+    removed_times = []
+
+    def cut(now):
+        scheduler.at(now + 5, lambda _now: None)
+        scheduler.put(now + 2_000_000, receiver, "EM", "behind all actions")
+        removed_times.extend(entry[0] for entry in scheduler.remove(lambda entry: entry[2] == "EM"))
+
+    for time in (100, 200, 300):
+        scheduler.at(time, cut)
+        scheduler.put(time + 50, receiver, "JP", time)
+    scheduler.run(lambda *_: None)
+
+    assert removed_times == [2_000_100, 2_000_200, 2_000_300]
+    assert len(receiver.got) == 3
