@@ -99,10 +99,7 @@ def _find_refused_entry(run: RunFacts, step: Step, code: str) -> _RefusedEntry |
         return None
     for entry, receipt in ledger.get_step_receipts(step.right, step.id):
         if entry.reason == code:
-            position = (entry.height, entry.index)
-            changes = legal_state.changes.get(step.right, ())
-            earlier_changes = [change for change in changes if (change.entry.height, change.entry.index) < position]
-            return _RefusedEntry(receipt, earlier_changes)
+            return _RefusedEntry(receipt, legal_state.list_changes_before(step.right, entry))
     return None
 
 
@@ -199,17 +196,17 @@ def _collect_assignees(run: RunFacts, entry: _RefusedEntry, classes: set[int]) -
 def _classify_lack_of_title(run: RunFacts, step: Step, entry: _RefusedEntry) -> Iterator[str]:
     """Yield "share" if the party owns too little, or "former" if it has undisputedly assigned the right."""
     party = _find_acting_party(step)
-    shares = [change.after.title.share_of(party) for change in entry.earlier_changes]
-    if not any(shares):
+    changes = entry.earlier_changes
+    last_as_owner = run.find_ledger(step).legal_state.find_last_ownership(step.right, party, len(changes))
+    if last_as_owner is None:
         return
-    if shares[-1]:
+    if share := changes[-1].after.title.share_of(party):
         needed_share = step.act.share if isinstance(step.act, Assign) else Fraction(1)
-        if shares[-1] < needed_share:
+        if share < needed_share:
             yield "share"
         return
 
-    last_as_owner = max(index for index, share in enumerate(shares) if share)
-    loss = entry.earlier_changes[last_as_owner + 1].entry
+    loss = changes[last_as_owner + 1].entry
     items = run.registered_items.get(step.right)
     is_competing_claim = items is not None and any(deal[1] == step.id for deal in items.rival_deals)
     if loss.verb == "assign" and loss.reference not in run.step_flaws and not is_competing_claim:

@@ -91,6 +91,13 @@ CASES = {
         100,
     ),
     "refusals": (in_steps("assign: {right: r, at_office: EM, from: b, to: a}"), 120),
+    "refusals-among-changes": (
+        in_steps(
+            "correct: {right: r, at_office: EM, grounds: slip {number}}",
+            "assign: {right: r, at_office: EM, from: b, to: a}",
+        ),
+        120,
+    ),
     "partitions": (repeat_fault("partition: [[EM, GB], [JP]]", 1), 150),
     "restarts": (repeat_fault("crash: JP", 2), 50),
     "page": (many_offices, 12),

@@ -4,6 +4,7 @@ Each `check_` function yields reasons for refusal: with True if the entry must b
 it may be, and with False if the reason does not apply. `refusals` adds the reasons that all acts share.
 """
 
+from itertools import islice
 from typing import Final
 
 from ipchain.checkers.second_reading import priority
@@ -201,10 +202,12 @@ def check_death(act: acts.Death, case: EntryContext) -> Reasons:
 def check_correction(act: acts.Correct, case: EntryContext) -> Reasons:
     """Check a correction of the entry that the act names, or else of this office's latest entry."""
     entries = case.record.entries
-    candidates = [
-        (entry, signer) for entry, signer in entries if entry == act.entry or (not act.entry and signer == case.office)
-    ]
-    corrected_entries = candidates[-1:]  # the latest candidate, if there is one
+    candidates = (
+        (entry, signer)
+        for entry, signer in reversed(entries)
+        if entry == act.entry or (not act.entry and signer == case.office)
+    )
+    corrected_entries = list(islice(candidates, 1))  # the latest candidate, if there is one
     yield "entry-unknown", not corrected_entries
     yield "entry-of-another-office", any(signer != case.office for _, signer in corrected_entries)
 

@@ -6,6 +6,7 @@ register too, and the same code reads runs under old and new editions of the law
 What each office's own copy shows at the end is in `RegisterShown`; the rules themselves are in `ipchain.rights`.
 """
 
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
@@ -16,7 +17,7 @@ from msgspec import Struct
 from ipchain.checkers.verdict import TimedEvent
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.replayed_registers import prepare_replay
-from ipchain.names import Height, OfficeId, RightId
+from ipchain.names import Height, OfficeId, PartyId, RightId
 from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.certificates import find_outdated_reason
 from ipchain.rights.entry_reader import parse_entry
@@ -52,6 +53,8 @@ class LegalState:
         self._named_rights = {step.right for step in scenario.whole.steps if step.right} | self._imported_rights
         self._flaws = flaws
         self._owner_corrections: dict[str, Sequence[OwnerCorrectionView]] = {}
+        self._ownerships: dict[tuple[str, PartyId], list[int]] = defaultdict(list)
+        """By right and party, the indices in `changes` after which the party had a share."""
         self.changes: dict[str, list[RightChange]] = defaultdict(list)
         self.receipts: dict[str, list[tuple[EntryExecuted, Receipt]]] = defaultdict(list)
         """Entries with their receipts, which give the grounds. Keyed by named right, or by reference if on no right."""
@@ -113,6 +116,8 @@ class LegalState:
             before = self.changes[right_id][-1].after if right_id in self.changes else None
             if after is not None and _has_changed(before, after):
                 self._named_rights.add(right_id)
+                for owner in {token.owner for token in after.title.tokens}:
+                    self._ownerships[right_id, owner].append(len(self.changes[right_id]))
                 self.changes[right_id].append(RightChange(entry, self._registers.today, before, after))
 
     def _find_divisions(self, right: str) -> Iterator[str]:
@@ -194,6 +199,18 @@ class LegalState:
         if not self.is_known:
             return ()
         return [change for change in self.changes.get(right, ()) if change.entry.height <= height]
+
+    def list_changes_before(self, right: str, entry: EntryExecuted) -> list[RightChange]:
+        """List the changes of a right that precede this entry in the ledger."""
+        changes = self.changes.get(right, [])
+        position = (entry.height, entry.index)
+        return changes[: bisect_left(changes, position, key=lambda change: (change.entry.height, change.entry.index))]
+
+    def find_last_ownership(self, right: str, party: PartyId, change_count: int) -> int | None:
+        """Among the right's first changes, find the index of the last that left the party a share; None if none did."""
+        indices = self._ownerships.get((right, party), ())
+        earlier_count = bisect_left(indices, change_count)
+        return indices[earlier_count - 1] if earlier_count else None
 
     def explain_outdated_certificate(
         self, certified: RightChange, issuer: OfficeId, height: Height, day: date
