@@ -118,16 +118,17 @@ def _estimate_transmission(scenario: Scenario) -> Micros:
 
 
 def _estimate_cpu_time(scenario: Scenario) -> Micros:
-    """Estimate the processor time of the dearest message at the slowest office: each operation once."""
+    """Estimate the processor time of the costliest message at the slowest office: each operation once."""
     costs = scenario.costs
     if costs is None:
         return 0
     size = _estimate_message_size(scenario)
     price_lists = (costs.of(office.code, kind) for office in scenario.offices for kind in ("", *costs.messages))
-    totals = (
-        sum(price * size if operation in _PER_BYTE_OPERATIONS else price for operation, price in prices.items())
-        for prices in price_lists
-    )
+    totals = []
+    for prices in price_lists:
+        per_byte = sum(price for operation, price in prices.items() if operation in _PER_BYTE_OPERATIONS)
+        per_message = sum(price for operation, price in prices.items() if operation not in _PER_BYTE_OPERATIONS)
+        totals.append(per_message + per_byte * size)
     return max(totals) // _PICOS_PER_US
 
 

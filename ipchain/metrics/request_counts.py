@@ -33,10 +33,10 @@ class RequestCounts(Struct, frozen=True):
 
 def count_requests(requests: RequestTracker, lost_entries: Collection[str] = ()) -> RequestCounts:
     """Count the requests of one ledger. `lost_entries` are the digests of the entries that it no longer has."""
-    counts = Counter(
-        "lost" if request.fate == "committed" and request.entry in lost_entries else request.fate
-        for request in requests
-    )
+    counts: Counter[str] = Counter()
+    for request in requests:
+        is_lost = request.fate == "committed" and request.entry in lost_entries
+        counts["lost" if is_lost else request.fate] += 1
     return RequestCounts(offered=counts.total(), **counts)
 
 

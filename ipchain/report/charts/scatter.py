@@ -166,12 +166,14 @@ def draw_scatter(
         rightmost = max(range(len(points)), key=lambda index: points[index].x.value)
         name, x_text, y_text = rows[rightmost]
         finding = words.say("charts.scatter_finding", cell=name, across=x.name, x=x_text, up=y.name, y=y_text)
-    note = words.sentences(
-        points_note or words.say("charts.scatter_note"),
-        words.say("charts.scatter_along", axis=along) if along and not x.setting_values else "",
-        words.say("charts.scatter_bounds") if any(value.is_lower_bound for value in (*x_ranges, *y_ranges)) else "",
-        words.say("charts.scatter_log") if isinstance(y_scale, LogScale) else "",
-    )
+    notes = [points_note or words.say("charts.scatter_note")]
+    if along and not x.setting_values:
+        notes.append(words.say("charts.scatter_along", axis=along))
+    if any(value.is_lower_bound for value in (*x_ranges, *y_ranges)):
+        notes.append(words.say("charts.scatter_bounds"))
+    if isinstance(y_scale, LogScale):
+        notes.append(words.say("charts.scatter_log"))
+    note = words.sentences(*notes)
     svg = build_svg(id_, title, finding, (WIDTH, panel.bottom + AXIS_HEIGHT + legend_height), *parts, legend_svg)
     return ChartBlock(id_, title, finding, svg, Table((words.say("charts.cell"), x.name, y.name), rows), note)
 
