@@ -1,0 +1,65 @@
+"""No function's work grows with the square of a scenario's size. Lines are counted, so the machine does not matter."""
+
+import sys
+from collections import Counter
+
+import pytest
+from bench_growth import loaded, seconds
+
+from ipchain.scenario import switches
+
+pytestmark = pytest.mark.slow
+
+SIZE = 20
+BOUNDED_SCANS = {"Retransmitter.end_period.<locals>.<genexpr>"}
+"""An office that stays cut off retransmits its backlog, up to `MAX_RELAYED_ENTRIES`, which these sizes do not reach."""
+
+
+def count_lines(case, size, folder):
+    """Count the lines that each function executes, from the loaded scenario to its written folder."""
+    scenario = loaded(case, size, folder)
+    lines = Counter()
+
+    def trace(frame, _event, _argument):
+        lines[frame.f_code.co_qualname] += 1
+        return trace
+
+    def trace_own_code(frame, _event, _argument):
+        return trace if frame.f_globals.get("__name__", "").startswith("ipchain.") else None
+
+    previous_trace = sys.gettrace()
+    sys.settrace(trace_own_code)
+    try:
+        seconds(case, scenario)
+    finally:
+        sys.settrace(previous_trace)
+    return lines
+
+
+def find_quadratic_functions(case, folder):
+    """Find the functions in which the second half of the added size costs far more than the first."""
+    seconds(case, loaded(case, 2, folder))  # imports and tables
+    small, medium, large = (count_lines(case, factor * SIZE, folder) for factor in (1, 2, 3))
+    quadratic_functions = set()
+    for function in large:
+        first_increase = medium[function] - small[function]
+        second_increase = large[function] - medium[function]
+        is_costly = first_increase > SIZE**2
+        if is_costly and second_increase > 1.5 * first_increase:  # a pure square gives 5 / 3
+            quadratic_functions.add(function)
+    return quadratic_functions - BOUNDED_SCANS
+
+
+@pytest.mark.parametrize("case", ["refusals", "refusals-among-changes", "partitions"])
+def test_no_function_is_quadratic(case, tmp_path):
+    assert find_quadratic_functions(case, tmp_path) == set()
+
+
+def test_a_planted_scan_of_all_faults_is_found(monkeypatch, tmp_path):
+    find_id = switches.find_written_fault_id
+
+    def scan_all_faults(fault, scenario):
+        return {other.id: find_id(other, scenario) for other in scenario.faults}[fault.id]
+
+    monkeypatch.setattr(switches, "find_written_fault_id", scan_all_faults)
+    assert "find_written_fault_id" in find_quadratic_functions("partitions", tmp_path)
