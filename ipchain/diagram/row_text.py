@@ -279,8 +279,10 @@ class RowWriter:
         match event:
             case BlockCommitted():
                 return diagram_sentence("commits-certified" if event.certified_by else "commits", **facts)
-            case OfficeStopped():
+            case OfficeStopped(why="crash"):
                 return diagram_sentence("crashes-unsynced" if event.unsynced > 0 else "crashes", **facts)
+            case OfficeStopped():
+                return diagram_sentence("stops-unsynced" if event.unsynced > 0 else "stops", **facts)
             case StoreOpened():
                 return diagram_sentence("store-damaged" if event.may_vote else "store-damaged-no-vote", **facts)
             case FaultBegan():

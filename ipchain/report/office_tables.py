@@ -98,7 +98,8 @@ def build_offices_table(run: RunFacts) -> Table:
     power = _compute_voting_power(run.scenario.governance.constitution)
     costs = tabulate_office_payments(run.result)
     requests = Counter(event.office for _, event in run.list_events(Requested))
-    stops = Counter(event.office for _, event in run.trace.only(OfficeStopped) if type(event) is OfficeStopped)
+    stops = (event for _, event in run.trace.only(OfficeStopped) if type(event) is OfficeStopped)
+    crashes = Counter(stop.office for stop in stops if stop.why == "crash")
     faults = Counter(office for fault in run.faults for office in fault.targets)
     equivocations = Counter(event.against for _, event in run.list_events(Contradicted))
     rows: tuple[tuple[Value, ...], ...] = tuple(
@@ -108,7 +109,7 @@ def build_offices_table(run: RunFacts) -> Table:
             *power.get(code, (0, 0.0)),  # an office that is no member at the start has no vote
             len(entries.get_final_times(code)),
             requests[code],
-            stops[code],
+            crashes[code],
             faults[code],
             equivocations[code],
             run.time_as_leader_us[code],

@@ -53,6 +53,7 @@ from ipchain.simulation.scheduler import Scheduler
 from ipchain.simulation.service_queue import Receiver
 from ipchain.simulation.short_trace import ShortTrace
 from ipchain.trace import NEVER, Lost, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped, Sent, Trace
+from ipchain.trace.events import StopReason
 
 if TYPE_CHECKING:
     from ipchain.diagram.recording import MessageRecording
@@ -281,7 +282,7 @@ class OfficeHost:
         if self._behaviours:
             self.set_behaviours(now, self._behaviours)
 
-    def crash(self, now: Micros) -> None:
+    def crash(self, now: Micros, why: StopReason = "crash") -> None:
         """Stop the office. It loses its memory and unsynced records."""
         if self.office is None:
             return
@@ -292,7 +293,7 @@ class OfficeHost:
         self._disk_time.abort(now)
         if self.processor is not None:
             self.processor.stop(now)
-        self._trace.record(now, OfficeStopped(self.office_id, self.disk.crash()))
+        self._trace.record(now, OfficeStopped(self.office_id, self.disk.crash(), why))
 
     def pause(self, now: Micros) -> None:
         """Pause the office. It keeps its memory."""
@@ -368,7 +369,7 @@ class OfficeHost:
                     continue
                 disk.write(effect.record)
                 if disk.is_full:
-                    self.crash(now)
+                    self.crash(now, "write-failed")
                     return
                 # Consecutive records share one sync.
                 if effect_index == len(effects) or type(effects[effect_index]) is not Persist:

@@ -354,7 +354,7 @@ class Recovery:
         host.start(now)
 
     def _start_again(self, now: Micros, host: OfficeHost) -> None:
-        host.crash(now)
+        host.crash(now, "repair")
         self._restart(now, host.office_id)
 
     # ---- events of the world ---------------------------------------------------------------------
@@ -404,7 +404,7 @@ class Recovery:
         change = renewal.signed_change.change
         assert isinstance(change, RotateKey)
         for office, host in self._hosts.items():
-            host.crash(now)
+            host.crash(now, "new-key")
             host.config = with_renewal(host.config, renewal)
             keys = (change.role.value, change.old.hex(), change.new.hex())
             self._trace.record(
@@ -414,7 +414,7 @@ class Recovery:
     def replace_store(self, now: Micros, office: OfficeId) -> None:
         """Stop the office and give it an empty store, as after its key was replaced. The caller starts it."""
         host = self._hosts[office]
-        host.crash(now)
+        host.crash(now, "new-store")
         self._disks[office].erase()
         self._trace.record(now, StoreOpened(office, NEW_STORE, may_vote=True, records=0))
         self._queries.last_heard.forget_sender(office)
@@ -440,10 +440,10 @@ class Recovery:
     def repair_disk(self, now: Micros, office: OfficeId, how: DiskFaultMode) -> int:
         """End a disk fault and return how often it had an effect.
 
-        If the damage shows only at a start, the office is crashed; the caller starts it.
+        If the damage shows only at a start, the office is stopped; the caller starts it.
         """
         if how not in {"slow", "failing"}:
-            self._hosts[office].crash(now)
+            self._hosts[office].crash(now, "disk-fault")
         return self._disks[office].end_fault(how)
 
     def count_disk_fault_hits(self, office: OfficeId, how: DiskFaultMode) -> int:

@@ -267,7 +267,7 @@ class Refoundings:
         make_core = build_core_factory(apply_refounding(self._world.scenario, refounding.by, refounding.members))
         moving = [self._hosts[code] for code in offices]
         for host in moving:
-            host.crash(now)
+            host.crash(now, "refounding")
         for host in moving:
             code = host.office_id
             old_blocks = list_block_records(host.records)

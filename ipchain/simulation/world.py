@@ -69,6 +69,7 @@ from ipchain.trace import (
     Trace,
     Watcher,
 )
+from ipchain.trace.events import StopReason
 
 if TYPE_CHECKING:
     from ipchain.diagram.recording import MessageRecording
@@ -391,7 +392,7 @@ class SimulatedWorld:
         host = self.hosts[office]
         host.config = replace(host.config, schema=version)
         if host.office is not None and not host.office.upgrade(version):
-            host.crash(now)
+            host.crash(now, "upgrade")
         done(now)
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
@@ -410,9 +411,9 @@ class SimulatedWorld:
         host = self.hosts[office]
         return None if host.office is None else host.office.status
 
-    def crash(self, now: Micros, office: OfficeId) -> None:
-        """Crash the office."""
-        self.hosts[office].crash(now)
+    def crash(self, now: Micros, office: OfficeId, why: StopReason = "crash") -> None:
+        """Stop the office. It loses its memory and unsynced records."""
+        self.hosts[office].crash(now, why)
 
     def restart(self, now: Micros, office: OfficeId) -> None:
         """Start the office from the records on its disk."""

@@ -63,6 +63,7 @@ from ipchain.trace import (
     Trace,
     Watcher,
 )
+from ipchain.trace.events import StopReason
 from ipchain.trace.lateness import Lateness
 
 
@@ -260,7 +261,7 @@ class InProcessWorld:
         self._configs[office] = replace(self._configs[office], schema=version)
         replica = self.hosts[office].office
         if replica is not None and not replica.upgrade(version):
-            self.crash(now, office)
+            self.crash(now, office, "upgrade")
         done(now)
 
     def ask(self, now: Micros, office: OfficeId, question: Question, answered: OnAnswer) -> None:
@@ -319,15 +320,15 @@ class InProcessWorld:
         )
         return recorder
 
-    def crash(self, now: Micros, office: OfficeId) -> None:
+    def crash(self, now: Micros, office: OfficeId, why: StopReason = "crash") -> None:
         """Stop the office. It loses its memory and unsynced records."""
         host = self.hosts[office]
         if host.office is not None:
-            self.record(now, OfficeStopped(office, host.crash()))
+            self.record(now, OfficeStopped(office, host.crash(), why))
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """Make the office's next write fail, which stops it."""
-        self.hosts[office].writer.on_disk_full = lambda: self.crash(self.clock.now(), office)
+        self.hosts[office].writer.on_disk_full = lambda: self.crash(self.clock.now(), office, "write-failed")
 
     def pause(self, now: Micros, office: OfficeId) -> None:
         """Pause the office. It keeps its memory."""

@@ -33,6 +33,7 @@ from ipchain.rights.view import RightView
 from ipchain.scenario_driver.faults import LEADER_ROLES
 from ipchain.scenario_driver.office_clock import ClockError
 from ipchain.trace import BlockCommitted, Event, LeaderChosen, OfficeStarted, OfficeStopped, RoundEntered, SteppedDown
+from ipchain.trace.events import StopReason
 
 _START_TIMEOUT_S: Final = 120
 """How long a new process may take to open its control socket on a busy computer."""
@@ -181,8 +182,8 @@ class RemoteOffice:
             (sent_at for sent_at, interruptions in self._pending_pings if interruptions == self._interruptions), None
         )
 
-    def kill(self, now: Micros) -> None:
-        """Kill the process and record the crash."""
+    def kill(self, now: Micros, why: StopReason = "crash") -> None:
+        """Kill the process and record the stop."""
         self._generation += 1
         self._interruptions += 1
         if self._process is None or self.status is None:
@@ -194,7 +195,7 @@ class RemoteOffice:
         self._proxy.is_running = False
         self._control = asyncio.get_running_loop().create_future()
         self._process.kill()
-        self._record(now, OfficeStopped(self.office, _UNKNOWN_RECORD_COUNT))
+        self._record(now, OfficeStopped(self.office, _UNKNOWN_RECORD_COUNT, why))
 
     def pause(self) -> None:
         """Stop the process with SIGSTOP."""

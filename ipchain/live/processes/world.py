@@ -67,6 +67,7 @@ from ipchain.trace import (
     Trace,
     Watcher,
 )
+from ipchain.trace.events import StopReason
 from ipchain.trace.lateness import Lateness
 
 _POLL_S: Final = 0.02
@@ -315,9 +316,9 @@ class ProcessWorld:
             if await self.remote_offices[office].upgrade(version):
                 done(now)
             else:
-                crashed_at = self._run.now()
-                self.crash(crashed_at, office)
-                done(crashed_at)
+                stopped_at = self._run.now()
+                self.crash(stopped_at, office, "upgrade")
+                done(stopped_at)
 
         self._spawn(send_upgrade())
 
@@ -342,9 +343,9 @@ class ProcessWorld:
         """Return the last reported status of the office's core; None while it is down."""
         return self.remote_offices[office].status
 
-    def crash(self, now: Micros, office: OfficeId) -> None:
+    def crash(self, now: Micros, office: OfficeId, why: StopReason = "crash") -> None:
         """Kill the office's process."""
-        self.remote_offices[office].kill(now)
+        self.remote_offices[office].kill(now, why)
 
     def restart(self, now: Micros, office: OfficeId) -> None:
         """Start the office's next process."""

@@ -53,7 +53,9 @@ class OfficeConditions:
         self._offices = tuple(office.code for office in scenario.offices)
         self._faults = {fault.id: fault for fault in scenario.faults}
         self._links = list_links(scenario)
-        self._not_running: dict[str, str] = {}
+        self._stopped: set[str] = set()
+        self._paused: set[str] = set()
+        """A pause and a stop begin and end independently of each other."""
         self._membership: dict[str, str] = dict.fromkeys(scenario.governance.constitution.observers, "outside")
         self._enacted_motions: set[str] = set()
         self._active_faults: dict[str, FaultBegan] = {}
@@ -64,11 +66,13 @@ class OfficeConditions:
         """Apply one event. Kinds that it does not watch are ignored."""
         match event:
             case OfficeStopped() | OfficeHalted():
-                self._not_running[event.office] = "stopped"
+                self._stopped.add(event.office)
+            case OfficeStarted():
+                self._stopped.discard(event.office)
             case OfficePaused():
-                self._not_running[event.office] = "paused"
-            case OfficeStarted() | OfficeResumed():
-                self._not_running.pop(event.office, None)
+                self._paused.add(event.office)
+            case OfficeResumed():
+                self._paused.discard(event.office)
             case DecisionEnacted(obstacle="") if event.kind in MEMBERSHIP_AFTER:
                 # An office that catches up reports old decisions, which later ones may have reversed.
                 if event.motion not in self._enacted_motions:
@@ -83,7 +87,12 @@ class OfficeConditions:
 
     def find_condition(self, office: OfficeId) -> str:
         """Return the first of `CONDITIONS` that applies; empty if nothing is wrong with the office."""
-        applicable = {self._not_running.get(office), self._membership.get(office)}
+        if office in self._stopped:
+            return "stopped"
+        if office in self._paused:
+            return "paused"
+
+        applicable = {self._membership.get(office)}
         if office in self._cut_off:
             applicable.add("cut-off")
         for fault in self._active_faults.values():
@@ -129,8 +138,10 @@ def find_affected_links(
         severed = {frozenset(pair) for pair in list_cut_links(details, targets, codes)}
         return not details.every_us, tuple(pair for pair in all_pairs if frozenset(pair) in severed)
 
-    ends_needed = 1 if details.link is None else 2
-    return False, tuple(pair for pair in all_pairs if sum(office in targets for office in pair) >= ends_needed)
+    target_set = set(targets)
+    if details.link is not None:
+        return False, tuple(pair for pair in all_pairs if target_set.issuperset(pair))
+    return False, tuple(pair for pair in all_pairs if target_set.intersection(pair))
 
 
 def _find_offices_without_majority(

@@ -66,7 +66,8 @@ class LedgerState:
         """By the step that refounded the ledger; the original has no name. Each branch elects its own leader."""
         self._branches: dict[str, str] = dict.fromkeys(self.offices, "")
         self._has_recovered = False
-        self._is_catching_up = False
+        self._lagging: set[OfficeId] = set()
+        """The reachable offices whose copies differed from the longest, when they were last compared."""
 
     @property
     def leaders(self) -> list[OfficeId]:
@@ -110,6 +111,10 @@ class LedgerState:
         role = "leads" if office in self.leaders else "follows"
         return _STATE_OF_CONDITION.get(self._conditions.find_condition(office), role)
 
+    def is_down(self, office: OfficeId) -> bool:
+        """Return whether the office has stopped or halted, and has not started again."""
+        return self._conditions.find_condition(office) == "stopped"
+
     def format_states(self) -> list[str]:
         """Return the signs of each office."""
         signs = []
@@ -125,17 +130,18 @@ class LedgerState:
 
         Call it when all events of one moment have been observed. It reports each agreement once, and else nothing.
         """
-        if not (self._has_recovered or self._is_catching_up):
+        if not (self._has_recovered or self._lagging):
             return ()
         self._has_recovered = False
 
         reachable = [office for office in self.honest_members if self.find_state(office) in _TAKING_PART]
-        if len({self.heads[office] for office in reachable}) > 1:
-            self._is_catching_up = True
+        newest_head = max((self.heads[office] for office in reachable), default=None)
+        lagged_before = self._lagging
+        self._lagging = {office for office in reachable if self.heads[office] != newest_head}
+        if self._lagging or len(reachable) < 2:
             return ()
-        has_caught_up = self._is_catching_up and len(reachable) > 1
-        self._is_catching_up = False
-        return reachable if has_caught_up else ()
+        # If the lagging offices have only dropped out, nobody has caught up.
+        return reachable if lagged_before.intersection(reachable) else ()
 
     def take_view_waits(self, commit: BlockCommitted) -> list[tuple[OfficeId, int]]:
         """Return the connected honest offices that have left the view in which the leader committed this block.

@@ -13,6 +13,7 @@ from ipchain.report.timeline import wording
 from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
+from ipchain.report.timeline.process_changes import ProcessChange, ProcessChanges
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
@@ -38,9 +39,10 @@ from ipchain.trace import (
     Requested,
     SchemaUnread,
     StepDecided,
+    StoreOpened,
     VoteCast,
 )
-from ipchain.trace.events import EvidenceHeld, Lied
+from ipchain.trace.events import NEW_STORE, EvidenceHeld, Lied
 
 _FAILED_OUTCOMES: Final = ("refused", "invalid", "outdated")
 _CONSEQUENCES: Final = ("membership", "fork", "agreement")
@@ -78,7 +80,7 @@ class TimelineRecorder:
     """
 
     watches: Final[tuple[type[Event], ...]] = tuple(dict.fromkeys((
-        *LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread,
+        *LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread, StoreOpened,
         Lied, Contradicted, EvidenceHeld,
     )))  # fmt: skip
 
@@ -97,7 +99,7 @@ class TimelineRecorder:
         self._byzantine = find_byzantine_offices(scenario)
         self._now: Micros = 0
         self._pending: dict[Hashable, TimelineEvent] = {}
-        self._offices_by_change: dict[str, list[OfficeId]] = {}
+        self._process_changes = ProcessChanges()
         self._reported: set[Hashable] = set()
         self._active_targets: dict[str, tuple[OfficeId, ...]] = {}
         self._last_elections: dict[str, LeaderTenure] = {}
@@ -126,8 +128,10 @@ class TimelineRecorder:
                 self._note_fault(event)
             case FaultEnded():
                 self._note_fault_end(event.fault)
-            case OfficeStopped() | OfficeHalted() | OfficeStarted() | OfficeResumed() | SchemaUnread():
-                self._note_office(event)
+            case OfficeStopped() | OfficeStarted() | OfficeResumed() if ledger in self.ledgers:
+                self._note_process(event, ledger)
+            case OfficeHalted() | SchemaUnread() | StoreOpened():
+                self._note_trouble(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
                 self._note_decision(event, ledger)
             case Lied():
@@ -157,7 +161,7 @@ class TimelineRecorder:
         if not self._pending:
             return
 
-        self._group_office_changes()
+        self._describe_process_changes()
         states = " ".join(sign for ledger in self.ledgers.values() for sign in ledger.format_states())
         for happening in sorted(self._pending.values(), key=lambda happening: happening.kind in _CONSEQUENCES):
             happening.states = states
@@ -166,7 +170,7 @@ class TimelineRecorder:
             else:
                 self.timeline_events.append(happening)
         self._pending = {}
-        self._offices_by_change = {}
+        self._process_changes = ProcessChanges()
 
     def prefix_ledger_name(self, ledger: str, clause: Sentence) -> Sentence:
         """Put the ledger's name before a clause, if the run has several."""
@@ -254,19 +258,28 @@ class TimelineRecorder:
             clause = wording.describe_view_wait(office, view, self.names)
             self._note("view-wait", self.prefix_ledger_name(ledger, clause), "doubt")
 
-    def _note_office(self, event: OfficeStopped | OfficeHalted | OfficeStarted | OfficeResumed | SchemaUnread) -> None:
+    def _note_process(self, event: OfficeStopped | OfficeStarted | OfficeResumed, ledger: str) -> None:
+        match event:
+            case OfficeStopped(why="crash"):
+                if not self._is_crash_announced(event.office):
+                    self._note_change(ProcessChange("crash"), event.office)
+            case OfficeStopped():
+                self._note_change(ProcessChange("stop", event.why), event.office)
+            case OfficeStarted(again=True):
+                self._note_change(ProcessChange("restart"), event.office)
+            case OfficeResumed() if not self.ledgers[ledger].is_down(event.office):
+                self._note_change(ProcessChange("resume"), event.office)
+
+    def _note_trouble(self, event: OfficeHalted | SchemaUnread | StoreOpened) -> None:
         office = self.names.office(event.office)
         match event:
-            case OfficeStopped() if not self._is_crash_announced(event.office):
-                self._note_change("outage", "crash", event.office)
-            case OfficeStarted(again=True):
-                self._note_change("recovery", "restart", event.office)
-            case OfficeResumed():
-                self._note_change("recovery", "resume", event.office)
             case OfficeHalted():
                 self._note("outage", say("halt", office=office, why=make_literal_clause(event.why)), "doubt")
             case SchemaUnread() if self._is_first_report("schema", event.office, event.version):
                 self._note("outage", say("schema-unread", office=office, version=event.version), "doubt")
+            case StoreOpened() if event.row != NEW_STORE:
+                key = "store-damaged" if event.may_vote else "store-damaged-no-vote"
+                self._note("outage", say(key, office=office, state=event.row), "doubt")
 
     def _is_crash_announced(self, office: OfficeId) -> bool:
         for fault_id, targets in self._active_targets.items():
@@ -275,25 +288,19 @@ class TimelineRecorder:
                 return True
         return False
 
-    def _group_office_changes(self) -> None:
-        """Give one row to the offices that stopped, restarted or resumed at this moment."""
-        changes = self._offices_by_change
-        for change, changed_offices in changes.items():
-            offices = list(dict.fromkeys(changed_offices))
-            if change == "crash":
-                # An office also stops for no time at all, to start on a new store or a refounded ledger.
-                offices = [office for office in offices if office not in changes.get("restart", ())]
-            if offices:
-                self._pending[change].clause = say(change, offices=self.names.offices(offices), count=len(offices))
+    def _note_change(self, change: ProcessChange, office: OfficeId) -> None:
+        """Reserve the row's place among those of this moment. `_describe_process_changes` writes its sentence."""
+        change = self._process_changes.add(change, office)
+        kind: RowKind = "outage" if change.is_outage else "recovery"
+        tone: Tone = "doubt" if change.is_outage else "done"
+        self._pending.setdefault(change, TimelineEvent(self._now, kind, make_literal_clause(""), tone))
+
+    def _describe_process_changes(self) -> None:
+        for change in self._process_changes.offices:
+            if clause := self._process_changes.describe(change, self.names):
+                self._pending[change].clause = clause
             else:
                 del self._pending[change]
-
-    def _note_change(self, kind: RowKind, change: str, office: OfficeId) -> None:
-        """Reserve the row's place among those of this moment. `_group_office_changes` writes its sentence."""
-        self._offices_by_change.setdefault(change, []).append(office)
-        self._pending.setdefault(
-            change, TimelineEvent(self._now, kind, make_literal_clause(""), "doubt" if kind == "outage" else "done")
-        )
 
     def _note_decision(self, event: MotionDecided | DecisionEnacted, ledger: str) -> None:
         if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion):

@@ -1,0 +1,47 @@
+"""Groups the offices that stop, restart or resume at one moment, so that each kind of change has one row."""
+
+from typing import Literal, NamedTuple
+
+from ipchain.names import OfficeId
+from ipchain.report.timeline.wording import say
+from ipchain.scenario.completing.run_names import RunNames
+from ipchain.sentences.sentence import Sentence
+from ipchain.trace.events import StopReason
+
+
+class ProcessChange(NamedTuple):
+    """What happened to an office's process. `why` is the reason for a stop, or for a restart that needed one."""
+
+    verb: Literal["crash", "stop", "restart", "resume"]
+    why: StopReason | None = None
+
+    @property
+    def is_outage(self) -> bool:
+        """Whether the office is down afterwards."""
+        return self.verb in ("crash", "stop")
+
+
+class ProcessChanges:
+    """The changes of one moment, each with its offices."""
+
+    def __init__(self) -> None:
+        self.offices: dict[ProcessChange, list[OfficeId]] = {}
+
+    def add(self, change: ProcessChange, office: OfficeId) -> ProcessChange:
+        """Add a change and return it as it will be shown: a restart replaces the office's stop, and takes its reason."""
+        if change.verb == "restart":
+            for earlier, offices in self.offices.items():
+                if earlier.verb == "stop" and office in offices:
+                    offices.remove(office)
+                    change = ProcessChange("restart", earlier.why)
+        self.offices.setdefault(change, []).append(office)
+        return change
+
+    def describe(self, change: ProcessChange, names: RunNames) -> Sentence | None:
+        """Describe a change. Return None if restarts have replaced it for all its offices."""
+        offices = tuple(dict.fromkeys(self.offices[change]))
+        if not offices:
+            return None
+        if change.why is None:
+            return say(change.verb, offices=names.offices(offices), count=len(offices))
+        return say(f"{change.verb}-for", offices=names.offices(offices), count=len(offices), why=change.why)
