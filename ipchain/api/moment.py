@@ -354,10 +354,7 @@ def _is_leader(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> boo
     for now, event in records:
         if isinstance(event, leadership.watches):
             leadership.observe(now, event)
-    if not leadership.tenures:
-        return False
-    last_tenure = leadership.tenures[-1]
-    return last_tenure.until is None and last_tenure.office == office
+    return leadership.leader == office
 
 
 def _build_right_row(view: RightView, register: OfficeId, status: str) -> tuple[Value, ...]:

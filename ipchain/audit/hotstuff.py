@@ -14,7 +14,7 @@ from ipchain.consensus.block_timing import AHEAD_US
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
 from ipchain.consensus.hotstuff import statements
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL
-from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
+from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
 from ipchain.consensus.hotstuff.messages import (
     CommitProof,
     Node,

@@ -41,6 +41,7 @@ from ipchain.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.checkers.verdict import CheckTally, Guarantee, observation_sentence
+from ipchain.consensus.catalogue import model_of
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.pbft.epochs import interval_for
@@ -156,7 +157,11 @@ def _build_protocol_rules(scenario: Scenario) -> Guarantee:
 def _build_one_leader(scenario: Scenario) -> Guarantee:
     if isinstance(scenario.consensus.settings, PluginSettings):
         return PluginSingleLeaderGuarantee()
-    return SingleLeaderGuarantee(terms=scenario.consensus.model == "raft")
+    return SingleLeaderGuarantee(terms=scenario.consensus.model == "raft", epoch_stride=_get_epoch_stride(scenario))
+
+
+def _get_epoch_stride(scenario: Scenario) -> int:
+    return model_of(scenario.consensus.settings).epoch_stride
 
 
 def _build_certificates_verify(scenario: Scenario) -> Guarantee:
@@ -181,7 +186,7 @@ GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
     "signed-by-its-office": lambda scenario, verifier: EntrySignatureGuarantee(
         verifier, scenario.courts, orders_any=bool(find_shared_records_law(scenario))
     ),
-    "votes-once": lambda _scenario, _verifier: SingleVoteGuarantee(),
+    "votes-once": lambda scenario, _verifier: SingleVoteGuarantee(_get_epoch_stride(scenario)),
     "no-final-without-quorum": lambda scenario, _verifier: QuorumCommitGuarantee(
         scenario.consensus.model,
         build_voters(scenario),

@@ -22,6 +22,13 @@ RoundWord = Literal["term", "view", "round", "turn"]
 """A protocol's name for the counter that increases when its leader changes."""
 
 
+def split_round(number: int, epoch_stride: int) -> tuple[int, int]:
+    """Split a round number of a trace or message into the epoch and the round that users see."""
+    if not epoch_stride or number < 0:
+        return 0, number
+    return divmod(number, epoch_stride)
+
+
 @dataclass(frozen=True, slots=True)
 class Certificate:
     """The type of a protocol's decision proofs, and the functions that read them.
@@ -57,6 +64,7 @@ class Model:
     - `confirms`: an office can find out whether its ledger has every final block (`core.Confirms`).
     - `heartbeat_us`: from settings, the mean time between its messages while idle. None if that cannot be skipped.
     - `hears_of_skips`: its members count the time since a heartbeat, so they are told of a skip (`core.SKIPPED`).
+    - `epoch_stride`: the jump in its round numbers at each new epoch; 0 if they just continue (`split_round`).
     """
 
     name: str
@@ -85,6 +93,7 @@ class Model:
     confirms: bool = False
     heartbeat_us: Callable[[Any], Micros] | None = None
     hears_of_skips: bool = False
+    epoch_stride: int = 0
 
     @property
     def listener(self) -> Callable[[CoreContext], Core]:
@@ -104,6 +113,11 @@ class Model:
     def delays_for(self, members: int) -> int:
         """Return the message delays from an entry's arrival at the leader of an idle network to its decision."""
         return self.delays if isinstance(self.delays, int) else self.delays(members)
+
+    def strip_epoch(self, number: int) -> int:
+        """Return a round number of the trace as users see it, without the offset of its epoch."""
+        _, round_number = split_round(number, self.epoch_stride)
+        return round_number
 
     def liars(self, members: int) -> int:
         """Return how many members may be Byzantine without harm to safety."""

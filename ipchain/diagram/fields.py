@@ -11,6 +11,7 @@ from msgspec import Struct
 
 from ipchain.ledger.block import Batch
 from ipchain.problems import truncate
+from ipchain.sentences.rounds import format_round
 
 DIGEST_BYTES: Final = 32
 SIGNATURE_BYTES: Final = 64
@@ -23,6 +24,8 @@ _MAX_DEPTH: Final = 6
 _MAX_DESCRIPTION_LENGTH: Final = 160
 _SIGNER_FIELDS: Final = frozenset({"signer", "sender", "office", "voter", "author"})
 """If several fields name an office, the one with such a name is the signer."""
+
+_ROUND_FIELDS: Final = frozenset({"view", "turn", "round", "certified"})
 
 OuterFields = Mapping[str, object]
 """The integer and bytes fields of the enclosing structs, by name."""
@@ -51,8 +54,9 @@ def get_opaque_description(message: Struct) -> str:
 class MessageFormatter:
     """Formats the values of one diagram. Different digests with the same first digits get different names."""
 
-    def __init__(self, offices: Collection[str]) -> None:
+    def __init__(self, offices: Collection[str], epoch_stride: int = 0) -> None:
         self._offices = offices
+        self._epoch_stride = epoch_stride
         self._digests_by_prefix: dict[str, list[bytes]] = {}
 
     def format_message(self, message: Struct, sender: str = "") -> str:
@@ -75,6 +79,14 @@ class MessageFormatter:
         if digest not in with_same_prefix:
             with_same_prefix.append(digest)
         return prefix if digest == with_same_prefix[0] else f"{prefix}/{with_same_prefix.index(digest) + 1}"
+
+    def format_rounds(self, field: str, value: object) -> object:
+        """Write the round numbers in a field as users see them. Return the value of any other field unchanged."""
+        if field not in _ROUND_FIELDS:
+            return value
+        if isinstance(value, tuple):
+            return tuple(self.format_rounds(field, item) for item in value)
+        return format_round(value, self._epoch_stride) if type(value) is int else value
 
     def value(self, value: object, outer: OuterFields | None = None, depth: int = 0) -> str:
         """Format the value of a field."""
@@ -134,7 +146,8 @@ class MessageFormatter:
             repeats_outer_field = name in outer and outer[name] == value
             repeats_digest = isinstance(value, Batch) and value.digest == fields.get("digest")
             if not repeats_outer_field and not repeats_digest:
-                texts.append(f"{name}={self.value(value, {**outer, **scalars}, depth)}")
+                text = self.value(self.format_rounds(name, value), {**outer, **scalars}, depth)
+                texts.append(f"{name}={text}")
         return " ".join(texts)
 
     def _format_items(self, items: Collection[object], outer: OuterFields, depth: int) -> list[str]:

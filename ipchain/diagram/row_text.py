@@ -61,6 +61,8 @@ FaultDescriber = Callable[[FaultBegan], str]
 _LINE_WIDTH: Final = 80
 _MAX_TEXT_LENGTH: Final = 4 * _LINE_WIDTH
 _MAX_CHANGES: Final = 3
+_TIMEOUT_PHASE: Final = "timeout"
+"""In HotStuff, the choice of such a vote is a view."""
 _LATE_AFTER_MEDIAN_DELAYS: Final = 3
 _MARKS_BY_STRENGTH: Final = (DOWN, UP, LATE, LOST, REFUSES, READS, ACTS, SENDS)
 _FAULT_EVENTS: Final = (FaultBegan, FaultEnded, OfficeStopped, OfficePaused, StoreOpened, PeersAwaited)
@@ -123,11 +125,12 @@ class RowWriter:
         *,
         has_clock: bool,
         round_word: RoundWord,
+        epoch_stride: int,
     ) -> None:
         self._round_word = round_word
         self._selection = selection
         self._describe_fault = describe_fault
-        self._formatter = MessageFormatter(frozenset(offices))
+        self._formatter = MessageFormatter(frozenset(offices), epoch_stride)
         sends = [entry for entry in recording.entries if isinstance(entry, SentMessage)]
 
         delays = sorted(
@@ -265,8 +268,10 @@ class RowWriter:
         """Describe one changed field. An empty `path` means that the message is of another type."""
         if is_signature(old) or is_signature(new):
             return diagram_sentence("other-signature", field=path)
-        before = self._formatter.value(old) if path else type(old).__name__
-        after = self._formatter.value(new) if path else type(new).__name__
+        formatter = self._formatter
+        field_name = path.rpartition(".")[2]
+        before = formatter.value(formatter.format_rounds(field_name, old)) if path else type(old).__name__
+        after = formatter.value(formatter.format_rounds(field_name, new)) if path else type(new).__name__
         if before == after:
             return diagram_sentence("other-contents", field=path)
         return diagram_sentence(
@@ -274,7 +279,10 @@ class RowWriter:
         )
 
     def _describe_event(self, event: Event) -> str:
-        facts = {name: self._format_event_field(value) for name, value in iter_fields(event)}
+        format_rounds = self._formatter.format_rounds
+        facts = {name: self._format_event_field(format_rounds(name, value)) for name, value in iter_fields(event)}
+        if isinstance(event, VoteCast) and event.phase == _TIMEOUT_PHASE and event.choice.isdecimal():
+            facts["choice"] = str(format_rounds("view", int(event.choice)))
         facts["round_word"] = self._choose_round_word(event)
         match event:
             case BlockCommitted():

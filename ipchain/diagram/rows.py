@@ -52,12 +52,21 @@ def build_diagram(
     has_clock: bool,
     round_word: RoundWord,
     describe_fault: FaultDescriber | None = None,
+    epoch_stride: int = 0,
 ) -> Diagram:
     """Build the diagram of a selection.
 
     Without a clock, as for a counterexample of the model checker, no row is dropped and none has a time.
     """
-    writer = RowWriter(recording, selection, offices, describe_fault, has_clock=has_clock, round_word=round_word)
+    writer = RowWriter(
+        recording,
+        selection,
+        offices,
+        describe_fault,
+        has_clock=has_clock,
+        round_word=round_word,
+        epoch_stride=epoch_stride,
+    )
     drafts = sorted(writer.write_rows(), key=lambda draft: draft.position)
     notes: list[str] = []
     if has_clock:

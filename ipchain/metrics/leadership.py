@@ -7,7 +7,7 @@ replaced. A regular rotation leaves no gap, because the next leader is already k
 
 from collections.abc import Mapping
 from fractions import Fraction
-from typing import Final
+from typing import Final, Literal
 
 from msgspec import Struct
 
@@ -36,6 +36,13 @@ from ipchain.trace import (
 )
 from ipchain.trace.events import ROUNDS_RESTART
 
+TenureCause = Literal["first", "change", "rotation", "reelection", "restart", "resumption", "continuation"]
+"""Why a tenure began. Only `change` is a leader change.
+
+In the last four the previous leader succeeds itself: in a later round after it lost the lead, in the same round after a
+restart or a pause, or without interruption, as when new members begin their first round.
+"""
+
 
 class LeaderTenure(Struct):
     """One office led one round from `since` to `until`, which is None while it still leads.
@@ -49,23 +56,22 @@ class LeaderTenure(Struct):
     until: Micros | None = None
     ended_by_rotation: bool = False
     began_by_rotation: bool = False
+    cause: TenureCause = "first"
 
 
 class Leadership:
     """The leaders' tenures so far, in order.
 
-    `elected_at` has when one began other than by rotation. `changed_at` has those of these times that changed the
-    leader: not the first, and not when the last leader took up its round again after a restart.
+    `predecessor` is the last tenure on the ledger that this one continues, if a refounded ledger is tracked by itself.
     """
 
     __slots__ = (
         "_highest_round",
         "_paused_tenure",
+        "_predecessor",
         "_refoundings",
         "_rotation_rounds",
         "_rounds_restart",
-        "changed_at",
-        "elected_at",
         "tenures",
     )
     watches: Final[tuple[type[Event], ...]] = (
@@ -79,16 +85,32 @@ class Leadership:
         SteppedDown,
     )
 
-    def __init__(self) -> None:
+    def __init__(self, predecessor: LeaderTenure | None = None) -> None:
         self.tenures: list[LeaderTenure] = []
-        self.elected_at: list[Micros] = []
-        self.changed_at: list[Micros] = []
+        self._predecessor = predecessor
         self._highest_round: int | None = None
         self._refoundings: set[str] = set()
         self._paused_tenure: LeaderTenure | None = None
         self._rounds_restart = False
         self._rotation_rounds: dict[OfficeId, int] = {}
         """The last round that each office entered by regular rotation."""
+
+    @property
+    def last_tenure(self) -> LeaderTenure | None:
+        """The newest tenure, which may have ended; None if nobody has led yet."""
+        return self.tenures[-1] if self.tenures else self._predecessor
+
+    @property
+    def leader(self) -> OfficeId | None:
+        """The office that leads now, if any."""
+        if self.tenures and self.tenures[-1].until is None:
+            return self.tenures[-1].office
+        return None
+
+    @property
+    def changed_at(self) -> list[Micros]:
+        """The times of the leader changes."""
+        return [tenure.since for tenure in self.tenures if tenure.cause == "change"]
 
     def observe(self, now: Micros, event: Event) -> None:
         """Note that an office begins or ceases to lead."""
@@ -105,7 +127,7 @@ class Leadership:
                 self._rotation_rounds[event.office] = event.round
         elif isinstance(event, OfficeResumed):
             if self._paused_tenure is not None and self._paused_tenure.office == event.office:
-                self.tenures.append(LeaderTenure(event.office, self._paused_tenure.round, now))
+                self.tenures.append(LeaderTenure(event.office, self._paused_tenure.round, now, cause="resumption"))
                 self._paused_tenure = None
         elif isinstance(event, SteppedDown | OfficePaused | OfficeStopped | OfficeHalted):
             if last_tenure is None or last_tenure.office != event.office:
@@ -134,19 +156,27 @@ class Leadership:
         is_obsolete = self._highest_round is not None and event.round < self._highest_round
         if is_obsolete and not self._rounds_restart:
             return
-        is_same_leader = event.round == self._highest_round and event.office == self.tenures[-1].office
+        cause = self._find_cause(now, event)
         self._end_tenure(now)
         self._paused_tenure = None
         self._highest_round = event.round
 
-        is_routine = self._rotation_rounds.get(event.office) == event.round
-        follows = is_routine and bool(self.tenures) and self.tenures[-1].ended_by_rotation
-        self.tenures.append(LeaderTenure(event.office, event.round, now, began_by_rotation=follows))
-        if is_routine:
-            return
-        if self.elected_at and not is_same_leader:
-            self.changed_at.append(now)
-        self.elected_at.append(now)
+        follows = cause == "rotation" and self.tenures[-1].ended_by_rotation
+        self.tenures.append(LeaderTenure(event.office, event.round, now, began_by_rotation=follows, cause=cause))
+
+    def _find_cause(self, now: Micros, event: LeaderChosen) -> TenureCause:
+        previous = self.last_tenure
+        if previous is None:
+            return "first"
+        if self.tenures and self._rotation_rounds.get(event.office) == event.round:
+            return "rotation"
+        if event.office != previous.office:
+            return "change"
+        if event.round == self._highest_round:
+            return "restart"
+        if previous.ended_by_rotation:
+            return "change"  # the lead had passed to an office that never took it up
+        return "continuation" if previous.until in (None, now) else "reelection"
 
     def _end_tenure(self, now: Micros) -> None:
         if self.tenures and self.tenures[-1].until is None:
@@ -154,11 +184,11 @@ class Leadership:
 
 
 def count_leader_changes(leadership: Leadership, _stat: str, sample_filter: SampleFilter) -> ValueAndCount:
-    """Count the leader changes inside the windows. See `Leadership` for what counts as one.
+    """Count the leader changes inside the windows. See `TenureCause` for what counts as one.
 
     The result is None if the run never had a leader. Each window counts as a sample.
     """
-    if not leadership.elected_at:
+    if not leadership.tenures:
         return None, 0
     return Fraction(sum(count_per_window(leadership.changed_at, sample_filter.windows))), len(sample_filter.windows)
 

@@ -9,7 +9,7 @@ from ipchain.checkers.consensus.accusations import HonestProofsGuarantee
 from ipchain.checkers.consensus.hotstuff_rules import HotStuffVoteOrderRules
 from ipchain.checkers.consensus.steady_leader import CALM_AFTER_TIMEOUTS, SteadyLeaderGuarantee
 from ipchain.consensus.catalogue import MODELS
-from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
+from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
 from ipchain.experiment.generated_scenarios import build_uniform_network, generate_scenario
 from ipchain.names import HOUR
 from ipchain.scenario.sections.faults import Crash, Fault

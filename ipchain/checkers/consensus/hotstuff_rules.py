@@ -20,10 +20,15 @@ from typing import Final
 
 from ipchain.checkers.consensus.voters import VoterHistory
 from ipchain.checkers.verdict import CheckTally, Handlers
-from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
+from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.names import Height, Micros, OfficeId
+from ipchain.sentences.rounds import format_round
 from ipchain.trace import DecisionEnacted, Event, NodeProposed, QuorumReached, VoteCast
+
+
+def _format_views(**views: int) -> dict[str, object]:
+    return {name: format_round(view, EPOCH_STRIDE) for name, view in views.items()}
 
 
 class HotStuffVoteOrderRules:
@@ -61,7 +66,13 @@ class HotStuffVoteOrderRules:
         self.tally.evaluation_count += 1
         if self._is_within_fault_bound and self._active_views.isdisjoint((view - 1, view - 1 - EPOCH_STRIDE)):
             self.tally.record_violation(
-                now, "hotstuff.view-skipped", (office,), ((now, event),), office=office, view=view, at=now
+                now,
+                "hotstuff.view-skipped",
+                (office,),
+                ((now, event),),
+                office=office,
+                at=now,
+                **_format_views(view=view),
             )
 
         last_vote = self._last_vote.get(office, (0, ""))
@@ -69,7 +80,13 @@ class HotStuffVoteOrderRules:
         if view <= latest_view and (view, event.choice) != last_vote:  # the same vote may be resent after a crash
             evidence = ((now, event),)
             self.tally.record_violation(
-                now, "hotstuff.vote-goes-back", (office,), evidence, office=office, view=view, later=latest_view, at=now
+                now,
+                "hotstuff.vote-goes-back",
+                (office,),
+                evidence,
+                office=office,
+                at=now,
+                **_format_views(view=view, later=latest_view),
             )
         self._last_vote[office] = (view, event.choice)
 
@@ -306,5 +323,6 @@ class HotStuffRules:
             ancestor = ancestor.parent
         self._last_final = chain_start
 
-    def _report(self, now: Micros, key: str, event: NodeProposed | VoteCast | QuorumReached, **facts: int) -> None:
+    def _report(self, now: Micros, key: str, event: NodeProposed | VoteCast | QuorumReached, **views: int) -> None:
+        facts = _format_views(**views)
         self.tally.record_violation(now, key, (event.office,), ((now, event),), office=event.office, at=now, **facts)

@@ -19,8 +19,10 @@ from typing import Final
 
 from ipchain.checkers.consensus.voters import VoterHistory
 from ipchain.checkers.verdict import CheckTally, Handlers
+from ipchain.consensus.pbft.epochs import EPOCH_STRIDE
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.names import Height, Micros, OfficeId
+from ipchain.sentences.rounds import format_round
 from ipchain.trace import (
     BlockCommitted,
     CheckpointStable,
@@ -293,7 +295,7 @@ class PbftRules:
             ((related_at, related_event), (now, event)) if related_event is not event else ((now, event),),
             office=event.office,
             phase=event.phase if isinstance(event, VoteCast) else "",
-            round=0 if isinstance(event, CheckpointStable) else event.round,
+            round=0 if isinstance(event, CheckpointStable) else format_round(event.round, EPOCH_STRIDE),
             sequence=event.height if isinstance(event, QuorumReached) else event.sequence,
             at=now,
         )

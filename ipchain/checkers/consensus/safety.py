@@ -20,6 +20,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.quorum import byzantine_quorum, majority
 from ipchain.consensus.tendermint.validators import quorum_power
 from ipchain.names import Height, Micros, OfficeId
+from ipchain.sentences.rounds import format_round
 from ipchain.trace import (
     BlockCommitted,
     DecisionEnacted,
@@ -68,12 +69,13 @@ class SingleVoteGuarantee:
     An office with a new store has a new key, so its earlier votes no longer bind it.
     """
 
-    __slots__ = ("_first_votes", "tally")
+    __slots__ = ("_epoch_stride", "_first_votes", "tally")
     name: Final = "votes-once"
     watches: Final[tuple[type[Event], ...]] = (VoteCast, StoreOpened)
 
-    def __init__(self) -> None:
+    def __init__(self, epoch_stride: int = 0) -> None:
         self.tally = CheckTally()
+        self._epoch_stride = epoch_stride
         self._first_votes: dict[tuple[str, int, int], dict[OfficeId, tuple[Micros, VoteCast]]] = {}
         """By phase, round and sequence, then by office, so that all voters share one key."""
 
@@ -100,7 +102,7 @@ class SingleVoteGuarantee:
                 ((first_at, first_vote), (now, event)),
                 office=event.office,
                 phase=event.phase,
-                round=event.round,
+                round=format_round(event.round, self._epoch_stride),
                 sequence=event.sequence,
                 first=first_vote.choice[:12],
                 second=event.choice[:12],
@@ -118,12 +120,13 @@ class SingleLeaderGuarantee:
     another term (R-I3, R-I17). In other protocols an office may enter a round again after a crash.
     """
 
-    __slots__ = ("_entered", "_has_terms", "_leaders", "_leading", "tally")
+    __slots__ = ("_entered", "_epoch_stride", "_has_terms", "_leaders", "_leading", "tally")
     name: Final = "one-leader"
     watches: Final[tuple[type[Event], ...]] = (LeaderChosen, RoundEntered, SteppedDown, OfficeStarted, StoreOpened)
 
-    def __init__(self, *, terms: bool = False) -> None:
+    def __init__(self, *, terms: bool = False, epoch_stride: int = 0) -> None:
         self.tally = CheckTally()
+        self._epoch_stride = epoch_stride
         self._has_terms = terms
         self._leaders: dict[int, tuple[Micros, LeaderChosen]] = {}
         self._entered: dict[OfficeId, tuple[Micros, RoundEntered]] = {}
@@ -169,7 +172,7 @@ class SingleLeaderGuarantee:
             key,
             tuple(dict.fromkeys((earlier_event.office, event.office))),
             ((earlier_at, earlier_event), (now, event)),
-            round=event.round,
+            round=format_round(event.round, self._epoch_stride),
             before=earlier_event.round,
             first=earlier_event.office,
             office=event.office,

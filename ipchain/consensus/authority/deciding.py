@@ -21,6 +21,7 @@ from ipchain.encoding import hexadecimal
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.trace import TURN_OVER, Contradicted, QuorumReached
+from ipchain.trace.events import NEW_EPOCH
 
 _header: Final[Callable[[Signed], Header]] = attrgetter("header")
 
@@ -167,7 +168,7 @@ class Finalizer:
             return False
         ended_epoch, replica.committee = replica.committee.epoch, replica.committee_now()
         self.begin_epoch(replica.chain.root, replica.chain.root_turn, ended_epoch)
-        replica.enter(now, replica.lap, "new members", out)
+        replica.enter(now, replica.lap, NEW_EPOCH, out)
         return True
 
     def begin_epoch(self, root: Digest, turn: int, ended_epoch: int) -> None:

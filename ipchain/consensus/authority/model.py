@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from ipchain.consensus.authority.finality import builders_of, built_holds
 from ipchain.consensus.authority.messages import Built, CatchUp, Decided, GiveUp, Kept, Signed
-from ipchain.consensus.authority.rotation import committee_name
+from ipchain.consensus.authority.rotation import EPOCH_LAPS, LAP, committee_name
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
 from ipchain.consensus.core import Core, CoreContext, Message
@@ -83,6 +83,7 @@ AUTHORITY: Final = Model(
     messages_rule="(floor(n/2)+1)(n-1)",
     delays=lambda members: majority(members) - 1,
     busy_delays=1,  # a block builds on the last one
+    epoch_stride=EPOCH_LAPS * LAP,
     round_word="turn",
     settings=AuthoritySettings,
     seat=_core,

@@ -7,10 +7,9 @@ Source: HotStuff paper, algorithm 4 (`update`, `onCommit`).
 Not here: `voting`, and fetched decisions (`catch_up`).
 """
 
-from typing import Final
-
 from ipchain.consensus.core import Commit, Effect, Observe
 from ipchain.consensus.hotstuff.certificates import beginning_of
+from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
 from ipchain.consensus.hotstuff.messages import CommitProof, Proposal, QuorumCertificate
 from ipchain.consensus.hotstuff.replica import Replica
 from ipchain.consensus.hotstuff.tree import Branch
@@ -18,9 +17,6 @@ from ipchain.encoding import hexadecimal
 from ipchain.ledger.block import Batch
 from ipchain.names import Digest, Height, Micros
 from ipchain.trace import QuorumReached
-
-EPOCH_STRIDE: Final = 1_000_000
-"""The jump in view numbers at a new epoch; the old members never get that far."""
 
 
 class Chaining:

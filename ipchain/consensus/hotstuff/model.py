@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from ipchain.consensus.core import Core, CoreContext, Message
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of, verify_commit_proof
-from ipchain.consensus.hotstuff.committee import committee_name
+from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE, committee_name
 from ipchain.consensus.hotstuff.messages import (
     LARGEST,
     CatchUp,
@@ -124,6 +124,7 @@ HOTSTUFF: Final = Model(
     messages_rule="7(n-1)",
     delays=7,
     busy_delays=2,  # a proposal depends on the votes for the last one
+    epoch_stride=EPOCH_STRIDE,
     round_word="view",
     settings=HotStuffSettings,
     seat=_core,

@@ -71,6 +71,7 @@ from ipchain.consensus.pbft.voting import Voting
 from ipchain.consensus.safety_kernel import SafetyKernel, drop_effects_after_halt
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import LeaderChosen, RoundEntered
+from ipchain.trace.events import NEW_EPOCH
 
 OPEN_TO_OBSERVERS: Final = frozenset((Status, CatchUp, Decided, ReadRequest))
 """Messages that non-members may send too: requests, and data with its own proof."""
@@ -309,7 +310,7 @@ class PbftMember:
         replica = self._replica
         replica.progress_at = replica.entered_at = now
         out: list[Effect] = [next_status(replica.settings.status_interval_us, replica.seat.dice)]
-        self._show_view("new members", out)
+        self._show_view(NEW_EPOCH, out)
         if is_behind:
             self._catch_up.ask(now, out)
         self._reads.begin_epoch(self._may_be_final, out)

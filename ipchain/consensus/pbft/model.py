@@ -7,7 +7,7 @@ from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable
 from ipchain.consensus.model import Certificate, Model
 from ipchain.consensus.pbft.certificates import proves_decision
 from ipchain.consensus.pbft.committee import NO_CHECKPOINT
-from ipchain.consensus.pbft.epochs import next_epoch
+from ipchain.consensus.pbft.epochs import EPOCH_STRIDE, next_epoch
 from ipchain.consensus.pbft.learner import PbftLearner
 from ipchain.consensus.pbft.messages import (
     BatchGiven,
@@ -121,6 +121,7 @@ PBFT: Final = Model(
     messages=lambda members: 2 * members * (members - 1),
     messages_rule="2n(n-1)",
     delays=3,
+    epoch_stride=EPOCH_STRIDE,
     round_word="view",
     settings=PbftSettings,
     seat=_core,

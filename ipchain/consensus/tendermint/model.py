@@ -24,6 +24,7 @@ from ipchain.consensus.tendermint.messages import (
     Prevote,
     Proposal,
 )
+from ipchain.consensus.tendermint.proposer_rotation import ERA_TURNS
 from ipchain.consensus.tendermint.records import Abstained, Locked, Prevoted, Proposed
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.consensus.tendermint.statements import (
@@ -128,6 +129,7 @@ TENDERMINT: Final = Model(
     messages_rule="(n-1) + 2n(n-1)",
     delays=3,
     busy_delays=3,  # a height begins when the last one is decided
+    epoch_stride=ERA_TURNS,
     round_word="turn",
     settings=TendermintSettings,
     seat=_core,

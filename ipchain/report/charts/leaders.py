@@ -183,7 +183,7 @@ def _draw_rounds(leaders: LeadershipData, x_scale: LinearScale, panel: Panel, wo
     title = words.say(_ROUND_KEYS[leaders.round_word][2])
     parts = [text(0, panel.top - LINE_HEIGHT, title, "quiet")]
     if leaders.rounds.values:
-        highest_round = max(1, leaders.rounds.values[-1])
+        highest_round = max(1, *leaders.rounds.values)
         y_scale = LinearScale(0, highest_round, panel.bottom, panel.top + 6)
         points = [(x_scale.to_coordinate(0), y_scale.to_coordinate(0))]
         points += [

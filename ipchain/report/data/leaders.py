@@ -33,7 +33,8 @@ class LeadershipData(Struct, frozen=True, kw_only=True):
 
     Both are truncated; `reigns_of` and `vacancies_of` are their full counts. `led_us` is how long each office led;
     it is in the order of `offices`, and with `vacant_us` adds up to the run. `rounds` is the highest round that any
-    office had entered, over time. `with_leader` counts the rounds that had a leader.
+    office had entered, over time; PBFT counts from 0 again in each epoch. `with_leader` counts the rounds that had a
+    leader.
     """
 
     ended_us: Micros
@@ -53,6 +54,7 @@ class LeadershipData(Struct, frozen=True, kw_only=True):
 
 def gather_leaders(run: RunFacts) -> LeadershipData:
     """Collect the leaders of a run from its trace."""
+    model = MODELS[run.scenario.consensus.model]
     highest_rounds: list[Point] = []
     for now, event in run.trace.only(LeaderChosen, RoundEntered):
         if not isinstance(event, LeaderChosen | RoundEntered):
@@ -60,15 +62,19 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
         if not highest_rounds or event.round > highest_rounds[-1][1]:
             highest_rounds.append((now, event.round))
 
+    rounds = [(at_us, model.strip_epoch(number)) for at_us, number in highest_rounds]
+
     end_us = run.end_us
     reigns = [
-        LeaderPeriod(reign.office, reign.round, reign.since, end_us if reign.until is None else reign.until)
+        LeaderPeriod(
+            reign.office, model.strip_epoch(reign.round), reign.since, end_us if reign.until is None else reign.until
+        )
         for reign in run.leadership.tenures
     ]
     vacancies = run.leadership.list_vacancies(end_us)
     return LeadershipData(
         ended_us=end_us,
-        round_word=MODELS[run.scenario.consensus.model].round_word,
+        round_word=model.round_word,
         offices=tuple(run.profiles),
         reigns=tuple(reigns[:MAX_PERIODS]),
         reigns_of=len(reigns),
@@ -77,7 +83,7 @@ def gather_leaders(run: RunFacts) -> LeadershipData:
         led_us=tuple(run.time_as_leader_us.values()),
         vacant_us=sum(stop - start for start, stop in vacancies),
         longest_vacant=max(vacancies, key=lambda vacancy: vacancy[1] - vacancy[0], default=None),
-        rounds=downsample(highest_rounds, ROUND_SLOTS, end_us),
+        rounds=downsample(rounds, ROUND_SLOTS, end_us),
         with_leader=len({event.round for _, event in run.trace.only(LeaderChosen) if type(event) is LeaderChosen}),
         bands=list_fault_bands(run),
     )

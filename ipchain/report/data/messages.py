@@ -13,6 +13,8 @@ from typing import Any, Final, cast
 from msgspec import Struct
 
 from ipchain.checkers.verdict import Finding
+from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.model import Model
 from ipchain.errors import invariant
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import compute_sample_statistic
@@ -124,7 +126,8 @@ def gather_messages(run: RunFacts) -> MessageExcerpt:
     office_events = run.trace.only(*_MARKED_EVENTS)
     focus_index = bisect_left(office_events, focus_us, key=_get_time)
     nearby_events = office_events[max(0, focus_index - MAX_EVENTS - 1) : focus_index + MAX_EVENTS + 1]
-    marks = [(now, *_describe_mark(event)) for now, event in nearby_events]
+    model = MODELS[run.scenario.consensus.model]
+    marks = [(now, *_describe_mark(event, model)) for now, event in nearby_events]
     marks = [mark for mark in marks if mark[2] in office_indices]  # a deposit can be proved on another ledger
 
     traffic = cast("list[tuple[Micros, Sent | Lost | PackedMessages]]", run.trace.only(Sent, Lost, PackedMessages))
@@ -329,21 +332,21 @@ _MARKED_EVENTS: Final = (
 )  # fmt: skip
 
 
-def _describe_mark(event: Event) -> _Mark:
+def _describe_mark(event: Event, model: Model) -> _Mark:
     """Return the kind of mark, the office on whose lane it is drawn, and the details, for one of `_MARKED_EVENTS`."""
     match event:
         case BlockCommitted():
             return "block", event.office, (str(event.height),)
         case VoteCast():
-            return "vote", event.office, (event.phase, str(event.round), str(event.sequence))
+            return "vote", event.office, (event.phase, str(model.strip_epoch(event.round)), str(event.sequence))
         case QuorumReached():
             return "quorum", event.office, (str(event.height),)
         case LeaderChosen():
-            return "leader", event.office, (str(event.round),)
+            return "leader", event.office, (str(model.strip_epoch(event.round)),)
         case RoundEntered():
-            return "entered", event.office, (str(event.round),)
+            return "entered", event.office, (str(model.strip_epoch(event.round)),)
         case SteppedDown():
-            return "stepped-down", event.office, (str(event.round),)
+            return "stepped-down", event.office, (str(model.strip_epoch(event.round)),)
         case OfficeStarted():
             return "started", event.office, (str(event.height),)
         case OfficeStopped():

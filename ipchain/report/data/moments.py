@@ -7,7 +7,6 @@ its request and its decision.
 
 from bisect import bisect_right
 from collections.abc import Iterator
-from itertools import pairwise
 from typing import Final, Literal
 
 from msgspec import Struct
@@ -122,14 +121,10 @@ def _rank_step(step: StepData, question_steps: set[str]) -> int:
 
 def _list_leader_changes(tracks: TrackBuilder) -> list[SceneCandidate]:
     """List the changes of leader other than by rotation. List none if they are too frequent to be of interest."""
-    takeovers = [
-        reign
-        for previous_reign, reign in pairwise(tracks.run.leadership.tenures)
-        if not reign.began_by_rotation and reign.office != previous_reign.office
-    ]
-    if len(takeovers) > MAX_SCENES // 4:
+    change_times = tracks.run.leadership.changed_at
+    if len(change_times) > MAX_SCENES // 4:
         return []
-    return [SceneCandidate(tracks.add_date(reign.since), "leader") for reign in takeovers]
+    return [SceneCandidate(tracks.add_date(at_us), "leader") for at_us in change_times]
 
 
 def _list_legal_dates(subject: TrackSubject, tracks: TrackBuilder) -> Iterator[SceneCandidate]:

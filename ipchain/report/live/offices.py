@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Final, Literal
 
 from ipchain.consensus.catalogue import model_of
+from ipchain.consensus.model import split_round
 from ipchain.experiment.runner import Signatures
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.key_registry import KEY_FAULTS
@@ -50,6 +51,14 @@ class OfficeStatus:
     pending_references: set[str] = field(default_factory=set)
     key_changes: list[KeyChanged] = field(default_factory=list)
     """Changes of its keys that are on its ledger, but apply only from a later block."""
+    epoch_stride: int = 0
+
+    def format_round(self) -> str:
+        """Format the round as users see it, without the offset of its epoch."""
+        if self.round is None:
+            return "-"
+        _, round_number = split_round(self.round, self.epoch_stride)
+        return str(round_number)
 
 
 class LedgerStatus:
@@ -62,7 +71,8 @@ class LedgerStatus:
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario, signatures: Signatures) -> None:
-        self.round_label: Final = model_of(scenario.consensus.settings).round_word
+        model = model_of(scenario.consensus.settings)
+        self.round_label: Final = model.round_word
         self.has_real_keys: Final = signatures == "ed25519"
         self.has_changed_consensus_key = False
         self.offices: Final[dict[OfficeId, OfficeStatus]] = {}
@@ -72,7 +82,7 @@ class LedgerStatus:
                 derive_public_key(scenario, office.code, KeyRole.EVENT) if self.has_real_keys else "ideal"
             )
             keys = dict.fromkeys((KeyRole.EVENT, KeyRole.CONSENSUS), first_key)
-            self.offices[office.code] = OfficeStatus(office.name, keys)
+            self.offices[office.code] = OfficeStatus(office.name, keys, epoch_stride=model.epoch_stride)
         self._turn_after: dict[Height, int] = {}
         """Where leaders take turns: the turn that follows the block at each height."""
         self._key_losses = {

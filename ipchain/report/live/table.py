@@ -136,7 +136,7 @@ def _format_cells(row: OfficeRow, key_groups: int) -> dict[str, str]:
         "key": _format_key(status.keys[KeyRole.EVENT], key_groups),
         "consensus key": _format_key(status.keys[KeyRole.CONSENSUS], key_groups),
         "role": row.role.ljust(_ROLE_WIDTH),
-        "round": "-" if status.round is None else str(status.round),
+        "round": status.format_round(),
         "height": str(status.height),
         "head": status.head_hash[:_HEAD_DIGITS] or "-".ljust(_HEAD_DIGITS),
         "waiting": str(len(status.pending_references)),

@@ -24,6 +24,7 @@ _TOPICS: Final[dict[RowKind, str]] = {
     "attack": "attacks",
     "evidence": "attacks",
     "election": "elections",
+    "reelection": "elections",
     "view-wait": "elections",
     "motion": "governance",
     "membership": "governance",
@@ -32,19 +33,26 @@ _TOPICS: Final[dict[RowKind, str]] = {
 
 def merge_elections(rows: Iterable[TimelineRow], clock: RunClock = CONTINUOUS) -> Iterator[TimelineRow]:
     """Replace a series of leader changes with nothing between them by the last one, which says how many there were."""
-    for (kind, _), group in groupby(rows, key=lambda row: (row.kind, row.subject)):
+    for ledger, group in groupby(rows, key=_find_election_ledger):
         series = list(group)
-        if kind != "election" or len(series) <= _MAX_ELECTIONS_IN_A_ROW:
+        changes = [row for row in series if row.kind == "election"]
+        if ledger is None or len(changes) <= _MAX_ELECTIONS_IN_A_ROW:
             yield from series
             continue
-        last = series[-1]
+        last = changes[-1]
         clause = say(
             "elections",
-            count=Count(len(series)),
-            since=format_run_time(series[0].at_us, clock),
+            count=Count(len(changes)),
+            since=format_run_time(changes[0].at_us, clock),
             last=as_clause(last.text),
         )
-        yield replace(last, text=as_sentence(clause), count=len(series))
+        yield replace(last, text=as_sentence(clause), count=len(changes))
+        yield from series[series.index(last) + 1 :]
+
+
+def _find_election_ledger(row: TimelineRow) -> str | None:
+    """Return the ledger on which the row announces a leader other than the first; None for any other row."""
+    return row.subject if row.kind in ("election", "reelection") and row.count else None
 
 
 def condense_timeline(timeline: Timeline, max_rows: int) -> Timeline:
@@ -65,7 +73,7 @@ def condense_timeline(timeline: Timeline, max_rows: int) -> Timeline:
     for index, row in enumerate(rows):
         if index not in kept:
             omitted[row.kind] += row.count
-    return replace(timeline, rows=tuple(rows[index] for index in sorted(kept)), omitted=dict(omitted))
+    return replace(timeline, rows=tuple(rows[index] for index in sorted(kept)), omitted=dict(+omitted))
 
 
 def _find_topic(row: TimelineRow) -> str:

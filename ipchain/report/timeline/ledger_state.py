@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 from ipchain.metrics.leadership import Leadership, LeaderTenure
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.report.timeline.conditions import OfficeConditions
+from ipchain.report.timeline.epoch_changes import MEMBER_CHANGES, EpochChanges, NewEpoch
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS
 from ipchain.report.timeline.view_waits import ViewWaits
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
@@ -15,6 +16,7 @@ from ipchain.trace import (
     DecisionEnacted,
     Event,
     FaultEnded,
+    KeyChanged,
     LedgerShown,
     OfficeResumed,
     OfficeStarted,
@@ -22,6 +24,7 @@ from ipchain.trace import (
     RoundEntered,
     VoteCast,
 )
+from ipchain.trace.events import NEW_EPOCH
 
 _STATE_OF_CONDITION: Final = {
     "stopped": "down",
@@ -34,7 +37,6 @@ _STATE_OF_CONDITION: Final = {
 """An office under any other fault, such as a slow link, still leads or follows. So does a suspended one."""
 
 _TAKING_PART: Final = ("leads", "follows")
-_MEMBER_CHANGES: Final = ("admit-office", "expel-office")
 
 
 class ChainHead(NamedTuple):
@@ -48,7 +50,7 @@ class LedgerState:
     """What the events observed so far say about the offices of one ledger."""
 
     watches: Final[tuple[type[Event], ...]] = (
-        *OfficeConditions.watches, *Leadership.watches, BlockCommitted, LedgerShown, VoteCast,
+        *OfficeConditions.watches, *Leadership.watches, BlockCommitted, LedgerShown, VoteCast, KeyChanged,
     )  # fmt: skip
 
     def __init__(self, scenario: Scenario) -> None:
@@ -60,6 +62,7 @@ class LedgerState:
         self.has_changed_members = False
         """True once an office was admitted or expelled, or the ledger was refounded."""
         self.view_waits = ViewWaits()
+        self._epoch_changes = EpochChanges()
         self._byzantine = find_byzantine_offices(scenario)
         self._conditions = OfficeConditions(scenario)
         self._leaderships = {"": Leadership()}
@@ -72,8 +75,7 @@ class LedgerState:
     @property
     def leaders(self) -> list[OfficeId]:
         """The office that leads the highest round: none during an election, and several only after a refounding."""
-        last_reigns = (leadership.tenures[-1] for leadership in self._leaderships.values() if leadership.tenures)
-        return [reign.office for reign in last_reigns if reign.until is None]
+        return [leadership.leader for leadership in self._leaderships.values() if leadership.leader]
 
     @property
     def honest_members(self) -> list[OfficeId]:
@@ -85,7 +87,9 @@ class LedgerState:
         ]
 
     def observe(self, now: Micros, event: Event) -> LeaderTenure | None:
-        """Apply one event. Return the new reign if it begins one other than by routine rotation."""
+        """Apply one event. Return the leader's tenure if it begins one."""
+        if getattr(event, "office", None) not in self._byzantine:
+            self._epoch_changes.observe(event)
         if isinstance(event, BlockCommitted):
             self.heads[event.office] = ChainHead(event.height, event.block)
             return None
@@ -96,14 +100,14 @@ class LedgerState:
         is_restart = isinstance(event, OfficeStarted) and event.again
         if is_restart or isinstance(event, FaultEnded | OfficeResumed | Refounded):
             self._has_recovered = True
-        if isinstance(event, DecisionEnacted) and event.kind in _MEMBER_CHANGES and not event.obstacle:
+        if isinstance(event, DecisionEnacted) and event.kind in MEMBER_CHANGES and not event.obstacle:
             self.has_changed_members = True
         if isinstance(event, RoundEntered | Refounded):
             self.view_waits.end_wait(event.office)
         if isinstance(event, Refounded):
             self.has_changed_members = True
             self._branches[event.office] = event.step
-            self._leaderships.setdefault(event.step, Leadership())
+            self._leaderships.setdefault(event.step, Leadership(self._leaderships[event.continues].last_tenure))
         return self._observe_leadership(now, event)
 
     def find_state(self, office: OfficeId) -> str:
@@ -143,6 +147,13 @@ class LedgerState:
         # If the lagging offices have only dropped out, nobody has caught up.
         return reachable if lagged_before.intersection(reachable) else ()
 
+    def take_new_epoch(self, entry: RoundEntered) -> NewEpoch | None:
+        """Return the PBFT epoch that begins with this view, unless another office has reported it."""
+        # Only under PBFT do new members or keys wait for a checkpoint, which may be hundreds of blocks away.
+        if entry.why != NEW_EPOCH or self.scenario.consensus.model != "pbft" or entry.office in self._byzantine:
+            return None
+        return self._epoch_changes.take_epoch(self._branches[entry.office], self.heads[entry.office].height)
+
     def take_view_waits(self, commit: BlockCommitted) -> list[tuple[OfficeId, int]]:
         """Return the connected honest offices that have left the view in which the leader committed this block.
 
@@ -163,12 +174,11 @@ class LedgerState:
 
     def _observe_leadership(self, now: Micros, event: Event) -> LeaderTenure | None:
         leadership = self._leaderships[self._branches.get(getattr(event, "office", ""), "")]
-        reigns_before = len(leadership.tenures)
-        elections_before = len(leadership.elected_at)
+        tenure_count = len(leadership.tenures)
         leadership.observe(now, event)
-        if len(leadership.tenures) == reigns_before or isinstance(event, OfficeResumed):
+        if len(leadership.tenures) == tenure_count:
             return None
 
-        is_routine = reigns_before > 0 and len(leadership.elected_at) == elections_before
-        self.has_rotated |= is_routine
-        return None if is_routine else leadership.tenures[-1]
+        tenure = leadership.tenures[-1]
+        self.has_rotated |= tenure.cause == "rotation"
+        return tenure

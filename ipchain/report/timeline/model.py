@@ -10,12 +10,12 @@ from ipchain.sentences.localized import LocalizedText
 
 RowKind = Literal[
     "step", "request", "fault", "outage", "recovery", "agreement", "election", "motion", "membership", "fork", "end",
-    "attack", "evidence", "view-wait",
+    "attack", "evidence", "view-wait", "reelection",
 ]  # fmt: skip
 """`request` is the submission of a step that had to wait. `outage` is a stop that no `fault` row announces.
 
 `attack` is the first act under a Byzantine fault, and `evidence` the first proof against an office. `view-wait` is an
-office that has left a view in which the others continue.
+office that has left a view in which the others continue. `reelection` is a leader that succeeds itself.
 """
 
 LEADS: Final = "*"
@@ -56,7 +56,7 @@ class TimelineRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
     tone: Tone = "done"
     subject: Annotated[str, Meta(description="the id of the step, fault or motion, or the ledger of an election")] = ""
     notes: Annotated[tuple[LocalizedText, ...], Meta(description="legal effect and grounds of a step")] = ()
-    count: Annotated[int, Meta(description="how many leader changes the row stands for")] = 1
+    count: Annotated[int, Meta(description="how many events the row stands for; 0 for the first leader")] = 1
     is_essential: Annotated[bool, Meta(description="it stays when the timeline is shortened")] = False
 
 

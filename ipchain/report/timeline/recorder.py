@@ -6,7 +6,7 @@ from datetime import date
 from typing import Final
 
 from ipchain.answers.model import Tone
-from ipchain.metrics.leadership import LeaderTenure
+from ipchain.metrics.leadership import LeaderTenure, TenureCause
 from ipchain.names import Micros, OfficeId
 from ipchain.report.captions import caption_step
 from ipchain.report.timeline import wording
@@ -37,6 +37,7 @@ from ipchain.trace import (
     OfficeStarted,
     OfficeStopped,
     Requested,
+    RoundEntered,
     SchemaUnread,
     StepDecided,
     StoreOpened,
@@ -47,6 +48,14 @@ from ipchain.trace.events import NEW_STORE, EvidenceHeld, Lied
 _FAILED_OUTCOMES: Final = ("refused", "invalid", "outdated")
 _CONSEQUENCES: Final = ("membership", "fork", "agreement")
 """Of rows at the same moment, these come last."""
+
+_ROW_OF_TENURE: Final[dict[TenureCause, RowKind]] = {
+    "first": "election",
+    "change": "election",
+    "reelection": "reelection",
+    "restart": "reelection",
+}
+"""A tenure with any other cause has no row."""
 
 
 @dataclass(slots=True)
@@ -59,6 +68,7 @@ class TimelineEvent:
     tone: Tone = "done"
     subject: str = ""
     states: str = ""
+    count: int = 1
 
     def to_row(self) -> TimelineRow:
         """Write the sentence in every language."""
@@ -69,6 +79,7 @@ class TimelineEvent:
             text=as_sentence(self.clause),
             tone=self.tone,
             subject=self.subject,
+            count=self.count,
         )
 
 
@@ -102,7 +113,6 @@ class TimelineRecorder:
         self._process_changes = ProcessChanges()
         self._reported: set[Hashable] = set()
         self._active_targets: dict[str, tuple[OfficeId, ...]] = {}
-        self._last_elections: dict[str, LeaderTenure] = {}
         self._legal_dates: dict[str, date] = {}
 
     def observe(self, now: Micros, event: Event, ledger: str = "") -> None:
@@ -134,13 +144,15 @@ class TimelineRecorder:
                 self._note_trouble(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
                 self._note_decision(event, ledger)
+            case RoundEntered() if ledger in self.ledgers:
+                self._note_new_epoch(event, ledger)
             case Lied():
                 self._note_attack(event, ledger)
             case Contradicted() | EvidenceHeld() if event.office not in self._byzantine:
                 self._note_evidence(event, ledger)
 
-        if ledger in self.ledgers and (reign := self.ledgers[ledger].observe(now, event)):
-            self._note_election(reign, ledger)
+        if ledger in self.ledgers and (tenure := self.ledgers[ledger].observe(now, event)):
+            self._note_election(tenure, ledger)
         if ledger in self.ledgers and type(event) is BlockCommitted:
             self._note_view_waits(event, ledger)
 
@@ -255,7 +267,7 @@ class TimelineRecorder:
 
     def _note_view_waits(self, commit: BlockCommitted, ledger: str) -> None:
         for office, view in self.ledgers[ledger].take_view_waits(commit):
-            clause = wording.describe_view_wait(office, view, self.names)
+            clause = wording.describe_view_wait(office, view, self.ledgers[ledger].scenario, self.names)
             self._note("view-wait", self.prefix_ledger_name(ledger, clause), "doubt")
 
     def _note_process(self, event: OfficeStopped | OfficeStarted | OfficeResumed, ledger: str) -> None:
@@ -312,8 +324,15 @@ class TimelineRecorder:
             clause = self.prefix_ledger_name(ledger, wording.describe_membership_change(event, self.names))
             self._note("membership", clause, subject=event.motion)
 
-    def _note_election(self, reign: LeaderTenure, ledger: str) -> None:
-        previous = self._last_elections.get(ledger)
-        self._last_elections[ledger] = reign
-        clause = wording.describe_election(reign, previous, self.ledgers[ledger].scenario, self.names)
-        self._note("election", self.prefix_ledger_name(ledger, clause), subject=ledger)
+    def _note_new_epoch(self, entry: RoundEntered, ledger: str) -> None:
+        if epoch := self.ledgers[ledger].take_new_epoch(entry):
+            self._note("membership", self.prefix_ledger_name(ledger, wording.describe_new_epoch(epoch)))
+
+    def _note_election(self, tenure: LeaderTenure, ledger: str) -> None:
+        kind = _ROW_OF_TENURE.get(tenure.cause)
+        if kind is None:
+            return
+        clause = wording.describe_election(tenure, self.ledgers[ledger].scenario, self.names)
+        clause = self.prefix_ledger_name(ledger, clause)
+        count = 0 if tenure.cause == "first" else 1
+        self._pending[kind, ledger, clause] = TimelineEvent(self._now, kind, clause, subject=ledger, count=count)

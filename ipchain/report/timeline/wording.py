@@ -7,11 +7,11 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.consensus.pbft.epochs import EPOCH_STRIDE
 from ipchain.metrics.leadership import LeaderTenure
 from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.names import OfficeId
 from ipchain.report.captions import caption_fault
+from ipchain.report.timeline.epoch_changes import NewEpoch
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.scenario.completing.captions import describe_motion, format_fault_caption
 from ipchain.scenario.completing.run_names import RunNames
@@ -64,24 +64,38 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
     return join_clauses((say("copies", offices=keepers, count=count), rule, rotation))
 
 
-def describe_election(
-    reign: LeaderTenure, previous: LeaderTenure | None, scenario: Scenario, names: RunNames
-) -> Sentence:
-    """Announce a new leader in the protocol's terminology. `previous` is the last leadership that was announced."""
-    model = scenario.consensus.model
-    office = names.office(reign.office)
-    if previous is not None and (previous.office, previous.round) == (reign.office, reign.round):
+def describe_election(tenure: LeaderTenure, scenario: Scenario, names: RunNames) -> Sentence:
+    """Announce a leader in the protocol's terminology."""
+    office = names.office(tenure.office)
+    if tenure.cause == "restart":
         return say("leads-again", office=office)
-    if model == "hub":
+    if scenario.consensus.model == "hub":
         return say("is-hub", office=office)
 
-    round_word = MODELS[model].round_word
-    if round_word == "term":
-        return say("elected", office=office, round=reign.round)
-    # The views of a new membership begin at a huge number, which would only puzzle a reader.
-    if round_word == "view" and reign.round < EPOCH_STRIDE:
-        return say("first-view" if previous is None else "view-change", office=office, round=reign.round)
-    return say("first-leader" if previous is None else "takes-over", office=office)
+    model = MODELS[scenario.consensus.model]
+    round_number = model.strip_epoch(tenure.round)
+    if model.round_word == "term":
+        return say("elected", office=office, round=round_number)
+    if model.round_word == "view" and tenure.cause == "first":
+        return say("first-view", office=office, round=round_number)
+    # View 0 of a new epoch or a refounded ledger begins without a view change.
+    if model.round_word == "view" and round_number > 0:
+        return say("view-change", office=office, round=round_number)
+
+    if tenure.cause == "first":
+        return say("first-leader", office=office)
+    return say("takes-over" if tenure.cause == "change" else "leads-again", office=office)
+
+
+def describe_new_epoch(epoch: NewEpoch) -> Sentence:
+    """Say that new members or consensus keys have begun to count, and explain the null requests before that."""
+    height = Count(epoch.first_height)
+    members = _consensus_clause("new-members", height=height) if epoch.has_new_members else None
+    keys = _consensus_clause("new-keys", height=height) if epoch.has_new_keys else None
+    null_requests = None
+    if epoch.empty_block_count:
+        null_requests = _consensus_clause("null-requests", count=Count(epoch.empty_block_count))
+    return join_clauses((members, keys, null_requests))
 
 
 def describe_fault(
@@ -152,9 +166,9 @@ def describe_evidence(holder: OfficeId, accused: OfficeId, names: RunNames) -> S
     return _consensus_clause("evidence", office=names.office(holder), accused=names.office(accused))
 
 
-def describe_view_wait(office: OfficeId, view: int, names: RunNames) -> Sentence:
+def describe_view_wait(office: OfficeId, view: int, scenario: Scenario, names: RunNames) -> Sentence:
     """Say that an office no longer votes, because it waits for a view that the others have not asked for."""
-    awaited_view = _consensus_clause("view", round=view) if view < EPOCH_STRIDE else _consensus_clause("later-view")
+    awaited_view = _consensus_clause("view", round=MODELS[scenario.consensus.model].strip_epoch(view))
     return _consensus_clause("view-wait", office=names.office(office), view=awaited_view)
 
 
