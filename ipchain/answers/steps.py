@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Final
 
-from ipchain.answers import effects, queries, rewrites, rights
+from ipchain.answers import ballots, effects, queries, rewrites, rights
 from ipchain.answers.corrections import describe_correction_step
 from ipchain.answers.grounds import describe_rule, find_cited_refusal_grounds
 from ipchain.answers.holder_names import describe_name_change_step
@@ -167,6 +167,13 @@ def format_decision_time(run: RunFacts, step_id: str) -> LocalizedText:
 
 
 def _describe_outcome(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
+    """Describe the step's result. For a vote, add the ballots that were not counted."""
+    line, tone = _describe_result(run, step)
+    ballot_outcomes = ballots.find_ballot_outcomes(run, step)
+    return ballots.add_uncounted_ballots(line, run.get_step_outcome(step.id), ballot_outcomes, run.names), tone
+
+
+def _describe_result(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     result = run.step_results[step.id]
     if not result.outcome:
         return answer_clause("line-never-due" if result.due_us is None else "line-open"), "open"

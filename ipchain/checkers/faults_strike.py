@@ -78,7 +78,12 @@ class FaultImpactGuarantee:
     @property
     def has_hit(self) -> bool:
         """Whether any fault hit on this ledger. Valid once the run has ended."""
-        return bool(self._begun_faults.difference(self._missed_faults))
+        return bool(self.faults_with_hits)
+
+    @property
+    def faults_with_hits(self) -> set[str]:
+        """The faults that hit on this ledger. Valid once the run has ended."""
+        return self._begun_faults.difference(self._missed_faults)
 
     @property
     def applied_misses(self) -> tuple[str, ...]:

@@ -25,7 +25,8 @@ _MAX_DESCRIPTION_LENGTH: Final = 160
 _SIGNER_FIELDS: Final = frozenset({"signer", "sender", "office", "voter", "author"})
 """If several fields name an office, the one with such a name is the signer."""
 
-_ROUND_FIELDS: Final = frozenset({"view", "turn", "round", "certified"})
+_ROUND_FIELDS: Final = frozenset({"view", "turn", "round", "certified", "awaited", "gave_up", "held"})
+"""The fields in which messages and events carry the number of a view or turn."""
 
 OuterFields = Mapping[str, object]
 """The integer and bytes fields of the enclosing structs, by name."""

@@ -2,19 +2,28 @@
 
 from functools import partial
 
+from msgspec.structs import replace
+
+from ipchain.answers.ballots import BallotOutcomes, keep_counted_ballots
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Fault
-from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.sentences.localized import LocalizedText
 
 
-def caption_step(step: Step, scenario: Scenario, names: RunNames) -> LocalizedText:
-    """Return the caption of a step."""
+def caption_step(
+    step: Step, scenario: Scenario, names: RunNames, ballot_outcomes: BallotOutcomes | None = None
+) -> LocalizedText:
+    """Return the caption of a step. With `ballot_outcomes`, a generated one lists only the counted ballots."""
     generated = names.build_localized_text(partial(format_caption_of_step, step))
-    return _choose(generated, step.say, scenario)
+    caption = _choose(generated, step.say, scenario)
+    if caption.own or not ballot_outcomes or not isinstance(step.act, Vote):
+        return caption
+    counted_step = replace(step, act=keep_counted_ballots(step.act, ballot_outcomes))
+    return names.build_localized_text(partial(format_caption_of_step, counted_step))
 
 
 def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:

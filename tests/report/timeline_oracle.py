@@ -105,8 +105,11 @@ def _signs_at(ledger, moment):
     offices = [office.code for office in scenario.offices]
     ended = {event.fault for event in _events_until(ledger, moment, FaultEnded)}
     active = [event for event in _events_until(ledger, moment, FaultBegan) if event.fault not in ended]
-    lives = _events_until(ledger, moment, OfficeStarted, OfficeStopped, OfficeHalted, OfficePaused, OfficeResumed)
+    lives = _events_until(ledger, moment, OfficeStarted, OfficeStopped, OfficeHalted)
     last_event = {event.office: type(event) for event in lives}
+    last_pause_event = {
+        event.office: type(event) for event in _events_until(ledger, moment, OfficePaused, OfficeResumed)
+    }
     cut_off = _cut_off(scenario, offices, active)
     outside = _outside(ledger, moment)
     leaders = _leaders(ledger, moment)
@@ -114,7 +117,7 @@ def _signs_at(ledger, moment):
     for office in offices:
         if last_event.get(office) in (OfficeStopped, OfficeHalted):
             sign = "."
-        elif last_event.get(office) is OfficePaused:
+        elif last_pause_event.get(office) is OfficePaused:
             sign = "z"
         elif any(fault.kind == "byzantine" and office in fault.targets for fault in active):
             sign = "!"

@@ -20,6 +20,15 @@ def list_missed_faults(run: RunFacts) -> tuple[str, ...]:
     return tuple(fault.id for fault in run.scenario.faults if fault.id in missed_ids)
 
 
+def find_faults_without_effect(run: RunFacts) -> set[str]:
+    """Find the ids of the faults that hit nothing on any ledger, for whatever reason."""
+    guarantees = list(_replay_faults(run))
+    if not guarantees:
+        return set()
+    hit_ids = {fault_id for guarantee in guarantees for fault_id in guarantee.faults_with_hits}
+    return {fault.id for fault in run.scenario.faults} - hit_ids
+
+
 def find_unstarted_faults(run: RunFacts) -> set[str]:
     """Find the ids of the faults that never began."""
     return {fault_id for guarantee in _replay_faults(run) for fault_id in guarantee.unstarted_faults}

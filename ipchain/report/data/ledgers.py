@@ -13,6 +13,7 @@ from typing import Final, Literal
 from msgspec import Struct, json
 from msgspec.structs import replace
 
+from ipchain.answers.ballots import find_ballot_outcomes, keep_counted_ballots
 from ipchain.answers.model import StepLine
 from ipchain.answers.moves import find_accepted_forgeries
 from ipchain.diagram.model import Diagram
@@ -213,7 +214,7 @@ def _build_step_row(run: RunFacts, step: Step, line: StepLine) -> StepRow:
     outcome = line.became
     if code := run.step_results[line.step].reason:
         outcome = answer_clause("link-line-why", became=line.became, reason=describe_reason_code(code)).localize()
-    caption = caption_step(step, run.scenario, run.names)
+    caption = caption_step(step, run.scenario, run.names, find_ballot_outcomes(run, step))
     return StepRow(say=caption, ledgers=_list_ledgers_of_step(run, step), became=outcome)
 
 
@@ -362,7 +363,8 @@ def _describe_step_briefly(run: RunFacts, step: Step) -> Sentence:
     if isinstance(act, Propose):
         return make_literal_clause(run.names.build_localized_text(partial(describe_motion, act.content)))
     if isinstance(act, Vote) and run.get_step_outcome(step.id) != "refused":
-        yes_votes = sum(choice == "yes" for _, choice in act.ballots)
+        counted_vote = keep_counted_ballots(act, find_ballot_outcomes(run, step))
+        yes_votes = sum(choice == "yes" for _, choice in counted_vote.ballots)
         return answer_clause("mark-vote", count=yes_votes, outcome=run.get_step_outcome(step.id))
     if step.verb == "freeze":
         return answer_clause("mark-freeze", office=run.names.office(getattr(act, "at_office", "")))

@@ -6,6 +6,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.ballots import find_ballot_outcomes
 from ipchain.answers.circumstances import describe_fault_period
 from ipchain.answers.rewrites import find_missing_certified_block
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -116,10 +117,11 @@ def _list_steps(run: RunFacts) -> Iterator[StepData]:
     later_outcomes = find_later_outcomes(run)
     for step in run.scenario.steps:
         result = run.step_results[step.id]
+        ballot_outcomes = find_ballot_outcomes(run, step)
         yield StepData(
             id=step.id,
             verb=step.verb,
-            say=caption_step(step, run.scenario, run.names),
+            say=caption_step(step, run.scenario, run.names, ballot_outcomes),
             why=step.why,
             office=step.office,
             right=right_by_step[step.id],
@@ -128,7 +130,7 @@ def _list_steps(run: RunFacts) -> Iterator[StepData]:
             outcome="evidence" if find_missing_certified_block(run, step) else result.outcome,
             reason=result.reason,
             reason_said=localize_reason(result.reason, step.verb),
-            by_office=result.by_office,
+            by_office=tuple(ballot_outcomes.items()) or result.by_office,
             later_outcome=later_outcomes.get(step.id, ""),
         )
 

@@ -41,6 +41,7 @@ OFFICE_ANSWER_KEYS: Final = {
     "accepted": "answer-accepted",
     "refused": "answer-refused",
     "taken": "ballot-taken",
+    "waiting": "ballot-missing",
     "valid": "valid",
     "invalid": "invalid",
 }

@@ -9,8 +9,10 @@ from typing import Final
 
 from msgspec import structs
 
+from ipchain.answers.ballots import find_ballot_outcomes
 from ipchain.answers.circumstances import describe_fault_periods, find_waiting_days
 from ipchain.answers.model import Tone
+from ipchain.experiment.facts.missed_faults import find_faults_without_effect
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import SECOND, Micros
 from ipchain.report.timeline.condense import condense_timeline, merge_elections
@@ -39,6 +41,7 @@ def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -
     recorder = _record(run)
     happenings = _add_waiting_steps(run, recorder)
     happenings = _merge_agreements(_drop_repeated_decisions(run, happenings))
+    happenings = _mark_missed_faults(run, happenings)
     happenings = _add_fault_periods(run, happenings)
     rows = [_make_row(run, recorder, happening, step_lines, asked_step) for happening in happenings]
 
@@ -78,6 +81,9 @@ def _record(run: RunFacts) -> TimelineRecorder:
     never_due = sum(result.due_us is None for result in run.step_results.values())
     if never_due:
         copies.append(say("never-due", count=never_due))
+    begun_faults = {happening.subject for happening in recorder.timeline_events if happening.kind == "fault"}
+    if never_begun := sum(fault.id not in begun_faults for fault in run.scenario.faults):
+        copies.append(say("never-begun", count=never_begun))
     recorder.add(run.end_us, "end", say("end" if run.result.is_complete else "early-end", copies=join_clauses(copies)))
     recorder.flush()
     return recorder
@@ -165,6 +171,17 @@ def _add_fault_periods(run: RunFacts, happenings: list[TimelineEvent]) -> list[T
     ]
 
 
+def _mark_missed_faults(run: RunFacts, happenings: list[TimelineEvent]) -> list[TimelineEvent]:
+    """Say which faults turned out to hit nothing, since their rows tell what they were meant to do."""
+    missed_ids = find_faults_without_effect(run)
+    return [
+        replace(happening, clause=say("fault-missed", fault=happening.clause))
+        if happening.kind == "fault" and happening.subject in missed_ids and happening.clause.key != "no-target"
+        else happening
+        for happening in happenings
+    ]
+
+
 def _make_row(
     run: RunFacts, recorder: TimelineRecorder, happening: TimelineEvent, step_lines: StepLines, asked_step: str
 ) -> TimelineRow:
@@ -180,12 +197,13 @@ def _make_row(
     latency_us = 0
     if result.decided_us is not None and result.due_us is not None:
         latency_us = run.clock.measure(result.due_us, result.decided_us)
+    caption = recorder.caption(step, find_ballot_outcomes(run, step))
     outcome, notes = describe_outcome(run, step, line)
     if days := find_waiting_days(run, step.id):
-        clause = say("late-step", step=recorder.caption(step), day=format_date(days[1]), outcome=outcome)
+        clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
     elif latency_us > _NOTABLE_LATENCY_US:
-        clause = say("slow-step", step=recorder.caption(step), latency=round_duration(latency_us), outcome=outcome)
+        clause = say("slow-step", step=caption, latency=round_duration(latency_us), outcome=outcome)
     else:
-        clause = say("step", step=recorder.caption(step), outcome=outcome)
+        clause = say("step", step=caption, outcome=outcome)
     row = replace(happening, clause=clause, tone=tone).to_row()
     return structs.replace(row, notes=tuple(map(as_sentence, notes)), is_essential=step.id == asked_step)

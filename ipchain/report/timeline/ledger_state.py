@@ -115,9 +115,9 @@ class LedgerState:
         role = "leads" if office in self.leaders else "follows"
         return _STATE_OF_CONDITION.get(self._conditions.find_condition(office), role)
 
-    def is_down(self, office: OfficeId) -> bool:
-        """Return whether the office has stopped or halted, and has not started again."""
-        return self._conditions.find_condition(office) == "stopped"
+    def is_up(self, office: OfficeId) -> bool:
+        """Return whether the office has a node on this ledger that has not stopped or halted. It may be paused."""
+        return office in self.heads and self._conditions.find_condition(office) != "stopped"
 
     def format_states(self) -> list[str]:
         """Return the signs of each office."""

@@ -27,18 +27,20 @@ class ProcessChanges:
     def __init__(self) -> None:
         self.offices: dict[ProcessChange, list[OfficeId]] = {}
 
-    def add(self, change: ProcessChange, office: OfficeId) -> ProcessChange:
-        """Add a change and return it as it will be shown: a restart replaces the office's stop, and takes its reason."""
+    def add(self, change: ProcessChange, office: OfficeId) -> None:
+        """Add a change. A restart replaces the office's stop, and takes its reason and its place in the order."""
         if change.verb == "restart":
             for earlier, offices in self.offices.items():
                 if earlier.verb == "stop" and office in offices:
                     offices.remove(office)
                     change = ProcessChange("restart", earlier.why)
+
         self.offices.setdefault(change, []).append(office)
-        return change
+        if change.verb == "stop":
+            self.offices.setdefault(ProcessChange("restart", change.why), [])
 
     def describe(self, change: ProcessChange, names: RunNames) -> Sentence | None:
-        """Describe a change. Return None if restarts have replaced it for all its offices."""
+        """Describe a change. Return None if it concerns no office."""
         offices = tuple(dict.fromkeys(self.offices[change]))
         if not offices:
             return None

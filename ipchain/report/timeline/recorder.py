@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final
 
+from ipchain.answers.ballots import BallotOutcomes, add_uncounted_ballots
 from ipchain.answers.model import Tone
 from ipchain.metrics.leadership import LeaderTenure, TenureCause
 from ipchain.names import Micros, OfficeId
@@ -19,8 +20,8 @@ from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.sections.faults import Byzantine
-from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.sections.faults import Byzantine, Fault
+from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
@@ -31,6 +32,7 @@ from ipchain.trace import (
     Event,
     FaultBegan,
     FaultEnded,
+    KeyChanged,
     MotionDecided,
     OfficeHalted,
     OfficeResumed,
@@ -113,6 +115,7 @@ class TimelineRecorder:
         self._process_changes = ProcessChanges()
         self._reported: set[Hashable] = set()
         self._active_targets: dict[str, tuple[OfficeId, ...]] = {}
+        self._offices_with_key_faults: set[OfficeId] = set()
         self._legal_dates: dict[str, date] = {}
 
     def observe(self, now: Micros, event: Event, ledger: str = "") -> None:
@@ -144,6 +147,8 @@ class TimelineRecorder:
                 self._note_trouble(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
                 self._note_decision(event, ledger)
+            case KeyChanged() if event.office not in self._byzantine:
+                self._note_key_change(event, ledger)
             case RoundEntered() if ledger in self.ledgers:
                 self._note_new_epoch(event, ledger)
             case Lied():
@@ -188,9 +193,9 @@ class TimelineRecorder:
         """Put the ledger's name before a clause, if the run has several."""
         return say("on-ledger", ledger=ledger, clause=clause) if ledger else clause
 
-    def caption(self, step: Step) -> Sentence:
+    def caption(self, step: Step, ballot_outcomes: BallotOutcomes | None = None) -> Sentence:
         """Say what a step does, without a full stop."""
-        return as_clause(caption_step(step, self.scenario, self.names))
+        return as_clause(caption_step(step, self.scenario, self.names, ballot_outcomes))
 
     def _note(self, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
         self.add(self._now, kind, clause, tone, subject)
@@ -211,14 +216,17 @@ class TimelineRecorder:
         if step is None or not self._is_first_report("step", step.id):
             return
         has_failed = event.outcome in _FAILED_OUTCOMES
-        outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
-        if has_failed and event.reason:
-            outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
-        if step.id in self._legal_dates:
-            clause = self._describe_jump(step)
-        else:
-            clause = say("step", step=self.caption(step), outcome=outcome)
+        clause = self._describe_jump(step) if step.id in self._legal_dates else self._describe_step(step, event)
         self._note("step", clause, "refused" if has_failed else "done", step.id)
+
+    def _describe_step(self, step: Step, event: StepDecided) -> Sentence:
+        outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
+        if event.outcome in _FAILED_OUTCOMES and event.reason:
+            outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
+
+        ballot_outcomes = dict(event.by_office) if isinstance(step.act, Vote) else {}
+        outcome = add_uncounted_ballots(outcome, event.outcome, ballot_outcomes, self.names)
+        return say("step", step=self.caption(step, ballot_outcomes), outcome=outcome)
 
     def _describe_jump(self, step: Step) -> Sentence:
         """Give the caption of a calendar jump, and the new legal date unless the caption ends with it."""
@@ -233,9 +241,10 @@ class TimelineRecorder:
         if fault is None or not self._is_first_report("fault", fault.id):
             return
         self._active_targets[fault.id] = event.targets
-        ledgers = (ledger for name, ledger in self.ledgers.items() if fault.ledger in ("", name))
-        leaders = {office for ledger in ledgers for office in ledger.leaders}
-        clause = wording.describe_fault(fault, event.targets, leaders, self.scenario, self.names)
+        if fault.component == "key":
+            self._offices_with_key_faults.update(event.targets)
+        ledgers = [ledger for name, ledger in self.ledgers.items() if fault.ledger in ("", name)]
+        clause = wording.describe_fault(fault, event.targets, ledgers, self.scenario, self.names)
         self._note("fault", clause, "doubt", fault.id)
 
     def _note_fault_end(self, fault_id: str) -> None:
@@ -246,8 +255,26 @@ class TimelineRecorder:
         # The office itself reports its restart, which another fault may delay.
         if fault.interrupts_process or (fault.may_target_no_office and not targets):
             return
+        if self._is_continued(fault, targets):
+            return
         clause = wording.describe_fault_end(fault, targets, len(self.scenario.offices), self.names)
         self._note("recovery", clause, subject=fault_id)
+
+    def _is_continued(self, ended: Fault, ended_targets: tuple[OfficeId, ...]) -> bool:
+        """Return whether an active fault does the same to the same offices as one that has ended."""
+        for fault_id, targets in self._active_targets.items():
+            fault = self._faults[fault_id]
+            if (fault.what, fault.ledger, targets) == (ended.what, ended.ledger, ended_targets):
+                return True
+        return False
+
+    def _note_key_change(self, event: KeyChanged, ledger: str) -> None:
+        """Report what the ledger does about a key fault. Any other change of a key has the row of its step."""
+        if event.owner not in self._offices_with_key_faults:
+            return
+        if self._is_first_report("key", ledger, event.role, event.old, event.new):
+            clause = self.prefix_ledger_name(ledger, wording.describe_key_change(event, self.names))
+            self._note("recovery" if event.new else "outage", clause)
 
     def _note_attack(self, event: Lied, ledger: str) -> None:
         """Report the first message that each Byzantine fault affects."""
@@ -279,7 +306,7 @@ class TimelineRecorder:
                 self._note_change(ProcessChange("stop", event.why), event.office)
             case OfficeStarted(again=True):
                 self._note_change(ProcessChange("restart"), event.office)
-            case OfficeResumed() if not self.ledgers[ledger].is_down(event.office):
+            case OfficeResumed() if self.ledgers[ledger].is_up(event.office):
                 self._note_change(ProcessChange("resume"), event.office)
 
     def _note_trouble(self, event: OfficeHalted | SchemaUnread | StoreOpened) -> None:
@@ -302,10 +329,12 @@ class TimelineRecorder:
 
     def _note_change(self, change: ProcessChange, office: OfficeId) -> None:
         """Reserve the row's place among those of this moment. `_describe_process_changes` writes its sentence."""
-        change = self._process_changes.add(change, office)
-        kind: RowKind = "outage" if change.is_outage else "recovery"
-        tone: Tone = "doubt" if change.is_outage else "done"
-        self._pending.setdefault(change, TimelineEvent(self._now, kind, make_literal_clause(""), tone))
+        self._process_changes.add(change, office)
+        for row_change in self._process_changes.offices:
+            if row_change not in self._pending:
+                kind: RowKind = "outage" if row_change.is_outage else "recovery"
+                tone: Tone = "doubt" if row_change.is_outage else "done"
+                self._pending[row_change] = TimelineEvent(self._now, kind, make_literal_clause(""), tone)
 
     def _describe_process_changes(self) -> None:
         for change in self._process_changes.offices:
@@ -320,7 +349,10 @@ class TimelineRecorder:
         if isinstance(event, MotionDecided):
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
-        elif event.kind in MEMBERSHIP_AFTER and not event.obstacle:
+        elif event.obstacle:
+            clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
+            self._note("motion", clause, "doubt")
+        elif event.kind in MEMBERSHIP_AFTER:
             clause = self.prefix_ledger_name(ledger, wording.describe_membership_change(event, self.names))
             self._note("membership", clause, subject=event.motion)
 

@@ -22,14 +22,15 @@ from ipchain.scenario.sections.faults import (
     Byzantine,
     Crash,
     Fault,
+    KeyFault,
     Partition,
     RelayFault,
     TargetRole,
 )
 from ipchain.scenario.sections.steps import Propose
-from ipchain.sentences.clauses import as_clause, join_clauses, make_literal_clause
+from ipchain.sentences.clauses import as_clause, describe_reason_code, join_clauses, make_literal_clause
 from ipchain.sentences.sentence import Count, Section, Sentence
-from ipchain.trace import DecisionEnacted, MotionDecided
+from ipchain.trace import DecisionEnacted, KeyChanged, MotionDecided
 from ipchain.trace.events import Lied
 
 say: Final = Section("timeline")
@@ -99,25 +100,24 @@ def describe_new_epoch(epoch: NewEpoch) -> Sentence:
 
 
 def describe_fault(
-    fault: Fault, targets: tuple[OfficeId, ...], leaders: set[OfficeId], scenario: Scenario, names: RunNames
+    fault: Fault, targets: tuple[OfficeId, ...], ledgers: Sequence[LedgerState], scenario: Scenario, names: RunNames
 ) -> Sentence:
-    """Announce a fault with the offices that it hit, where the scenario named only their role."""
+    """Announce a fault on these ledgers with the offices that it hit, where the scenario named only their role."""
     written = caption_fault(fault, scenario, names)
     caption = as_clause(written)
     if not targets and not isinstance(fault.what, RelayFault):
         return say("no-target", fault=caption)
 
     details = fault.what
-    subject = names.offices(targets)
-    if len(targets) == 1 and targets[0] in leaders:
-        subject = say("the-leader", office=subject)
     if isinstance(details, Crash) and details.at is not None:
         return say("crash-point", offices=names.offices(targets), point=say(f"point-{details.at}"))
     if fault.interrupts_process:
-        return say("crash" if fault.effect == "stops" else "pause", offices=subject, count=len(targets))
+        return _describe_interruption(fault, targets, ledgers, names)
     if isinstance(details, Byzantine):
         behaviours = tuple(BEHAVIOURS.get(name, name) for name in details.behaviours)
-        return say("byzantine", office=subject, behaviours=behaviours)
+        return say("byzantine", office=_name_targets(targets, ledgers, names), behaviours=behaviours)
+    if not written.own and isinstance(details, KeyFault) and details.event == "revoked":
+        return say("revocation-submitted", office=names.office(details.office), which=details.role.value)
 
     if not written.own and isinstance(details, Partition) and len(details.groups) == 2 and not details.every_us:
         return say("partition", first=names.offices(details.groups[0]), second=names.offices(details.groups[1]))
@@ -128,6 +128,25 @@ def describe_fault(
     if not isinstance(role, TargetRole) or role.role == "all":
         return caption
     return make_literal_clause(names.build_localized_text(partial(format_fault_caption, _aim_at(fault, role, targets))))
+
+
+def _describe_interruption(
+    fault: Fault, targets: tuple[OfficeId, ...], ledgers: Sequence[LedgerState], names: RunNames
+) -> Sentence:
+    """Announce a crash or a pause. An office that is down can suffer neither."""
+    verb = "crash" if fault.effect == "stops" else "pause"
+    running = [office for office in targets if any(ledger.is_up(office) for ledger in ledgers)]
+    if running:
+        clause = say(verb, offices=_name_targets(running, ledgers, names), count=len(running))
+    else:
+        clause = say(f"{verb}-while-down", offices=names.offices(targets), count=len(targets))
+    return say("on-ledger", ledger=fault.ledger, clause=clause) if fault.ledger else clause
+
+
+def _name_targets(targets: Sequence[OfficeId], ledgers: Sequence[LedgerState], names: RunNames) -> Sentence:
+    offices = names.offices(targets)
+    is_leader = len(targets) == 1 and any(targets[0] in ledger.leaders for ledger in ledgers)
+    return say("the-leader", office=offices) if is_leader else offices
 
 
 def _aim_at(fault: Fault, role: TargetRole, targets: tuple[OfficeId, ...]) -> Fault:
@@ -146,6 +165,12 @@ def describe_fault_end(fault: Fault, targets: tuple[OfficeId, ...], all_offices:
         return say(f"end-broker-{details.state}")
     offices = say("all-offices") if len(targets) == all_offices > 1 else names.offices(targets)
     return say(f"end-{fault.kind}", offices=offices)
+
+
+def describe_key_change(change: KeyChanged, names: RunNames) -> Sentence:
+    """Say from which block the ledger no longer accepts an office's key."""
+    key = "key-revoked" if change.revoked else "key-replaced"
+    return say(key, office=names.office(change.owner), which=change.role, height=Count(change.height + 1))
 
 
 def describe_attack(attack: Lied, names: RunNames) -> Sentence:
@@ -172,11 +197,14 @@ def describe_view_wait(office: OfficeId, view: int, scenario: Scenario, names: R
     return _consensus_clause("view-wait", office=names.office(office), view=awaited_view)
 
 
-def describe_decision(decision: MotionDecided, scenario: Scenario, names: RunNames) -> Sentence:
-    """Describe the outcome of a motion. A motion that no step proposed is identified only by its name."""
+def describe_decision(decision: MotionDecided | DecisionEnacted, scenario: Scenario, names: RunNames) -> Sentence:
+    """Describe a motion's outcome, or the obstacle to its enactment. One that no step proposed has only its name."""
     proposals = (step.act for step in scenario.whole.steps if step.id == decision.motion)
     proposal = next(proposals, None)
-    outcome = say(f"motion-{decision.outcome}")
+    if isinstance(decision, MotionDecided):
+        outcome = say(f"motion-{decision.outcome}")
+    else:
+        outcome = say("motion-void", reason=describe_reason_code(decision.obstacle))
     if not isinstance(proposal, Propose):
         return say("named-motion", name=decision.motion, outcome=outcome)
     return say(

@@ -254,6 +254,9 @@ def _describe_verification(act: Verify, names: DisplayNames) -> Sentence:
 
 
 def _describe_vote(vote: Vote, names: DisplayNames) -> Sentence:
+    if not vote.ballots:
+        return _say("vote-without-ballots", proposal=_name_step(vote.proposal, names))
+
     ballots = []
     for choice in CHOICES:
         voters = names.list_office_names(office for office, ballot in vote.ballots if ballot == choice)
