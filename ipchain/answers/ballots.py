@@ -7,7 +7,8 @@ from ipchain.names import OfficeId
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.scenario_driver.clients import TAKEN, WAITING
-from ipchain.sentences.clauses import VOTE_REASONS, answer_clause, as_clause, describe_reason_code, join_clauses
+from ipchain.sentences.clauses import answer_clause, as_clause, describe_reason_code, join_clauses
+from ipchain.sentences.reasons import VOTE_REASONS
 from ipchain.sentences.sentence import Sentence
 
 BallotOutcomes = Mapping[OfficeId, str]

@@ -19,6 +19,8 @@ NIL: Final = bytes(DIGEST_BYTES)
 """The digest that stands for no value."""
 
 _DIGEST_DIGITS: Final = 4
+_LARGEST_COUNT: Final = 2**53
+"""The largest number in a message. An office that only follows decisions sends it as its view."""
 _MAX_ITEMS: Final = 8
 _MAX_DEPTH: Final = 6
 _MAX_DESCRIPTION_LENGTH: Final = 160
@@ -83,7 +85,7 @@ class MessageFormatter:
 
     def format_rounds(self, field: str, value: object) -> object:
         """Write the round numbers in a field as users see them. Return the value of any other field unchanged."""
-        if field not in _ROUND_FIELDS:
+        if field not in _ROUND_FIELDS or value == _LARGEST_COUNT:
             return value
         if isinstance(value, tuple):
             return tuple(self.format_rounds(field, item) for item in value)
@@ -97,6 +99,8 @@ class MessageFormatter:
                 return "none"
             case bool():
                 return "yes" if value else "no"
+            case int() if value == _LARGEST_COUNT:
+                return "max"
             case bytes():
                 return self.format_digest(value) or "''"
             case Batch():

@@ -330,9 +330,15 @@ class TestLeadership:
 
     def test_a_turn_that_ends_as_planned_is_no_change(self):
         planned = ((40, RoundEntered("CH", 4, "CH", TURN_OVER)), (40, LeaderChosen("CH", 4)))
-        unseated = ((50, RoundEntered("CH", 6, "CH", "given up")), (50, LeaderChosen("CH", 6)))
+        unseated = ((50, RoundEntered("AU", 6, "AU", "given up")), (50, LeaderChosen("AU", 6)))
         assert value(run("leader_changes", *self.STORY, *planned), "total") == 2
         assert value(run("leader_changes", *self.STORY, *planned, *unseated), "total") == 3
+
+    def test_a_leader_that_succeeds_itself_is_no_change(self):
+        leads, again = (1, LeaderChosen("EM", 1)), (9, LeaderChosen("EM", 3))
+        assert value(run("leader_changes", leads, again), "total") == 0
+        assert value(run("leader_changes", leads, (5, SteppedDown("EM", 1, "quorum-lost")), again), "total") == 0
+        assert value(run("leader_changes", leads, (5, SteppedDown("EM", 1, TURN_OVER)), again), "total") == 1
 
     def test_regular_rotation_leaves_no_time_without_a_leader(self):
         leads, over = (0, LeaderChosen("EM", 1)), (10, SteppedDown("EM", 1, TURN_OVER))
