@@ -5,21 +5,23 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final
 
+from ipchain.answers.ballots import BallotOutcomes, add_uncounted_ballots
 from ipchain.answers.model import Tone
-from ipchain.metrics.leadership import LeaderTenure
+from ipchain.metrics.leadership import LeaderTenure, TenureCause
 from ipchain.names import Micros, OfficeId
 from ipchain.report.captions import caption_step
 from ipchain.report.timeline import wording
 from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
 from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
+from ipchain.report.timeline.process_changes import ProcessChange, ProcessChanges
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.sections.faults import Byzantine
-from ipchain.scenario.sections.steps import Step
+from ipchain.scenario.sections.faults import Byzantine, Fault
+from ipchain.scenario.sections.steps import Step, Vote
 from ipchain.sentences.clauses import as_clause, as_sentence, describe_reason_code, format_date, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
@@ -30,21 +32,32 @@ from ipchain.trace import (
     Event,
     FaultBegan,
     FaultEnded,
+    KeyChanged,
     MotionDecided,
     OfficeHalted,
     OfficeResumed,
     OfficeStarted,
     OfficeStopped,
     Requested,
+    RoundEntered,
     SchemaUnread,
     StepDecided,
+    StoreOpened,
     VoteCast,
 )
-from ipchain.trace.events import EvidenceHeld, Lied
+from ipchain.trace.events import NEW_STORE, EvidenceHeld, Lied
 
 _FAILED_OUTCOMES: Final = ("refused", "invalid", "outdated")
 _CONSEQUENCES: Final = ("membership", "fork", "agreement")
 """Of rows at the same moment, these come last."""
+
+_ROW_OF_TENURE: Final[dict[TenureCause, RowKind]] = {
+    "first": "election",
+    "change": "election",
+    "reelection": "reelection",
+    "restart": "reelection",
+}
+"""A tenure with any other cause has no row."""
 
 
 @dataclass(slots=True)
@@ -57,6 +70,7 @@ class TimelineEvent:
     tone: Tone = "done"
     subject: str = ""
     states: str = ""
+    count: int = 1
 
     def to_row(self) -> TimelineRow:
         """Write the sentence in every language."""
@@ -67,6 +81,7 @@ class TimelineEvent:
             text=as_sentence(self.clause),
             tone=self.tone,
             subject=self.subject,
+            count=self.count,
         )
 
 
@@ -78,7 +93,7 @@ class TimelineRecorder:
     """
 
     watches: Final[tuple[type[Event], ...]] = tuple(dict.fromkeys((
-        *LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread,
+        *LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread, StoreOpened,
         Lied, Contradicted, EvidenceHeld,
     )))  # fmt: skip
 
@@ -97,10 +112,10 @@ class TimelineRecorder:
         self._byzantine = find_byzantine_offices(scenario)
         self._now: Micros = 0
         self._pending: dict[Hashable, TimelineEvent] = {}
-        self._offices_by_change: dict[str, list[OfficeId]] = {}
+        self._process_changes = ProcessChanges()
         self._reported: set[Hashable] = set()
         self._active_targets: dict[str, tuple[OfficeId, ...]] = {}
-        self._last_elections: dict[str, LeaderTenure] = {}
+        self._offices_with_key_faults: set[OfficeId] = set()
         self._legal_dates: dict[str, date] = {}
 
     def observe(self, now: Micros, event: Event, ledger: str = "") -> None:
@@ -126,17 +141,23 @@ class TimelineRecorder:
                 self._note_fault(event)
             case FaultEnded():
                 self._note_fault_end(event.fault)
-            case OfficeStopped() | OfficeHalted() | OfficeStarted() | OfficeResumed() | SchemaUnread():
-                self._note_office(event)
+            case OfficeStopped() | OfficeStarted() | OfficeResumed() if ledger in self.ledgers:
+                self._note_process(event, ledger)
+            case OfficeHalted() | SchemaUnread() | StoreOpened():
+                self._note_trouble(event)
             case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
                 self._note_decision(event, ledger)
+            case KeyChanged() if event.office not in self._byzantine:
+                self._note_key_change(event, ledger)
+            case RoundEntered() if ledger in self.ledgers:
+                self._note_new_epoch(event, ledger)
             case Lied():
                 self._note_attack(event, ledger)
             case Contradicted() | EvidenceHeld() if event.office not in self._byzantine:
                 self._note_evidence(event, ledger)
 
-        if ledger in self.ledgers and (reign := self.ledgers[ledger].observe(now, event)):
-            self._note_election(reign, ledger)
+        if ledger in self.ledgers and (tenure := self.ledgers[ledger].observe(now, event)):
+            self._note_election(tenure, ledger)
         if ledger in self.ledgers and type(event) is BlockCommitted:
             self._note_view_waits(event, ledger)
 
@@ -157,7 +178,7 @@ class TimelineRecorder:
         if not self._pending:
             return
 
-        self._group_office_changes()
+        self._describe_process_changes()
         states = " ".join(sign for ledger in self.ledgers.values() for sign in ledger.format_states())
         for happening in sorted(self._pending.values(), key=lambda happening: happening.kind in _CONSEQUENCES):
             happening.states = states
@@ -166,15 +187,15 @@ class TimelineRecorder:
             else:
                 self.timeline_events.append(happening)
         self._pending = {}
-        self._offices_by_change = {}
+        self._process_changes = ProcessChanges()
 
     def prefix_ledger_name(self, ledger: str, clause: Sentence) -> Sentence:
         """Put the ledger's name before a clause, if the run has several."""
         return say("on-ledger", ledger=ledger, clause=clause) if ledger else clause
 
-    def caption(self, step: Step) -> Sentence:
+    def caption(self, step: Step, ballot_outcomes: BallotOutcomes | None = None) -> Sentence:
         """Say what a step does, without a full stop."""
-        return as_clause(caption_step(step, self.scenario, self.names))
+        return as_clause(caption_step(step, self.scenario, self.names, ballot_outcomes))
 
     def _note(self, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
         self.add(self._now, kind, clause, tone, subject)
@@ -195,14 +216,17 @@ class TimelineRecorder:
         if step is None or not self._is_first_report("step", step.id):
             return
         has_failed = event.outcome in _FAILED_OUTCOMES
-        outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
-        if has_failed and event.reason:
-            outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
-        if step.id in self._legal_dates:
-            clause = self._describe_jump(step)
-        else:
-            clause = say("step", step=self.caption(step), outcome=outcome)
+        clause = self._describe_jump(step) if step.id in self._legal_dates else self._describe_step(step, event)
         self._note("step", clause, "refused" if has_failed else "done", step.id)
+
+    def _describe_step(self, step: Step, event: StepDecided) -> Sentence:
+        outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
+        if event.outcome in _FAILED_OUTCOMES and event.reason:
+            outcome = say("line-refused", outcome=event.outcome, code=describe_reason_code(event.reason, step.verb))
+
+        ballot_outcomes = dict(event.by_office) if isinstance(step.act, Vote) else {}
+        outcome = add_uncounted_ballots(outcome, event.outcome, ballot_outcomes, self.names)
+        return say("step", step=self.caption(step, ballot_outcomes), outcome=outcome)
 
     def _describe_jump(self, step: Step) -> Sentence:
         """Give the caption of a calendar jump, and the new legal date unless the caption ends with it."""
@@ -217,9 +241,10 @@ class TimelineRecorder:
         if fault is None or not self._is_first_report("fault", fault.id):
             return
         self._active_targets[fault.id] = event.targets
-        ledgers = (ledger for name, ledger in self.ledgers.items() if fault.ledger in ("", name))
-        leaders = {office for ledger in ledgers for office in ledger.leaders}
-        clause = wording.describe_fault(fault, event.targets, leaders, self.scenario, self.names)
+        if fault.component == "key":
+            self._offices_with_key_faults.update(event.targets)
+        ledgers = [ledger for name, ledger in self.ledgers.items() if fault.ledger in ("", name)]
+        clause = wording.describe_fault(fault, event.targets, ledgers, self.scenario, self.names)
         self._note("fault", clause, "doubt", fault.id)
 
     def _note_fault_end(self, fault_id: str) -> None:
@@ -230,8 +255,26 @@ class TimelineRecorder:
         # The office itself reports its restart, which another fault may delay.
         if fault.interrupts_process or (fault.may_target_no_office and not targets):
             return
+        if self._is_continued(fault, targets):
+            return
         clause = wording.describe_fault_end(fault, targets, len(self.scenario.offices), self.names)
         self._note("recovery", clause, subject=fault_id)
+
+    def _is_continued(self, ended: Fault, ended_targets: tuple[OfficeId, ...]) -> bool:
+        """Return whether an active fault does the same to the same offices as one that has ended."""
+        for fault_id, targets in self._active_targets.items():
+            fault = self._faults[fault_id]
+            if (fault.what, fault.ledger, targets) == (ended.what, ended.ledger, ended_targets):
+                return True
+        return False
+
+    def _note_key_change(self, event: KeyChanged, ledger: str) -> None:
+        """Report what the ledger does about a key fault. Any other change of a key has the row of its step."""
+        if event.owner not in self._offices_with_key_faults:
+            return
+        if self._is_first_report("key", ledger, event.role, event.old, event.new):
+            clause = self.prefix_ledger_name(ledger, wording.describe_key_change(event, self.names))
+            self._note("recovery" if event.new else "outage", clause)
 
     def _note_attack(self, event: Lied, ledger: str) -> None:
         """Report the first message that each Byzantine fault affects."""
@@ -251,22 +294,31 @@ class TimelineRecorder:
 
     def _note_view_waits(self, commit: BlockCommitted, ledger: str) -> None:
         for office, view in self.ledgers[ledger].take_view_waits(commit):
-            clause = wording.describe_view_wait(office, view, self.names)
+            clause = wording.describe_view_wait(office, view, self.ledgers[ledger].scenario, self.names)
             self._note("view-wait", self.prefix_ledger_name(ledger, clause), "doubt")
 
-    def _note_office(self, event: OfficeStopped | OfficeHalted | OfficeStarted | OfficeResumed | SchemaUnread) -> None:
+    def _note_process(self, event: OfficeStopped | OfficeStarted | OfficeResumed, ledger: str) -> None:
+        match event:
+            case OfficeStopped(why="crash"):
+                if not self._is_crash_announced(event.office):
+                    self._note_change(ProcessChange("crash"), event.office)
+            case OfficeStopped():
+                self._note_change(ProcessChange("stop", event.why), event.office)
+            case OfficeStarted(again=True):
+                self._note_change(ProcessChange("restart"), event.office)
+            case OfficeResumed() if self.ledgers[ledger].is_up(event.office):
+                self._note_change(ProcessChange("resume"), event.office)
+
+    def _note_trouble(self, event: OfficeHalted | SchemaUnread | StoreOpened) -> None:
         office = self.names.office(event.office)
         match event:
-            case OfficeStopped() if not self._is_crash_announced(event.office):
-                self._note_change("outage", "crash", event.office)
-            case OfficeStarted(again=True):
-                self._note_change("recovery", "restart", event.office)
-            case OfficeResumed():
-                self._note_change("recovery", "resume", event.office)
             case OfficeHalted():
                 self._note("outage", say("halt", office=office, why=make_literal_clause(event.why)), "doubt")
             case SchemaUnread() if self._is_first_report("schema", event.office, event.version):
                 self._note("outage", say("schema-unread", office=office, version=event.version), "doubt")
+            case StoreOpened() if event.row != NEW_STORE:
+                key = "store-damaged" if event.may_vote else "store-damaged-no-vote"
+                self._note("outage", say(key, office=office, state=event.row), "doubt")
 
     def _is_crash_announced(self, office: OfficeId) -> bool:
         for fault_id, targets in self._active_targets.items():
@@ -275,25 +327,21 @@ class TimelineRecorder:
                 return True
         return False
 
-    def _group_office_changes(self) -> None:
-        """Give one row to the offices that stopped, restarted or resumed at this moment."""
-        changes = self._offices_by_change
-        for change, changed_offices in changes.items():
-            offices = list(dict.fromkeys(changed_offices))
-            if change == "crash":
-                # An office also stops for no time at all, to start on a new store or a refounded ledger.
-                offices = [office for office in offices if office not in changes.get("restart", ())]
-            if offices:
-                self._pending[change].clause = say(change, offices=self.names.offices(offices), count=len(offices))
+    def _note_change(self, change: ProcessChange, office: OfficeId) -> None:
+        """Reserve the row's place among those of this moment. `_describe_process_changes` writes its sentence."""
+        self._process_changes.add(change, office)
+        for row_change in self._process_changes.offices:
+            if row_change not in self._pending:
+                kind: RowKind = "outage" if row_change.is_outage else "recovery"
+                tone: Tone = "doubt" if row_change.is_outage else "done"
+                self._pending[row_change] = TimelineEvent(self._now, kind, make_literal_clause(""), tone)
+
+    def _describe_process_changes(self) -> None:
+        for change in self._process_changes.offices:
+            if clause := self._process_changes.describe(change, self.names):
+                self._pending[change].clause = clause
             else:
                 del self._pending[change]
-
-    def _note_change(self, kind: RowKind, change: str, office: OfficeId) -> None:
-        """Reserve the row's place among those of this moment. `_group_office_changes` writes its sentence."""
-        self._offices_by_change.setdefault(change, []).append(office)
-        self._pending.setdefault(
-            change, TimelineEvent(self._now, kind, make_literal_clause(""), "doubt" if kind == "outage" else "done")
-        )
 
     def _note_decision(self, event: MotionDecided | DecisionEnacted, ledger: str) -> None:
         if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion):
@@ -301,12 +349,22 @@ class TimelineRecorder:
         if isinstance(event, MotionDecided):
             clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
-        elif event.kind in MEMBERSHIP_AFTER and not event.obstacle:
+        elif event.obstacle:
+            clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
+            self._note("motion", clause, "doubt")
+        elif event.kind in MEMBERSHIP_AFTER:
             clause = self.prefix_ledger_name(ledger, wording.describe_membership_change(event, self.names))
             self._note("membership", clause, subject=event.motion)
 
-    def _note_election(self, reign: LeaderTenure, ledger: str) -> None:
-        previous = self._last_elections.get(ledger)
-        self._last_elections[ledger] = reign
-        clause = wording.describe_election(reign, previous, self.ledgers[ledger].scenario, self.names)
-        self._note("election", self.prefix_ledger_name(ledger, clause), subject=ledger)
+    def _note_new_epoch(self, entry: RoundEntered, ledger: str) -> None:
+        if epoch := self.ledgers[ledger].take_new_epoch(entry):
+            self._note("membership", self.prefix_ledger_name(ledger, wording.describe_new_epoch(epoch)))
+
+    def _note_election(self, tenure: LeaderTenure, ledger: str) -> None:
+        kind = _ROW_OF_TENURE.get(tenure.cause)
+        if kind is None:
+            return
+        clause = wording.describe_election(tenure, self.ledgers[ledger].scenario, self.names)
+        clause = self.prefix_ledger_name(ledger, clause)
+        count = 0 if tenure.cause == "first" else 1
+        self._pending[kind, ledger, clause] = TimelineEvent(self._now, kind, clause, subject=ledger, count=count)
