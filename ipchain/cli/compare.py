@@ -55,7 +55,7 @@ def compare(
     ] = "",
     metrics: Annotated[str, flag("--metrics", help="The metrics to compare: time_to_final.p95,throughput.")] = "",
     out: Annotated[Path | None, flag("--out", help="Also write the summary into this new folder.")] = None,
-    lang: Annotated[str, flag("--lang", help="The language of what changed between two runs: en or zh.")] = "",
+    lang: Annotated[str, flag("--lang", help="The language of the answers: en or zh.")] = "",
     runs_folder: RunsFolder = DEFAULT_RUNS,
     output: OutputOptions = DEFAULT_OUTPUT,
 ) -> Exit:
@@ -68,7 +68,7 @@ def compare(
         raise UsageError(f"say what to compare: {_ARGUMENTS_HINT}\nMore: ipchain compare --help")
     runs = tuple(find_run_folder(run, runs_folder) for run in runs)
     if len(runs) == 1 and is_comparison(runs[0]):
-        return _reanalyse_comparison(runs[0], baseline, metrics, out, output)
+        return _reanalyse_comparison(runs[0], baseline, metrics, out, language, output)
     if any(is_comparison(run) for run in runs):
         raise UsageError(f"a comparison stands by itself; {_ARGUMENTS_HINT}")
     if out is not None:
@@ -131,17 +131,22 @@ def _add_heading(folders: Sequence[Path], lines: Iterable[str], language: Langua
     return [heading, *(f"  {line}" for line in lines)]
 
 
-def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path | None, output: OutputOptions) -> Exit:
+def _reanalyse_comparison(
+    folder: Path, baseline: str, metrics: str, out: Path | None, language: Language | None, output: OutputOptions
+) -> Exit:
     comparison = read_comparison(folder)
+    language = language or language_or_english(comparison.scenario.language)
     selected_baseline = _parse_baseline(baseline, comparison) if baseline else None
     selected_metrics = _parse_metrics(metrics, list_metric_names(comparison.runs)) or None
     summary = summarize_comparison(comparison, figures=selected_metrics, baseline=selected_baseline)
 
     terminal = TerminalRenderer(sys.stderr if output.json else sys.stdout, colour=False)
     if not output.quiet:
-        terminal.print_blocks(format_comparison_answer(summary))
+        terminal.print_blocks(format_comparison_answer(summary, language))
         terminal.print_blocks(
-            format_comparison_results(summary, made=0, took_us=0, verbose=output.verbose, tables=True)
+            format_comparison_results(
+                summary, made=0, took_us=0, verbose=output.verbose, tables=True, language=language
+            )
         )
     if out is not None:
         command = ["ipchain", "compare", str(folder)]
@@ -151,7 +156,7 @@ def _reanalyse_comparison(folder: Path, baseline: str, metrics: str, out: Path |
             command += ["--metrics", metrics]
         write_analysis(comparison, summary, out, shlex.join(command))
         terminal.print_blocks([Paragraph(f"  written to {out}")])
-    terminal.print_blocks(format_register_warning(summary))
+    terminal.print_blocks(format_register_warning(summary, language))
     if output.json:
         print_json(encode_json_file(summary))
     return find_comparison_exit_code(summary)

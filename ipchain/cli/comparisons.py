@@ -89,20 +89,25 @@ def run_comparison(
         comparison, saved, elapsed_us = _run_and_save(planned, settings, options, rerun_command, on_progress)
 
     summary = saved.summary
+    language = settings.language or language_or_english(planned.scenario.language)
     exit_code = find_comparison_exit_code(summary)
     junit = build_comparison_junit(summary, saved.advice, planned.name_or_path, rerun_command)
-    markdown = format_comparison_markdown(summary, rerun_command)
+    markdown = format_comparison_markdown(summary, rerun_command, language)
     if saved.advice is not None:
         exit_code = print_advice(saved.advice, saved.folder, settings.language, printer)
         return FinishedComparison(saved.folder, exit_code, encode_json_file(summary), junit, markdown)
 
     if not quiet:
-        draw((*format_comparison_answer(summary), heading))
+        draw((*format_comparison_answer(summary, language), heading))
     printer.print_lines(f"  damaged: {damaged}" for damaged in comparison.damaged_records)
     if not quiet:
         draw(
             format_comparison_results(
-                summary, made=comparison.new_run_count, took_us=elapsed_us, verbose=printer.output.verbose
+                summary,
+                made=comparison.new_run_count,
+                took_us=elapsed_us,
+                verbose=printer.output.verbose,
+                language=language,
             )
         )
         if saved.outcome == "identical":
@@ -122,8 +127,9 @@ def run_comparison(
         printer.print_lines(f"  {alert}" for alert in alerts)
         if ASSUMED_LAW_NOTE in summary.note:
             printer.print_lines([f"  {summary.note}"])
+    closing_lines = format_register_warning(summary, language)
     return FinishedComparison(
-        saved.folder, exit_code, encode_json_file(summary), junit, markdown, format_register_warning(summary), alerts
+        saved.folder, exit_code, encode_json_file(summary), junit, markdown, closing_lines, alerts
     )
 
 
@@ -170,11 +176,13 @@ def _run_and_save(
     cache = RunCache(
         build_cache_path(planned.scenario.name, select_source_to_store(planned.scenario), settings.runs_folder)
     )
+    # Concurrent live runs would delay one another.
+    default_jobs = None if settings.transport == "simulated" else 1
     comparison = compare(
         planned.scenario,
         cells=[cell.choice for cell in planned.cells],
         seeds=planned.seeds,
-        where=WorkerPool(options.jobs, options.scheduler or None),
+        where=WorkerPool(options.jobs or default_jobs, options.scheduler or None),
         signatures=settings.signatures,
         transport=settings.transport,
         speed=settings.speed,

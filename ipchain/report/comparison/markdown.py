@@ -51,32 +51,36 @@ from ipchain.report.document.blocks import (
 from ipchain.report.document.markdown import render_markdown
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
-from ipchain.sentences.catalogue import ENGLISH
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.translation import translate_text
 
 say: Final = Section("terminal")
 
 
-def format_comparison_markdown(summary: ComparisonSummary, reproduce: str) -> str:
-    """Format the comparison as Markdown, with one sentence per line. `reproduce` is the command that reruns it."""
-    return render_markdown(_build_blocks(summary, reproduce))
+def format_comparison_markdown(summary: ComparisonSummary, reproduce: str, language: Language = ENGLISH) -> str:
+    """Format the comparison as Markdown, with one sentence per line.
+
+    `reproduce` is the command that reruns it, and `language` that of the answer.
+    """
+    return render_markdown(_build_blocks(summary, reproduce, language))
 
 
-def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]:
-    yield Heading(summary.title, level=1)
+def _build_blocks(summary: ComparisonSummary, reproduce: str, language: Language) -> Iterator[Block]:
+    yield Heading(translate_text(summary.title, language), level=1)
     answer = build_comparison_answer(summary)
-    yield from _build_answer_blocks(summary, answer)
+    yield from _build_answer_blocks(summary, answer, language)
     if summary.figures:
         methods = find_interval_methods(summary.figures, summary.only)
         title = "Estimates" if _has_medians(summary) else "Means"
         yield Heading(f"{title} with {100 * summary.confidence:g} % intervals" if methods else title, level=2)
         yield _build_interval_table(summary)
         yield Paragraph(describe_student_t(methods, summary.confidence, Localizer(ENGLISH)))
-    yield from _build_titled_list(say("differences"), answer.list_firm_differences())
-    yield from _build_titled_list(say("tentative-differences"), answer.tentative)
+    yield from _build_titled_list(say("differences"), answer.list_firm_differences(), language)
+    yield from _build_titled_list(say("tentative-differences"), answer.tentative, language)
     yield Paragraph(describe_holm_families(summary, Localizer(ENGLISH)))
-    yield from _build_titled_list("Limits of these runs", answer.list_further_caveats())
+    yield from _build_titled_list("Limits of these runs", answer.list_further_caveats(), language)
     yield from _build_metric_blocks(summary)
 
     yield Heading("Cells", level=2)
@@ -94,29 +98,32 @@ def _build_blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]
     yield BulletList((f"ipchain {origin.ipchain}", *hashes))
 
 
-def _build_titled_list(title: str, sentences: Sequence[LocalizedText]) -> Iterator[Block]:
+def _build_titled_list(title: str, sentences: Sequence[LocalizedText], language: Language) -> Iterator[Block]:
     if sentences:
         yield Heading(title, level=2)
-        yield BulletList([sentence.en for sentence in sentences])
+        yield BulletList([sentence.in_language(language) for sentence in sentences])
 
 
-def _build_answer_blocks(summary: ComparisonSummary, answer: ComparisonAnswer) -> Iterator[Block]:
-    yield SentenceLines([Strong(sentence.en) for sentence in answer.sentences])
+def _build_answer_blocks(summary: ComparisonSummary, answer: ComparisonAnswer, language: Language) -> Iterator[Block]:
+    yield SentenceLines([Strong(sentence.in_language(language)) for sentence in answer.sentences])
     if answer.table:
-        yield _build_answer_table(answer.table)
-    yield SentenceLines([note.en for note in answer.list_table_notes()])
+        yield _build_answer_table(answer.table, language)
+    yield SentenceLines([note.in_language(language) for note in answer.list_table_notes()])
 
     verdict = Strong(format_verdict_label(summary.verdict, answer.register)), f": {describe_passing_cells(summary)}."
     left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
     yield SentenceLines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
     if has_legal_results(summary):
-        yield Paragraph(Localizer(ENGLISH).say("legal-notes.unchecked"))
-    yield Paragraph(AuthorText(summary.description))
+        yield Paragraph(Localizer(language).say("legal-notes.unchecked"))
+    yield Paragraph(AuthorText(translate_text(summary.description, language)))
 
 
-def _build_answer_table(table: AnswerTable) -> Table:
-    rows = [(row.option.en, *(field.text.en for field in row.fields)) for row in table.rows]
-    return Table([heading.en for heading in (table.title, *table.headings)], rows)
+def _build_answer_table(table: AnswerTable, language: Language) -> Table:
+    rows = [
+        (row.option.in_language(language), *(field.text.in_language(language) for field in row.fields))
+        for row in table.rows
+    ]
+    return Table([heading.in_language(language) for heading in (table.title, *table.headings)], rows)
 
 
 def _has_medians(summary: ComparisonSummary) -> bool:

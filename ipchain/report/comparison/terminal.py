@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from ipchain.answers.model import RegisterState
+from ipchain.answers.model import RegisterState, join_sentences
 from ipchain.experiment.plan import PlannedComparison
 from ipchain.names import Micros
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
@@ -15,7 +15,13 @@ from ipchain.report.comparison.interval_methods import find_interval_methods
 from ipchain.report.comparison.leading import get_second_estimator
 from ipchain.report.comparison.outliers import describe_cell_outliers
 from ipchain.report.comparison.qualifications import describe_cell_requests
-from ipchain.report.comparison.summary import CellTold, CheckInCell, CheckTold, ComparisonSummary, FigureTold
+from ipchain.report.comparison.summary import (
+    CellTold,
+    CheckInCell,
+    CheckTold,
+    ComparisonSummary,
+    FigureTold,
+)
 from ipchain.report.comparison.terminal_table import format_answer_table
 from ipchain.report.comparison.wording import (
     describe_check_result,
@@ -33,7 +39,7 @@ from ipchain.report.page.words import Localizer
 from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import VERDICT_TONES
 from ipchain.sentences.amounts import format_count, format_measured_rate
-from ipchain.sentences.catalogue import ENGLISH
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.moments import format_wall_time
 from ipchain.sentences.sentence import Section
@@ -62,12 +68,13 @@ def format_comparison_header(planned: PlannedComparison, version: str, mode: str
     return Paragraph(" · ".join(parts), "strong")
 
 
-def format_comparison_answer(summary: ComparisonSummary) -> Iterator[Block]:
+def format_comparison_answer(summary: ComparisonSummary, language: Language = ENGLISH) -> Iterator[Block]:
     """Yield the answer, with a line for each sentence, and then its table."""
     answer = build_comparison_answer(summary)
     question_texts = {question.question.en for question in summary.questions}
-    for index, line in enumerate(sentence.en for sentence in answer.sentences):
-        if line in question_texts:
+    for index, sentence in enumerate(answer.sentences):
+        line = sentence.in_language(language)
+        if sentence.en in question_texts:
             yield Paragraph(line, "")
         elif index == 0 and answer.register != "whole":
             yield Paragraph(line, "bad")
@@ -76,14 +83,20 @@ def format_comparison_answer(summary: ComparisonSummary) -> Iterator[Block]:
 
     if answer.table:
         yield BLANK
-        yield from format_answer_table(answer.table)
+        yield from format_answer_table(answer.table, language)
     if notes := answer.list_table_notes():
-        yield Paragraph("  " + " ".join(note.en for note in notes), "doubt" if answer.caveat else "faint")
+        yield Paragraph(f"  {join_sentences(tuple(notes), language)}", "doubt" if answer.caveat else "faint")
     yield BLANK
 
 
 def format_comparison_results(
-    summary: ComparisonSummary, *, made: int, took_us: Micros, verbose: int, tables: bool = False
+    summary: ComparisonSummary,
+    *,
+    made: int,
+    took_us: Micros,
+    verbose: int,
+    tables: bool = False,
+    language: Language = ENGLISH,
 ) -> Iterator[Block]:
     """Yield the cells, checks and differences. `made` counts the runs executed now; the others were cached."""
     cached_count = summary.runs - made
@@ -106,7 +119,7 @@ def format_comparison_results(
         yield Paragraph(f"  {_EARLY_END_MESSAGES[summary.ended]}", "doubt")
     yield BLANK
 
-    yield from _format_differences_and_caveats(summary, shows_differences=bool(shows_tables))
+    yield from _format_differences_and_caveats(summary, language, shows_differences=bool(shows_tables))
     if summary.figures and not shows_tables:
         hint = say("more-tables") if find_interval_methods(summary.figures) else say("more-tables-without-intervals")
         yield Paragraph(f"  {hint}", "faint")
@@ -126,23 +139,27 @@ def _format_requests(summary: ComparisonSummary) -> Iterator[Block]:
         yield BLANK
 
 
-def _format_differences_and_caveats(summary: ComparisonSummary, *, shows_differences: bool) -> Iterator[Block]:
+def _format_differences_and_caveats(
+    summary: ComparisonSummary, language: Language, *, shows_differences: bool
+) -> Iterator[Block]:
     answer = build_comparison_answer(summary)
     if shows_differences:
         # A tentative difference is listed even if the answer states it, because only this heading marks it as such.
         further_differences = [text for text in answer.list_firm_differences() if text not in answer.sentences]
-        yield from _format_titled_list(f"{say('differences')}:", "", further_differences)
-        yield from _format_titled_list(f"{say('tentative-differences')}:", "doubt", answer.tentative)
+        yield from _format_titled_list(f"{say('differences')}:", "", further_differences, language)
+        yield from _format_titled_list(f"{say('tentative-differences')}:", "doubt", answer.tentative, language)
         if families_note := describe_holm_families(summary, Localizer(ENGLISH)):
             yield Paragraph(f"  {families_note}", "faint")
-    yield from _format_titled_list(say("not-known"), "doubt", answer.list_further_caveats())
+    yield from _format_titled_list(say("not-known"), "doubt", answer.list_further_caveats(), language)
 
 
-def _format_titled_list(title: str, tone: Tone, sentences: Sequence[LocalizedText]) -> Iterator[Block]:
+def _format_titled_list(
+    title: str, tone: Tone, sentences: Sequence[LocalizedText], language: Language
+) -> Iterator[Block]:
     if sentences:
         yield Paragraph(f"  {title}", tone)
     for sentence in sentences:
-        yield Paragraph(f"    {sentence.en}")
+        yield Paragraph(f"    {sentence.in_language(language)}")
 
 
 def format_metric_tables(metrics: Iterable[FigureTold], baseline: str, confidence: float) -> Iterator[Block]:
@@ -182,12 +199,12 @@ def format_unmet_checks(summary: ComparisonSummary) -> Iterator[Block]:
             yield from _format_check(check, results)
 
 
-def format_register_warning(summary: ComparisonSummary) -> tuple[Block, ...]:
+def format_register_warning(summary: ComparisonSummary, language: Language = ENGLISH) -> tuple[Block, ...]:
     """Return a last warning line if the register failed in some run, because the exit code may still be 0."""
     answer = build_comparison_answer(summary)
     if answer.register == "whole":
         return ()
-    text = f"  {summary.made_from.scenario}: {answer.sentences[0].en}"
+    text = f"  {summary.made_from.scenario}: {answer.sentences[0].in_language(language)}"
     return (build_labelled_line(f"  {answer.register.upper():<14}", "bad", text),)
 
 

@@ -9,6 +9,7 @@ from typing import Final
 from ipchain.report.comparison.summary import AnswerTable
 from ipchain.report.document.blocks import Paragraph, StyledText
 from ipchain.report.document.terminal import Tone, count_columns
+from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.visible_text import escape_controls
 
 _MAX_OPTION_WIDTH: Final = 52
@@ -18,15 +19,16 @@ _MIN_HEADING_WIDTH: Final = 18
 _SPACE_BEFORE_UNIT: Final = re.compile(r"(?<=\d) (?=(?:%|m?s|min)(?!\w))")
 
 
-def format_answer_table(table: AnswerTable) -> Iterator[Paragraph]:
+def format_answer_table(table: AnswerTable, language: Language = ENGLISH) -> Iterator[Paragraph]:
     """Yield the lines of the table. Numbers are right-aligned, and failures are red."""
-    rows = [
-        [_wrap(row.option.en, _MAX_OPTION_WIDTH), *(_wrap(field.text.en, _MAX_ANSWER_WIDTH) for field in row.fields)]
-        for row in table.rows
-    ]
+    rows = []
+    for row in table.rows:
+        option = _wrap(row.option.in_language(language), _MAX_OPTION_WIDTH)
+        answers = [_wrap(field.text.in_language(language), _MAX_ANSWER_WIDTH) for field in row.fields]
+        rows.append([option, *answers])
     value_widths = [max(map(_measure_width, column)) for column in zip(*rows, strict=True)]
     headings = [
-        _wrap(heading.en, max(width, _MIN_HEADING_WIDTH))
+        _wrap(heading.in_language(language), max(width, _MIN_HEADING_WIDTH))
         for heading, width in zip((table.title, *table.headings), value_widths, strict=True)
     ]
     widths = [max(width, _measure_width(heading)) for heading, width in zip(headings, value_widths, strict=True)]
