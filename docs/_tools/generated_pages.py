@@ -8,6 +8,7 @@ from commands_page import format_commands_page
 from errors_page import format_errors_page
 from glossary_page import format_glossary_page
 from metrics_page import format_metrics_page
+from modes_page import format_modes_page
 
 from ipchain.scenario.describing.reference import format_reference
 
@@ -18,6 +19,7 @@ FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
     "errors.md": format_errors_page,
     "glossary.md": format_glossary_page,
     "metrics.md": format_metrics_page,
+    "modes.md": format_modes_page,
     "scenario-format.md": format_reference,
 }
 

@@ -15,14 +15,15 @@ from typing import Literal, get_args
 from ipchain.api.arguments import parse_speed, require_int, require_one_of
 from ipchain.api.handover import NO_PLUGINS, PluginArguments, PluginSources
 from ipchain.api.result import Result
-from ipchain.api.scenario import Scenario, load, with_handed
+from ipchain.api.scenario import Scenario, load, log_ignored, with_handed
 from ipchain.experiment import runner
 from ipchain.experiment.runner import Progress, Signatures
-from ipchain.experiment.transports import Transport
+from ipchain.experiment.transports import PROCESS_TRANSPORTS, Transport
 from ipchain.names import Micros
 from ipchain.report import progress as progress_output
 from ipchain.report.provenance import Stopwatch
 from ipchain.scenario import model
+from ipchain.scenario.modes.live import find_live_warnings
 
 ScenarioInput = Scenario | model.Scenario | str | Path | Mapping[str, object]
 """A loaded scenario, or anything that `load` accepts."""
@@ -112,6 +113,10 @@ def run(
         allow_code=allow_code,
         handed=PluginArguments(models, checks, metrics, governance, loads, delays, liars, voters),
     )
+    transport = require_one_of(transport, "transport", get_args(Transport))
+    if transport != "simulated":
+        log_ignored(find_live_warnings(loaded.value, has_processes=transport in PROCESS_TRANSPORTS))
+
     stopwatch = Stopwatch()
     with _open_progress_display(progress) as on_progress:
         result = runner.run(
@@ -122,7 +127,7 @@ def run(
             progress=on_progress,
             wall_time_us=None if wall_time_us is None else int(wall_time_us),
             keep_messages=bool(keep_messages),
-            transport=require_one_of(transport, "transport", get_args(Transport)),
+            transport=transport,
             speed="max" if speed == "max" else parse_speed(speed),
         )
     command = f"ipchain.run({loaded.name!r}, seed={result.seed})"

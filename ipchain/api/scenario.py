@@ -340,7 +340,7 @@ def load(
         overrides=[*handover.overrides, *overrides],
         allow_large=allow_large,
         code=code_access,
-        on_advice=_log_ignored,
+        on_advice=log_ignored,
     )
     scenario = Scenario(value, allow_large=allow_large)
     return _apply_overrides(scenario, handover.list_activating_overrides(value), code_access)
@@ -378,7 +378,7 @@ def load_text(
         overrides=[overrides] if isinstance(overrides, str) else overrides,
         allow_large=allow_large,
         code=source.code_access,
-        on_advice=_log_ignored,
+        on_advice=log_ignored,
     )
     return Scenario(value, allow_large=allow_large)
 
@@ -458,17 +458,17 @@ def _reload(text: ScenarioText) -> model.Scenario:
     The disk is read only if an override names a new neighbouring file and the scenario file is unchanged.
     """
     try:
-        return load_again(text, _log_ignored)
+        return load_again(text, log_ignored)
     except ScenarioError:
         if not text.code.reads_disk or (text.path != GENERATED_SCENARIO_PATH and not _is_unchanged(text)):
             raise
         source = make_source_from_code(text.source) if text.path == GENERATED_SCENARIO_PATH else text.path
         return load_value(
-            source, overrides=text.overrides, allow_large=text.allow_large, code=text.code, on_advice=_log_ignored
+            source, overrides=text.overrides, allow_large=text.allow_large, code=text.code, on_advice=log_ignored
         )
 
 
-def _log_ignored(advice: Sequence[Problem]) -> None:
+def log_ignored(advice: Sequence[Problem]) -> None:
     """Log the settings that have no effect. `warnings.warn` would stop a program that treats warnings as errors."""
     for problem in advice:
         if problem.code == IGNORED_OPTION_CODE:

@@ -21,6 +21,7 @@ from ipchain.cli.json_output import print_json
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, check_jobs, check_seed
 from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, run_sequentially
 from ipchain.cli.printer import RunPrinter
+from ipchain.cli.run_modes import check_flags
 from ipchain.cli.run_options import OUTPUT, SCENARIO, FileFlags, RunFlags, SelectionFlags
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import (
@@ -173,8 +174,6 @@ def _parse_speed(text: str) -> Speed:
     return speed
 
 
-_SCHEDULER_UNUSED: Final = "--scheduler applies only to comparisons; scenarios without 'compare' run on this computer"
-
 _CHOICE: Final = SelectionFlags()
 _RUN_FLAGS: Final = RunFlags()
 _FILE_FLAGS: Final = FileFlags()
@@ -215,8 +214,6 @@ def _run(
     reports: CiReports,
 ) -> Exit:
     transport, speed = parse_transport_and_speed(flags.transport, flags.speed)
-    if flags.searches_causes and transport != "simulated":
-        raise UsageError("--why reruns the scenario, and only a simulated run repeats exactly; remove --transport")
     check_jobs(flags.jobs, flags.scheduler)
     budget_us = parse_time_budget(flags.time_budget) if flags.time_budget else None
     language = parse_language(files.lang) if files.lang else None
@@ -242,12 +239,7 @@ def _run(
     batches += [batch for archive in archives.values() for batch in archive.batches]
     planned = tuple(planned_run for batch in batches for planned_run in batch.runs)
     comparisons = [comparison for batch in batches for comparison in batch.comparisons]
-    if flags.scheduler and any(batch.comparisons and batch.settings.transport != "simulated" for batch in batches):
-        raise UsageError("a cluster runs only simulated comparisons; live runs need a computer to themselves")
-    if flags.searches_causes and comparisons and not planned:
-        raise UsageError("--why searches the causes of a single run, and this is a comparison; remove --why")
-    if flags.scheduler and planned:
-        print(f"ipchain: {_SCHEDULER_UNUSED}", file=sys.stderr)
+    print_problems(check_flags(batches, flags, files), "text")
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs_folder, as_json=output.json)
 
@@ -312,6 +304,7 @@ def _plan_batches(names: Sequence[str], choice: SelectionFlags, settings: RunSet
             _build_selection(choice),
             strict=settings.strict,
             is_live=settings.transport != "simulated",
+            has_processes=settings.transport in PROCESS_TRANSPORTS,
             on_corrections=partial(print_problems, form="text"),
         )
         yield RunBatch(planned_runs, comparisons, settings)

@@ -20,11 +20,13 @@ from ipchain.problems import (
     ScenarioError,
     has_errors,
 )
-from ipchain.scenario.checking.ignored import asks_for_changes, build_ignored_override_warning, split_override_path
+from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
 from ipchain.scenario.checking.warning_codes import BEARS_ON_RESULT
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder, strip_scenario_suffix
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.modes.live import find_live_warnings
+from ipchain.scenario.modes.table import build_flag_use, refuse
 from ipchain.scenario.reading.binding import ALIASES
 from ipchain.scenario.reading.scalars import parse_seed_range
 from ipchain.scenario.sections.cells import applies_to_cell
@@ -91,17 +93,21 @@ def plan_runs(
     *,
     strict: bool = False,
     is_live: bool = False,
+    has_processes: bool = False,
     on_corrections: Callable[[Sequence[Problem]], None] | None = None,
 ) -> tuple[Plan, tuple[PlannedComparison, ...]]:
     """Load the named scenarios, and list the selected runs and comparisons in order.
 
+    `has_processes` says whether the offices of a live run are separate processes.
     `on_corrections` receives the warnings of the selected scenarios that bear on the result, and those on spellings.
     Raises ScenarioError with the problems of all files (under `strict`, also if there are only warnings), and
     NothingToRun if the selection leaves no scenario.
     """
     selected, warnings = _load_scenarios(find_scenario_files(named), selection, strict=strict)
     if on_corrections is not None:
-        warnings += _find_overruled(selection, is_live=is_live)
+        warnings += _find_overruled(selection)
+        for _, scenario in selected if is_live else ():
+            warnings += find_live_warnings(scenario, has_processes=has_processes)
         on_corrections([warning for warning in dict.fromkeys(warnings) if _is_printed_before_run(warning)])
 
     if not selected:
@@ -120,9 +126,7 @@ def plan_runs(
             comparisons.append(PlannedComparison(location, scenario, scenario.compare, cells, cell_seeds, selection))
 
     if selection.cell_filters and not comparisons:
-        raise UsageError(
-            f"--where {selection.cell_filters[0]} chooses cells of a comparison, and no comparison was named"
-        )
+        refuse([build_flag_use("--where", f"--where {selection.cell_filters[0]}")], "single run")
     run_count = len(runs) + sum(len(comparison.cells) * len(comparison.seeds) for comparison in comparisons)
     if run_count > MAX_RUNS and not selection.allow_large:
         raise UsageError(f"{run_count} runs are too many for one command; at most {MAX_RUNS}. Split the seeds.")
@@ -133,15 +137,11 @@ def _is_printed_before_run(warning: Problem) -> bool:
     return warning.code == SPELLING_CODE or BEARS_ON_RESULT[warning.code]
 
 
-def _find_overruled(selection: RunSelection, *, is_live: bool) -> Iterator[Problem]:
+def _find_overruled(selection: RunSelection) -> Iterator[Problem]:
     """Find the overrides that another option of the command leaves without effect."""
     for override in selection.overrides:
         if selection.seeds and split_override_path(override) in (["seed"], ["compare", "seeds"]):
             yield build_ignored_override_warning(override, "--seed or --seeds takes precedence")
-        elif is_live and asks_for_changes(override):
-            yield build_ignored_override_warning(
-                override, "a live run is not repeated with a change or a central database"
-            )
 
 
 def select_cells(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell, ...]:

@@ -17,10 +17,9 @@ from ipchain.errors import UsageError, require_linux
 from ipchain.identity.keys import Verifier
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
-from ipchain.problems import Position, Problem, ScenarioError, Source
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.sections.steps import NewStore, Refound
+from ipchain.scenario.modes.table import refuse
+from ipchain.scenario.modes.uses import find_event_uses
 from ipchain.scenario.unsupported import refuse_simulated_only
 from ipchain.scenario_driver.office_setup import Signatures
 from ipchain.structs import replaceable
@@ -186,34 +185,9 @@ def build_noise(scenario: Scenario) -> "GarbleMessage | None":
 
 
 def check_can_run_live(scenario: Scenario, *, has_bytes: bool) -> None:
-    """Raise ScenarioError with every fault and step of the scenario that this live run does not support.
+    """Raise ScenarioError with every fault and step that this live run refuses, or UsageError for a setting.
 
     `has_bytes` says whether messages travel as encoded frames, which a `garble` fault needs.
     """
-    problems = [
-        _build_unsupported_problem(scenario, "fault", fault.id, fault.kind, fault.line)
-        for fault in scenario.faults
-        if fault.is_simulated_only or (fault.kind == "garble" and not has_bytes)
-    ]
-    problems += [
-        _build_unsupported_problem(scenario, "step", step.id, step.verb, step.line)
-        for step in scenario.steps
-        if isinstance(step.act, NewStore | Refound)
-    ]
-    if problems:
-        raise ScenarioError(problems)
-    for ledger in split_by_ledger(scenario):
-        refuse_simulated_only(ledger)
-
-
-def _build_unsupported_problem(scenario: Scenario, category: str, name: str, kind: str, line: int) -> Problem:
-    """Report an unsupported fault or step at its line in the scenario file. `category` is "fault" or "step"."""
-    source = Source.of(scenario.path, scenario.source.decode("utf-8", "replace"))
-    line_text = source.lines[line - 1] if 0 < line <= len(source.lines) else ""
-    indent = len(line_text) - len(line_text.lstrip(" -"))
-    position = Position(source, line, indent + 1, max(1, len(line_text) - indent))
-
-    message = f"the {category} '{name}' ({kind}) is not supported in this live run"
-    if kind == "refound":
-        message += "; the emergency clause is simulated only"
-    return Problem("E607", position, message, f"leave out '--transport', or remove the {category}")
+    refuse(find_event_uses(scenario, has_bytes=has_bytes), "live")
+    refuse_simulated_only(scenario)

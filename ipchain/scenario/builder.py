@@ -20,11 +20,11 @@ from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_profile import DatedBy, LegalProfile, collect_regions
 from ipchain.rights.licences import Regions
 from ipchain.scenario.checking.advice import advise_on_scenario
-from ipchain.scenario.checking.continuous_time import advise_on_long_faults, check_needs_no_continuous_time
 from ipchain.scenario.checking.currencies import check_currencies
 from ipchain.scenario.checking.edition import find_newer_keys
 from ipchain.scenario.checking.excepted_faults import check_excepted_faults_of_limits
 from ipchain.scenario.checking.limits import check_size_limits
+from ipchain.scenario.checking.long_faults import advise_on_long_faults
 from ipchain.scenario.checking.placement import ALL_LEDGERS, SECTIONS, LedgerAssignment, check_one_ledger
 from ipchain.scenario.checking.references import check_references
 from ipchain.scenario.checking.registry_rules import check_registry
@@ -34,7 +34,7 @@ from ipchain.scenario.checking.texts_abroad import check_cross_ledger_readers, w
 from ipchain.scenario.checking.times import check_times, determine_duration
 from ipchain.scenario.completing.assumptions import ReadFile, apply_assumptions, check_assumptions
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
-from ipchain.scenario.completing.lone_server import check_not_alone, find_lone_server, with_lone_server
+from ipchain.scenario.completing.lone_server import find_lone_server, with_lone_server
 from ipchain.scenario.completing.replayed_loads import start_calendar_at_first_act, with_replayed_acts
 from ipchain.scenario.completing.requirements import describe_requirement
 from ipchain.scenario.completing.run_names import build_caption_names
@@ -54,6 +54,8 @@ from ipchain.scenario.files import (
     UnreadableFile,
 )
 from ipchain.scenario.model import Budget, Scenario
+from ipchain.scenario.modes.table import find_problems
+from ipchain.scenario.modes.uses import find_file_uses, find_setting_uses, find_step_uses
 from ipchain.scenario.plugins.section import list_plugins
 from ipchain.scenario.reading.binding import ReadContext, read_fields, read_value
 from ipchain.scenario.reading.dates import has_resolved_dates
@@ -103,13 +105,17 @@ def build_scenario(top: ParsedMapping, source: ScenarioSource, report: ProblemRe
 
     `top` holds the file's top-level keys.
     """
+    is_dated = has_resolved_dates(top)
+    has_ledgers = "ledgers" in top.key_positions
+    if is_dated:
+        report.problems.extend(find_problems(find_file_uses(top), "dated"))
+    if has_ledgers:
+        report.problems.extend(find_problems(find_setting_uses(top), "several ledgers"))
+
     # Questions must not affect the run, but a right of the holdings is traced as soon as the file names it.
     top = replace(top, fields={key: value for key, value in top.fields.items() if key != ASK.name})
     check_holder_steps(top, report)
-    is_dated = has_resolved_dates(top)
-    if is_dated:
-        check_needs_no_continuous_time(top, report)
-    if "ledgers" in top.key_positions:
+    if has_ledgers:
         scenario = _build_multi_ledger(top, source, report)
         scenario = start_calendar_at_first_act(scenario, top, report)
     else:
@@ -126,7 +132,10 @@ def build_scenario(top: ParsedMapping, source: ScenarioSource, report: ProblemRe
         check_holdings_against_steps(scenario, top, report)
     has_non_validators = bool(scenario.governance.constitution.non_validators)
     top_with_active_steps = remove_switched_off_steps(top, scenario) if "switched_off" in top.fields else top
-    check_emergency(top_with_active_steps, report, is_lone=scenario.is_lone, has_non_validators=has_non_validators)
+    if has_ledgers:
+        report.problems.extend(find_problems(find_step_uses(top_with_active_steps), "several ledgers"))
+    else:
+        check_emergency(top_with_active_steps, report, is_lone=scenario.is_lone, has_non_validators=has_non_validators)
     check_signature_size(top, scenario, report)
     check_times(top, scenario, report)
     if is_dated:
@@ -184,7 +193,6 @@ def _build_multi_ledger(top: ParsedMapping, source: ScenarioSource, report: Prob
         scenario, top, source, report, parse_ledger_offices(top, offices, ProblemReport())
     )
     check_references(top, offices, report, imported_rights, _list_regions(scenario))
-    check_not_alone(top, report)
 
     offices_by_ledger = parse_ledger_offices(top, offices, report)
     links = parse_links(top, offices_by_ledger, ReadContext(report, offices))

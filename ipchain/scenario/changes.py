@@ -30,6 +30,7 @@ from ipchain.scenario.dependencies import (
     find_subject_among,
 )
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.modes.table import get_cell
 from ipchain.scenario.reading.binding import ALIASES, KeyGroup, TaggedGroup
 from ipchain.scenario.reading.overrides import apply_overrides
 from ipchain.scenario.reading.parsed import ProblemReport
@@ -251,9 +252,8 @@ def _parse_central_database(
     text: str, office: str, scenario: Scenario, reread: ScenarioReloader
 ) -> CounterfactualChange:
     """Parse `central=OFFICE`, which replaces the consensus protocol by a hub at that office."""
-    if scenario.whole.ledgers:
-        message = "a central database can replace one ledger, and this scenario has several"
-        raise InvalidChange("E209", message, "remove this change")
+    if scenario.whole.ledgers and (cell := get_cell("ask.but_for.central", "several ledgers")):
+        raise InvalidChange(cell.code, cell.message, cell.remedy)
     codes = [profile.code for profile in scenario.offices]
     if office not in codes:
         remedy = did_you_mean(office, codes) or f"offices here: {format_short_list(codes)}"

@@ -45,6 +45,7 @@ from ipchain.scenario.sections.witness import Witness
 from ipchain.structs import reads_old_pickles, replaceable
 
 DEFAULT_CALENDAR: Final = date(2026, 1, 1)
+DEFAULT_SEED: Final = 1
 
 
 @replaceable
@@ -71,7 +72,7 @@ class Scenario:
     calendar: date = DEFAULT_CALENDAR
     law: str = NEWEST_EDITION
     """The edition of the law that `offices` apply, in the notation of `law_editions`."""
-    seed: int = 1
+    seed: int = DEFAULT_SEED
     duration_us: Micros
     offices: tuple[OfficeProfile, ...]
     parties: tuple[Party, ...]

@@ -2,6 +2,8 @@
 
 from ipchain.errors import UsageError
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.modes.table import refuse
+from ipchain.scenario.modes.uses import find_consortium_uses
 
 
 def refuse_several_ledgers(scenario: Scenario, tool: str) -> None:
@@ -24,17 +26,7 @@ def refuse_dates(scenario: Scenario, tool: str) -> None:
 
 def refuse_simulated_only(scenario: Scenario) -> None:
     """Raise UsageError if live or real offices would rely on a feature that exists only in the simulation."""
-    refuse_signature_sizes(scenario.whole)
-    if scenario.governance.constitution.non_validators:
-        raise UsageError(
-            f"'{scenario.name}' has members that do not order the ledger, which is simulated only: real offices all "
-            "order; remove 'members' under 'consensus' and 'governance', or simulate it with 'ipchain run'"
-        )
-    if scenario.governance.settings.emergency is not None:
-        raise UsageError(
-            f"'{scenario.name}' has an emergency clause, which is simulated only: real offices cannot use it; "
-            "remove 'emergency', or simulate it with 'ipchain run'"
-        )
+    refuse(find_consortium_uses(scenario), "live")
 
 
 def refuse_for_real_offices(scenario: Scenario) -> None:
@@ -55,9 +47,4 @@ def refuse_for_real_offices(scenario: Scenario) -> None:
 
 def refuse_signature_sizes(scenario: Scenario) -> None:
     """Raise UsageError if the scenario sets the size of signatures, which is fixed for real ones."""
-    if scenario.signature_sizes is not None:
-        raise UsageError(
-            f"'{scenario.name}' sets the size of signatures under 'costs', which only a simulation with ideal "
-            "signatures supports: live offices, certificate files and Ed25519 have 64 bytes; "
-            "remove 'signature' and 'frame_signature', or use 'ipchain run' without --signatures and --transport"
-        )
+    refuse((use for use in find_consortium_uses(scenario) if use.feature == "costs.signature"), "live")

@@ -3,7 +3,7 @@
 A window lasts until the network has settled, so an outage of days costs about as much as one of minutes. Windows that
 overlap are merged, so a short outage keeps its true length.
 
-Not here: what cannot be simulated in windows (`checking.continuous_time`).
+Not here: what cannot be simulated in windows (`modes.table`).
 """
 
 from collections import Counter

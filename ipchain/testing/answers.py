@@ -18,6 +18,9 @@ _COUNTED_AS: Final = {state: f"with a {state} register" for state in ("split", "
 
 _MAX_ANSWERS_PER_FILE: Final = 3
 
+IGNORED: Final = "ignored"
+"""The user property for a setting without effect. A pytest warning would fail a session under `-W error`."""
+
 
 def build_answer_properties(answer: "Answer | None") -> list[tuple[str, object]]:
     """Build the user properties of a test that carry this answer."""
@@ -55,9 +58,13 @@ class AnswerReporter:
 
     def __init__(self) -> None:
         self._by_file: dict[str, list[_RunAnswer]] = {}
+        self._ignored_settings: set[str] = set()
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        """Keep the answers of a test."""
+        """Keep the answers of a test, and the warnings of its file."""
+        self._ignored_settings |= {
+            str(text) for name, text in getattr(report, "user_properties", ()) if name == IGNORED
+        }
         for answer in _read_answers(report):
             self._by_file.setdefault(report.nodeid.partition("::")[0], []).append(answer)
 
@@ -72,6 +79,11 @@ class AnswerReporter:
 
     def pytest_terminal_summary(self, terminalreporter: pytest.TerminalReporter) -> None:
         """Print the answers. Under `-q` only failed registers are shown; they come last."""
+        if self._ignored_settings:
+            terminalreporter.section("settings without effect")
+        for text in sorted(self._ignored_settings):
+            terminalreporter.line(text, yellow=True)
+
         verbosity = terminalreporter.config.get_verbosity()
         files = sorted(
             (any(answer.has_failed for answer in answers), name, answers) for name, answers in self._by_file.items()

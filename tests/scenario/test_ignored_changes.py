@@ -135,14 +135,13 @@ def test_what_is_honoured_is_not_reported(more, overrides):
     ("selection", "is_live", "reason"),
     [
         (RunSelection(seeds=(3,), overrides=("seed=7",)), False, "--seed or --seeds takes precedence"),
-        (RunSelection(overrides=("answers.central=EM",)), True, "a live run is not repeated"),
+        (RunSelection(overrides=("answers.central=EM",)), True, "'answers.central' has no effect: a live run"),
     ],
 )
 def test_an_override_that_another_option_overrules_is_reported(selection, is_live, reason):
     advice = []
     plan_runs(["court-order"], selection, is_live=is_live, on_corrections=advice.extend)
-    (message,) = ignored(advice)
-    assert reason in message
+    assert sum(reason in message for message in ignored(advice)) == 1
 
 
 def test_python_logs_what_has_no_effect(caplog):

@@ -70,6 +70,14 @@ def tests(pytester, monkeypatch):
     return run
 
 
+@pytest.mark.slow
+def test_a_setting_without_effect_is_shown_once_and_fails_no_test(tests):
+    ran = tests("-W", "error", "--ipchain-strict", compared=COMPARED.replace("1 ms", "9 s").replace("1-2", "[1]"))
+
+    ran.assert_outcomes(passed=3)
+    assert ran.stdout.str().count("compared.ipchain.yaml:4:1  warning W621  'seed' has no effect") == 1
+
+
 def test_what_holds_passes_and_what_does_not_or_was_not_tested_fails(tests, pytester):
     files = {"broken": BROKEN, "healthy": HEALTHY, "untested": UNTESTED, "wish": WISH, "regressions__old": HEALTHY}
     ran = tests("-vv", "--junitxml=junit.xml", **files)

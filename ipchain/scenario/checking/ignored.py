@@ -1,7 +1,7 @@
 """Report each override, question or change that is valid but has no effect on the run (W621).
 
 These are advice, because released versions accepted them. Not here: what an override itself removes from the tree
-(`reading.overrides`).
+(`reading.overrides`), and what a mode ignores (`modes.table`).
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -41,12 +41,6 @@ def build_ignored_override_warning(override: str, reason: str) -> Problem:
 def split_override_path(override: str) -> list[str]:
     """Split the path of a `path=value` into its keys."""
     return override.partition("=")[0].strip().split(".")
-
-
-def asks_for_changes(override: str) -> bool:
-    """Tell whether an override lists changes under `but_for`, or names a central database."""
-    key = split_override_path(override)[0]
-    return (key == "ask" and "but_for" in override) or (key == "answers" and "central" in override)
 
 
 def downgrade_question_errors(errors: Iterable[Problem]) -> list[Problem]:
@@ -142,11 +136,6 @@ def _explain_switched_off(override: str, scenario: Scenario) -> str:
 def _explain_ignored_in_comparison(override: str, plan: ComparisonPlan, later_overrides: Sequence[str]) -> str:
     """Explain why a comparison ignores the override. Return an empty string if it does not."""
     keys = split_override_path(override)
-    if keys == ["seed"]:
-        return "a comparison takes its seeds from 'compare.seeds' or --seeds"
-    if asks_for_changes(override):
-        return "the runs of a comparison are not repeated with a change or a central database"
-
     variants = {axis.key: axis.variants for axis in plan.axes}
     if keys[0] == "variants" and keys[1:] and keys[1] not in variants:
         return f"'{keys[1]}' is no axis of the comparison"

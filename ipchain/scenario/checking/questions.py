@@ -12,11 +12,12 @@ from msgspec.structs import replace
 from ipchain.problems import InvalidValue, Problem
 from ipchain.rights.acts import list_verbs_where
 from ipchain.scenario.changes import InvalidChange, ScenarioReloader, parse_change
-from ipchain.scenario.checking.continuous_time import report_needs_continuous_time
 from ipchain.scenario.checking.excepted_faults import check_excepted_fault
 from ipchain.scenario.checking.references import check_name_exists, report_absent_office
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.modes.table import find_problems
+from ipchain.scenario.modes.uses import find_metric_use
 from ipchain.scenario.parts import list_link_guarantees, split_by_ledger
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.expectations import Always
@@ -229,7 +230,7 @@ def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: 
     if name in LINK_METRICS and not scenario.ledgers:
         _report_needs_several_ledgers(slots["name"], report)
     elif scenario.clock.is_dated and metric.needs_continuous_time:
-        report_needs_continuous_time(name, slots["name"].position, report)
+        report.problems.extend(find_problems(find_metric_use(name, slots["name"].position), "dated"))
     elif not has_subject:
         message = f"this scenario has nothing that '{name}' could measure"
         report.add("E209", slots["name"].position, message, f"add {subject}")

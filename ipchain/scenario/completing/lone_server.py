@@ -40,17 +40,6 @@ def find_lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: 
     return server
 
 
-def check_not_alone(top: ParsedMapping, report: ProblemReport) -> None:
-    """Report `alone` in a scenario with several ledgers."""
-    ledgers = top.get_mapping("ledgers") or ParsedMapping(top.position)
-    ledger_blocks = filter(None, map(ledgers.get_mapping, ledgers.fields))
-    for block in (top, *ledger_blocks):
-        consensus = block.get_mapping("consensus")
-        if consensus and consensus.get("alone", bool):
-            message = "'alone' is for a scenario with one ledger"
-            report.add("E209", consensus.locate_key("alone"), message, "give this ledger a single office instead")
-
-
 def with_lone_server(scenario: Scenario, server: OfficeId) -> Scenario:
     """Reduce the scenario to this office, and keep the full list of offices in `alone_among`."""
     return replace(

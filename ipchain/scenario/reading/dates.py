@@ -16,6 +16,7 @@ from typing import Final
 from ipchain.problems import SPELLING_CODE, Edit, InvalidValue, Problem, has_errors, truncate
 from ipchain.rights.calendar import add_term
 from ipchain.run_clock import MICROSECOND
+from ipchain.scenario.modes.table import Use, find_problems
 from ipchain.scenario.reading.edits import format_scalar, is_editable
 from ipchain.scenario.reading.parsed import DATED, DatedNode, ParsedMapping, ProblemReport
 from ipchain.scenario.yaml import values
@@ -30,15 +31,13 @@ FAULT_DATE_KEYS: Final = {
 }
 """The keys under which the date of a step or fault is understood, each with the key of the format."""
 
+KEYS_SET_BY_DATES: Final = ("calendar", "duration")
+
 LEAD: Final = timedelta(seconds=10)
 """The simulation begins at least this long before each date."""
 
 _NOON: Final = time(12)
 _STEP_SPACING: Final = timedelta(minutes=1)
-_KEYS_SET_BY_DATES: Final = {
-    "calendar": "the first date begins the run",
-    "duration": "the run ends a few minutes after the last date",
-}
 
 _Times = dict[str, datetime]
 """The moment that each of the keys `at`, `until` and `for` of a step or fault stands for. That of `for` is the end."""
@@ -115,13 +114,12 @@ def _hide_event_times(node: Node) -> Node:
 
 def _check_keys(top: MapNode, steps: tuple[Node, ...], faults: tuple[Node, ...], report: ProblemReport) -> None:
     """Report the keys that dates replace (E209), and a first step or a fault without a date (E203)."""
-    for key, reason in _KEYS_SET_BY_DATES.items():
+    for key in KEYS_SET_BY_DATES:
         if entry := top.get_entry(key):
-            report.add("E209", entry.key.spot, f"a scenario with dates has no '{key}': {reason}", "remove it")
+            report.problems.extend(find_problems([Use(key, entry.key.spot)], "dated"))
     for step in steps:
         if isinstance(step, MapNode) and (jump := step.get_entry("jump")):
-            message = "a scenario with dates has no 'jump': time passes from one date to the next"
-            report.add("E209", jump.key.spot, message, "remove this step, and give the next one a date")
+            report.problems.extend(find_problems([Use("steps.jump", jump.key.spot, "jump")], "dated"))
 
     remedy = "write it like 'at: 2026-07-13 09:30'"
     for step in steps[:1]:

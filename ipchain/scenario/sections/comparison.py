@@ -306,29 +306,6 @@ def check_expectation_cells(top: ParsedMapping, plan: ComparisonPlan, report: Pr
             report.add("E410", expectation.key_positions["where"], message, "", _describe_cells(plan.cells))
 
 
-def check_comparison_only_keys(top: ParsedMapping, report: ProblemReport) -> None:
-    """Report the keys that need `compare`, in a file that has no comparison (E209, E410, W608)."""
-    note = "remove it, or write 'compare'"
-    measure = top.get_mapping("measure")
-    for key in ("confidence", "bootstrap"):
-        if measure is not None and key in measure.key_positions:
-            message = f"'{key}' is about intervals over the runs of a comparison, and this file has none"
-            report.add("E209", measure.key_positions[key], message, note)
-
-    if top.get_mapping("variants") is not None:
-        message = "variants are given, and there is no 'compare' that uses them"
-        advice = "Write 'compare: {axes: ...}', or remove them."
-        report.add("W608", top.key_positions["variants"], message, "", advice)
-
-    for expectation in top.blocks("expect"):
-        if "where" in expectation.key_positions:
-            message = "'where' names cells of a comparison, and this file has none"
-            report.add("E410", expectation.key_positions["where"], message, note)
-        if expectation.get("runs", str) not in {None, "all"}:
-            message = "'runs' counts the runs of a comparison, and this file has none"
-            report.add("E209", expectation.key_positions["runs"], message, note)
-
-
 def check_comparison_size(plan: ComparisonPlan, compare: ParsedMapping, report: ProblemReport) -> None:
     """Report a comparison with more cells or runs than are allowed without `--allow-large` (E604)."""
     cell_count = len(plan.cells)

@@ -211,6 +211,15 @@ def parse_signature_sizes(top: ParsedMapping, report: ProblemReport) -> Signatur
     return SignatureSizes(signature, sizes.get("frame_signature", signature))
 
 
+def has_processor_costs(top: ParsedMapping) -> bool:
+    """Return whether the file has `costs`, and not only signature sizes under it."""
+    block = top.get_mapping("costs")
+    if block is None:
+        return False
+    has_only_sizes = block.fields and block.fields.keys() <= {key.name for key in _SIZE_KEYS}
+    return not has_only_sizes
+
+
 def parse_costs(
     top: ParsedMapping, fetch: FileFetcher, model: str, plugins: tuple[Plugin, ...], report: ProblemReport
 ) -> Costs | None:
@@ -219,10 +228,7 @@ def parse_costs(
     Return None if the scenario has no such key, or only signature sizes under it.
     """
     block = top.get_mapping("costs")
-    if block is None:
-        return None
-    has_only_sizes = block.fields and block.fields.keys() <= {key.name for key in _SIZE_KEYS}
-    if has_only_sizes:
+    if block is None or not has_processor_costs(top):
         return None
 
     file_block = _read_costs_file(block, fetch, report)

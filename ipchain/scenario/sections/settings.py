@@ -193,7 +193,7 @@ def write_settings_lines(settings: LedgerSettings) -> Iterator[YamlLine]:
 
 
 def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool, has_non_validators: bool) -> None:
-    """Report each `refound` that can never succeed (E614)."""
+    """Report each `refound` that can never succeed (E614), in a scenario with one ledger."""
     steps = top.blocks("steps")
     governance = top.get_mapping("governance")
     for step in steps:
@@ -202,10 +202,7 @@ def check_emergency(top: ParsedMapping, report: ProblemReport, *, is_lone: bool,
             continue
 
         position = step.key_positions["refound"]
-        if "ledgers" in top.key_positions:
-            message = "a ledger that is linked to others cannot be refounded"
-            report.add("E614", position, message, "simulate the emergency in a scenario without 'ledgers'")
-        elif is_lone:
+        if is_lone:
             report.add("E614", position, "a lone server has no members that could go on", "choose a consensus model")
         elif has_non_validators:
             message = "a ledger with members that do not order cannot be refounded"

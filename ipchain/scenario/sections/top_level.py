@@ -168,7 +168,7 @@ HEADER: Final = document_defaults(
                 "short": "an office does not repeat what another has reported of the load; the verdicts are the same",
             },
         ),
-        "trace detail; always full with Byzantine nodes, plugins, refounding or linked ledgers",
+        "trace detail; a run that needs the full trace warns",
     ),
 )
 """The keys that are plain attributes of `Scenario`."""

@@ -156,10 +156,6 @@ def parse_voting(top: ParsedMapping, duration_us: Micros, context: ReadContext) 
     constitution = context.constitution
     if block is None or constitution is None:
         return None
-    if "ledgers" in top.key_positions:
-        message = "'motions' works with one ledger only"
-        report.add("E209", top.key_positions["motions"], message, "write steps with 'propose' and 'vote'")
-        return None
 
     voting_period_us = constitution.rule_for(LOAD_MOTION_KIND).period_us
     reserved_us = voting_period_us + _CLOSING_US

@@ -1,0 +1,218 @@
+"""Find the features of the table in a scenario: most in the parsed file, and some in the scenario built from it.
+
+A value that changes nothing, such as `skip_quiet: no`, is no use: a resolved scenario writes such defaults.
+
+Found elsewhere, because they are gone or unknown at these two stages: `calendar`, `duration` and `jump`
+(`reading.dates`), the metric of a question (`checking.questions`), and `central=` (`changes`).
+"""
+
+import re
+from collections.abc import Iterator
+from typing import Final
+
+from ipchain.names import Micros
+from ipchain.problems import OVERRIDE_SOURCE, Position, Source
+from ipchain.scenario.completing.guarantees import find_byzantine_offices, has_refounding
+from ipchain.scenario.model import DEFAULT_SEED, Scenario
+from ipchain.scenario.modes.table import SCENARIO_FEATURES, Use
+from ipchain.scenario.reading.dates import KEYS_SET_BY_DATES
+from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, iter_scalars
+from ipchain.scenario.sections.costs import has_processor_costs
+from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
+from ipchain.scenario.sections.metric_words import ALL_METRICS
+from ipchain.scenario.sections.questions import list_question_blocks
+from ipchain.scenario.windows import MIN_SETTLING_US
+
+_SHORT_TRACE: Final = "trace: short"
+
+
+def find_file_uses(top: ParsedMapping) -> Iterator[Use]:
+    """Find the features in a parsed file or cell."""
+    yield from find_setting_uses(top)
+    yield from find_step_uses(top)
+
+
+def find_step_uses(top: ParsedMapping) -> Iterator[Use]:
+    """Find the steps whose verb has a row."""
+    for step in top.blocks("steps"):
+        feature = f"steps.{step.type_key}"
+        if feature in SCENARIO_FEATURES:
+            yield Use(feature, step.key_positions[step.type_key], step.type_key)
+
+
+def find_setting_uses(top: ParsedMapping) -> Iterator[Use]:
+    """Find the features in a parsed file or cell, except in its steps."""
+    for key in top.fields:
+        if key not in KEYS_SET_BY_DATES and _is_top_level_key_used(top, key):
+            yield Use(key, top.locate_key(key), _SHORT_TRACE if key == "trace" else key)
+
+    for section, key in (("network", "handling"), ("network", "processing"), ("answers", "central")):
+        yield from _find_set_key(top.get_mapping(section), section, key)
+    measure = top.get_mapping("measure")
+    for key in ("confidence", "bootstrap"):
+        if measure is not None and key in measure.key_positions:
+            yield Use(f"measure.{key}", measure.key_positions[key], key)
+    for section, key in (("offices", "review"), ("holdings", "at")):
+        for details in _list_mappings(top, section):
+            yield from _find_set_key(details, section, key)
+    for block in (top, *_list_mappings(top, "ledgers")):
+        yield from _find_set_key(block.get_mapping("consensus"), "consensus", "alone")
+
+    for question in list_question_blocks(top):
+        if question.items("but_for"):
+            yield Use("ask.but_for", question.key_positions["but_for"], "but_for")
+    yield from _find_fault_uses(top)
+    yield from _find_expectation_uses(top)
+
+
+def find_process_uses(top: ParsedMapping) -> Iterator[Use]:
+    """Find the features that matter only if each office is a separate process."""
+    return _find_set_key(top.get_mapping("network"), "network", "disk")
+
+
+def find_compared_metric_uses(compare: ParsedMapping) -> Iterator[Use]:
+    """Find the metrics under `compare` that need continuous time."""
+    for leaf in iter_scalars(compare):
+        if leaf.kind in {"metric-name", "metric-or-setting"}:
+            yield from find_metric_use(re.split(r"[. ]", leaf.text)[0], leaf.position)
+
+
+def find_metric_use(name: str, position: Position) -> Iterator[Use]:
+    """Yield a use if this is a metric that needs continuous time."""
+    if name in ALL_METRICS and ALL_METRICS[name].needs_continuous_time:
+        yield Use("continuous-metric", position, name)
+
+
+def find_full_trace_uses(top: ParsedMapping, scenario: Scenario) -> Iterator[Use]:
+    """Find a `trace: short` beside something that needs the full trace, in a scenario with one ledger."""
+    if scenario.trace != "short" or scenario.ledgers:
+        return
+    obstacles = {
+        "Byzantine offices": find_byzantine_offices(scenario),
+        "plugins": scenario.plugins,
+        "'refound'": has_refounding(scenario),
+    }
+    for obstacle, is_present in obstacles.items():
+        if is_present:
+            yield Use("trace.full-needed", top.locate_key("trace"), _SHORT_TRACE, obstacle)
+            return
+
+
+def find_event_uses(scenario: Scenario, *, has_bytes: bool) -> Iterator[Use]:
+    """Find the faults and steps of a built scenario that have a row. Random faults count once they are drawn.
+
+    `has_bytes` says whether messages travel as encoded frames, which a `garble` fault needs.
+    """
+    source = _build_source(scenario)
+    for fault in scenario.faults:
+        if fault.is_simulated_only:
+            yield Use("faults.simulated-only", _locate_item(source, fault.line), fault.id, fault.kind)
+        elif fault.kind == "garble" and not has_bytes:
+            yield Use("faults.garble", _locate_item(source, fault.line), fault.id, fault.kind)
+    for step in scenario.steps:
+        feature = f"steps.{step.verb}"
+        if feature in SCENARIO_FEATURES:
+            yield Use(feature, _locate_item(source, step.line), step.id, step.verb)
+
+
+def find_consortium_uses(scenario: Scenario) -> Iterator[Use]:
+    """Find the features of a built scenario that concern its members and their keys. The position is the file's."""
+    position = Position(Source(scenario.path, ()), 1, 1)
+    if scenario.whole.signature_sizes is not None:
+        yield Use("costs.signature", position, scenario=scenario.name)
+    for governance in [ledger.governance for ledger in scenario.ledgers] or [scenario.governance]:
+        if governance.constitution.non_validators:
+            yield Use("governance.members", position, scenario=scenario.name)
+        if governance.settings.emergency is not None:
+            yield Use("governance.emergency", position, scenario=scenario.name)
+
+
+def find_fault_length(fault: ParsedMapping) -> Micros | None:
+    """Return how long a fault lasts, or None if it lasts to the end."""
+    until_us = fault.get("until", int)
+    return fault.get("for", int) if until_us is None else until_us - (fault.get("at", int) or 0)
+
+
+def _is_top_level_key_used(top: ParsedMapping, key: str) -> bool:
+    match key:
+        case "seed":
+            return _is_seed_requested(top)
+        case "trace":
+            return top.get(key, str) == "short"
+        case "skip_quiet":
+            return _is_set(top, key)
+        case "costs":
+            return has_processor_costs(top)
+        case _:
+            section = top.fields[key]
+            return not isinstance(section, ParsedList) or bool(section.items)
+
+
+def _is_seed_requested(top: ParsedMapping) -> bool:
+    """Tell whether the user expects `seed` to apply: it is no default, and no override gives other seeds."""
+    if top.fields["seed"].position.source.name == OVERRIDE_SOURCE:
+        return True
+    compare = top.get_mapping("compare")
+    seeds = compare.fields.get("seeds") if compare else None
+    is_overruled = seeds is not None and seeds.position.source.name == OVERRIDE_SOURCE
+    return top.get("seed", int) != DEFAULT_SEED and not is_overruled
+
+
+def _find_fault_uses(top: ParsedMapping) -> Iterator[Use]:
+    for fault in top.blocks("faults"):
+        if fault.type_key == "chaos":
+            yield Use("faults.chaos", fault.key_positions["chaos"], "chaos")
+
+        details = fault.get_mapping(fault.type_key)
+        declaration = FAULT_DECLARATIONS.get(fault.type_key)
+        length_us = find_fault_length(fault)
+        fits_one_window = length_us is not None and length_us <= MIN_SETTLING_US
+        if details is None or declaration is None or fits_one_window:
+            continue
+        for key in declaration.time_dependent_keys:
+            if _is_set(details, key):
+                yield Use("faults.time-dependent", details.key_positions[key], key)
+
+
+def _find_expectation_uses(top: ParsedMapping) -> Iterator[Use]:
+    for expectation in top.blocks("expect"):
+        if "where" in expectation.key_positions:
+            yield Use("expect.where", expectation.key_positions["where"])
+        if expectation.get("runs", str) not in {None, "all"}:
+            yield Use("expect.runs", expectation.key_positions["runs"])
+        if (expectation.get("within", int) or 0) > MIN_SETTLING_US:
+            yield Use("expect.within", expectation.fields["within"].position)
+
+        limit = expectation.get_mapping("limit")
+        metric = limit.get_scalar("metric") if limit else None
+        if metric is not None:
+            yield from find_metric_use(metric.text, metric.position)
+
+
+def _find_set_key(block: ParsedMapping | None, section: str, key: str) -> Iterator[Use]:
+    if block is not None and _is_set(block, key):
+        yield Use(f"{section}.{key}", block.key_positions[key])
+
+
+def _is_set(block: ParsedMapping, key: str) -> bool:
+    """Return whether a key has a value other than zero or `no`."""
+    leaf = block.get_scalar(key)
+    return leaf is not None and bool(leaf.value)
+
+
+def _list_mappings(top: ParsedMapping, key: str) -> list[ParsedMapping]:
+    """List the entries of a section that maps names to details, such as `ledgers`."""
+    section = top.get_mapping(key)
+    entries = section.fields.values() if section else ()
+    return [entry for entry in entries if isinstance(entry, ParsedMapping)]
+
+
+def _build_source(scenario: Scenario) -> Source:
+    return Source.of(scenario.path, scenario.source.decode("utf-8", "replace"))
+
+
+def _locate_item(source: Source, line: int) -> Position:
+    """Return the position of the list item on this line, without its dash."""
+    line_text = source.lines[line - 1] if 0 < line <= len(source.lines) else ""
+    indent = len(line_text) - len(line_text.lstrip(" -"))
+    return Position(source, line, indent + 1, max(1, len(line_text) - indent))
