@@ -95,7 +95,7 @@ EXAMPLES = {
     ("steps.refound", "several ledgers"): Example("refound", add_step(REFOUND)),
     ("steps.refound", "dated"): Example("refound", EMERGENCY | add_step(REFOUND, DATED_FILING)),
     ("load", "dated"): Example("load", {"load": "[{register: {kind: trade-mark}, rate: 1 / s}]"}),
-    ("motions", "several ledgers"): Example("motions", MOTIONS | {"duration": "5 min"}),
+    ("motions", "several ledgers"): Example("motions", MOTIONS),
     ("motions", "dated"): Example("motions", MOTIONS),
     ("faults.simulated-only", "live"): Example("faults", BYZANTINE),
     ("faults.garble", "live"): Example("faults", {"faults": "[{at: 5 s, for: 5 s, garble: {share: 10 %}}]"}),
@@ -235,7 +235,7 @@ def test_a_live_run_in_python_logs_what_it_ignores_and_goes_on(caplog):
     names = [re.search(r"W621  '([\w.]+)'", message)[1] for message in caplog.messages]
     assert names == ["skip_quiet", "network.handling", "costs", "but_for"]
     assert result.ended == "completed"
-    assert result.answer.questions[0].value == "Ann"
+    assert result.answer.questions[0].value["nova"]["record"] == {"Ann": "1/1"}
     assert result.answer.questions[0].but_for == ()
 
 

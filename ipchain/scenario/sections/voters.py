@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from ipchain.governance.constitution import DecisionKind
 from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.scenario.modes.table import get_cell
 from ipchain.scenario.reading.binding import (
     OFFICES,
     Fields,
@@ -156,6 +157,8 @@ def parse_voting(top: ParsedMapping, duration_us: Micros, context: ReadContext) 
     constitution = context.constitution
     if block is None or constitution is None:
         return None
+    if "ledgers" in top.key_positions and get_cell("motions", "several ledgers"):
+        return None  # the builder reports that; further errors would mislead
 
     voting_period_us = constitution.rule_for(LOAD_MOTION_KIND).period_us
     reserved_us = voting_period_us + _CLOSING_US
