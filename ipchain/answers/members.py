@@ -8,7 +8,6 @@ from functools import partial
 from ipchain.answers.effects import is_assignment_undone
 from ipchain.answers.faults import describe_progress_since
 from ipchain.answers.model import TopicStatement
-from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import build_electorate
@@ -103,29 +102,16 @@ def list_former_members(run: RunFacts) -> list[str]:
 
 
 def describe_reduced_tolerance(run: RunFacts) -> Iterator[Sentence]:
-    """Warn if the remaining members tolerate fewer Byzantine offices than the initial members did."""
-    consensus = run.scenario.consensus
-    model = MODELS[consensus.model]
-    members = set(consensus.members or run.profiles)
-    initial_count = len(members)
-    for _, decision in _list_enacted_decisions(run):
-        if decision.kind == "admit-office":
-            members.add(OfficeId(decision.concerns))
-        elif decision.kind == "expel-office":
-            members.discard(OfficeId(decision.concerns))
-    members.difference_update(run.scenario.governance.constitution.non_validators)
-
-    if len(members) >= initial_count or model.trust != "may lie":
-        return
-    is_unweighted = set(run.scenario.powers) <= {0, 1}
-    if not is_unweighted:
-        return
-
-    tolerated_before = model.tolerated(initial_count)
-    tolerated_now = model.tolerated(len(members))
-    if tolerated_now < tolerated_before:
+    """Warn if the validators at the end tolerate fewer Byzantine offices than the initial ones did."""
+    initial = run.validator_history.initial
+    final = run.validator_history.current
+    if final.max_byzantine < initial.max_byzantine:
         yield answer_clause(
-            "fewer-liars", members=len(members), count=tolerated_now, first=initial_count, before=tolerated_before
+            "fewer-liars",
+            members=len(final.powers),
+            count=final.max_byzantine,
+            first=len(initial.powers),
+            before=initial.max_byzantine,
         )
 
 

@@ -291,10 +291,10 @@ class _LinkDirection:
         if self._are_relayers_down(at):
             return answer_clause("still-relayers")
 
-        receiver = self._find_ledger(self._receiver)
-        working_members = self._find_working_offices(receiver.name, at, 0) & set(receiver.consensus.members)
-        if len(working_members) < receiver.quorum:
-            return answer_clause("still-no-blocks", ledger=receiver.name)
+        tolerance = self._run.ledgers[self._receiver].validator_history.find_tolerance_at(at)
+        down = tolerance.powers.keys() - self._find_working_offices(self._receiver, at, 0)
+        if not tolerance.assess(down).is_live:
+            return answer_clause("still-no-blocks", ledger=self._receiver)
         return None
 
     def _describe_missing_signers(self, at: Micros, height: Height) -> Sentence | None:

@@ -14,6 +14,7 @@ from ipchain.api.scenario import Scenario
 from ipchain.api.scenario_data import to_yaml_data
 from ipchain.api.table import Table
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.errors import UsageError
 from ipchain.experiment.advice import advice as advice_model
 from ipchain.experiment.advice import search
@@ -71,7 +72,8 @@ def tolerance(model: str, offices: int) -> Tolerance:
     member_count = require_int(offices, "offices")
     if member_count < protocol.smallest:
         raise UsageError(f"{model} needs at least {protocol.smallest} offices, not {member_count}")
-    return Tolerance(protocol.quorum(member_count), protocol.spare(member_count), protocol.liars(member_count))
+    bounds = build_unweighted_tolerance(model, member_count)
+    return Tolerance(bounds.quorum, bounds.max_down, bounds.max_byzantine)
 
 
 def advise(

@@ -7,6 +7,7 @@ events inside the window count.
 from functools import lru_cache, partial
 from typing import Final, Literal
 
+from ipchain.checkers.fault_bound import FaultBoundTracker
 from ipchain.checkers.timeline import CheckTiming, Timeline
 from ipchain.checkers.verdict import (
     CheckResult,
@@ -36,11 +37,13 @@ _TRUE_OF_EMPTY_BLOCKS: Final = frozenset({"same-ledger", "nothing-lost"})
 class GuaranteeChecker:
     """Wraps one guarantee as a checker. Without an `expectation` it is built in and has the given severity.
 
-    `is_asked` means that the verdict answers one of the scenario's questions.
+    `is_asked` means that the verdict answers one of the scenario's questions. If the run exceeds the `fault_bound`,
+    the severity is `should`.
     """
 
     __slots__ = (
         "_expectation",
+        "_fault_bound",
         "_guarantee",
         "_is_within_budget",
         "_lacks_entry",
@@ -59,8 +62,10 @@ class GuaranteeChecker:
         severity: Literal["must", "should"] = "must",
         *,
         is_asked: bool = False,
+        fault_bound: FaultBoundTracker | None = None,
     ) -> None:
         self._severity = severity
+        self._fault_bound = fault_bound
         self.id = guarantee.name if expectation is None else expectation.id
         self._guarantee = guarantee
         self._expectation = expectation
@@ -75,6 +80,8 @@ class GuaranteeChecker:
         self._lacks_entry = is_asked and guarantee.name in _TRUE_OF_EMPTY_BLOCKS
         if self._lacks_entry:
             handlers[BlockCommitted] = partial(self._look_for_entry, handlers[BlockCommitted])
+        for kind in fault_bound.watches if fault_bound else ():
+            handlers[kind] = partial(self._track_fault_bound, handlers.get(kind))
         self.handlers: Handlers = handlers | {RunEnded: self._timeline.observe}
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
 
@@ -102,6 +109,12 @@ class GuaranteeChecker:
         if type(event) is BlockCommitted and event.entries:
             self._lacks_entry = False
         handler(now, event)
+
+    def _track_fault_bound(self, handler: Watcher | None, now: Micros, event: Event) -> None:
+        assert self._fault_bound is not None
+        self._fault_bound.observe(now, event)
+        if handler is not None:
+            handler(now, event)
 
     def _observe_in_window(self, now: Micros, event: Event) -> None:
         """Pass the event to the guarantee, but undo any check or violation that it records outside the window."""
@@ -151,10 +164,11 @@ class GuaranteeChecker:
         breach = tally.first_violation
         expectation = self._expectation
         if expectation is None:
+            is_guaranteed = self._fault_bound is None or self._fault_bound.is_within_bound
             return Verdict(
                 id=self.id,
                 kind="always",
-                severity=self._severity,
+                severity=self._severity if is_guaranteed else "should",
                 finding=finding,
                 required=_describe_requirement(self._guarantee.name),
                 observed=observed,

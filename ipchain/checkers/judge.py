@@ -6,7 +6,7 @@ is checked without being requested). `guarantee_catalogue` builds the guarantees
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import Final, Literal, assert_never
+from typing import Final, assert_never
 
 from msgspec.structs import replace as with_fields
 
@@ -28,6 +28,7 @@ from ipchain.checkers.expectations.law_expectations import (
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
 from ipchain.checkers.expectations.power import PowerChecker
+from ipchain.checkers.fault_bound import FaultBoundTracker
 from ipchain.checkers.faults_strike import FaultImpactGuarantee, requests_fault_check
 from ipchain.checkers.guarantee_catalogue import (
     GUARANTEES,
@@ -61,7 +62,6 @@ from ipchain.scenario.completing.guarantees import (
     FAULTS_TAKE_EFFECT,
     REGISTER_RULES,
     has_refounding,
-    is_within_fault_bound,
     list_built_in_guarantees,
 )
 from ipchain.scenario.completing.requirements import describe_requirement
@@ -126,14 +126,13 @@ def build_checkers(scenario: Scenario, verifier: Verifier, folds: Folds | None =
         worded_expectation = with_fields(expectation, required=wording)
         checkers.append(_build_checker(worded_expectation, scenario, verifier, names, folds, prebuilt))
 
-    # The protocol guarantees nothing if more offices are Byzantine than it tolerates.
-    severity: Literal["must", "should"] = "must" if is_within_fault_bound(scenario) else "should"
+    fault_bound = FaultBoundTracker((scenario,))
     for name in list_built_in_guarantees(scenario):
         if name in requested_guarantees:
             continue
         guarantee = build_guarantee(name, scenario, verifier, prebuilt.pop(name, None))
         # Whether an injected fault took effect does not depend on what the protocol tolerates.
-        checkers.append(GuaranteeChecker(guarantee, severity="must" if name == FAULTS_TAKE_EFFECT else severity))
+        checkers.append(GuaranteeChecker(guarantee, fault_bound=None if name == FAULTS_TAKE_EFFECT else fault_bound))
     return tuple(checkers)
 
 

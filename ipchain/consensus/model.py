@@ -39,6 +39,7 @@ class Certificate:
 class Model:
     """What the rest of the program knows of one protocol. Functions of an integer take the number of members.
 
+    - `tolerated`: the f of its paper. Whether given offices may fail is for `consensus.tolerance` to decide.
     - `delays`: message delays to a decision; a function where they grow with the members (see `delays_for`).
     - `busy_delays`: message delays between two full blocks under load; 0 where blocks are pipelined.
     - `settings`: the type of its settings, each with a default. `seat` builds the core of one office.
@@ -104,14 +105,6 @@ class Model:
     def delays_for(self, members: int) -> int:
         """Return the message delays from an entry's arrival at the leader of an idle network to its decision."""
         return self.delays if isinstance(self.delays, int) else self.delays(members)
-
-    def liars(self, members: int) -> int:
-        """Return how many members may be Byzantine without harm to safety."""
-        return self.tolerated(members) if self.trust == "may lie" else 0
-
-    def spare(self, members: int) -> int:
-        """Return how many members, whichever they are, may be down while the others still decide."""
-        return 0 if self.rests_on_one(members) else members - self.quorum(members)
 
     def rests_on_one(self, members: int) -> bool:
         """True if one office decides for all, and so is a single point of failure."""

@@ -19,7 +19,6 @@ from typing import Final, NamedTuple
 
 from msgspec import Struct
 
-from ipchain.consensus.catalogue import MODELS
 from ipchain.interop.layers import ExchangeOutcome, Layer, LayerCounts, ReasonFamily, count_passes_by_layer, get_layer
 from ipchain.interop.packets import AUTOMATIC_PACKET_KINDS
 from ipchain.metrics.crossed import PROPAGATION_EVENTS, PropagationEffects
@@ -37,8 +36,10 @@ from ipchain.metrics.metric import (
 from ipchain.metrics.waits import WaitClassifier, read_shares, read_waits
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
 from ipchain.scenario.sections.metric_words import LINK_METRICS
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.trace import (
     Event,
     OnLedger,
@@ -283,11 +284,15 @@ def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -
 
 
 class LinkDirection(Struct, frozen=True):
-    """One ordered pair of linked ledgers, with the packets that were sent this way after the warm-up."""
+    """One ordered pair of linked ledgers, with the packets that were sent this way after the warm-up.
+
+    `min_to_halt_ledger` is the fewest offices whose failure halts either ledger.
+    """
 
     link: LedgerLink
     sender: Ledger
     receiver: Ledger
+    min_to_halt_ledger: int
     journeys: Sequence[PacketJourney] = ()
 
     @property
@@ -310,14 +315,10 @@ class LinkDirection(Struct, frozen=True):
     @property
     def min_offices_to_halt(self) -> int:
         """The fewest offices of one ledger whose failure stops the link, which needs blocks and signatures of both."""
-        counts = []
+        counts = [self.min_to_halt_ledger]
         for ledger in (self.sender, self.receiver):
-            model = ledger.consensus.model
-            member_count = len(ledger.consensus.members)
             signer_count = len(self.link.list_signers(ledger))
-            to_stop_blocks = member_count + 1 - ledger.quorum if MODELS[model].tolerated(member_count) else 1
-            to_stop_signatures = signer_count + 1 - self.link.needed(model, signer_count)
-            counts += [to_stop_blocks, to_stop_signatures]
+            counts.append(signer_count + 1 - self.link.needed(ledger.consensus.model, signer_count))
         return min(counts)
 
 
@@ -328,11 +329,16 @@ def list_directions(scenario: Scenario, journeys: Iterable[PacketJourney] = ()) 
     for journey in journeys:
         if journey.sent_at >= scenario.warm_up_us:
             sent.setdefault((journey.sent.link, journey.sender), []).append(journey)
-    return tuple(
-        LinkDirection(link, ledgers[name], ledgers[link.get_peer(name)], sent.get((link.id, name), ()))
-        for link in scenario.links
-        for name in link.between
-    )
+
+    min_to_halt = {part.ledger: build_initial_tolerance(part).min_to_halt for part in split_by_ledger(scenario)}
+    directions = []
+    for link in scenario.links:
+        min_to_halt_ledger = min(min_to_halt[name] for name in link.between)
+        for name in link.between:
+            sender = ledgers[name]
+            receiver = ledgers[link.get_peer(name)]
+            directions.append(LinkDirection(link, sender, receiver, min_to_halt_ledger, sent.get((link.id, name), ())))
+    return tuple(directions)
 
 
 def _find_stopping_layer(journey: PacketJourney) -> Layer | None:

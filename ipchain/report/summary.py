@@ -38,7 +38,6 @@ from ipchain.report.timeline.model import Timeline
 from ipchain.run_clock import CONTINUOUS, RunClock
 from ipchain.scenario.completing.guarantees import (
     are_links_within_fault_bound,
-    find_byzantine_offices,
     is_within_fault_bound,
 )
 from ipchain.scenario.describing.writer import select_source_to_store
@@ -303,23 +302,25 @@ def merge_disclaimers(notes: Sequence[str]) -> str:
     return note
 
 
-def _list_ledger_cautions(scenario: Scenario) -> tuple[str, ...]:
+def _list_ledger_cautions(ledger: RunFacts) -> tuple[str, ...]:
     """List the consensus model's cautions, and whether the run stayed within its assumptions about Byzantine faults."""
+    scenario = ledger.scenario
     model_name = scenario.consensus.name
     cautions = describe_model_caution(model_name), *describe_validators(scenario)
-    if not is_within_fault_bound(scenario):
+    if not is_within_fault_bound(scenario, ledger.trace):
         return *cautions, BEYOND_FAULT_BOUND
     return cautions if MODELS[model_name].trust == "may lie" else (*cautions, NO_BYZANTINE_OFFICE)
 
 
-def _merge_cautions(ledgers: Sequence[Scenario]) -> tuple[str, ...]:
+def _merge_cautions(run: RunFacts) -> tuple[str, ...]:
     """List each caution once. The one that no office was Byzantine is kept only if that is true of every ledger."""
+    ledgers = tuple(run.ledgers.values()) or (run,)
     cautions = dict.fromkeys(caution for ledger in ledgers for caution in _list_ledger_cautions(ledger))
-    scenario = ledgers[0].whole
+    scenario = run.scenario.whole
     has_several_ledgers = len(ledgers) > 1
 
     has_byzantine_signers = any(isinstance(fault.what, RelayFault) and fault.what.signers for fault in scenario.faults)
-    if has_byzantine_signers or (has_several_ledgers and any(map(find_byzantine_offices, ledgers))):
+    if has_byzantine_signers or (has_several_ledgers and any(ledger.byzantine_offices for ledger in ledgers)):
         cautions.pop(NO_BYZANTINE_OFFICE, None)
     if has_several_ledgers and not are_links_within_fault_bound(scenario):
         cautions[BEYOND_LINK_BOUND] = None
@@ -385,7 +386,7 @@ def summarise(
         model=format_consensus_models(scenario),
         governance="+".join(ledger.governance.model for ledger in ledger_scenarios),
         promise=describe_tolerance_by_ledger(scenario),
-        cautions=(*_merge_cautions(ledger_scenarios), *map(str, describe_costs(result))),
+        cautions=(*_merge_cautions(run), *map(str, describe_costs(result))),
         expectations=Counts(*(expectation_findings.count(finding) for finding in Finding)),
         steps=tuple(_summarise_step(step, run.step_results[step.id]) for step in scenario.steps),
         checks=tuple(_summarise_check(verdict) for verdict in _sort_expectations_first(result.verdicts)),

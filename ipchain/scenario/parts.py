@@ -15,13 +15,12 @@ from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
 from ipchain.scenario.data.law_editions import load_adopted_profiles
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.expectations import Always, Expectation, Limit, Outcome
-from ipchain.scenario.sections.governance import Governance
 from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink, find_link_between
 from ipchain.scenario.sections.metric_words import OFFICE_COST_METRICS
 from ipchain.scenario.sections.steps import Extend, Load, Move, Recognise, Step
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.models import describe_fault_tolerance as model_promise
 from ipchain.sentences.models import describe_validator_caution
 from ipchain.sentences.sentence import Sentence
@@ -43,9 +42,10 @@ def format_consensus_models(scenario: Scenario) -> str:
     return "+".join(ledger.consensus.name for ledger in scenario.ledgers) or scenario.consensus.name
 
 
-def describe_fault_tolerance(consensus: Consensus, governance: Governance) -> Sentence:
-    """Describe the faults that the consensus model of one ledger tolerates."""
-    return model_promise(consensus.name, len(consensus.members), len(governance.constitution.other_members))
+def describe_fault_tolerance(part: Scenario) -> Sentence:
+    """Describe the faults that the initial validators of one ledger tolerate."""
+    non_validator_count = len(part.governance.constitution.other_members)
+    return model_promise(part.consensus.name, build_initial_tolerance(part), non_validator_count)
 
 
 def describe_validators(part: Scenario) -> tuple[Sentence, ...]:
@@ -58,9 +58,7 @@ def describe_validators(part: Scenario) -> tuple[Sentence, ...]:
 
 def describe_tolerance_by_ledger(scenario: Scenario) -> str:
     """Describe the faults that the consensus model tolerates at its number of offices, in one sentence per ledger."""
-    promises = {
-        part.ledger: describe_fault_tolerance(part.consensus, part.governance) for part in split_by_ledger(scenario)
-    }
+    promises = {part.ledger: describe_fault_tolerance(part) for part in split_by_ledger(scenario)}
     return " ".join(f"{name}: {promise}" if scenario.ledgers else promise for name, promise in promises.items())
 
 

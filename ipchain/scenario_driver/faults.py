@@ -10,6 +10,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.names import Micros, OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.faults import Byzantine, Fault, LinkFault, OfficeFault, Target, TargetRole
+from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.scenario_driver.host import FaultTarget
 from ipchain.scenario_driver.link_faults import LinkFaults
 from ipchain.scenario_driver.office_faults import ActiveByzantineFaults, OfficeFaults
@@ -27,6 +28,7 @@ class TargetResolver:
         self._world = world
         self._offices = offices
         self._stream = RandomStream(world.scenario.seed, "faults")
+        self.validators: Final = ValidatorHistory(world.scenario)
 
     def resolve(self, target: Target) -> tuple[OfficeId, ...]:
         """Return the offices that the target names at this moment."""
@@ -37,16 +39,27 @@ class TargetResolver:
             case "leader":
                 return (self._find_leader(),)
             case "minority":
-                consensus = self._world.scenario.consensus
-                members = tuple(office for office in offices if office in consensus.members)
-                tolerated = MODELS[consensus.model].tolerated(len(members))
-                return tuple(sorted(self._stream.sample(members, tolerated)))
+                return self._draw_minority()
             case "all":
                 return offices
             case "random":
                 return tuple(sorted(self._stream.sample(offices, min(target.count, len(offices)))))
             case _:
                 assert_never(target.role)
+
+    def _draw_minority(self) -> tuple[OfficeId, ...]:
+        """Draw up to f of the current validators, such that the ledger stays live without them."""
+        validators = tuple(office for office in self._offices if office in self.validators.current.powers)
+        statuses = filter(None, map(self._world.status, self._offices))
+        height = max((status.committed for status in statuses), default=0)
+        max_count = MODELS[self._world.scenario.consensus.model].tolerated(len(validators))
+
+        # A drawn office with too much voting power gives way to a lighter one.
+        minority: set[OfficeId] = set()
+        for office in (*self._stream.sample(validators, max_count), *validators):
+            if len(minority) < max_count and self.validators.is_live(minority | {office}, height):
+                minority.add(office)
+        return tuple(sorted(minority))
 
     def _find_leader(self) -> OfficeId:
         """Return the leader of the highest round, or else the first running validator, or else the first validator."""
@@ -82,7 +95,8 @@ class Faults:
     @property
     def listeners(self) -> Listeners:
         """The events to observe."""
-        return {StepDecided: (self.observe,), Lied: (self._byzantine_faults.observe,)}
+        membership_listeners = dict.fromkeys(ValidatorHistory.watches, (self._resolver.validators.observe,))
+        return {StepDecided: (self.observe,), Lied: (self._byzantine_faults.observe,), **membership_listeners}
 
     def plan(self) -> None:
         """Schedule every fault that has a fixed start time."""

@@ -10,7 +10,6 @@ from fractions import Fraction
 from types import MappingProxyType
 from typing import Final, get_args
 
-from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, SECOND, OfficeId
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.completing.captions import format_fault_caption
@@ -35,6 +34,7 @@ from ipchain.scenario.sections.faults import (
     Target,
     TargetRole,
 )
+from ipchain.scenario.tolerance import build_initial_tolerance
 
 FaultDrawer = Callable[[RandomStream, tuple[OfficeId, ...], int], FaultDetails]
 """Draws one fault from a random stream, the sorted offices, and the number of faults that the model tolerates."""
@@ -55,7 +55,7 @@ def expand_random_faults(scenario: Scenario) -> Scenario:
 def _draw_faults(scenario: Scenario, chaos: Chaos) -> list[Fault]:
     stream = RandomStream(scenario.seed, f"chaos:{chaos.id}")
     offices = tuple(sorted(office.code for office in scenario.offices))
-    tolerated = MODELS[scenario.consensus.model].tolerated(len(scenario.consensus.members))
+    tolerated = build_initial_tolerance(scenario).max_faulty
     faults: list[Fault] = []
     for number in range(1, chaos.count + 1):
         kind = stream.choose(chaos.kinds)

@@ -19,6 +19,7 @@ from commands import HEALTHY, environment, ipchain, write
 from wording import wording
 
 from ipchain import compare
+from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.sentences.models import describe_fault_tolerance
 
@@ -239,8 +240,8 @@ def test_checking_tells_what_is_compared_and_what_every_model_withstands(here):
     write(here, both=both)
     said = ipchain("check", "both.ipchain.yaml", cwd=here)
     assert said.code == 0, said
-    assert describe_fault_tolerance("raft", 4) in said.out
-    assert describe_fault_tolerance("pbft", 4) in said.out
+    assert describe_fault_tolerance("raft", build_unweighted_tolerance("raft", 4)) in said.out
+    assert describe_fault_tolerance("pbft", build_unweighted_tolerance("pbft", 4)) in said.out
     assert all(fact in said.out for fact in ("4 cells", "consensus (r, p)", "network (near, far)"))
 
 

@@ -7,6 +7,7 @@ import pytest
 from commands import BROKEN, HEALTHY, WRONG, ipchain, write
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.node.broker.program import find_program
 from ipchain.report import build
 from ipchain.scenario.data.offices import index_office_names, list_offices_with_file
@@ -34,7 +35,10 @@ def test_check_states_the_arithmetic_of_a_sound_scenario(here):
     said = ipchain("check", "healthy.ipchain.yaml", cwd=here)
     assert said.code == 0
     promise, cost = said.out.splitlines()
-    assert promise == f"healthy.ipchain.yaml: no errors; {describe_fault_tolerance('raft', 3)}"
+    assert (
+        promise
+        == f"healthy.ipchain.yaml: no errors; {describe_fault_tolerance('raft', build_unweighted_tolerance('raft', 3))}"
+    )
     assert "MB of memory" in cost
     assert not (here / "runs").exists()
 

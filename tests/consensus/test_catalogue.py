@@ -5,6 +5,7 @@ import pytest
 from ipchain.consensus.catalogue import MODELS, certified_by, core_factory, model_of, next_epoch_of, proves
 from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, majority, weak_certificate
 from ipchain.consensus.tendermint.messages import CommitCertificate
+from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership
 from ipchain.sentences.models import describe_fault_tolerance
@@ -30,11 +31,12 @@ def test_two_quorums_share_an_honest_member_and_one_vote_less_would_not_do():
         ("raft", 3, "raft with 3 offices tolerates 1 crashed office, but no dishonest one."),
         ("raft", 5, "raft with 5 offices tolerates 2 crashed offices, but no dishonest one."),
         ("hub", 3, "hub with 3 offices works as long as the hub is up, and tolerates no dishonest office."),
+        ("pbft", 6, "pbft with 6 offices tolerates 2 faulty offices, of which 1 may be dishonest."),
         ("tendermint", 4, "tendermint with 4 offices tolerates 1 dishonest or crashed office."),
     ],
 )
 def test_what_a_network_of_a_size_withstands_is_one_sentence(model, members, promise):
-    assert describe_fault_tolerance(model, members) == promise
+    assert describe_fault_tolerance(model, build_unweighted_tolerance(model, members)) == promise
 
 
 def test_the_way_to_a_decision_is_as_long_as_the_protocol_says():

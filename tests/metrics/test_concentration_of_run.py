@@ -4,11 +4,12 @@ from fractions import Fraction
 
 import pytest
 
+from ipchain.consensus.tendermint.settings import TendermintSettings
+from ipchain.consensus.tolerance import build_tolerance, build_unweighted_tolerance
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.metrics.concentration import count_blocks_proposed, measure_share_concentration, sum_time_led_us
 from ipchain.metrics.leadership import Leadership
-from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.trace import BlockCommitted, LeaderChosen, OfficePaused, OfficeResumed, OfficeStopped
 
 
@@ -68,11 +69,11 @@ def test_the_measures_are_those_of_the_known_vectors():
     [("raft", 3, 2, 1), ("raft", 5, 3, 1), ("pbft", 4, 2, 2), ("pbft", 7, 3, 3), ("pbft", 10, 4, 4), ("pbft", 6, 3, 2)],
 )
 def test_the_fewest_to_halt_and_to_rewrite_follow_from_the_quorum(model, members, halt, rewrite):
-    found = compute_minimum_counts(model, (1,) * members)
+    found = build_unweighted_tolerance(model, members)
     assert (found.min_to_halt, found.min_to_fork) == (halt, rewrite)
 
 
 def test_where_votes_have_weight_a_heavy_office_is_worth_several():
     """Tendermint with 5 + 1 + 1 + 1 + 1: a quorum is 7 of 9."""
-    found = compute_minimum_counts("tendermint", (1, 1, 5, 1, 1))
-    assert (found.quorum_size, found.min_to_halt, found.min_to_fork) == (3, 1, 1)
+    found = build_tolerance(TendermintSettings(), {"AU": 1, "CN": 1, "EM": 5, "JP": 1, "US": 1})
+    assert (found.min_to_commit, found.min_to_halt, found.min_to_fork) == (3, 1, 1)

@@ -9,6 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.consensus.quorum import byzantine_quorum, majority
+from ipchain.consensus.tolerance import FaultTolerance
 from ipchain.metrics.weak_points import find_weak_points, list_two_way_links
 from ipchain.names import OfficeId
 from ipchain.scenario.loader import load
@@ -27,6 +28,10 @@ def fewest_by_trying(things, breaks):
     return next((len(chosen) for chosen in sets if breaks(chosen)), None)
 
 
+def unweighted(offices, quorum, hub=None):
+    return FaultTolerance(powers=dict.fromkeys(offices, 1), quorum=quorum, hub=hub)
+
+
 @st.composite
 def networks(draw):
     offices = NAMES[: draw(st.integers(2, 6))]
@@ -39,7 +44,7 @@ def networks(draw):
 @given(networks())
 def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(network):
     offices, lines, quorum = network
-    found = find_weak_points(offices, lines, quorum)
+    found = find_weak_points(unweighted(offices, quorum), lines)
 
     def lost_offices(lost):
         left = [office for office in offices if office not in lost]
@@ -61,7 +66,7 @@ def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(netw
 def test_in_a_mesh_the_closed_form_agrees_with_the_search(members, rule):
     offices, quorum = NAMES[:members], rule(members)
     lines = list(combinations(offices, 2))
-    found = find_weak_points(offices, lines, quorum)
+    found = find_weak_points(unweighted(offices, quorum), lines)
     assert len(found.min_office_cut) == members - quorum + 1
     assert found.articulation_points == ()
     if members <= 5:
@@ -71,7 +76,7 @@ def test_in_a_mesh_the_closed_form_agrees_with_the_search(members, rule):
 
 def test_everything_passes_through_the_middle_of_a_star():
     lines = [("EM", other) for other in NAMES if other != "EM"]
-    found = find_weak_points(NAMES, lines, majority(len(NAMES)))
+    found = find_weak_points(unweighted(NAMES, majority(len(NAMES))), lines)
     assert found.articulation_points == ("EM",)
     assert found.single_points_of_failure == ("EM",)
     assert found.min_office_cut == ("EM",)
@@ -82,7 +87,7 @@ def test_everything_passes_through_the_middle_of_a_star():
 def test_a_network_too_large_to_search_is_not_measured():
     offices = [OfficeId(f"{first}{second}") for first in "ABCDE" for second in "ABCDEFGH"]
     ring = [*pairwise(offices), (offices[0], offices[-1])]
-    found = find_weak_points(offices, ring, majority(len(offices)))
+    found = find_weak_points(unweighted(offices, majority(len(offices))), ring)
     assert found.min_link_cut is None
     assert len(found.min_office_cut) == 2
     left = [line for line in ring if not set(line) & set(found.min_office_cut)]
@@ -92,7 +97,7 @@ def test_a_network_too_large_to_search_is_not_measured():
 
 
 def test_a_consortium_without_a_quorum_has_nothing_to_stop():
-    found = find_weak_points(NAMES[:3], [("AU", "CN")], 3)
+    found = find_weak_points(unweighted(NAMES[:3], 3), [("AU", "CN")])
     assert found.min_office_cut == ()
     assert found.min_link_cut == ()
 
@@ -111,6 +116,14 @@ def test_a_line_that_carries_one_way_only_is_no_line():
 def test_the_hub_is_a_single_point_of_failure():
     """Any office would be a quorum, and yet the loss of the hub is enough."""
     members = ("AU", "EM", "KR", "RU")
-    found = find_weak_points(members, combinations(members, 2), 1, "EM")
+    found = find_weak_points(unweighted(members, 1, hub="EM"), combinations(members, 2))
     assert (found.single_points_of_failure, found.min_office_cut) == (("EM",), ("EM",))
-    assert find_weak_points(members, combinations(members, 2), 1).single_points_of_failure == ()
+    assert find_weak_points(unweighted(members, 1), combinations(members, 2)).single_points_of_failure == ()
+
+
+def test_the_weak_points_of_a_weighted_ledger_are_its_heavy_offices():
+    """A block needs 7 of 9 votes: EM and any two others. The cheapest cut isolates EM."""
+    tolerance = FaultTolerance(powers={"AU": 1, "CN": 1, "EM": 5, "JP": 1, "US": 1}, quorum=7)
+    found = find_weak_points(tolerance, combinations(tolerance.powers, 2))
+    assert (found.single_points_of_failure, found.min_office_cut) == (("EM",), ("EM",))
+    assert set(found.min_link_cut) == {("AU", "EM"), ("CN", "EM"), ("EM", "JP"), ("EM", "US")}

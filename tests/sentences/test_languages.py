@@ -14,6 +14,7 @@ import ipchain
 from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
 from ipchain.checkers.verdict import observation_sentence
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.runner import run
 from ipchain.governance.constitution import KINDS
@@ -116,7 +117,7 @@ def test_every_closed_list_has_its_chinese():
     assert chinese("breaches") == set(GUARANTEE_BY_VIOLATION)
     assert chinese("behaviours") == set(BYZANTINE_BEHAVIOURS)
     for model in MODELS:
-        assert describe_fault_tolerance(model, 7).localize().is_in("zh")
+        assert describe_fault_tolerance(model, build_unweighted_tolerance(model, 7)).localize().is_in("zh")
         assert f"caution-{model}" in chinese("models")
 
 

@@ -8,13 +8,13 @@ from msgspec.structs import asdict, replace
 
 from ipchain.checkers.timeline import RECOVERY_ACTIONS, QuarantineTracker
 from ipchain.checkers.verdict import TimedEvent, observation_sentence
-from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
 from ipchain.recovery.diagnosis import RecoveryAction
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace import DecisionEnacted, KeyChanged, LeaderChosen, OfficeStarted, StoreOpened, Trace
+from ipchain.trace import KeyChanged, OfficeStarted, StoreOpened, Trace
 from ipchain.trace.events import NEW_STORE, OfficeStopped, PeersAwaited
 
 _REMEDIES: Final = {
@@ -104,13 +104,9 @@ def describe_lost_votes(scenario: Scenario, trace: Trace, lost: tuple[LostVote, 
     non_voters = {lost_vote.office for lost_vote in lost if lost_vote.until_us is None}
     if not non_voters:
         return
-    consensus = scenario.consensus
-    model = MODELS[consensus.model]
-    members = consensus.members
-    if model.rests_on_one(len(members)):
-        if any(type(event) is LeaderChosen and event.office in non_voters for _, event in trace.compact):
-            yield observation_sentence("no-vote.hub")
-    elif not any(type(event) is DecisionEnacted for _, event in trace.compact):  # a decision may change the members
-        voters = [office for office in scenario.offices if office.code in members and office.code not in non_voters]
-        if sum(map(consensus.power_of, voters)) < model.quorum(sum(scenario.powers)):
-            yield observation_sentence("no-vote.no-quorum", left=len(voters), members=len(members))
+    tolerance = ValidatorHistory(scenario, trace).current
+    if tolerance.hub in non_voters:
+        yield observation_sentence("no-vote.hub")
+    elif not tolerance.assess(down=non_voters).is_live:
+        voters = tolerance.powers.keys() - non_voters
+        yield observation_sentence("no-vote.no-quorum", left=len(voters), members=len(tolerance.powers))

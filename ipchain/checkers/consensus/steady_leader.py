@@ -18,6 +18,7 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Partition
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.trace import (
     BlockCommitted,
     DecisionEnacted,
@@ -69,7 +70,7 @@ class SteadyLeaderGuarantee:
         self._is_raft = isinstance(settings, RaftSettings)
         self._rotates_leaders = isinstance(settings, PbftSettings) and settings.rotate_after is not None
         resists_disruption = isinstance(settings, RaftSettings) and settings.pre_vote and settings.check_quorum
-        self._tolerated_fault_count = model.tolerated(len(scenario.consensus.members)) if resists_disruption else 0
+        self._tolerated_fault_count = build_initial_tolerance(scenario).max_down if resists_disruption else 0
         self._local_faults = {
             fault.id
             for fault in scenario.faults

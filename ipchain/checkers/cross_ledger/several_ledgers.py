@@ -9,11 +9,12 @@ from ipchain.checkers.cross_ledger.links import CROSS_LEDGER_GUARANTEES
 from ipchain.checkers.expectations.law_expectations import ConfidentialityChecker
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
+from ipchain.checkers.fault_bound import FaultBoundTracker
 from ipchain.checkers.guarantees import GuaranteeChecker, build_window
 from ipchain.checkers.verdict import Checker, Finding, Verdict, observation_sentence
 from ipchain.metrics.identities import IdentityMetrics
 from ipchain.metrics.packets import build_link_metric_fold
-from ipchain.scenario.completing.guarantees import are_links_within_fault_bound, is_within_fault_bound
+from ipchain.scenario.completing.guarantees import are_links_within_fault_bound, has_refounding, is_within_fault_bound
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import is_judged_on, list_link_guarantees, split_by_ledger
 from ipchain.scenario.sections.expectations import Always, Expectation, Limit
@@ -33,14 +34,17 @@ def build_cross_ledger_checkers(scenario: Scenario) -> tuple[Checker, ...]:
     checkers = [build_cross_ledger_checker(expectation, scenario) for expectation in expectations]
 
     # A link is only as safe as the ledgers at its ends, and as its signers.
-    is_guaranteed = all(map(is_within_fault_bound, split_by_ledger(scenario))) and are_links_within_fault_bound(
-        scenario
-    )
+    ledgers = split_by_ledger(scenario)
+    fault_bound = FaultBoundTracker(ledgers)
+    refounded_ledgers = filter(has_refounding, ledgers)  # the trace of the whole run shows no refounding
+    is_guaranteed = all(map(is_within_fault_bound, refounded_ledgers)) and are_links_within_fault_bound(scenario)
     severity: Literal["must", "should"] = "must" if is_guaranteed else "should"
     built_in = [
         name for name in list_link_guarantees(scenario) if scenario.built_in and name not in requested_guarantees
     ]
-    checkers.extend(GuaranteeChecker(CROSS_LEDGER_GUARANTEES[name](scenario), severity=severity) for name in built_in)
+    for name in built_in:
+        guarantee = CROSS_LEDGER_GUARANTEES[name](scenario)
+        checkers.append(GuaranteeChecker(guarantee, severity=severity, fault_bound=fault_bound))
     return tuple(checkers)
 
 

@@ -18,7 +18,6 @@ from ipchain.checkers.verdict import (
     build_verdict,
     observation_sentence,
 )
-from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.amendment import amend_constitution, refound_constitution
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.errors import GameTooLarge
@@ -33,6 +32,7 @@ from ipchain.scenario.describing.vote_forecast import (
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation, Power
 from ipchain.scenario.sections.steps import Propose
+from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.sentences.amounts import Amount
 from ipchain.trace import DecisionEnacted, Event, Refounded, RunEnded
 
@@ -40,7 +40,17 @@ from ipchain.trace import DecisionEnacted, Event, Refounded, RunEnded
 class PowerChecker:
     """Tracks the constitution in force, and computes voting power at the end."""
 
-    __slots__ = ("_check", "_constitution", "_enacted", "_end_reason", "_expectation", "_model", "_motions", "id")
+    __slots__ = (
+        "_check",
+        "_constitution",
+        "_enacted",
+        "_end_reason",
+        "_expectation",
+        "_model",
+        "_motions",
+        "_validators",
+        "id",
+    )
     watches: Final[tuple[type[Event], ...]] = (DecisionEnacted, Refounded, RunEnded)
 
     def __init__(self, expectation: Expectation, scenario: Scenario) -> None:
@@ -52,12 +62,14 @@ class PowerChecker:
         self._motions: Mapping[str, Content] = {
             step.id: step.act.content for step in scenario.whole.steps if isinstance(step.act, Propose)
         }
-        self._model = MODELS[scenario.consensus.model]
+        self._model = scenario.consensus.model
+        self._validators = ValidatorHistory(scenario)
         self._enacted: dict[str, TimedEvent] = {}
         self._end_reason = ""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Apply enacted decisions and refoundings."""
+        self._validators.observe(now, event)
         if type(event) is RunEnded:
             self._end_reason = event.why
         elif type(event) is Refounded and event.step not in self._enacted:
@@ -122,9 +134,10 @@ class PowerChecker:
         """Yield how many Byzantine validators the protocol tolerates, if the expectation sets a minimum."""
         if self._check.min_liars is None:
             return
-        members = len(self._constitution.validators)
-        tolerated = self._model.liars(members)
-        description = observation_sentence("power.liars", model=self._model.name, members=members, liars=tolerated)
+        tolerance = self._validators.current
+        tolerated = tolerance.max_byzantine
+        key = "power.liars-weighted" if tolerance.is_weighted else "power.liars"
+        description = observation_sentence(key, model=self._model, members=len(tolerance.powers), liars=tolerated)
         yield description, tolerated >= self._check.min_liars
 
 

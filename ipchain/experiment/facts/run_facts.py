@@ -54,6 +54,7 @@ from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Recognise, Step
+from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.trace import (
     BallotTaken,
     BlockCommitted,
@@ -351,6 +352,11 @@ class RunFacts:
                 span = open_spans.pop(event.fault)
                 span.until_us = span.ended_us = at_us
         return spans
+
+    @cached_property
+    def validator_history(self) -> ValidatorHistory:
+        """The validators of this single ledger at each time, with the faults that they tolerate."""
+        return ValidatorHistory(self.scenario, self.trace)
 
     @cached_property
     def fork(self) -> LedgerFork | None:

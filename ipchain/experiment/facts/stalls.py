@@ -3,13 +3,15 @@
 No guarantee catches this while a fault lasts, because a protocol without a quorum can only stand still.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Sequence
+from functools import partial
 from typing import Final
 
-from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.facts.records import Request
+from ipchain.experiment.facts.records import FaultSpan, Request
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.names import SECOND, Micros
+from ipchain.names import SECOND, Micros, OfficeId
+from ipchain.scenario.sections.faults import Broker, LinkFault, Partition
+from ipchain.trace import BlockCommitted
 
 STALL_US: Final = 30 * SECOND
 """A request counts as undecided if, at the end, it has waited this long beyond its office's review time."""
@@ -48,11 +50,36 @@ def _find_last_entry_us(run: RunFacts) -> Micros:
 
 
 def _are_only_faulty_offices_waiting(run: RunFacts, waiting: Sequence[Request]) -> bool:
-    """Return whether requests wait only at offices that are still faulty, and the protocol tolerates that many."""
-    faulty_offices = {office for span in run.faults if span.until_us >= run.end_us for office in span.affected_offices}
-    faulty_offices |= {lost_vote.office for lost_vote in run.lost_votes if lost_vote.until_us is None}
+    """Return whether requests wait only at offices that are still faulty, and the ledger is live without those."""
+    height = max((block.height for _, block in run.list_events(BlockCommitted)), default=0)
+    is_live_without = partial(run.validator_history.is_live, height=height)
+    waiting_offices = {request.office for request in waiting}
 
-    consensus = run.scenario.consensus
-    faulty_members = faulty_offices & set(consensus.members)
-    is_tolerated = len(faulty_members) <= MODELS[consensus.model].tolerated(len(consensus.members))
-    return is_tolerated and all(request.office in faulty_offices for request in waiting)
+    unavailable = {lost_vote.office for lost_vote in run.lost_votes if lost_vote.until_us is None}
+    degraded: set[OfficeId] = set()
+    for span in run.faults:
+        if span.until_us >= run.end_us:
+            offices = degraded if span.fault.effect == "degrades" else unavailable
+            offices.update(_list_offices_left_out(span, waiting_offices, is_live_without))
+
+    # An office that is only degraded keeps voting, unless such a fault has to explain why a request waits.
+    faulty = unavailable if waiting_offices <= unavailable else unavailable | degraded
+    return waiting_offices <= faulty and is_live_without(faulty)
+
+
+def _list_offices_left_out(
+    span: FaultSpan, waiting_offices: Collection[OfficeId], is_live_without: Callable[[Collection[OfficeId]], bool]
+) -> Collection[OfficeId]:
+    """List the offices that a fault may keep from taking part in the ledger."""
+    failure = span.fault.what
+    if isinstance(failure, Partition):
+        for group in failure.groups:
+            others = set(span.targets).difference(group)
+            # An office that is on its own is the one that is cut off, even if it commits alone.
+            if len(group) > 1 and is_live_without(others):
+                return others
+    elif isinstance(failure, LinkFault) and not isinstance(failure, Broker) and failure.link:
+        # Both ends still reach all other offices, so only one at which requests wait is left out.
+        waiting_ends = [office for office in failure.link if office in waiting_offices]
+        return waiting_ends or failure.link
+    return span.affected_offices

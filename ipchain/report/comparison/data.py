@@ -190,10 +190,7 @@ def _resolve_setting_plot(comparison: Comparison, plot: Plot, name: str) -> Plot
 
 def _describe_fault_tolerance(cell: Scenario) -> LocalizedText:
     """Describe which faults the cell's consensus model tolerates, for each ledger if it has several."""
-    promises = {
-        ledger.ledger: describe_fault_tolerance(ledger.consensus, ledger.governance).localize()
-        for ledger in split_by_ledger(cell)
-    }
+    promises = {ledger.ledger: describe_fault_tolerance(ledger).localize() for ledger in split_by_ledger(cell)}
     if not cell.ledgers:
         return promises[""]
     return in_every_language(

@@ -120,7 +120,7 @@ def gather_run_header(run: RunFacts, summary: Summary) -> RunHeader:
         offices=names.offices,
         parties=names.parties,
         model=summary.model,
-        promise=describe_fault_tolerance(scenario.consensus, scenario.governance).localize(),
+        promise=describe_fault_tolerance(scenario).localize(),
         cautions=tuple(localize_sentence(sentences_by_text.get(caution, caution)) for caution in cautions),
         ended=summary.ended,
         ended_at_us=summary.ended_at_us,

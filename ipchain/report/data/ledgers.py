@@ -204,7 +204,7 @@ def _list_lanes(run: RunFacts) -> Iterator[LedgerLane]:
         yield LedgerLane(
             name=ledger.name,
             offices=tuple(run.names.office(code).localize() for code in ledger.offices),
-            promise=describe_fault_tolerance(ledger.consensus, ledger.governance).localize(),
+            promise=describe_fault_tolerance(run.ledgers[ledger.name].scenario).localize(),
         )
 
 

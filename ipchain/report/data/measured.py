@@ -11,13 +11,14 @@ from msgspec import Meta, Struct
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Result
 from ipchain.metrics.request_counts import RequestCounts
-from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.names import Micros
 from ipchain.report.costs import list_busy_shares, tabulate_office_payments
 from ipchain.report.data.localized import localize_sentence
 from ipchain.report.summary import Summary
+from ipchain.scenario.completing.guarantees import is_within_fault_bound
 from ipchain.scenario.sections.costs import format_client_link, format_costs_inline
 from ipchain.scenario.sections.metric_words import YEARLY_METRIC_NAMES, translate_definition
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.localized import LocalizedText
 
 
@@ -55,6 +56,9 @@ class RunAssumptions(Struct, frozen=True, kw_only=True):
     costs: Annotated[str, Meta(description="as the scenario states them; empty: none")] = ""
     clients: Annotated[str, Meta(description="their line, as the scenario states it; empty: none")] = ""
     busy_ppm: Annotated[tuple[tuple[str, int], ...], Meta(description="how busy each processor was")] = ()
+    is_within_fault_bound: Annotated[
+        bool | None, Meta(description="whether the protocol tolerates the Byzantine offices; null: not recorded")
+    ] = None
 
     @property
     def tolerates_byzantine_faults(self) -> bool:
@@ -120,14 +124,14 @@ def _list_resource_use(result: Result) -> Iterator[OfficeResourceUse]:
 def _collect_assumptions(result: Result) -> RunAssumptions:
     scenario, network = result.scenario, result.scenario.network
     model = MODELS[scenario.consensus.model]
-    members = len(scenario.consensus.members)
-    thresholds = compute_minimum_counts(model.name, scenario.powers)
+    tolerance = build_initial_tolerance(scenario)
+    ledgers = result.parts.values() or (result,)
     return RunAssumptions(
         paper=model.paper,
         trust=model.trust,
-        members=members,
-        quorum=thresholds.quorum_size,
-        tolerated=min(model.tolerated(members), thresholds.min_to_halt - 1),
+        members=len(tolerance.powers),
+        quorum=tolerance.min_to_commit,
+        tolerated=tolerance.max_down,
         profile=network.profile,
         topology=network.topology,
         delay_us=network.delay_us,
@@ -142,4 +146,5 @@ def _collect_assumptions(result: Result) -> RunAssumptions:
         costs="" if scenario.costs is None else format_costs_inline(scenario.costs),
         clients="" if scenario.clients is None else format_client_link(scenario.clients),
         busy_ppm=tuple((office, int(share * 1_000_000)) for office, share in list_busy_shares(result)),
+        is_within_fault_bound=all(is_within_fault_bound(ledger.scenario, ledger.trace) for ledger in ledgers),
     )

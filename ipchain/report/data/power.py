@@ -10,8 +10,6 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.consensus.hub.core import hub_of
-from ipchain.consensus.hub.settings import HubSettings
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.coalitions import count_minimal_blocking, count_minimal_winning
 from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, list_electorates_by_turn
@@ -24,16 +22,15 @@ from ipchain.governance.power import (
     compute_vote_power_gap,
     count_fewest_to_decide,
 )
-from ipchain.identity.roster import Member, Membership
 from ipchain.metrics.concentration import (
     ShareConcentration,
     count_blocks_proposed,
     measure_share_concentration,
     sum_time_led_us,
 )
-from ipchain.metrics.weak_points import compute_minimum_counts, find_weak_points, list_two_way_links
+from ipchain.metrics.weak_points import find_weak_points, list_two_way_links
 from ipchain.names import OfficeId
-from ipchain.scenario.sections.consensus import Consensus
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.trace import BlockCommitted
 
 _MAX_FRACTION_LENGTH: Final = 12
@@ -167,7 +164,7 @@ def gather_power(run: RunFacts) -> PowerShown:
     constitution = scenario.governance.constitution
     bodies = tuple(_list_bodies(constitution))
     members = scenario.consensus.members
-    thresholds = compute_minimum_counts(scenario.consensus.model, scenario.powers)
+    tolerance = build_initial_tolerance(scenario)
 
     vote_counts = [(member.office, member.votes[0]) for turn in bodies[0].turns[:1] for member in turn.members]
     block_concentration = measure_share_concentration(count_blocks_proposed(members, run.trace.only(BlockCommitted)))
@@ -177,8 +174,7 @@ def gather_power(run: RunFacts) -> PowerShown:
     }
     if not run.clock.is_dated:  # most of the time between dates is omitted
         concentrations["leading"] = measure_share_concentration(sum_time_led_us(members, run.leadership, run.end_us))
-    hub = _find_hub(scenario.consensus)
-    weaknesses = find_weak_points(members, list_two_way_links(members, scenario.network), thresholds.quorum_size, hub)
+    weaknesses = find_weak_points(tolerance, list_two_way_links(members, scenario.network))
 
     electorates = {electorate for kind in KINDS for electorate in list_electorates_by_turn(constitution, kind)}
     games = [build_blocking_game(electorate) for electorate in electorates]
@@ -188,13 +184,13 @@ def gather_power(run: RunFacts) -> PowerShown:
     return PowerShown(
         bodies=bodies,
         enough=Enough(
-            members=thresholds.member_count,
-            quorum=thresholds.quorum_size,
+            members=len(members),
+            quorum=tolerance.min_to_commit,
             decide=smallest_winning_size,
             block=min(game.smallest_blocking_size for game in games),
             propose=None if block_concentration is None else block_concentration.nakamoto_half,
-            halt=thresholds.min_to_halt,
-            rewrite=thresholds.min_to_fork,
+            halt=tolerance.min_to_halt,
+            rewrite=tolerance.min_to_fork,
             others=len(scenario.governance.constitution.other_members),
         ),
         shared=tuple(
@@ -212,13 +208,6 @@ def gather_power(run: RunFacts) -> PowerShown:
         ),
         alone=tuple(sorted({office for game in games for office in game.veto_players})),
     )
-
-
-def _find_hub(consensus: Consensus) -> OfficeId | None:
-    """Find the office that orders all entries under the hub model. None under any other consensus model."""
-    if not isinstance(consensus.settings, HubSettings):
-        return None
-    return hub_of(Membership(tuple(Member(office) for office in sorted(consensus.members))), consensus.settings)
 
 
 def _list_bodies(constitution: Constitution) -> Iterator[Body]:

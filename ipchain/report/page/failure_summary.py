@@ -61,7 +61,7 @@ def _describe_violation(run: RunData, check: CheckData, say: SectionLocalizer) -
         yield SectionFinding(say("verdict.split"))
 
     had_byzantine_fault = any(fault.kind == "byzantine" and fault.began_us is not None for fault in run.story.faults)
-    if broken_checks and had_byzantine_fault:
+    if broken_checks and had_byzantine_fault and not run.measured.assumed.is_within_fault_bound:
         is_tolerant = run.measured.assumed.tolerates_byzantine_faults
         yield SectionFinding(say("verdict.too-many-lie" if is_tolerant else "verdict.unprotected"))
 

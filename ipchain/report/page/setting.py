@@ -29,6 +29,9 @@ def _describe_halting(run: RunData, say: SectionLocalizer) -> str:
     if run.power is None:
         return ""
     thresholds = run.power.enough
+    indispensable = run.power.weak.alone
+    if 0 < len(indispensable) < thresholds.members:
+        return say("power.weak-alone", offices=say.offices(indispensable))
     if thresholds.others:
         key = "verdict.halts-validators"
     elif run.measured.assumed.tolerates_byzantine_faults:

@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.pbft.epochs import EPOCH_STRIDE
 from ipchain.metrics.leadership import LeaderTenure
-from ipchain.metrics.weak_points import compute_minimum_counts
 from ipchain.names import OfficeId
 from ipchain.report.captions import caption_fault
 from ipchain.report.timeline.ledger_state import LedgerState
@@ -27,6 +26,7 @@ from ipchain.scenario.sections.faults import (
     TargetRole,
 )
 from ipchain.scenario.sections.steps import Propose
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.clauses import as_clause, join_clauses, make_literal_clause
 from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.trace import DecisionEnacted, MotionDecided
@@ -49,14 +49,15 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
     scenario = ledger.scenario
     count = len(ledger.offices)
     keepers = names.offices(ledger.offices) if count <= _MAX_NAMED_OFFICES else say("offices", count=count)
-    needed = compute_minimum_counts(scenario.consensus.model, scenario.powers)
+    tolerance = build_initial_tolerance(scenario)
+    validator_count = len(tolerance.powers)
 
     if scenario.consensus.model == "hub":
         rule = say("rule-hub")
     else:
-        key = "rule-quorum" if len(set(scenario.powers)) == 1 else "rule-weighted-quorum"
-        rule = say(key, protocol=get_protocol_name(scenario), quorum=needed.quorum_size, members=needed.member_count)
-        if needed.member_count < count:
+        key = "rule-weighted-quorum" if tolerance.is_weighted else "rule-quorum"
+        rule = say(key, protocol=get_protocol_name(scenario), quorum=tolerance.min_to_commit, members=validator_count)
+        if validator_count < count:
             rule = say("of-validators", rule=rule)
         if ledger.has_changed_members:
             rule = say("at-start", rule=rule)

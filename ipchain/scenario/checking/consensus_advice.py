@@ -6,7 +6,6 @@ Each function takes the parsed file (`top`), which gives the positions for messa
 from typing import Final
 
 from ipchain.adversary.catalogue import BYZANTINE_BEHAVIOURS
-from ipchain.consensus.authority.rotation import in_a_row
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS, Settings
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
@@ -23,6 +22,7 @@ from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.faults import Byzantine, Fault
 from ipchain.scenario.sections.network import compute_delays
+from ipchain.scenario.tolerance import build_initial_tolerance
 
 ConsensusVariants = tuple[tuple[str, Consensus], ...]
 """Consensus settings, each with the name of its variant in a comparison. The name is empty outside one."""
@@ -214,29 +214,27 @@ def warn_of_wide_spacing(top: ParsedMapping, scenario: Scenario, report: Problem
     if not isinstance(consensus.settings, AuthoritySettings) or block is None or "spacing" not in block.fields:
         return
 
-    member_count = len(consensus.members)
-    required_count = in_a_row(member_count, consensus.settings.spacing)
-    quorum = MODELS[consensus.model].quorum(member_count)
-    if required_count > quorum:
-        message = f"with this spacing the ledger stalls unless {required_count} of {member_count} offices are up"
-        report.add("W609", block.fields["spacing"].position, message, "", f"At 50 % or less, {quorum} are enough.")
+    tolerance = build_initial_tolerance(scenario)
+    if tolerance.min_running > tolerance.quorum:
+        required = f"{tolerance.min_running} of {len(tolerance.powers)}"
+        message = f"with this spacing the ledger stalls unless {required} offices are up"
+        advice = f"At 50 % or less, {tolerance.quorum} are enough."
+        report.add("W609", block.fields["spacing"].position, message, "", advice)
 
 
 def warn_of_indispensable_office(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Warn about an office with so much voting power that every quorum needs it."""
-    consensus = scenario.consensus
     block = top.get_mapping("consensus")
     if block is None or "voting_power" not in block.fields or has_errors(report.problems):
         return
 
-    members = [office for office in scenario.offices if office.code in consensus.members]
-    total_power = sum(map(consensus.power_of, members))
-    quorum = MODELS[consensus.model].quorum(total_power)
-    strongest = max(members, key=consensus.power_of)
-    max_power = consensus.power_of(strongest)
-    if total_power - max_power < quorum:
-        message = f"the ledger stalls without {strongest.code}, which has {max_power} of {total_power} votes"
-        report.add("W613", block.fields["voting_power"].position, message, "", f"A block needs {quorum} of them.")
+    tolerance = build_initial_tolerance(scenario)
+    if not tolerance.max_down:
+        strongest = tolerance.ranking[0]
+        votes = f"{tolerance.powers[strongest]} of {tolerance.total_power}"
+        message = f"the ledger stalls without {strongest}, which has {votes} votes"
+        advice = f"A block needs {tolerance.quorum} of them."
+        report.add("W613", block.fields["voting_power"].position, message, "", advice)
 
 
 def warn_of_many_validators(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:

@@ -4,7 +4,6 @@ A guarantee is left out if the scenario lacks its subject, such as a motion or a
 whether the scenario's faults stay within the bounds under which the guarantees are promised.
 """
 
-from collections.abc import Collection
 from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
@@ -21,6 +20,8 @@ from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario.sections.link_motions import parse_link_change
 from ipchain.scenario.sections.steps import NewStore, Propose, Query, Refound, RightAct, RotateKey, Step, UpgradeOffice
 from ipchain.scenario.sections.witness import WITNESS_AGREES
+from ipchain.scenario.tolerance import ValidatorHistory
+from ipchain.trace import Trace
 
 # The names of guarantees, as scenario files and reports write them.
 DECISIONS_FOLLOW_FROM_BALLOTS: Final = "decisions-follow-from-ballots"
@@ -164,31 +165,17 @@ def find_byzantine_offices(scenario: Scenario) -> frozenset[OfficeId]:
     return frozenset(fault.what.office for fault in scenario.faults if isinstance(fault.what, Byzantine))
 
 
-def is_within_fault_bound(scenario: Scenario) -> bool:
-    """Return whether the model tolerates the Byzantine voting power, initially and after each refounding.
+def is_within_fault_bound(scenario: Scenario, trace: Trace | None = None) -> bool:
+    """Return whether each set of validators in the run's `trace` is safe with the scenario's Byzantine offices.
 
-    If it does not, guarantees are still reported, but cannot fail the run.
+    Without a trace, all motions and refoundings are assumed to succeed. Beyond the bound, guarantees are still
+    reported, but cannot fail the run.
     """
-    consensus = scenario.consensus
-    model = MODELS[consensus.model]
-    tolerates_byzantine = model.trust == "may lie"
     byzantine = find_byzantine_offices(scenario)
-    if tolerates_byzantine:
-        byzantine = byzantine.difference(scenario.governance.constitution.non_validators)
-
-    def sum_power(offices: Collection[OfficeId]) -> int:
-        return sum(consensus.power_of(office) for office in scenario.offices if office.code in offices)
-
-    def is_tolerated(faulty: Collection[OfficeId], members: Collection[OfficeId]) -> bool:
-        faulty_power = sum_power(faulty)
-        if not faulty_power:
-            return True
-        return tolerates_byzantine and faulty_power <= model.tolerated(sum_power(members))
-
-    if not is_tolerated(byzantine, consensus.members):
-        return False
-    later_memberships = (step.act.members for step in scenario.steps if isinstance(step.act, Refound))
-    return all(is_tolerated(byzantine.intersection(members), members) for members in later_memberships)
+    if not byzantine:
+        return True
+    history = ValidatorHistory.forecast(scenario) if trace is None else ValidatorHistory(scenario, trace)
+    return history.is_always_safe(byzantine)
 
 
 def are_links_within_fault_bound(scenario: Scenario) -> bool:

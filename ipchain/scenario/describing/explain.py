@@ -13,7 +13,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Final
 
-from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.tolerance import FaultTolerance
 from ipchain.errors import UsageError
 from ipchain.names import Micros
 from ipchain.problems import truncate
@@ -44,6 +44,7 @@ from ipchain.scenario.sections.costs import format_client_link, format_costs_inl
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.steps import Load, Step
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.scenario.yaml.moments import format_moment
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
@@ -262,38 +263,34 @@ def _describe_participants(scenario: Scenario) -> Iterator[str]:
 
 def _describe_consensus(scenario: Scenario) -> str:
     """Describe the consensus model of one ledger, with its quorum and the faults that it tolerates."""
-    model = MODELS[scenario.consensus.name]
-    member_count = len(scenario.consensus.members)
-    if model.rests_on_one(member_count):
-        hub = scenario.consensus.settings.first_leader or min(scenario.consensus.members)
+    opening = f"They agree by {scenario.consensus.name}"
+    tolerance = build_initial_tolerance(scenario)
+    if tolerance.hub:
         return (
-            f"They agree by {model.name}: {hub} orders every entry. "
-            "Nothing commits while it is down; none may be Byzantine."
+            f"{opening}: {tolerance.hub} orders every entry. Nothing commits while it is down; none may be Byzantine."
         )
+    if tolerance.is_weighted:
+        return f"{opening}: offices with {tolerance.quorum} of {tolerance.total_power} votes must confirm each entry."
 
-    has_unequal_votes = len(set(scenario.powers)) > 1
-    if has_unequal_votes:
-        votes = sum(scenario.powers)
-        return (
-            f"They agree by {model.name}: offices with {model.quorum(votes)} of {votes} votes must confirm each entry."
-        )
-
-    quorum = f"{spell_count(model.quorum(member_count))} of {spell_count(member_count)}"
+    member_count = len(tolerance.powers)
+    quorum = f"{spell_count(tolerance.min_to_commit)} of {spell_count(member_count)}"
     verb = "must confirm" if member_count > 1 else "confirms"
-    tolerance = _describe_fault_tolerance(model.tolerated(member_count), is_byzantine=model.trust == "may lie")
-    return f"They agree by {model.name}: {quorum} {verb} each entry. {tolerance}"
+    return f"{opening}: {quorum} {verb} each entry. {_describe_fault_tolerance(tolerance)}"
 
 
-def _describe_fault_tolerance(tolerated: int, *, is_byzantine: bool) -> str:
-    if not tolerated:
-        return (
-            "No office may crash or be Byzantine."
-            if is_byzantine
-            else "No office may crash, and none may be Byzantine."
-        )
-    noun = "office" if tolerated == 1 else "offices"
-    subject = f"{spell_count(tolerated).capitalize()} {noun}"
-    return f"{subject} may crash or be Byzantine." if is_byzantine else f"{subject} may crash; none may be Byzantine."
+def _describe_fault_tolerance(tolerance: FaultTolerance) -> str:
+    max_down = tolerance.max_down
+    max_byzantine = tolerance.max_byzantine
+    if not max_down:
+        return "No office may crash, and none may be Byzantine."
+
+    noun = "office" if max_down == 1 else "offices"
+    subject = f"{spell_count(max_down).capitalize()} {noun}"
+    if not max_byzantine:
+        return f"{subject} may crash; none may be Byzantine."
+    if max_byzantine < max_down:
+        return f"{subject} may fail, of which {spell_count(max_byzantine)} may be Byzantine."
+    return f"{subject} may crash or be Byzantine."
 
 
 def _format_step_start(scenario: Scenario, step: Step, index: int) -> str:

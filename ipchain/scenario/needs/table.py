@@ -15,6 +15,7 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.scenario.needs.model import CandidateDesign, Needs, NeedValue, Remedy, Trial
 from ipchain.scenario.reading.binding import ExclusiveMinimum, Key, ListOf, Scalar
 from ipchain.scenario.reading.figures import format_exact_share
@@ -109,9 +110,11 @@ class VotingNeed(Need, frozen=True, kw_only=True):
 
 def _tolerates(needs: Needs, candidate: CandidateDesign, crashed: int, byzantine: int = 0) -> bool:
     """Return whether each ledger keeps a quorum, and the Byzantine offices are within the model's bound."""
-    model = MODELS[candidate.model]
     sizes = (len(needs.list_validators(part)) for part in candidate.ledger_scopes)
-    return all(crashed + byzantine <= model.spare(size) and byzantine <= model.liars(size) for size in sizes)
+    tolerances = (build_unweighted_tolerance(candidate.model, size) for size in sizes)
+    return all(
+        crashed + byzantine <= tolerance.max_down and byzantine <= tolerance.max_byzantine for tolerance in tolerances
+    )
 
 
 def _count_simultaneous_crashes(needs: Needs) -> int:

@@ -847,7 +847,11 @@ EXPECTATION: Final = TaggedGroup(
             Key(
                 "filings", MappingOf(Scalar("office"), Scalar("whole")), "for 'min_behind': the filings of each office"
             ),
-            Key("min_liars", Scalar("whole"), "the consensus model is safe with this many Byzantine offices"),
+            Key(
+                "min_liars",
+                Scalar("whole"),
+                "the consensus model is safe with this many Byzantine offices, whichever they are",
+            ),
             check=_check_power,
         ),
         FITS,

@@ -16,6 +16,7 @@ from typing import Final
 from msgspec import structs
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.consensus.tolerance import build_tolerance
 from ipchain.experiment.generated_scenarios import build_filing_load, build_uniform_network, generate_scenario
 from ipchain.governance.motions import AdmitOffice, Content, SuspendOffice, Upgrade
 from ipchain.governance.settings import Emergency, LedgerSettings, SettingsChange
@@ -209,7 +210,8 @@ def _draw_faults(
 
 
 def _keeps_quorum(model: ModelName, offices: tuple[OfficeId, ...], present: tuple[OfficeId, ...]) -> bool:
-    return offices[0] in present if model == "hub" else len(present) >= MODELS[model].quorum(len(offices))
+    tolerance = build_tolerance(MODELS[model].settings(first_leader=offices[0]), dict.fromkeys(offices, 1))
+    return tolerance.assess(down=set(offices).difference(present)).is_live
 
 
 def _draw_absent_offices(model: ModelName, rng: RandomStream, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:

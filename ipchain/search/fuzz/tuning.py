@@ -12,7 +12,6 @@ from typing import Final, Literal
 
 from msgspec import Struct, structs
 
-from ipchain.consensus.authority.rotation import in_a_row
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.catalogue import MODELS, Settings
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
@@ -20,6 +19,7 @@ from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
+from ipchain.consensus.tolerance import build_unweighted_tolerance
 from ipchain.names import MILLISECOND, Micros
 from ipchain.random_streams import RandomStream
 
@@ -86,10 +86,7 @@ def with_random_raft_guards(settings: Settings, rng: RandomStream) -> Settings:
 
 def count_tolerated_outages(settings: Settings, model: ModelName, member_count: int) -> int:
     """Count the members that may stay faulty for ever while the others go on."""
-    tolerated = MODELS[model].tolerated(member_count)
-    if isinstance(settings, AuthoritySettings):
-        return min(tolerated, member_count - in_a_row(member_count, settings.spacing))
-    return tolerated
+    return build_unweighted_tolerance(model, member_count, settings).max_faulty
 
 
 def _draw_raft_settings(pace: ConsortiumTiming, rng: RandomStream) -> RaftSettings:

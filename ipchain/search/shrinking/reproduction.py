@@ -12,7 +12,6 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.consensus_violations import CONSENSUS_GUARANTEES
 from ipchain.experiment.runner import Signatures, run_without_metrics
@@ -29,6 +28,7 @@ from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.expectations import Always, Eventually, Expectation, decides_verdict
+from ipchain.scenario.tolerance import build_initial_tolerance
 from ipchain.sentences.sentence import Sentence
 
 CRASH: Final = "fault-in-ipchain"
@@ -173,8 +173,7 @@ def is_fair(scenario: Scenario, check: str) -> bool:
 
     expected = find_expectation(scenario, check)
     if expected is not None and isinstance(expected.check, Eventually) and expected.check.offices:
-        members = scenario.consensus.members
-        unavailable_count = len(set(members) - set(expected.check.offices))
-        if unavailable_count > MODELS[scenario.consensus.model].tolerated(len(members)):
+        unavailable = set(scenario.consensus.members) - set(expected.check.offices)
+        if not build_initial_tolerance(scenario).assess(down=unavailable).is_live:
             return False
     return is_within_fault_bound(scenario)
