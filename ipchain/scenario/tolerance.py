@@ -38,7 +38,7 @@ class ValidatorHistory:
     A change counts from the moment at which the first office enacts it. `trace` has the events so far, if any.
     """
 
-    watches: Final = (DecisionEnacted, Refounded)
+    watches: Final[tuple[type[Event], ...]] = (DecisionEnacted, Refounded)
 
     def __init__(self, scenario: Scenario, trace: Trace | None = None) -> None:
         consensus = scenario.consensus

@@ -173,6 +173,14 @@ def test_a_stall_is_judged_by_the_validators_at_the_end(consensus, change, crash
 
 
 @pytest.mark.slow
+def test_an_office_that_its_disk_has_stopped_is_missing_from_the_quorum():
+    faults = ["{at: 5 s, disk: {office: GB, what: full}}", "{at: 10 s, crash: JP}"]
+    facts = simulate("[EM, GB, JP]", "raft", [filing("EM", 6), filing("JP")], faults)
+    assert facts.get_step_outcome("em-6") == "final"
+    assert has_stalled(facts)
+
+
+@pytest.mark.slow
 def test_after_a_refounding_the_founder_is_the_hub():
     refounding = "{at: 20 s, refound: {at_office: GB, members: [GB, JP]}}"
     clause = "governance: {emergency: {signers: [GB, JP], after: 10 s}}"
