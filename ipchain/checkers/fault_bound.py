@@ -22,7 +22,7 @@ class FaultBoundTracker:
             for ledger in ledgers
             if (byzantine := find_byzantine_offices(ledger))
         }
-        self.watches: Final = (*ValidatorHistory.watches, OnLedger) if self._ledgers else ()
+        self.watches: Final[tuple[type[Event], ...]] = (*ValidatorHistory.watches, OnLedger) if self._ledgers else ()
 
     @property
     def is_within_bound(self) -> bool:
