@@ -46,6 +46,7 @@ class Certificate:
 class Model:
     """What the rest of the program knows of one protocol. Functions of an integer take the number of members.
 
+    - `tolerated`: the f of its paper. Whether given offices may fail is for `consensus.tolerance` to decide.
     - `delays`: message delays to a decision; a function where they grow with the members (see `delays_for`).
     - `busy_delays`: message delays between two full blocks under load; 0 where blocks are pipelined.
     - `settings`: the type of its settings, each with a default. `seat` builds the core of one office.
@@ -118,14 +119,6 @@ class Model:
         """Return a round number of the trace as users see it, without the offset of its epoch."""
         _, round_number = split_round(number, self.epoch_stride)
         return round_number
-
-    def liars(self, members: int) -> int:
-        """Return how many members may be Byzantine without harm to safety."""
-        return self.tolerated(members) if self.trust == "may lie" else 0
-
-    def spare(self, members: int) -> int:
-        """Return how many members, whichever they are, may be down while the others still decide."""
-        return 0 if self.rests_on_one(members) else members - self.quorum(members)
 
     def rests_on_one(self, members: int) -> bool:
         """True if one office decides for all, and so is a single point of failure."""
