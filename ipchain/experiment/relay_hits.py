@@ -4,7 +4,17 @@ from ipchain.metrics.packets import PacketJourneys
 from ipchain.names import Micros
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
-from ipchain.trace import Event, FaultBegan, FaultEnded, FaultMissed, MembersListed, OnLedger, ProofCarried, Trace
+from ipchain.trace import (
+    Event,
+    FaultBegan,
+    FaultEnded,
+    FaultMissed,
+    MembersBelieved,
+    MembersListed,
+    OnLedger,
+    ProofCarried,
+    Trace,
+)
 
 
 def list_relay_fault_events(scenario: Scenario, trace: Trace) -> list[tuple[Micros, Event]]:
@@ -30,17 +40,27 @@ def list_relay_fault_events(scenario: Scenario, trace: Trace) -> list[tuple[Micr
 
 def _has_hit(trace: Trace, link: str, from_us: Micros, until_us: Micros) -> bool:
     """Return whether the relayers submitted a false or repeated proof, or had anything to carry during the fault."""
-    for at_us, event in trace.only(ProofCarried, OnLedger):
-        match event:
-            case ProofCarried() if event.link == link and at_us >= from_us:
-                if at_us < until_us or event.how != "true":
-                    return True
-            # A handover of signers has no journey, and may wait for a relayer for any length of time.
-            case OnLedger(seen=MembersListed() as handover) if handover.link == link and at_us < until_us:
-                return True
+    for at_us, event in trace.only(ProofCarried):
+        assert type(event) is ProofCarried, event
+        if event.link == link and at_us >= from_us and (at_us < until_us or event.how != "true"):
+            return True
+    if _has_pending_handover(trace, link, from_us, until_us):
+        return True
 
-    for journey in PacketJourneys(trace.compact):
+    for journey in PacketJourneys(trace.compact).by_packet.values():
         is_settled_before = journey.settled_at is not None and journey.settled_at <= from_us
         if journey.sent.link == link and journey.sent_at < until_us and not is_settled_before:
             return True
     return False
+
+
+def _has_pending_handover(trace: Trace, link: str, from_us: Micros, until_us: Micros) -> bool:
+    """Return whether a change of signers, which is no packet, waited for a relayer at some time during the fault."""
+    pending: set[tuple[str, int]] = set()
+    for at_us, event in trace.only(OnLedger):
+        match event:
+            case OnLedger(sender, MembersListed() as handover) if handover.link == link and at_us < until_us:
+                pending.add((sender, handover.epoch))
+            case OnLedger(receiver, MembersBelieved() as accepted) if accepted.link == link and at_us <= from_us:
+                pending = {(sender, epoch) for sender, epoch in pending if sender == receiver or epoch > accepted.epoch}
+    return bool(pending)

@@ -11,11 +11,13 @@ extension. Delivery after more than 10 s fails the technical layer, whatever the
 younger than 10 s is left out. An answer to a designation that takes longer than the review time plus 10 s fails the
 organisational layer. The reason of a refusal decides its layer (`interop.layers`).
 
+A designation of an office on another ledger travels as a packet (`metrics.packets`). It counts on both ledgers.
+
 The semantic layer also checks that the office can record the shares of several owners, and that a certified status
 means the same at the checking office. If that is unknown, the layer is unjudged, not passed.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import Final, Literal
 
@@ -29,7 +31,9 @@ from ipchain.interop.office_pairs import ExchangePartner, build_partner
 from ipchain.interop.record_form import FieldSupport
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
+from ipchain.metrics.exchange_limits import Stop, judge_exchange
 from ipchain.metrics.ordinary_latency import LONG_WAIT_US
+from ipchain.metrics.packets import PacketJourneys
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.obligations import format_answer_reference
@@ -45,6 +49,7 @@ from ipchain.trace import (
     EntryExecuted,
     Event,
     Lost,
+    OnLedger,
     QuietSkipped,
     Rejected,
     Requested,
@@ -131,14 +136,21 @@ class _TraceIndex:
 
 
 def list_crossings(
-    scenario: Scenario, records: Iterable[tuple[Micros, Event]], standards: Standards
+    scenario: Scenario,
+    records: Iterable[tuple[Micros, Event]],
+    standards: Standards,
+    link_records: Sequence[tuple[Micros, Event]] = (),
 ) -> tuple[Crossing, ...]:
-    """List all crossings of a run: requests in order, then designations, certificates and motions."""
+    """List all crossings of a ledger: requests in order, then designations, certificates and motions.
+
+    `link_records` is the trace between the ledgers, if there are several.
+    """
     trace = _TraceIndex(records)
-    partners = _Partners(scenario, standards)
+    partners = _Partners(scenario.whole, standards)
     return (
         *_list_requests(trace),
         *_list_designations(trace, scenario, partners),
+        *_list_linked_designations(link_records, scenario, partners),
         *_list_certificates(trace, scenario, partners),
         *_list_motions(trace),
     )
@@ -162,13 +174,9 @@ def _list_requests(trace: _TraceIndex) -> Iterator[Crossing]:
             yield _build_crossing("request", reference, request.verb, office, office, stop)
 
 
-_Stop = tuple[Layer | None, str]
-"""The layer that stopped a crossing and the reason code; (None, "") if it passed."""
-
-
 def _judge_answer(
     answer: tuple[Micros, str] | None, since: Micros, end: Micros, *families: ReasonFamily
-) -> _Stop | None:
+) -> Stop | None:
     """Judge a crossing that began at `since` by the time and reason of its answer; None if it is too early to tell."""
     if answer is None:
         if end - since < LONG_WAIT_US:
@@ -187,46 +195,68 @@ def _list_designations(trace: _TraceIndex, scenario: Scenario, partners: "_Partn
     review_us = {office.code: office.review_us for office in scenario.offices}
     for entry, extension in trace.extensions.items():
         event = extension.event
+        sent_at = min(extension.executed_at.values())
         for office in extension.designated_offices:
+            if office not in review_us:
+                continue  # it is on another ledger
             reference = format_answer_reference(Digest(bytes.fromhex(entry)), office)
-            stop = _judge_designation(trace, extension, office, reference, review_us.get(office, 0))
-            if stop is None:
-                continue
-
-            unjudged: frozenset[Layer] = frozenset()
-            stopped_at, _ = stop
-            if stopped_at not in {Layer.TECHNICAL, Layer.SEMANTIC} and len(event.owners) > 1:
-                records_shares = partners.get(office, event.kind).side.form.fields["owner_shares"].support
-                if records_shares is FieldSupport.NO:
-                    stop = (Layer.SEMANTIC, layers.NO_FIELD_IN_FORM)
-                elif records_shares is FieldSupport.UNKNOWN:
-                    unjudged = frozenset({Layer.SEMANTIC})
-            yield _build_crossing("designation", reference, "answer", event.signer, office, stop, unjudged)
+            answer = _find_answer(trace, office, reference)
+            stop = judge_exchange(sent_at, extension.executed_at.get(office), answer, review_us[office], trace.end)
+            if stop is not None:
+                stop, unjudged = _judge_shares(stop, event, office, partners)
+                yield _build_crossing("designation", reference, "answer", event.signer, office, stop, unjudged)
 
 
-def _judge_designation(
-    trace: _TraceIndex, extension: _Extension, office: OfficeId, reference: str, review_us: Micros
-) -> _Stop | None:
-    """Judge the delivery of a designation to the office, then its answer; None if it is too early to tell."""
-    sent_at = min(extension.executed_at.values())
-    delivered_at = extension.executed_at.get(office)
-    if delivered_at is None:
-        return None if trace.end - sent_at < LONG_WAIT_US else (Layer.TECHNICAL, layers.NOT_DELIVERED)
-    if delivered_at - sent_at > LONG_WAIT_US:
-        return Layer.TECHNICAL, layers.DELIVERED_LATE
+def _list_linked_designations(
+    link_records: Sequence[tuple[Micros, Event]], scenario: Scenario, partners: "_Partners"
+) -> Iterator[Crossing]:
+    """List the designations that this ledger sent to another, or that another sent to it."""
+    links = {link.id: link for link in scenario.whole.links}
+    extensions = {
+        (event.seen.right, event.seen.reference): event.seen
+        for _, event in link_records
+        if type(event) is OnLedger and type(event.seen) is EntryExecuted and event.seen.verb == "extend"
+    }
+    journeys = PacketJourneys(link_records)
+    for journey in journeys:
+        packet = journey.sent
+        if packet.kind != "extension" or scenario.ledger not in links[packet.link].between:
+            continue
+        stop = journey.judge(scenario.whole, journeys.end)
+        if stop is None:
+            continue
 
-    allowed_us = review_us + LONG_WAIT_US
-    answer = trace.executions.get((office, reference))
-    if answer is None:
-        return None if trace.end - delivered_at < allowed_us else (Layer.ORGANISATIONAL, layers.NOT_ANSWERED)
+        unjudged: frozenset[Layer] = frozenset()
+        if extension := extensions.get((packet.right, packet.reference.removesuffix(f"/to/{packet.to_office}"))):
+            stop, unjudged = _judge_shares(stop, extension, packet.to_office, partners)
+        yield _build_crossing(
+            "designation", packet.reference, "answer", packet.from_office, packet.to_office, stop, unjudged
+        )
 
-    answered_at, entry = answer
-    reason = entry.reason or _read_refusal(entry)
-    layer = get_layer(reason, ReasonFamily.RIGHTS) if reason else None
-    is_late = answered_at - delivered_at > allowed_us
-    if is_late and layer in {None, Layer.LEGAL}:
-        return Layer.ORGANISATIONAL, layers.ANSWERED_LATE
-    return layer, reason
+
+def _find_answer(trace: _TraceIndex, office: OfficeId, reference: str) -> tuple[Micros, str] | None:
+    """Find when the office answered a designation, and its reason for a refusal. None if it has not answered."""
+    execution = trace.executions.get((office, reference))
+    if execution is None:
+        return None
+    answered_at, entry = execution
+    return answered_at, entry.reason or _read_refusal(entry)
+
+
+def _judge_shares(
+    stop: Stop, extension: EntryExecuted, office: OfficeId, partners: "_Partners"
+) -> tuple[Stop, frozenset[Layer]]:
+    """Stop a designation at an office that cannot record the shares of its owners. Also return the unjudged layers."""
+    stopped_at, _ = stop
+    if stopped_at in {Layer.TECHNICAL, Layer.SEMANTIC} or len(extension.owners) <= 1:
+        return stop, frozenset()
+
+    records_shares = partners.get(office, extension.kind).side.form.fields["owner_shares"].support
+    if records_shares is FieldSupport.NO:
+        return (Layer.SEMANTIC, layers.NO_FIELD_IN_FORM), frozenset()
+    if records_shares is FieldSupport.UNKNOWN:
+        return stop, frozenset({Layer.SEMANTIC})
+    return stop, frozenset()
 
 
 def _read_designated_offices(event: EntryExecuted) -> tuple[OfficeId, ...]:
@@ -252,7 +282,7 @@ def _decode_action(event: EntryExecuted) -> object:
 
 
 def _list_certificates(trace: _TraceIndex, scenario: Scenario, partners: "_Partners") -> Iterator[Crossing]:
-    issuers = {step.id: step.act.at_office for step in scenario.steps if isinstance(step.act, Certify)}
+    issuers = {step.id: step.act.at_office for step in scenario.whole.steps if isinstance(step.act, Certify)}
     for step in scenario.steps:
         if not isinstance(step.act, Verify):
             continue
@@ -317,9 +347,7 @@ class _Partners:
 def _list_motions(trace: _TraceIndex) -> Iterator[Crossing]:
     for event in trace.motions:
         reason = event.reason
-        stop: _Stop = (
-            (get_layer(reason, ReasonFamily.GOVERNANCE, ReasonFamily.RIGHTS), reason) if reason else (None, "")
-        )
+        stop: Stop = (get_layer(reason, ReasonFamily.GOVERNANCE, ReasonFamily.RIGHTS), reason) if reason else (None, "")
         yield _build_crossing("motion", event.reference, event.verb, event.signer, event.signer, stop)
 
 
@@ -329,7 +357,7 @@ def _build_crossing(
     verb: str,
     sender: OfficeId,
     receiver: OfficeId,
-    stop: _Stop,
+    stop: Stop,
     unjudged: frozenset[Layer] = frozenset(),
 ) -> Crossing:
     layer, reason = stop

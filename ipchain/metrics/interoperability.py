@@ -136,20 +136,26 @@ class Interoperability:
     """The measures of one finished run. Each is computed when it is first read, so a limit pays only for its own.
 
     `records` is the whole trace. `on_record` counts the records at the end; without it the ledger is executed again.
+    For one of several ledgers, `link_records` is the trace between them.
     """
 
     def __init__(
-        self, scenario: Scenario, records: Sequence[tuple[Micros, Event]], on_record: Mapping[Shape, int] | None = None
+        self,
+        scenario: Scenario,
+        records: Sequence[tuple[Micros, Event]],
+        on_record: Mapping[Shape, int] | None = None,
+        link_records: Sequence[tuple[Micros, Event]] = (),
     ) -> None:
         self._scenario = scenario
         self._records = records
         self._on_record = on_record
+        self._link_records = link_records
         self._profiles = {office.code: office.legal for office in scenario.offices}
         self.offices = tuple(self._profiles)
 
     def find_crossings(self) -> tuple[Crossing, ...]:
         """List every exchange. The list is not kept, because a long run has many."""
-        return list_crossings(self._scenario, self._events, load_standards())
+        return list_crossings(self._scenario, self._events, load_standards(), self._link_records)
 
     @cached_property
     def layers(self) -> LayerSummary:

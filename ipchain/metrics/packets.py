@@ -20,9 +20,10 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.interop.layers import ExchangeOutcome, Layer, LayerCounts, ReasonFamily, count_passes_by_layer, get_layer
+from ipchain.interop.layers import ExchangeOutcome, LayerCounts, count_passes_by_layer
 from ipchain.interop.packets import AUTOMATIC_PACKET_KINDS
 from ipchain.metrics.crossed import PROPAGATION_EVENTS, PropagationEffects
+from ipchain.metrics.exchange_limits import Stop, judge_exchange
 from ipchain.metrics.identities import measure_registry
 from ipchain.metrics.metric import (
     Measurement,
@@ -70,6 +71,13 @@ class PacketJourney(Struct):
     signers: tuple[OfficeId, ...] = ()
     settled_as: str = ""
     """The reason that the sender recorded. It differs from `reason` after a lapse, a release or a forged answer."""
+    held_at: Micros | None = None
+    """When it arrived, if it then had to wait for the office's review."""
+
+    @property
+    def is_request(self) -> bool:
+        """False for a heartbeat, and for a packet that a ledger sends of its own accord, such as news of a sale."""
+        return self.sent.kind not in {"heartbeat", *AUTOMATIC_PACKET_KINDS}
 
     @property
     def arrived_at(self) -> Micros | None:
@@ -102,12 +110,22 @@ class PacketJourney(Struct):
             return None
         return tuple(later - earlier for earlier, later in pairwise(known_moments))
 
+    def judge(self, scenario: Scenario, end: Micros) -> Stop | None:
+        """Find the layer of interoperability that stopped the packet; None if it is too early to tell."""
+        review_us = next((office.review_us for office in scenario.offices if office.code == self.sent.to_office), 0)
+        delivered_at = self.received_at if self.held_at is None else self.held_at
+        answer = None if self.received_at is None else (self.received_at, self.reason)
+        return judge_exchange(self.sent_at, delivered_at, answer, review_us, end)
+
 
 JOURNEY_STAGES: Final = ("carrying", "ordering there", "way back", "ordering here")
 
 
 class PacketJourneys:
-    """Collects the journeys of all packets, in the order of sending. Metrics need the `scenario`."""
+    """Collects the journeys of all packets, in the order of sending. Metrics need the `scenario`.
+
+    `by_packet` has them all. Iteration yields only the requests.
+    """
 
     __slots__ = ("_carried_at", "by_packet", "classifier", "end")
 
@@ -122,7 +140,7 @@ class PacketJourneys:
             self.observe(now, event)
 
     def __iter__(self) -> Iterator[PacketJourney]:
-        return iter(self.by_packet.values())
+        return (journey for journey in self.by_packet.values() if journey.is_request)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the stage that a packet has reached, or the end of the run."""
@@ -134,7 +152,7 @@ class PacketJourneys:
             self._carried_at[event.ledger, event.reference] = now
         elif type(event) is OnLedger:
             packet_event = event.seen
-            if type(packet_event) is PacketSent and packet_event.kind not in {"heartbeat", *AUTOMATIC_PACKET_KINDS}:
+            if type(packet_event) is PacketSent:
                 self.by_packet.setdefault(packet_event.packet, PacketJourney(event.ledger, packet_event, now))
             elif isinstance(packet_event, PacketHeld | PacketTaken | PacketSettled):
                 journey = self.by_packet.get(packet_event.packet)
@@ -145,7 +163,9 @@ class PacketJourneys:
                 if type(packet_event) is not PacketSettled and not journey.signers:
                     journey.relayed_at = carried_at
                     journey.signers = packet_event.signers
-                if type(packet_event) is PacketTaken and journey.received_at is None:
+                if type(packet_event) is PacketHeld and journey.held_at is None:
+                    journey.held_at = now
+                elif type(packet_event) is PacketTaken and journey.received_at is None:
                     journey.received_at = now
                     journey.reason = packet_event.reason
                 elif type(packet_event) is PacketSettled and journey.settled_at is None:
@@ -290,10 +310,10 @@ class LinkDirection(Struct, frozen=True):
     receiver: Ledger
     journeys: Sequence[PacketJourney] = ()
 
-    @property
-    def layer_counts(self) -> tuple[LayerCounts, ...]:
-        """How many packets passed each layer. One that never arrived stopped at the technical layer."""
-        return count_passes_by_layer([ExchangeOutcome(_find_stopping_layer(journey)) for journey in self.journeys])
+    def count_layers(self, scenario: Scenario, end: Micros) -> tuple[LayerCounts, ...]:
+        """Count the packets that passed each layer, in a run that ended at `end`."""
+        stops = (journey.judge(scenario, end) for journey in self.journeys)
+        return count_passes_by_layer([ExchangeOutcome(layer) for layer, _ in filter(None, stops)])
 
     @property
     def mean_stage_durations_us(self) -> tuple[Fraction, ...]:
@@ -333,10 +353,3 @@ def list_directions(scenario: Scenario, journeys: Iterable[PacketJourney] = ()) 
         for link in scenario.links
         for name in link.between
     )
-
-
-def _find_stopping_layer(journey: PacketJourney) -> Layer | None:
-    """Find the interoperability layer at which the packet failed; None if the receiver recorded it."""
-    if journey.received_at is None:
-        return Layer.TECHNICAL
-    return get_layer(journey.reason, ReasonFamily.RIGHTS) if journey.reason else None

@@ -54,13 +54,14 @@ class LinkMeasured(Struct, frozen=True, kw_only=True):
 
 def measure_links(run: RunFacts) -> tuple[LinkMeasured, ...]:
     """Measure both directions of every link between ledgers. Empty if the scenario has no links."""
-    return (
-        tuple(map(_measure_direction, list_directions(run.scenario, run.packet_journeys))) if run.scenario.links else ()
-    )
+    if not run.scenario.links:
+        return ()
+    return tuple(_measure_direction(run, direction) for direction in list_directions(run.scenario, run.packet_journeys))
 
 
-def _measure_direction(direction: LinkDirection) -> LinkMeasured:
-    layer_score = compute_interoperability_score(direction.layer_counts)
+def _measure_direction(run: RunFacts, direction: LinkDirection) -> LinkMeasured:
+    layer_counts = direction.count_layers(run.scenario, run.result.ended_at_us)
+    layer_score = compute_interoperability_score(layer_counts)
     weakest_layer = None
     if layer_score.weakest_layer is not None and layer_score.lowest_rate != 1:
         weakest_layer = layer_score.weakest_layer.value
@@ -73,7 +74,7 @@ def _measure_direction(direction: LinkDirection) -> LinkMeasured:
         recognised=sum(journey.has_effect for journey in direction.journeys),
         layers=tuple(
             LayerPassed(layer=counts.layer.value, reached=counts.reached, passed=counts.passed)
-            for counts in direction.layer_counts
+            for counts in layer_counts
         ),
         weakest_layer=weakest_layer,
         crossing_us={
