@@ -475,7 +475,8 @@ def _decide_in_force(
         if status.ended_on <= part.filed_on and (decided_on := _find_day_of_invalidation(right, part)):
             days = {"decided": format_date(decided_on), "day": format_date(status.ended_on)}
             return "no", status.ended_on, question_clause("invalid", **days)
-        answer = question_clause("ended", state=part.state.value, day=format_date(status.ended_on))
+        key = "never-in-force" if part.has_ended_as_application else "ended"
+        answer = question_clause(key, state=part.state.value, day=format_date(status.ended_on))
         return "no", status.ended_on, states.qualify_uncertain_end(answer, is_known=last_day is not None)
     if part.phase is Phase.PENDING:
         return "not-yet", None, question_clause("not-yet", state=part.state.value)
@@ -512,10 +513,7 @@ def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence 
         return None
 
     if not part.is_live:
-        ending = periods.cite_end_of_part(right, part, law)
-        if ending.last_day and ending.last_day < part.filed_on:  # void from the outset, so never protected
-            ending = replace(ending, last_day=None)
-        return describe_grounds(run, ending, is_of_act=False)
+        return describe_grounds(run, periods.cite_end_of_part(right, part, law), is_of_act=False)
     if part.phase is Phase.PENDING:
         return describe_grounds(run, periods.find_opposition_period(right.kind, part, law), is_of_act=True)
     if part.state is State.IN_GRACE:

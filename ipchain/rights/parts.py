@@ -25,6 +25,7 @@ ADVERTISE: Final = "advertise"
 GRANT: Final = "grant"
 
 _BEFORE_REGISTRATION: Final = frozenset({State.FILED, State.PUBLISHED})
+_ENDS_OF_APPLICATIONS: Final = frozenset({State.REFUSED, State.REJECTED, State.WITHDRAWN, State.DISCONTINUED})
 
 
 class StatusChange(Struct, frozen=True, array_like=True):
@@ -102,6 +103,17 @@ class RegisterPart(Struct, frozen=True):
     def is_live(self) -> bool:
         """Whether the part is pending or protected."""
         return PHASE[self.state] is not Phase.ENDED
+
+    @property
+    def has_ended_as_application(self) -> bool:
+        """Whether the part has ended without ever being in force.
+
+        An imported part may have no history before its end. Then only its state can tell.
+        """
+        phases = {PHASE[stay.state] for stay in self.status_history}
+        if self.is_live or Phase.PROTECTED in phases:
+            return False
+        return Phase.PENDING in phases or self.state in _ENDS_OF_APPLICATIONS
 
     @property
     def has_lapsed(self) -> bool:

@@ -150,10 +150,12 @@ def cite_longest_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds
 
 
 def cite_end_of_part(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
-    """Build the grounds for the end of a part, with its last day of legal effect."""
+    """Build the grounds for the end of a part, with its last day of protection if it ever had any."""
     kind = right.kind
     cause, ended_on = right.find_ending(part)
-    last_day = ended_on and day_before(ended_on)
+    is_void_from_outset = ended_on is not None and ended_on <= part.filed_on
+    was_protected = not (part.has_ended_as_application or is_void_from_outset)
+    last_day = day_before(ended_on) if ended_on and was_protected else None
     if cause is clauses.LAPSE and part.lapse is not None:
         path = f"registers.KIND.duties.{part.lapse.duty}"
         return law.build_grounds(cause, kind, f"{path}.due", f"{path}.grace", f"{path}.counts_from", last_day=last_day)
