@@ -126,7 +126,10 @@ def describe_legal_effect_of_split(run: RunFacts, split: LedgerFork) -> Sentence
 
 
 def _describe_owners(run: RunFacts, record: RegisterShown) -> Sentence:
-    return answer_clause("right-at", right=describe_owners(run, record.owners), office=run.names.office(record.office))
+    # The run replays only one branch of the fork, so the other's changes of name are not known.
+    return answer_clause(
+        "right-at", right=describe_owners(run, record.owners, None), office=run.names.office(record.office)
+    )
 
 
 def describe_violation(run: RunFacts) -> TopicStatement | None:

@@ -5,6 +5,7 @@ The names are decided by `ipchain.rights.name_changes`.
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
+from itertools import takewhile
 
 from ipchain.answers.grounds import cite_sources
 from ipchain.answers.legal_names import ground_clause, is_regional_office
@@ -75,15 +76,49 @@ def describe_names(run: RunFacts, right: Right, registers: Registers) -> Sentenc
     return question_clause(key, names=_join_names(names), offices=run.names.offices(offices), count=len(changes))
 
 
-def describe_new_names(run: RunFacts, right: Right, at_office: str) -> Iterator[Sentence]:
-    """Say which owners stand under a new name, and where."""
-    offices_by_name: dict[tuple[str, str], list[OfficeId]] = {}
-    for change, offices in _list_changes_in_effect(right, find_registers(right, run.end_date, at_office)).items():
-        offices_by_name.setdefault((change.party, change.name), []).extend(offices)
-    for (party, name), offices in offices_by_name.items():
-        yield question_clause(
-            "renamed", party=run.names.party(party), name=make_literal_clause(name), offices=run.names.offices(offices)
-        )
+def name_holder(run: RunFacts, party: str, right: Right | None, office: str = "", day: date | None = None) -> Sentence:
+    """Name a party as the right's register at this office does, or as all its registers do if it has none there.
+
+    A new name comes with the old one, by which the steps know the party. `day` defaults to the last day of the run.
+    """
+    first_name = run.names.party(party)
+    if right is None or not right.name_changes:
+        return first_name
+    day = day or run.end_date
+    registers = find_registers(right, day, office) or find_registers(right, day)
+
+    offices_by_name: dict[str, list[OfficeId]] = {}
+    for register, part in registers.items():
+        change = find_name_change(right, party, part)
+        if change is not None and change.name != first_name.localize().en:
+            offices_by_name.setdefault(change.name, []).append(register)
+    if not offices_by_name:
+        return first_name
+
+    name, offices = next(iter(offices_by_name.items()))
+    if len(offices) == len(registers):
+        return question_clause("renamed", party=first_name, name=make_literal_clause(name))
+    groups = (
+        question_clause("name-at", names=make_literal_clause(name), offices=run.names.offices(offices))
+        for name, offices in offices_by_name.items()
+    )
+    return question_clause("renamed-in-part", party=first_name, names=join_clauses(groups))
+
+
+def name_renamed_parties(run: RunFacts, step: Step) -> dict[str, Sentence]:
+    """Name each party whose change of name was on record for the step's right before the step was decided."""
+    ledger = run.find_ledger(step)
+    final_right = ledger.legal_state.rights.get(step.right)
+    if final_right is None or not final_right.name_changes or step.id not in ledger.step_heights:
+        return {}
+
+    history = ledger.legal_state.list_changes(step.right, ledger.step_heights[step.id].office_height)
+    earlier_changes = list(takewhile(lambda change: change.entry.reference != step.id, history))
+    if not earlier_changes:
+        return {}
+    right = earlier_changes[-1].after
+    day = run.step_results[step.id].decided_on
+    return {change.party: name_holder(run, change.party, right, step.office, day) for change in right.name_changes}
 
 
 def explain_names(run: RunFacts, right: Right, registers: Registers) -> Iterator[Sentence]:

@@ -11,6 +11,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
+from ipchain.answers.holder_names import name_holder
 from ipchain.answers.legal_names import ground_clause, name_act, name_law, name_right_or_division, name_with_caveat
 from ipchain.answers.missing_law import name_point_of_law
 from ipchain.answers.owners import describe_owners
@@ -124,11 +125,11 @@ def _describe_owners_in_law(run: RunFacts, items: ItemsShown) -> Iterator[Senten
         ]
         facts = {
             "right": name_right_or_division(run, items.right),
-            "record": describe_owners(run, owners_of_record),
+            "record": describe_owners(run, owners_of_record, right),
             "laws": join_with_and(laws),
         }
         if owners:
-            note = legal_clause("in-law", owners=describe_owners(run, owners), **facts)
+            note = legal_clause("in-law", owners=describe_owners(run, owners, right), **facts)
             yield add_missing_recordals(run, note, right, offices)
         else:
             yield legal_clause("in-law-unknown", **facts)
@@ -241,7 +242,7 @@ def _describe_interests(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
     for office, _, kind, holder, rank in items.interests:
         clause = legal_clause(
             f"interest-{kind}",
-            party=run.names.party(holder),
+            party=name_holder(run, holder, run.legal_state.rights.get(items.right), office),
             right=run.names.right(items.right),
             office=run.names.office(office),
         )

@@ -225,7 +225,7 @@ def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[s
     burden_rows = [[burden.sort, burden.holder, burden.office] for burden in burdens]
     value = {"record": shares_of_record, "in_law": shares_in_law, "burdens": burden_rows}
 
-    owner_names = describe_owners(run, owners_of_record)
+    owner_names = describe_owners(run, owners_of_record, right, at_office)
     unverified_offices = {
         office
         for office, owners in owners_in_law.items()
@@ -238,15 +238,14 @@ def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[s
     elif law_matches_record and not unverified_offices:
         answer = question_clause("owner-alike", owners=owner_names)
     else:
-        in_law = _describe_owners_in_law(run, owners_in_law, unverified_offices)
+        in_law = _describe_owners_in_law(run, right, owners_in_law, unverified_offices)
         answer = question_clause("owner-apart", owners=owner_names, in_law=in_law)
 
-    new_names = holder_names.describe_new_names(run, right, at_office)
-    return value, join_clauses((answer, *new_names, _describe_burdens(run, burdens)))
+    return value, join_clauses((answer, _describe_burdens(run, right, burdens)))
 
 
 def _describe_owners_in_law(
-    run: RunFacts, owners_in_law: Mapping[OfficeId, Owners | str], unverified_offices: set[OfficeId]
+    run: RunFacts, right: Right, owners_in_law: Mapping[OfficeId, Owners | str], unverified_offices: set[OfficeId]
 ) -> Sentence:
     is_forked = set(run.step_flaws.values()) == {"ledgers-differ"} and not run.ledgers
     answers: dict[OfficeId, _OfficeAnswer] = {}
@@ -254,7 +253,7 @@ def _describe_owners_in_law(
         if owners == "contested" and is_forked:
             clause = question_clause("contested", is_forked=True)  # `statements` names the fork
         else:
-            clause = question_clause(owners) if isinstance(owners, str) else describe_owners(run, owners)
+            clause = question_clause(owners) if isinstance(owners, str) else describe_owners(run, owners, right, office)
         answers[office] = (clause, office in unverified_offices)
 
     if len(set(answers.values())) == 1:
@@ -271,13 +270,14 @@ def _describe_owners_in_law(
     return question_clause("what-at-all", clauses=clauses)
 
 
-def _describe_burdens(run: RunFacts, burdens: Sequence[_Burden]) -> Sentence | None:
+def _describe_burdens(run: RunFacts, right: Right, burdens: Sequence[_Burden]) -> Sentence | None:
     """Describe the pledges, seizures and insolvencies that encumber a right. Return None if there are none."""
     if not burdens:
         return None
     clauses = []
     for sort, holder, office, reference in burdens:
-        clause = question_clause(f"burden-{sort}", party=run.names.party(holder), office=run.names.office(office))
+        party = holder_names.name_holder(run, holder, right, office)
+        clause = question_clause(f"burden-{sort}", party=party, office=run.names.office(office))
         clauses.append(effects.qualify_interest(run, reference, office, clause))
     return question_clause("subject-to", burdens=join_with_and(clauses))
 
@@ -590,8 +590,9 @@ def answer_ranks_from(run: RunFacts, question: Question) -> QuestionReply:
     rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _find_rivals(run, right, office)}
     clauses = [rank]
     for rival_id, position in rivals.items():
-        rival_owners = run.legal_state.rights[rival_id].title.list_owners()
-        clauses.append(question_clause(f"rank-{position}", owners=describe_owners(run, rival_owners)))
+        rival = run.legal_state.rights[rival_id]
+        rival_owners = describe_owners(run, rival.title.list_owners(), rival, office)
+        clauses.append(question_clause(f"rank-{position}", owners=rival_owners))
     if not part.is_live:
         clauses.append(question_clause("has-ended"))
 

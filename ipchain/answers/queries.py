@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from ipchain.answers.circumstances import describe_active_fault
+from ipchain.answers.holder_names import name_holder
 from ipchain.answers.model import Tone, TopicStatement
 from ipchain.answers.owners import describe_owners, format_shares
 from ipchain.answers.states import describe_right_state, list_parts_ended_with_basis, list_territorial_parts
@@ -44,7 +45,8 @@ def describe_query_response(run: RunFacts, step: Step) -> tuple[Sentence, Tone] 
 
     right = reported_change.after
     key = "asked-issued" if isinstance(act, Certify) else "asked-owner"
-    response = legal_clause(key, owners=describe_owners(ledger, right.title.list_owners()))
+    owners = describe_owners(ledger, right.title.list_owners(), right, step.office, _get_response_day(ledger, step))
+    response = legal_clause(key, owners=owners)
     if isinstance(act, Query):
         response = join_clauses((response, *_describe_states_and_licensees(ledger, step, right)))
 
@@ -61,7 +63,7 @@ def _describe_states_and_licensees(run: RunFacts, step: Step, right: Right) -> I
     for state, offices in offices_by_state.items():
         yield legal_clause("asked-state", state=state, offices=run.names.offices(offices))
 
-    if licensees := [run.names.party(party) for party in list_licensees(right, day)]:
+    if licensees := [name_holder(run, party, right, step.office, day) for party in list_licensees(right, day)]:
         yield legal_clause("asked-licensees", parties=join_with_and(licensees))
 
 
@@ -180,9 +182,12 @@ def _describe_staleness(run: RunFacts, step: Step, reported_change: RightChange)
         clause = legal_clause("asked-had-ended", clause=clause, offices=run.names.offices(ended_offices))
 
     actual_owners = actual_right.title.list_owners()
-    if actual_owners == reported_right.title.list_owners():
+    reported_owners = reported_right.title.list_owners()
+    actual_names = describe_owners(run, actual_owners, actual_right, step.office, day)
+    reported_names = describe_owners(run, reported_owners, reported_right, step.office, day)
+    if actual_owners == reported_owners and actual_names.localize() == reported_names.localize():
         return clause
-    return legal_clause("asked-other-owner", clause=clause, owners=describe_owners(run, actual_owners))
+    return legal_clause("asked-other-owner", clause=clause, owners=actual_names)
 
 
 def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sentence, Tone]:

@@ -8,6 +8,7 @@ from datetime import date
 from typing import NamedTuple
 
 from ipchain.answers.effects import describe_ineffective_licence
+from ipchain.answers.holder_names import name_holder
 from ipchain.answers.legal_names import ground_clause
 from ipchain.answers.unverified import state_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -164,12 +165,15 @@ def _name_licensees(run: RunFacts, right_id: str, parties: Collection[str], excl
     if not parties:
         return legal_clause("licensees-none", right=right_name)
 
-    facts = {"parties": join_with_and(map(run.names.party, parties)), "number": len(parties), "right": right_name}
+    names = {party: name_holder(run, party, run.legal_state.rights.get(right_id)) for party in parties}
+    facts = {"parties": join_with_and(names.values()), "number": len(parties), "right": right_name}
     if not exclusive:
         return legal_clause("licensees", **facts)
     if len(exclusive) == len(parties):
         return legal_clause("licensees-exclusive", **facts)
-    return legal_clause("licensees-partly-exclusive", holders=join_with_and(map(run.names.party, exclusive)), **facts)
+    return legal_clause(
+        "licensees-partly-exclusive", holders=join_with_and(names[party] for party in exclusive), **facts
+    )
 
 
 def describe_missing_consent(run: RunFacts, step: Step) -> Sentence | None:

@@ -165,10 +165,10 @@ def _describe_owner_disagreement(run: RunFacts, right: str) -> Sentence | None:
     if len(distinct_ledgers) <= 1:
         return None
 
-    owner_clauses = (
-        legal_clause("owner-on", owners=describe_owners(run, owners), ledger=ledger)
-        for ledger, owners in ledger_owners.items()
-    )
+    owner_clauses = []
+    for ledger, owners in ledger_owners.items():
+        owner_names = describe_owners(run, owners, run.ledgers[ledger].ledger_legal_state.rights.get(right))
+        owner_clauses.append(legal_clause("owner-on", owners=owner_names, ledger=ledger))
     clause = legal_clause("ledgers-disagree", right=run.names.right(right), owners=join_with_and(owner_clauses))
 
     first, second, *_ = distinct_ledgers.values()

@@ -2,8 +2,13 @@
 
 from functools import partial
 
+from msgspec.structs import replace
+
+from ipchain.answers.holder_names import name_renamed_parties
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Fault
@@ -15,6 +20,20 @@ def caption_step(step: Step, scenario: Scenario, names: RunNames) -> LocalizedTe
     """Return the caption of a step."""
     generated = names.build_localized_text(partial(format_caption_of_step, step))
     return _choose(generated, step.say, scenario)
+
+
+def caption_finished_step(run: RunFacts, step: Step) -> LocalizedText:
+    """Return the caption of a step of a finished run, with each party under the name that it had by then."""
+    caption = caption_step(step, run.scenario, run.names)
+    new_names = name_renamed_parties(run, step)
+    if caption.own or not new_names:
+        return caption
+
+    def write(names: DisplayNames) -> str:
+        parties = {party: name.text(names.language) for party, name in new_names.items()}
+        return format_caption_of_step(step, replace(names, parties={**names.parties, **parties}))
+
+    return run.names.build_localized_text(write)
 
 
 def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:

@@ -46,7 +46,7 @@ Nine things are checked. Eight must hold, one should:
  6 "licence-au" is confirmed within 10 s of submission.
  7 "check-certificate" ends as valid.
  8 While there is no fault, the 95th percentile of the commit latency, for "register", is below 3 s.
- 9 At the end, "aurora-mark" is owned by Borealis Trading and is licensed to Daintree Stores at all offices.
+ 9 At the end, AURORA is owned by Borealis Trading and is licensed to Daintree Stores at all offices.
 Also checked by default: eleven more built-in invariants (expectation 1 above is built in too).
 """
 

@@ -13,10 +13,11 @@ from msgspec import Meta, Struct
 from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.comparisons.swept import find_numeric_settings, find_plot_settings, parse_setting_numbers
 from ipchain.report.comparison.summary import ComparisonSummary, Number
-from ipchain.report.data.localized import localize_sentence, localize_with_names, wrap_author_text
+from ipchain.report.data.localized import localize_sentence, wrap_author_text
 from ipchain.report.provenance import format_reproduce_command
 from ipchain.report.summary import to_json_number
 from ipchain.scenario.completing.requirements import describe_guarantee, describe_requirement
+from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.describing.writer import list_distinct_expectations
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_fault_tolerance, split_by_ledger
@@ -136,12 +137,13 @@ def gather_comparison(
 
 def _describe_requirements(cells: tuple[Scenario, ...]) -> dict[str, LocalizedText]:
     """Describe what each expectation requires, in the author's own words where the scenario gives them."""
+    names = RunNames(cells[0])
     requirements = {}
     for expectation in list_distinct_expectations(cells):
         if expectation.say:
             requirements[expectation.id] = wrap_author_text(expectation.required)
         else:
-            requirements[expectation.id] = localize_with_names(cells[0], partial(describe_requirement, expectation))
+            requirements[expectation.id] = names.build_localized_text(partial(describe_requirement, expectation))
     return requirements
 
 

@@ -19,7 +19,7 @@ from ipchain.diagram.model import Diagram
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.packets import PacketJourney
 from ipchain.names import Micros
-from ipchain.report.captions import caption_fault, caption_step
+from ipchain.report.captions import caption_fault, caption_finished_step
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
 from ipchain.report.data.head import ScenarioNames, gather_scenario_names
 from ipchain.report.data.must_hold import ChecksData, gather_must_hold
@@ -213,7 +213,7 @@ def _build_step_row(run: RunFacts, step: Step, line: StepLine) -> StepRow:
     outcome = line.became
     if code := run.step_results[line.step].reason:
         outcome = answer_clause("link-line-why", became=line.became, reason=describe_reason_code(code)).localize()
-    caption = caption_step(step, run.scenario, run.names)
+    caption = caption_finished_step(run, step)
     return StepRow(say=caption, ledgers=_list_ledgers_of_step(run, step), became=outcome)
 
 

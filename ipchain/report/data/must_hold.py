@@ -6,7 +6,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.data.localized import localize_sentence, localize_with_names, wrap_author_text
+from ipchain.report.data.localized import localize_sentence, wrap_author_text
 from ipchain.report.summary import CheckVerdictName, Counts, Evidence, Judged, RunVerdictName, Summary
 from ipchain.scenario.completing.requirements import describe_guarantee
 from ipchain.scenario.completing.requirements import describe_requirement as requirement
@@ -63,7 +63,7 @@ def gather_must_hold(run: RunFacts, summary: Summary) -> ChecksData:
         expectation = expectations[check.id]
         if expectation.say:
             return wrap_author_text(check.required)
-        return localize_with_names(run.scenario, partial(requirement, expectation))
+        return run.names.build_localized_text(partial(requirement, expectation))
 
     return ChecksData(
         verdict=summary.verdict,

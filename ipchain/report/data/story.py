@@ -9,7 +9,7 @@ from msgspec import Meta, Struct
 from ipchain.answers.circumstances import describe_fault_period
 from ipchain.answers.rewrites import find_missing_certified_block
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.report.captions import caption_fault, caption_step
+from ipchain.report.captions import caption_fault, caption_finished_step
 from ipchain.report.data.later_outcomes import LaterOutcome, find_later_outcomes
 from ipchain.report.summary import Summary
 from ipchain.rights.certificates import OUTDATED_REASONS
@@ -119,7 +119,7 @@ def _list_steps(run: RunFacts) -> Iterator[StepData]:
         yield StepData(
             id=step.id,
             verb=step.verb,
-            say=caption_step(step, run.scenario, run.names),
+            say=caption_finished_step(run, step),
             why=step.why,
             office=step.office,
             right=right_by_step[step.id],

@@ -13,13 +13,14 @@ from ipchain.answers.circumstances import describe_fault_periods, find_waiting_d
 from ipchain.answers.model import Tone
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import SECOND, Micros
+from ipchain.report.captions import caption_finished_step
 from ipchain.report.timeline.condense import condense_timeline, merge_elections
 from ipchain.report.timeline.model import Timeline, TimelineRow
 from ipchain.report.timeline.outcomes import describe_outcome
 from ipchain.report.timeline.recorder import TimelineEvent, TimelineRecorder
 from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
 from ipchain.scenario.sections.steps import Jump, Vote
-from ipchain.sentences.clauses import as_sentence, format_date, join_clauses, round_duration
+from ipchain.sentences.clauses import as_clause, as_sentence, format_date, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 from ipchain.trace import Event
 
@@ -40,7 +41,7 @@ def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -
     happenings = _add_waiting_steps(run, recorder)
     happenings = _merge_agreements(_drop_repeated_decisions(run, happenings))
     happenings = _add_fault_periods(run, happenings)
-    rows = [_make_row(run, recorder, happening, step_lines, asked_step) for happening in happenings]
+    rows = [_make_row(run, happening, step_lines, asked_step) for happening in happenings]
 
     introduction = [
         recorder.prefix_ledger_name(name, describe_ledger(ledger, run.names))
@@ -165,9 +166,7 @@ def _add_fault_periods(run: RunFacts, happenings: list[TimelineEvent]) -> list[T
     ]
 
 
-def _make_row(
-    run: RunFacts, recorder: TimelineRecorder, happening: TimelineEvent, step_lines: StepLines, asked_step: str
-) -> TimelineRow:
+def _make_row(run: RunFacts, happening: TimelineEvent, step_lines: StepLines, asked_step: str) -> TimelineRow:
     if happening.kind != "step":
         return structs.replace(happening.to_row(), is_essential=happening.kind in ("fork", "end"))
 
@@ -181,11 +180,12 @@ def _make_row(
     if result.decided_us is not None and result.due_us is not None:
         latency_us = run.clock.measure(result.due_us, result.decided_us)
     outcome, notes = describe_outcome(run, step, line)
+    caption = as_clause(caption_finished_step(run, step))
     if days := find_waiting_days(run, step.id):
-        clause = say("late-step", step=recorder.caption(step), day=format_date(days[1]), outcome=outcome)
+        clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
     elif latency_us > _NOTABLE_LATENCY_US:
-        clause = say("slow-step", step=recorder.caption(step), latency=round_duration(latency_us), outcome=outcome)
+        clause = say("slow-step", step=caption, latency=round_duration(latency_us), outcome=outcome)
     else:
-        clause = say("step", step=recorder.caption(step), outcome=outcome)
+        clause = say("step", step=caption, outcome=outcome)
     row = replace(happening, clause=clause, tone=tone).to_row()
     return structs.replace(row, notes=tuple(map(as_sentence, notes)), is_essential=step.id == asked_step)

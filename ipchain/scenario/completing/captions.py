@@ -78,7 +78,7 @@ from ipchain.scenario.sections.steps import (
     Verify,
     Vote,
 )
-from ipchain.sentences.clauses import format_date
+from ipchain.sentences.clauses import answer_clause, format_date
 from ipchain.sentences.sentence import Section, Sentence
 
 _say: Final = Section("caption")
@@ -110,17 +110,13 @@ def format_fault_caption(fault: Fault, names: DisplayNames) -> str:
 
 def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
     office = names.office(getattr(act, "at_office", ""))
-    right = _name_right(getattr(act, "right", ""), names)
+    right = names.right(getattr(act, "right", ""))
     match act:
         case Register():
-            title = act.words or act.right
+            title = _name_filing(act, names)
             key = "notes" if act.kind in {Kind.WORK, Kind.SECRET} else "files"
             filing = _say(key, party=names.party(act.owner), office=office, kind=act.kind.value, called=title)
-            return (
-                _say("transforming", step=filing, right=_name_right(act.transforms, names))
-                if act.transforms
-                else filing
-            )
+            return _say("transforming", step=filing, right=names.right(act.transforms)) if act.transforms else filing
         case Extend():
             extended = _say("extended", right=right, offices=names.list_office_names(act.to))
             return _say(f"by-{act.route}", step=extended) if act.route else extended
@@ -204,9 +200,11 @@ def _describe_step(verb: str, act: StepAction, names: DisplayNames) -> Sentence:
             return _say(verb, office=office, **_collect_placeholders(verb, act, names))
 
 
-def _name_right(right: str, names: DisplayNames) -> Sentence:
-    """Name a trade mark by its words, and any other right by its id in quotes."""
-    return _say("mark", words=names.marks[right]) if right in names.marks else _say("quoted", name=right)
+def _name_filing(filing: Register, names: DisplayNames) -> Sentence | str:
+    """Give the words of a filing, and its id too if later captions name the right by that."""
+    if not filing.words or filing.right in names.marks:
+        return filing.words or filing.right
+    return answer_clause("named-mark", words=filing.words, name=filing.right)
 
 
 def _name_territory(codes: Sequence[str], names: DisplayNames) -> tuple[str, ...]:
@@ -222,7 +220,7 @@ def _name_step(step_id: str, names: DisplayNames) -> Sentence:
     """Name a licence or motion by its content, and any other step by its id in quotes."""
     match act := names.acts.get(step_id):
         case License():
-            return _say("licence", right=_name_right(act.right, names), licensee=names.party(act.licensee))
+            return _say("licence", right=names.right(act.right), licensee=names.party(act.licensee))
         case Propose():
             return _say("motion", purpose=describe_motion(act.content, names))
         case _:
@@ -231,7 +229,7 @@ def _name_step(step_id: str, names: DisplayNames) -> Sentence:
 
 def _describe_transfer_without_contract(act: Assign, names: DisplayNames) -> Sentence:
     """Describe an inheritance or a transfer by court order. Neither is an act of the previous owner."""
-    subject = _name_right(act.right, names)
+    subject = names.right(act.right)
     if act.share != 1:
         subject = _say("share-of", share=format_exact_share(act.share), right=subject)
     return _say(
@@ -249,7 +247,7 @@ def _describe_verification(act: Verify, names: DisplayNames) -> Sentence:
     issue = names.acts.get(act.certificate_of)
     if not isinstance(issue, Certify):
         return _say("verifies", office=office, step=act.certificate_of)
-    right = _name_right(issue.right, names)
+    right = names.right(issue.right)
     return _say("verifies-issued", office=office, issuer=names.office(issue.at_office), right=right)
 
 
@@ -276,7 +274,7 @@ def _collect_placeholders(verb: str, act: RightAct, names: DisplayNames) -> dict
     party_attributes = (key.attributes[0] for key in shape.fields if key.shape == Scalar("party"))
     parties = {name: names.party(placeholders[name] or "") for name in party_attributes}
     goods = _say("for-classes", classes=placeholders["part_of"]) if placeholders.get("part_of") else ""
-    right = _name_right(getattr(act, "right", ""), names)
+    right = names.right(getattr(act, "right", ""))
     return placeholders | parties | {"goods": goods, "right": right}
 
 

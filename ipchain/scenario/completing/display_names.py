@@ -1,6 +1,7 @@
 """The display names of a scenario's offices, parties and marks."""
 
 from collections.abc import Iterable, Mapping
+from typing import Final
 
 from msgspec import Struct
 
@@ -8,7 +9,10 @@ from ipchain.names import Micros
 from ipchain.scenario.sections.metric_words import DEFAULT_DEADLINE_US
 from ipchain.scenario.sections.steps import StepAction
 from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.sentence import Section, Sentence
 from ipchain.structs import replaceable
+
+_say: Final = Section("caption")
 
 
 @replaceable
@@ -19,7 +23,7 @@ class DisplayNames(Struct, frozen=True):
     parties: Mapping[str, str] = {}
     language: Language = ENGLISH
     marks: Mapping[str, str] = {}
-    """The words of each trade mark that they identify, by the id of the right."""
+    """The name of each trade mark that is known by its words, by the id of the right."""
     acts: Mapping[str, StepAction] = {}
     """The act of each step by its id, so that a caption can describe the step that it refers to."""
     deadline_us: Micros = DEFAULT_DEADLINE_US
@@ -36,6 +40,10 @@ class DisplayNames(Struct, frozen=True):
     def party(self, name: str) -> str:
         """Return the name of a party, without the suffix "(invented)"."""
         return strip_invented(self.parties.get(name, name))
+
+    def right(self, right: str) -> Sentence:
+        """Name a trade mark by its words, and any other right by its id in quotes."""
+        return _say("mark", words=self.marks[right]) if right in self.marks else _say("quoted", name=right)
 
 
 def strip_invented(name: str) -> str:

@@ -85,7 +85,7 @@ def _describe_check(expectation: Expectation, names: DisplayNames) -> Sentence:
         case RanksFrom(right, day, office):
             return _say(
                 "ranks-from-at" if office else "ranks-from",
-                right=right,
+                right=names.right(right),
                 day=str(day),
                 office=names.office(office or ""),
             )
@@ -198,7 +198,7 @@ def _describe_final_state(check: AtEnd, names: DisplayNames) -> Sentence:
 
     is_every_office = set(check.at_offices) == set(names.offices)
     offices = (_say("all-offices"),) if is_every_office else names.list_office_names(check.at_offices)
-    return _say("right-at", right=check.right, where=offices, facts=tuple(conditions))
+    return _say("right-at", right=names.right(check.right or ""), where=offices, facts=tuple(conditions))
 
 
 def _describe_limit(check: Limit, names: DisplayNames) -> Sentence:
@@ -299,7 +299,7 @@ def _describe_settlement(check: Settles, names: DisplayNames) -> Sentence:
     ]
     if check.open_at:
         conditions.append(_say("settles-open", offices=names.list_office_names(check.open_at)))
-    return _say("settles", right=check.right, facts=tuple(conditions))
+    return _say("settles", right=names.right(check.right), facts=tuple(conditions))
 
 
 def format_bound(value: Fraction, unit: Unit) -> str:

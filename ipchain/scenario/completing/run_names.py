@@ -1,20 +1,17 @@
 """Name the offices, parties, rights and steps of a scenario for the sentences of a report, in every language."""
 
-from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
-from typing import Final
 
 from msgspec.structs import replace
 
 from ipchain.names import OfficeId
-from ipchain.rights.actions import Holding
-from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.law import OfficeLaw, build_office_law
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.routes import DIRECT, choose_route_from, choose_route_to
 from ipchain.scenario.completing.country_names import find_country_name
 from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario.completing.right_names import RightNames, collect_filings, collect_named_imports
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import (
     Assign,
@@ -26,18 +23,14 @@ from ipchain.scenario.sections.steps import (
     Pay,
     Pledge,
     Recognise,
-    Register,
     Simple,
     Step,
 )
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language
-from ipchain.sentences.clauses import MAX_ORDINAL, answer_clause, join_with_and, make_literal_clause
+from ipchain.sentences.clauses import answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence, translate
 from ipchain.sentences.translation import translate_text
-
-_MAX_MARK_NAME_LENGTH: Final = 60
-"""A mark with longer words is named by its id in captions."""
 
 
 def build_display_names(scenario: Scenario, language: Language = ENGLISH) -> DisplayNames:
@@ -59,19 +52,11 @@ def build_caption_names(scenario: Scenario, language: Language = ENGLISH) -> Dis
     offices = dict(names.offices)
     for code, country in _collect_countries_as_office_names(scenario).items():
         offices[code] = _name_office_of(country).text(language)
-    acts = {step.id: step.act for step in scenario.steps}
-    return replace(names, offices=offices, marks=_collect_mark_names(scenario), acts=acts)
+    names = replace(names, offices=offices)
 
-
-def _collect_mark_names(scenario: Scenario) -> dict[str, str]:
-    """Map each filed trade mark to its words, unless another one has the same."""
-    marks = [filing for filing in _collect_filings(scenario).values() if filing.kind is Kind.TRADE_MARK]
-    counts = Counter(normalise_mark(mark.words) for mark in marks)
-    return {
-        mark.right: mark.words
-        for mark in marks
-        if 0 < len(mark.words.strip()) <= _MAX_MARK_NAME_LENGTH and counts[normalise_mark(mark.words)] == 1
-    }
+    right_names = RightNames(scenario.whole, names.office, names.party)
+    marks = {right: right_names.describe(right, without_office=True).text(language) for right in right_names.marks}
+    return replace(names, marks=marks)
 
 
 def _collect_countries_as_office_names(scenario: Scenario) -> dict[str, LocalizedText]:
@@ -106,24 +91,11 @@ class RunNames:
         offices_without_file = {office.code for office in scenario.whole.offices if not office.legal.is_known}
         self._offices_with_unknown_law = offices_without_file - {fact.office for fact in scenario.assumed_facts}
 
-        self.filings = _collect_filings(scenario)
-        self._filings_on_all_ledgers = _collect_filings(scenario.whole)
-        named_rights = {name for holdings in scenario.holdings for name in holdings.named}
-        imported_rights = (holding for holdings in scenario.holdings for holding in holdings.rights)
-        self.imported_rights: dict[str, Holding] = {
-            holding.right: holding for holding in imported_rights if holding.right in named_rights
-        }
-
-        # These tell whether a mark's words are enough to identify it.
-        self._owners_by_words: dict[str, set[str]] = defaultdict(set)
-        for filing in self.filings.values():
-            self._owners_by_words[normalise_mark(filing.words)].add(filing.owner)
-        filing_counts = Counter((normalise_mark(filing.words), filing.at_office) for filing in self.filings.values())
-        self._words_repeated_at_an_office = {words for (words, _), count in filing_counts.items() if count > 1}
-        self._office_count_by_words = Counter(words for words, _ in filing_counts)
-        self._filings_by_words: dict[str, list[Register]] = defaultdict(list)
-        for filing in self._filings_on_all_ledgers.values():
-            self._filings_by_words[normalise_mark(filing.words)].append(filing)
+        self.filings = collect_filings(scenario)
+        self.imported_rights = collect_named_imports(scenario)
+        self._rights = RightNames(
+            scenario.whole, lambda code: self.office(code).localize(), lambda name: self.party(name).localize()
+        )
 
     def build_localized_text(self, write: Callable[[DisplayNames], str]) -> LocalizedText:
         """Build a text in every language, by calling `write` with the names in that language."""
@@ -154,49 +126,11 @@ class RunNames:
 
     def right(self, name: str) -> Sentence:
         """Name a trade mark by its words, and any other right by its kind and its name in the scenario file."""
-        return answer_clause("plain", text=self._describe_right(name), right=name)
+        return answer_clause("plain", text=self._rights.describe(name), right=name)
 
     def right_without_office(self, name: str) -> Sentence:
         """Name a right in a sentence that names no office. A mark filed at several offices is told from the others."""
-        return answer_clause("plain", text=self._describe_right(name, without_office=True), right=name)
-
-    def _describe_right(self, name: str, *, without_office: bool = False) -> Sentence:
-        filing = self._filings_on_all_ledgers.get(name)
-        if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
-            words = make_literal_clause(filing.words)
-            if self._is_ambiguous(normalise_mark(filing.words), without_office=without_office):
-                return self._distinguish_mark(filing, words)
-            return words
-
-        holding = self.imported_rights.get(name)
-        if holding and holding.kind == Kind.TRADE_MARK.value and holding.words:
-            return make_literal_clause(holding.words)
-        if declaration := filing or holding:
-            return answer_clause("right-of-kind", kind=Kind(declaration.kind).value, name=name)
-        return answer_clause("quoted", name=name)
-
-    def _distinguish_mark(self, filing: Register, words: Sentence) -> Sentence:
-        """Tell a mark from those with the same words: by its applicant, its office, or the order of filing there."""
-        namesakes = self._filings_by_words[normalise_mark(filing.words)]
-        if len(namesakes) > MAX_ORDINAL:
-            return answer_clause("named-mark", words=words, name=filing.right)
-
-        # The names are plain text, so that the phrase refers to the right alone.
-        if sum(other.owner == filing.owner for other in namesakes) == 1:
-            return answer_clause("mark-filed-by", words=words, party=self.party(filing.owner).localize())
-
-        office = self.office(filing.at_office).localize()
-        rights_at_office = [other.right for other in namesakes if other.at_office == filing.at_office]
-        if len(rights_at_office) == 1:
-            return answer_clause("mark-filed-at", words=words, office=office)
-        number = rights_at_office.index(filing.right) + 1
-        return answer_clause("mark-nth-filing", words=words, office=office, number=number)
-
-    def _is_ambiguous(self, words: str, *, without_office: bool) -> bool:
-        """Return whether these normalised words could mean more than one filed mark."""
-        if len(self._owners_by_words[words]) > 1 or words in self._words_repeated_at_an_office:
-            return True
-        return without_office and self._office_count_by_words[words] > 1
+        return answer_clause("plain", text=self._rights.describe(name, without_office=True), right=name)
 
     def act(self, step: Step) -> Sentence:
         """Name a step with a noun phrase, such as `the assignment of AURORA to Borealis`."""
@@ -255,7 +189,7 @@ class RunNames:
     def _find_routes(self, extension: Extend, targets: Iterable[OfficeId]) -> set[str]:
         """Find the treaty routes by which an extension reaches these offices. Empty if the kind of right is unknown."""
         right_id = extension.right.partition("/")[0]
-        declaration = self._filings_on_all_ledgers.get(right_id) or self.imported_rights.get(right_id)
+        declaration = self._rights.declarations.get(right_id)
         if declaration is None:
             return set()
         kind = Kind(declaration.kind)
@@ -277,12 +211,3 @@ def _choose_assignment_key(assignment: Assign) -> str:
     if assignment.part_of or assignment.territory:
         return "act-part-sale"
     return "act-sale" if assignment.share == 1 else "act-share-sale"
-
-
-def _collect_filings(scenario: Scenario) -> dict[str, Register]:
-    """Map each right that a step files to its first filing."""
-    filings: dict[str, Register] = {}
-    for step in scenario.steps:
-        if isinstance(step.act, Register):
-            filings.setdefault(step.act.right, step.act)
-    return filings
