@@ -102,17 +102,18 @@ def name_holder(run: RunFacts, party: str, right: Right | None, office: str = ""
         question_clause("name-at", names=make_literal_clause(name), offices=run.names.offices(offices))
         for name, offices in offices_by_name.items()
     )
-    return question_clause("renamed-in-part", party=first_name, names=join_clauses(groups))
+    # The offices are plain text, so that the phrase refers to the party alone.
+    return question_clause("renamed-in-part", party=first_name, names=join_clauses(groups).localize())
 
 
 def name_renamed_parties(run: RunFacts, step: Step) -> dict[str, Sentence]:
     """Name each party whose change of name was on record for the step's right before the step was decided."""
     ledger = run.find_ledger(step)
-    final_right = ledger.legal_state.rights.get(step.right)
+    final_right = ledger.ledger_legal_state.rights.get(step.right)
     if final_right is None or not final_right.name_changes or step.id not in ledger.step_heights:
         return {}
 
-    history = ledger.legal_state.list_changes(step.right, ledger.step_heights[step.id].office_height)
+    history = ledger.ledger_legal_state.list_changes(step.right, ledger.step_heights[step.id].office_height)
     earlier_changes = list(takewhile(lambda change: change.entry.reference != step.id, history))
     if not earlier_changes:
         return {}

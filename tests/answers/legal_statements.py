@@ -244,7 +244,7 @@ def read_status(statements, _question, reply):
 
 def _list_status_days(answer):
     for clause in clauses_in(answer):
-        if clause.key in {"in-force", "ended", "invalid", "if-renewed", "term-over-challenged"}:
+        if clause.key in {"in-force", "ended", "never-in-force", "invalid", "if-renewed", "term-over-challenged"}:
             yield day_of(clause.arguments["day"]).isoformat()
         elif clause.key in {"in-force-open", "not-yet", "unknown"}:
             yield None

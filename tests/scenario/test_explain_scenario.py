@@ -145,7 +145,7 @@ def test_under_a_hub_it_is_said_which_office_all_depends_on(consensus, hub):
             as_sentence(
                 required(
                     "at-the-end",
-                    what=required("right-at", right="aurora-mark", facts=required("no-licensee"), where="EUIPO"),
+                    what=required("right-at", right='"aurora-mark"', facts=required("no-licensee"), where="EUIPO"),
                 )
             ),
         ),
@@ -156,7 +156,7 @@ def test_under_a_hub_it_is_said_which_office_all_depends_on(consensus, hub):
                     "at-the-end",
                     what=required(
                         "right-at",
-                        right="aurora-mark",
+                        right='"aurora-mark"',
                         facts=required("has-status", state="registered"),
                         where=required("all-offices"),
                     ),
