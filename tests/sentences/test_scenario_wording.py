@@ -1,4 +1,5 @@
 """Shipped titles fit their questions, generated captions name their subjects, and released wording is still read."""
+# ruff: noqa: RUF001 - Chinese punctuation
 
 import re
 import tarfile
