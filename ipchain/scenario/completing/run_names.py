@@ -93,9 +93,13 @@ class RunNames:
 
         self.filings = collect_filings(scenario)
         self.imported_rights = collect_named_imports(scenario)
-        self._rights = RightNames(
-            scenario.whole, lambda code: self.office(code).localize(), lambda name: self.party(name).localize()
-        )
+        self._rights = RightNames(scenario.whole, self._localize_office, self._localize_party)
+
+    def _localize_office(self, code: str) -> LocalizedText:
+        return self.office(code).localize()
+
+    def _localize_party(self, name: str) -> LocalizedText:
+        return self.party(name).localize()
 
     def build_localized_text(self, write: Callable[[DisplayNames], str]) -> LocalizedText:
         """Build a text in every language, by calling `write` with the names in that language."""
