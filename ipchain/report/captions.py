@@ -4,9 +4,12 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from ipchain.answers.ballots import BallotOutcomes, keep_counted_ballots
+from ipchain.answers.ballots import BallotOutcomes, find_ballot_outcomes, keep_counted_ballots
+from ipchain.answers.holder_names import name_renamed_parties
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.localized import wrap_author_text
 from ipchain.scenario.completing.captions import format_caption_of_step, format_fault_caption
+from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Fault
@@ -24,6 +27,20 @@ def caption_step(
         return caption
     counted_step = replace(step, act=keep_counted_ballots(step.act, ballot_outcomes))
     return names.build_localized_text(partial(format_caption_of_step, counted_step))
+
+
+def caption_finished_step(run: RunFacts, step: Step) -> LocalizedText:
+    """Return the caption of a step of a finished run: the counted ballots, and each party's name at that time."""
+    caption = caption_step(step, run.scenario, run.names, find_ballot_outcomes(run, step))
+    new_names = name_renamed_parties(run, step)
+    if caption.own or not new_names:
+        return caption
+
+    def write(names: DisplayNames) -> str:
+        parties = {party: name.text(names.language) for party, name in new_names.items()}
+        return format_caption_of_step(step, replace(names, parties={**names.parties, **parties}))
+
+    return run.names.build_localized_text(write)
 
 
 def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:

@@ -1,4 +1,5 @@
 """Shipped titles fit their questions, generated captions name their subjects, and released wording is still read."""
+# ruff: noqa: RUF001 - Chinese punctuation
 
 import re
 import tarfile
@@ -105,10 +106,10 @@ def uncaptioned():
     [
         ("renewal", "Renewal of NOVA", "续展“NOVA”"),
         ("pledge", "Ann pledges NOVA to Bob", "将“NOVA”出质"),
-        ("opposition", 'Ann opposes "second"', "对“second”提出异议"),
-        ("ruling", 'EUIPO dismisses the challenge to "second"', "针对“second”的请求不成立"),
-        ("examination", 'EUIPO decides in favour of "first"', "有利于“first”"),
-        ("estate", 'Bob has inherited 50 % of "first" from Ann', "继承“first”的"),
+        ("opposition", "Ann opposes Twin (filed by Bob)", "对“Twin（Bob 申请）”提出异议"),
+        ("ruling", "EUIPO dismisses the challenge to Twin (filed by Bob)", "针对“Twin（Bob 申请）”的请求不成立"),
+        ("examination", "EUIPO decides in favour of TWIN (filed by Ann)", "有利于“TWIN（Ann 申请）”"),
+        ("estate", "Bob has inherited 50 % of TWIN (filed by Ann) from Ann", "继承“TWIN（Ann 申请）”的"),
         ("check", "that DPMA issued for NOVA", "就“NOVA”出具"),
         ("ballots", "the motion to require 2 signatures for each assignment", "每项转让须有 2 个签名"),
         ("forgery", "A thief forges", "窃贼"),

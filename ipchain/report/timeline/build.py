@@ -9,19 +9,19 @@ from typing import Final
 
 from msgspec import structs
 
-from ipchain.answers.ballots import find_ballot_outcomes
 from ipchain.answers.circumstances import describe_fault_periods, find_waiting_days
 from ipchain.answers.model import Tone
 from ipchain.experiment.facts.missed_faults import find_faults_without_effect
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import SECOND, Micros
+from ipchain.report.captions import caption_finished_step
 from ipchain.report.timeline.condense import condense_timeline, merge_elections
 from ipchain.report.timeline.model import Timeline, TimelineRow
 from ipchain.report.timeline.outcomes import describe_outcome
 from ipchain.report.timeline.recorder import TimelineEvent, TimelineRecorder
 from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
 from ipchain.scenario.sections.steps import Jump, Vote
-from ipchain.sentences.clauses import as_sentence, format_date, join_clauses, round_duration
+from ipchain.sentences.clauses import as_clause, as_sentence, format_date, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 from ipchain.trace import Event
 
@@ -43,7 +43,7 @@ def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -
     happenings = _merge_agreements(_drop_repeated_decisions(run, happenings))
     happenings = _mark_missed_faults(run, happenings)
     happenings = _add_fault_periods(run, happenings)
-    rows = [_make_row(run, recorder, happening, step_lines, asked_step) for happening in happenings]
+    rows = [_make_row(run, happening, step_lines, asked_step) for happening in happenings]
 
     introduction = [
         recorder.prefix_ledger_name(name, describe_ledger(ledger, run.names))
@@ -182,9 +182,7 @@ def _mark_missed_faults(run: RunFacts, happenings: list[TimelineEvent]) -> list[
     ]
 
 
-def _make_row(
-    run: RunFacts, recorder: TimelineRecorder, happening: TimelineEvent, step_lines: StepLines, asked_step: str
-) -> TimelineRow:
+def _make_row(run: RunFacts, happening: TimelineEvent, step_lines: StepLines, asked_step: str) -> TimelineRow:
     if happening.kind != "step":
         return structs.replace(happening.to_row(), is_essential=happening.kind in ("fork", "end"))
 
@@ -197,8 +195,8 @@ def _make_row(
     latency_us = 0
     if result.decided_us is not None and result.due_us is not None:
         latency_us = run.clock.measure(result.due_us, result.decided_us)
-    caption = recorder.caption(step, find_ballot_outcomes(run, step))
     outcome, notes = describe_outcome(run, step, line)
+    caption = as_clause(caption_finished_step(run, step))
     if days := find_waiting_days(run, step.id):
         clause = say("late-step", step=caption, day=format_date(days[1]), outcome=outcome)
     elif latency_us > _NOTABLE_LATENCY_US:
