@@ -2,7 +2,7 @@
 
 Replicas broadcast STATUS periodically, so that a returning office notices missed decisions in an idle network. A
 stalled replica asks for help, and then fetches from one peer that is ahead: decisions with their proofs, uncommitted
-proposals, and the proof of the current view. Each answer covers `PAGE` heights.
+proposals, and the proof of the current view. Each answer has at most `PAGE` decisions and `PAGE` proposals.
 Source: our design; the paper leaves it open.
 Bounded: one open request, one status per office, one page of buffered decisions.
 
@@ -44,6 +44,7 @@ class CatchUpSession:
         "_asked_from",
         "_chaining",
         "_claims",
+        "_has_restarted",
         "_pacemaker",
         "_reached",
         "_replica",
@@ -63,6 +64,8 @@ class CatchUpSession:
         self._reached: Height = 0
         """The height up to which the asked member has responded without a gap."""
         self.asked: OfficeId | None = None
+        self._has_restarted = False
+        """True from a restart to the first request: what this office missed while it was down is not in flight."""
 
     # ---- status ---------------------------------------------------------------------------------
 
@@ -75,6 +78,11 @@ class CatchUpSession:
         """Broadcast a status that asks for help."""
         out.append(Broadcast(self.status(asks=True)))
         self._voting.propose_again(now, None, out)
+
+    def ask_after_restart(self, now: Micros, out: list[Effect]) -> None:
+        """Ask for help, and fetch from the first peer that is ahead without waiting."""
+        self._has_restarted = True
+        self.ask(now, out)
 
     def ask_leaders(self, now: Micros, out: list[Effect]) -> None:
         """Ask the leader for help, and the next leader in case the first is down or replaced.
@@ -113,7 +121,7 @@ class CatchUpSession:
         if message.asks:
             self._help(now, sender, message, out)
         if self.asked is None and is_ahead(message, replica):
-            if now - replica.progress_at >= timing.catch_up_wait_us(replica.settings) // 2:
+            if self._has_restarted or now - replica.progress_at >= timing.catch_up_wait_us(replica.settings) // 2:
                 self.fetch(now, sender, out)
             else:
                 # The missing messages are probably in flight, so check again later.
@@ -139,6 +147,7 @@ class CatchUpSession:
         """Request everything after the ledger from this member, or after `above` if it has sent that already."""
         replica = self._replica
         self.asked = member
+        self._has_restarted = False
         self._reached = max(replica.executed, above)
         self._asked_from = self._reached + 1
         self.early.clear()
@@ -188,14 +197,15 @@ class CatchUpSession:
         for height, batch, proof in page(history, message.first):
             assert isinstance(proof, CommitProof), proof
             out.append(Send(sender, Decided(height, batch, proof)))
-        page_end = message.first + PAGE
-        if page_end <= history.height:
+        if message.first + PAGE <= history.height:
             return
         tip = replica.tree.nodes.get(replica.high.node)
         if tip is not None:
-            heights = range(message.first, page_end)
+            # Proposals get a page of their own: the peer cannot vote with only a part of the branch.
+            first_undecided = max(message.first, history.height + 1)
+            heights = range(first_undecided, first_undecided + PAGE)
             out.extend(Send(sender, proposal) for proposal in tip.proposals() if proposal.node.height in heights)
-            if tip.height >= page_end:
+            if tip.height >= heights.stop:
                 return
         if replica.high.signers and replica.high.view > message.certified:
             out.append(Send(sender, replica.high))

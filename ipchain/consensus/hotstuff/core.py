@@ -96,7 +96,7 @@ class HotStuffCore:
             return NOTHING
         out: list[Effect] = []
         if self._chaining.unexecuted is not None:
-            self._check_epoch(now, out)
+            self._follow_execution(now, out)
         handler = self._handlers.get(kind)
         if handler is None:
             replica.refuse(sender, message, refusals.UNKNOWN_KIND, out)
@@ -125,7 +125,7 @@ class HotStuffCore:
         if replica.halted:
             return NOTHING
         out: list[Effect] = []
-        is_new_epoch = self._check_epoch(now, out)
+        is_new_epoch = self._follow_execution(now, out)
         if is_new_epoch or not self._view_timer_runs or (replica.leads and not self._voting.collector.leader_waits):
             self._settle(now, out)
         return out or NOTHING
@@ -142,7 +142,7 @@ class HotStuffCore:
             self._pacemaker.remember_own(now, out)
             self._pacemaker.resend(out)
             self._voting.vote_again(out)
-            self._catch_up.ask(now, out)
+            self._catch_up.ask_after_restart(now, out)
         self._settle(now, out)
         return out
 
@@ -167,7 +167,7 @@ class HotStuffCore:
         elif timer == timing.CATCH_UP:
             self._catch_up.on_timer(now, out)
         if self._chaining.unexecuted is not None:
-            self._check_epoch(now, out)
+            self._follow_execution(now, out)
         self._settle(now, out)
         return out or NOTHING
 
@@ -203,9 +203,18 @@ class HotStuffCore:
 
     # ---- after an input --------------------------------------------------------------------------
 
-    def _check_epoch(self, now: Micros, out: list[Effect]) -> bool:
-        """Begin a new epoch if the last decision, now executed, has changed the members or their keys. True if so."""
+    def _follow_execution(self, now: Micros, out: list[Effect]) -> bool:
+        """Continue from the last decision, now that the office has executed it. True if it began a new epoch."""
         self._chaining.unexecuted = None
+        is_new_epoch = self._check_epoch(now, out)
+        tree = self._replica.tree
+        if tree.orphans:
+            # A fetched decision becomes the root without a proposal, so its children are still waiting.
+            self._voting.join_orphans(now, tree.root.name, out)
+        return is_new_epoch
+
+    def _check_epoch(self, now: Micros, out: list[Effect]) -> bool:
+        """Begin a new epoch if the last decision has changed the members or their keys. True if so."""
         replica = self._replica
         roster = replica.seat.roster
         if roster.newest is replica.committee.membership and not (
@@ -234,7 +243,12 @@ class HotStuffCore:
             member, replica.wants_help_of = replica.wants_help_of, None
             if catch_up.asked is None and lacks_nodes(replica):
                 catch_up.fetch(now, member, out)
-        has_more_work = may_propose or chaining.final is not None or (catch_up.early and catch_up.has_more)
+        has_more_work = (
+            may_propose
+            or chaining.final is not None
+            or (catch_up.early and catch_up.has_more)
+            or (replica.tree.orphans and replica.tree.is_awaited(replica.tree.root.name))
+        )
         if has_more_work:
             out.append(SetTimer(timing.GO_ON, 0))  # as soon as the office has executed this input's decision
         if catch_up.asked is not None:

@@ -191,9 +191,9 @@ class Voting:
             tree.wait(sender, message)
             replica.wants_help_of = sender
         elif self._join(now, sender, message, parent, out) and tree.orphans:
-            self._join_orphans(now, node.name, out)
+            self.join_orphans(now, node.name, out)
 
-    def _join_orphans(self, now: Micros, name: Digest, out: list[Effect]) -> None:
+    def join_orphans(self, now: Micros, name: Digest, out: list[Effect]) -> None:
         """Add the proposals that waited for this node, and those that waited for them."""
         tree = self._replica.tree
         ready = tree.claim(name)

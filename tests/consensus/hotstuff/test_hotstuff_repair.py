@@ -3,12 +3,21 @@
 from dataclasses import replace
 
 import pytest
-from hotstuff_network import MS, QUICK, Net, said
+from hotstuff_network import MS, OFFICES, QUICK, Net, said
 
 from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import Send
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of
-from ipchain.consensus.hotstuff.messages import CatchUp, Proposal, Status, TimeoutCertificate, Vote
+from ipchain.consensus.hotstuff.messages import (
+    CatchUp,
+    CommitProof,
+    Decided,
+    Proposal,
+    Status,
+    TimeoutCertificate,
+    Vote,
+)
+from ipchain.consensus.hotstuff.settings import catch_up_wait_us
 
 
 def grown_without(net, absent, windows):
@@ -182,3 +191,83 @@ def test_a_leader_that_comes_back_proposes_the_same_again_as_soon_as_it_has_the_
     for seat in (2, 3):
         net.give(leader, net.offices[seat], net.vote(seat, 5, proposal.node.name))
     assert net.replica(1).high.node == proposal.node.name
+
+
+# ---- an office that returns needs no timer to catch up --------------------------------------------
+
+SLOW_REPAIR = replace(QUICK, status_interval_us=5_000 * MS, leader_window=1_000)
+REPAIR_WAIT_US = catch_up_wait_us(SLOW_REPAIR)
+
+
+def fall_behind(missed, entries, *, fault="crash"):
+    """The last office misses this many decisions, while the others work on `entries`.
+
+    Execution takes no time here, so decisions are delayed instead: an office executes them after the proposals arrive.
+    """
+    net = Net(4, SLOW_REPAIR, fate=lambda _sender, _to, message: (15 * MS if type(message) is Decided else 10 * MS,))
+    net.start().submit(1)
+    net.run(200 * MS)
+    if fault == "crash":
+        net.crash(net.offices[3])
+    else:
+        net.groups = [set(net.offices[:3]), {net.offices[3]}]
+    height = net.replica(0).executed + missed
+    net.submit(*range(2, entries + 2), to=net.offices[:3])
+    assert net.run(5_000 * MS, until=lambda: net.replica(0).executed == height)
+    return net
+
+
+@pytest.mark.parametrize("fault", ["crash", "partition"])
+@pytest.mark.parametrize("missed", [5, PAGE + 5])
+def test_an_office_that_returns_to_a_busy_network_votes_before_its_request_times_out(missed, fault):
+    """The proposals that follow the last fetched decision wait as orphans until it is executed."""
+    net = fall_behind(missed, entries=missed + 30, fault=fault)
+    missed_view = net.replica(0).view
+    net.groups = None
+    if fault == "crash":
+        net.start(net.offices[3])
+
+    assert net.run(REPAIR_WAIT_US // 4, until=lambda: net.replica(3).safety.voted_view > missed_view)
+    assert net.counts["CatchUp"] == missed // PAGE + 1
+
+
+@pytest.mark.parametrize("missed", [3, PAGE - 2, PAGE - 1, PAGE, PAGE + 1])
+def test_an_office_that_restarts_in_an_idle_network_has_the_whole_branch_at_once(missed):
+    """Nothing is in flight that it could wait for, and the uncommitted nodes may lie beyond the end of a page."""
+    net = fall_behind(missed, entries=missed - 2)
+    net.run(200 * MS)
+    net.start(net.offices[3])
+
+    branch = net.replica(0).tree.nodes.keys()
+    assert net.run(REPAIR_WAIT_US // 4, until=lambda: net.replica(3).tree.nodes.keys() == branch)
+
+
+def test_a_restart_lets_a_false_status_cause_only_one_request_without_waiting():
+    net = apart(1)
+    net.run(10 * MS)
+    leader, peer = net.offices[:2]
+    net.crash(leader)
+    net.start(leader)
+    ahead, level = Status(9, 8, 7, asks=False), Status(1, 0, 0, asks=True)
+
+    requests = [said(net.give(leader, peer, status), CatchUp) for status in (ahead, level, ahead)]
+
+    assert [len(messages) for messages in requests] == [1, 0, 0]
+    assert net.replica(0).view == 1
+
+
+def test_a_waiting_proposal_gets_no_vote_if_its_fetched_parent_has_ended_the_epoch():
+    net = Net(5, QUICK, check_safety=False, fate=lambda *_: (), joins=lambda *_: OFFICES[1:5]).start()
+    leader, laggard = net.offices[0], net.offices[4]
+    high, proposals = beginning_of(0, 0, BEFORE_ALL), []
+    for view in (1, 2, 3, 4):
+        proposals.append(net.proposal(0, view, view, high, view))
+        high = net.certificate(view, proposals[-1].node.name, range(4))
+    for proposal in proposals[1:]:
+        net.give(laggard, leader, proposal)
+    proof = CommitProof(3, tuple(proposal.node for proposal in proposals[:3]), proposals[3].justify)
+    net.give(laggard, leader, Decided(1, proposals[0].batch, proof))
+    net.run(10 * MS)
+
+    assert (net.replica(4).executed, net.replica(4).committee.epoch) == (1, 1)
+    assert net.counts["Vote"] == 0
