@@ -174,11 +174,9 @@ class CatchUpSession:
         if message.node.height == self._reached + 1:
             self._reached += 1
 
-    def on_progress(self, now: Micros, out: list[Effect]) -> None:
+    def on_progress(self, now: Micros, asked_member: OfficeId, out: list[Effect]) -> None:
         """After progress, request the next page from the same member, or finish."""
-        replica, asked_member = self._replica, self.asked
-        if asked_member is None:
-            return
+        replica = self._replica
         claim = self._claims.get(asked_member)
         self._reached = max(self._reached, replica.executed)
         if self._reached >= self._asked_from + PAGE - 1:

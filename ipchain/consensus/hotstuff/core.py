@@ -252,7 +252,7 @@ class HotStuffCore:
         if has_more_work:
             out.append(SetTimer(timing.GO_ON, 0))  # as soon as the office has executed this input's decision
         if catch_up.asked is not None:
-            catch_up.on_progress(now, out)
+            catch_up.on_progress(now, catch_up.asked, out)
         if not self._view_timer_runs or replica.safety.gave_up >= replica.view:
             self._watch_progress(now, out)
         self._voting.collector.leader_waits = replica.leads and not has_more_work and self._waits_for_votes()
