@@ -55,6 +55,7 @@ IN_ANOTHER_STORY = {
     ("pbft", "false-checkpoint"),
     ("pbft", "false-replies"),
     ("pbft", "false-ledger"),
+    ("hotstuff", "false-ledger"),
     ("tendermint", "withhold-certificates"),
     ("tendermint", "false-ledger"),
     ("tendermint", "forge-certificates"),

@@ -19,6 +19,7 @@ SEEDS = (24, 27, 109, 316, *range(10))
 RARE = [
     ("pbft", "false-checkpoint"),
     ("pbft", "false-ledger"),
+    ("hotstuff", "false-ledger"),
     ("tendermint", "withhold-certificates"),
     ("tendermint", "false-ledger"),
     ("tendermint", "forge-certificates"),
