@@ -37,6 +37,7 @@ from ipchain.scenario.sections.faults import FAULT, Fault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import STEP, Extend, Register, Step, add_joint_assignments
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
+from ipchain.scenario.short_forms import expand_short_forms
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node
 from ipchain.suggestions import did_you_mean, format_short_list
 
@@ -324,6 +325,7 @@ def _edit_event_key(
     The path of a key under the event's verb need not begin with that verb.
     """
     assert isinstance(node, MapNode), node
+    node = expand_short_forms(node)
     verb = next(word for word in shape.keywords if node.get(word.name) is not None)
     outer_keys = [verb.name, *(field.name for field in shape.common_keys)]
     is_only_under_verb = keys[0] not in node.keys() and _has_path(node.get(verb.name), keys[:1])  # noqa: SIM118 - no dict
@@ -338,6 +340,10 @@ def _edit_event_key(
             node = _remove_path(node, [excluded_key])
         return apply_overrides(node, (f"{'.'.join(keys)}={value}",), report)
 
+    if keys in (["for"], ["until"]) and not _has_path(node, keys):
+        # Both keys give the end of a fault, and a resolved scenario may have the other one.
+        other_keys = list(_EXCLUDED_KEYS[keys[0]])
+        keys = other_keys if _has_path(node, other_keys) else keys
     if not _has_path(node, keys):
         remedy = f"give it a value: '{event_id}.{truncate(keys[-1])}=...'"
         raise InvalidChange("E209", f"'{event_id}' has no '{truncate(keys[-1])}' to leave out", remedy)
