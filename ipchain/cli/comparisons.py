@@ -226,7 +226,7 @@ def format_comparison_command(planned: PlannedComparison, settings: RunSettings)
         arguments += ["--where", choice]
     if selection.seeds:
         arguments += ["--seeds", ",".join(_format_seed_ranges(selection.seeds))]
-    for override in selection.overrides:
+    for override in planned.scenario.overrides:
         arguments += ["--set", override]
     if settings.signatures != "ideal":
         arguments += ["--signatures", settings.signatures]

@@ -22,6 +22,7 @@ from ipchain.report.build import describe_python, find_commit, find_dependency_v
 from ipchain.report.folder import PROVENANCE, FolderContents
 from ipchain.report.summary import Summary
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.redaction import redact_argument
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
@@ -116,6 +117,7 @@ def encode_provenance(
     invocation: Invocation, *, scenario_path: str, seed: int, trace_sha256: str, files_sha256: Mapping[str, str]
 ) -> bytes:
     """Encode the content of `provenance.json`."""
+    arguments = (argument.encode(errors="backslashreplace").decode() for argument in invocation.command)
     record = Provenance(
         schema=FORMAT,
         ipchain=VERSION,
@@ -125,7 +127,7 @@ def encode_provenance(
         platform=platform.platform(),
         processors=os.cpu_count() or 1,
         dependencies=find_dependency_versions(),
-        command=tuple(argument.encode(errors="backslashreplace").decode() for argument in invocation.command),
+        command=tuple(map(redact_argument, arguments)),
         scenario_path=scenario_path,
         seed=seed,
         trace_sha256=trace_sha256,

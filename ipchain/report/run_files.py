@@ -6,7 +6,7 @@ from the file.
 """
 
 import hashlib
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path, PurePath
 from typing import Any, Final
 
@@ -270,12 +270,12 @@ def list_scenario_files(scenario: Scenario, resolved_yaml: bytes) -> FolderConte
     yield "scenario.resolved.yaml", (resolved_yaml,)
 
 
-def _collect_registers(scenario: Scenario, stored_files: Container[str]) -> list[ParsedRegister]:
-    """Collect the parsed registers of all cells. Those of a file that may be confidential are withheld with it."""
-    withheld_files = {name for name, _ in scenario.beside if name not in stored_files}
+def _collect_registers(scenario: Scenario, stored_files: Mapping[str, bytes]) -> list[ParsedRegister]:
+    """Collect the parsed registers of all cells. Those read with a file that is stored redacted are left out."""
+    redacted_files = {name for name, content in scenario.beside if stored_files[name] != content}
     registers = {}
     for cell in load_all_cells(scenario, allow_large=True):
         for parsed in cell.parsed_registers:
-            if withheld_files.isdisjoint(name for name, _ in parsed.source.files_sha256):
+            if redacted_files.isdisjoint(name for name, _ in parsed.source.files_sha256):
                 registers[parsed.source] = parsed
     return list(registers.values())

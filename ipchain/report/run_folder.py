@@ -85,7 +85,7 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
     try:
         return load_as_recorded(text)
     except ScenarioError as error:
-        message = error.problems[0].message
+        message = next(problem.message for problem in error.problems if problem.severity == "error")
         hint = f"; copy that file into {folder / INPUTS}" if "carried" in message else ""
         raise DamagedRun(f"{folder / file} cannot be loaded: {message}{hint}") from error
 
@@ -131,7 +131,7 @@ def load_scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...],
         try:
             return load_cell(text, cell) if cell else load_text(text)
         except ScenarioError:
-            pass  # it extends a file with a confidential text, which is not stored
+            pass  # a scenario that a program generated may have no source that loads
 
     scenario = read_scenario(folder, name)
     if not scenario.plugins:

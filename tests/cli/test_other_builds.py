@@ -376,11 +376,12 @@ def test_invalid_records_are_reported_as_damage(home, tmp_path, change):
 
 
 @pytest.mark.slow
-def test_the_records_of_a_withheld_file_are_withheld_too(tmp_path):
+def test_an_import_whose_files_use_the_word_confidential_is_reproduced(tmp_path):
     write(tmp_path, marks=IMPORT)
-    (tmp_path / "marks.yaml").write_text(MAPPING, encoding="utf-8")
+    (tmp_path / "marks.yaml").write_text(MAPPING + "# confidential\n", encoding="utf-8")
     (tmp_path / "marks.csv").write_text(MARKS.replace("NOVA", "-confidential: x"), encoding="utf-8")
 
     succeed("run", "marks", cwd=tmp_path)
+    succeed("archive", "--out", "a.zip", cwd=tmp_path)
 
-    assert [file for file in ("beside/marks.csv", RECORDS) if (tmp_path / "runs/marks-1" / file).exists()] == []
+    assert "Reproduced a.zip" in succeed("run", "a.zip", "--runs", "again", cwd=tmp_path).out

@@ -60,7 +60,7 @@ def test_a_text_in_utf_16_is_found_too():
     assert SECRET.encode() not in select_source_to_store(scenario).replace(b"\0", b"")
 
 
-def test_a_file_beside_it_that_tells_is_not_kept(tmp_path):
+def test_a_base_file_is_stored_without_its_text(tmp_path):
     from ipchain.scenario.loader import load
 
     (tmp_path / "base.yaml").write_text(text(), encoding="utf-8")
@@ -68,9 +68,51 @@ def test_a_file_beside_it_that_tells_is_not_kept(tmp_path):
     scenario = load(tmp_path / "more.ipchain.yaml")
 
     assert scenario.steps[0].confidential.text == SECRET
-    assert list_files_to_store(scenario) == ()
-    assert SECRET.encode() not in redact_secrets(scenario).source
-    assert redact_secrets(scenario).beside == ()
+    assert list_files_to_store(scenario) == (("base.yaml", text("{to: [EM, RU], withheld: 1}").encode()),)
+    assert redact_secrets(scenario).steps[0].confidential.text == make_placeholder_text(1)
+
+
+@pytest.mark.parametrize(
+    "written",
+    [
+        "{to: [EM], text: zq7}  # zq7",
+        '{"to": [EM], "text":"zq7 # \\" zq7"}',
+        "{Text: 'zq7\n        zq7', to: [EM]}",
+        "{to: [EM], text: \u201czq7, zq7\u201d}",
+        "\n      text: |  # zq7\n        zq7\n\n        # zq7\n      to: [EM]",
+        "\n      to: [EM]\n      text: >\n        " + "zq7 \u5546\U0001f600" * 30,
+        "\n      text:\n        zq7\n        zq7\n      # text: zq7\n      to: [EM]\n      x-draft: [zq7, {old: zq7}]",
+        "{to: [EM], text: " + "zq7 " * 54 + "ab}",
+    ],
+    ids=["flow", "json", "spelling", "curly-quotes", "block", "unicode", "notes", "full-bucket"],
+)
+@pytest.mark.parametrize("line_ending", ["\n", "\r\n"])
+def test_the_stored_file_differs_only_in_the_text(written, line_ending):
+    more = "  - {say: 'No. #1', renew: {right: mark, at_office: EM}}\n"
+    scenario, _ = parse(text(written, more).replace("\n", line_ending), "x")
+    source = select_source_to_store(scenario)
+    stored, _ = parse(source, "x")
+
+    assert b"zq7" not in source
+    assert dump_resolved_yaml(stored) == dump_resolved_yaml(scenario)  # whose remarks have the line numbers
+    assert select_source_to_store(stored) == source
+
+
+@pytest.mark.parametrize(
+    ("override", "recorded"),
+    [
+        ("steps.filing.confidential.text=zq7", "steps.filing.confidential.withheld=1"),
+        ("steps.0.confidential={to: [AU], text: zq7}", "steps.0.confidential={to: [AU], withheld: 1}"),
+        ("steps.filing.confidential.withheld=2", "steps.filing.confidential.withheld=2"),
+        ("title=A confidential  text # 1", "title=A confidential  text # 1"),
+    ],
+)
+def test_an_override_is_recorded_without_its_text_and_applies_again(override, recorded):
+    scenario, _ = parse(text(), "x", overrides=[override])
+    again, _ = parse(text(), "x", overrides=scenario.overrides)
+
+    assert scenario.overrides == (recorded,)
+    assert dump_resolved_yaml(again) == dump_resolved_yaml(scenario)
 
 
 @pytest.mark.parametrize("size", [0, 1, 200, 220, 256, 1_000, MAX_TEXT_BYTES])

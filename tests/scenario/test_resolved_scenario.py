@@ -1,5 +1,6 @@
 """A scenario written out in full reads as the same scenario, and says where each value came from."""
 
+import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -8,9 +9,12 @@ from small_scenario import EVERYTHING, whole
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.confidential import count_buckets, make_placeholder_text
+from ipchain.scenario.changes import apply_change, parse_change
+from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import list_shipped_scenarios
-from ipchain.scenario.loader import load, load_text, parse, to_scenario_text
+from ipchain.scenario.loader import load, load_all_cells, load_text, parse, reread, to_scenario_text
+from ipchain.scenario_driver.random_faults import expand_random_faults
 
 
 def bare(scenario):
@@ -54,6 +58,56 @@ def test_a_shipped_scenario_written_out_is_the_same_scenario(name, model):
     assert bare(read) == bare(scenario)
 
 
+def list_settings(text):
+    return [re.sub(r" +# .*", "", line) for line in text.splitlines() if not line.startswith("#")]
+
+
+def reload_resolved(scenario):
+    text = to_scenario_text(scenario, allow_large=True)
+    return load_text(replace(text, source=dump_resolved_yaml(scenario).encode(), overrides=()))
+
+
+@pytest.mark.sampled(16)
+@pytest.mark.parametrize("name", [name for name, _ in list_shipped_scenarios()])
+def test_a_shipped_scenario_loads_again_when_resolved_and_resolves_to_itself(name):
+    scenario = load(name)
+    # A run stores its random faults as drawn, and a comparison also stores each cell.
+    runs = map(expand_random_faults, load_all_cells(scenario))
+    for stored in (scenario, *runs) if scenario.compare else runs:
+        assert list_settings(dump_resolved_yaml(reload_resolved(stored))) == list_settings(dump_resolved_yaml(stored))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "change"),
+    [
+        ("only-cut-off", "line-cut.groups=[[EM], [GB, JP, KR, US]]"),
+        ("only-cut-off", "line-cut.every=3 s"),
+        ("stolen-signers", "reopen.reopens=bridge"),
+        ("tour", "motion.endorse={assign: 3}"),
+        ("tour", "motion.from_block=90"),
+    ],
+)
+def test_a_change_of_a_key_means_the_same_in_the_resolved_scenario(name, change):
+    original = load(name)
+    question = list_questions(original)[0]
+    changed_scenarios = [
+        apply_change(scenario, parse_change(change, scenario, question, reread))
+        for scenario in (original, reload_resolved(original))
+    ]
+    from_original, from_resolved = (
+        ([step.act for step in changed.steps], [fault.what for fault in changed.faults])
+        for changed in changed_scenarios
+    )
+    assert from_resolved == from_original
+
+
+def test_a_drawn_chaos_entry_is_named_by_its_faults():
+    chaos = "faults:\n  - {id: storm, chaos: {count: 2, between: [1 s, 1 min]}}\n"
+    scenario, _ = parse(whole(chaos + "ask: {always: same-ledger, but_for: [storm, storm-2]}"), "x")
+    assert reload_resolved(expand_random_faults(scenario)).ask[0].but_for == ("storm-1+storm-2", "storm-2")
+
+
 @pytest.mark.slow
 def test_everything_the_format_can_say_survives_being_written_out():
     scenario, problems = parse(EVERYTHING, "x")
@@ -65,10 +119,7 @@ def test_everything_the_format_can_say_survives_being_written_out():
 def test_what_was_written_out_writes_itself_out_again():
     scenario, _ = parse(EVERYTHING, "x")
     read, text = again(scenario)
-    second = dump_resolved_yaml(read)
-    assert [line.split("#")[0].rstrip() for line in second.splitlines()[2:]] == [
-        line.split("#")[0].rstrip() for line in text.splitlines()[2:]
-    ]
+    assert list_settings(dump_resolved_yaml(read)) == list_settings(text)
 
 
 def test_every_value_says_where_it_came_from():

@@ -5,11 +5,13 @@ A scenario without dates simulates all its time. If it has a long fault and coul
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Final
 
 from ipchain.names import HOUR, Micros
 from ipchain.problems import COST_ADVICE_CODE, Position
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ProblemReport, iter_scalars
+from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.scenario.windows import MIN_SETTLING_US
@@ -37,6 +39,12 @@ def check_compared_metrics(compare: ParsedMapping, report: ProblemReport) -> Non
         name = re.split(r"[. ]", leaf.text)[0]
         if leaf.kind in {"metric-name", "metric-or-setting"} and _needs_continuous_time(name):
             report_needs_continuous_time(name, leaf.position, report)
+
+
+def drop_continuous_metrics(plan: ComparisonPlan) -> ComparisonPlan:
+    """Return the plan of a comparison with dates, without the default metrics that it cannot measure."""
+    metrics = tuple(compared for compared in plan.figures if not _needs_continuous_time(compared.metric))
+    return replace(plan, figures=metrics)
 
 
 def _needs_continuous_time(metric: str) -> bool:

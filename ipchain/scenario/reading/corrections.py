@@ -77,7 +77,7 @@ _OFFICE_ROLES: Final[Mapping[str, tuple[str, ...]]] = {
 """The kinds of scalar that name an office, each with the words that it allows in place of an office."""
 
 _EXACT_KEYS: Final = frozenset({"extends", "confidential", "deposit"})
-"""Never corrected: the base file is merged earlier, and `writer` detects a file with secrets by its raw bytes."""
+"""Never corrected: the base file is merged earlier, and `redaction` detects a file with secrets by its raw bytes."""
 
 VARIANTS: Final = KeyGroup(
     "variants",

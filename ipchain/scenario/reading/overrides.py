@@ -24,6 +24,7 @@ from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNod
 UNMERGED_KEYS = frozenset({"extends"})
 
 _SECTIONS_WITH_MODEL: Final[Mapping[str, KeyGroup]] = {"consensus": CONSENSUS, "governance": GOVERNANCE}
+_TEXT_KEYS: Final = ("text", "withheld")
 
 
 # ---- `extends` ----------------------------------------------------------------------------------
@@ -232,6 +233,8 @@ def _set_at_path(node: Node, keys: list[str], value: Node, position: Position, r
 
     match node:
         case MapNode():
+            if first_key in _TEXT_KEYS:
+                node = _remove_other_text_key(node, first_key)
             entry = find_entry(node, first_key)
             if entry is None:
                 child = _set_at_path(MapNode(position, ()), other_keys, value, position, report)
@@ -251,6 +254,16 @@ def _set_at_path(node: Node, keys: list[str], value: Node, position: Position, r
             # `consensus: raft` is short for `consensus: {model: raft}`.
             model = Entry(ScalarNode(node.spot, "model"), node)
             return _set_at_path(MapNode(node.spot, (model,)), keys, value, position, report)
+
+
+def _remove_other_text_key(node: MapNode, key: str) -> MapNode:
+    """Remove the key that gives a confidential text in another way than `key`, since the two exclude each other."""
+    entries = (
+        entry
+        for entry in node.entries
+        if entry.key.text == key or not find_equivalent_keyword(entry.key.text, _TEXT_KEYS)
+    )
+    return MapNode(node.spot, tuple(entries))
 
 
 def _clean_up_model_change(tree: Node, keys: list[str], value: Node, position: Position, report: ProblemReport) -> Node:

@@ -86,6 +86,26 @@ def parse_with_ruamel(source: Source, text: str) -> Iterator[ParserEvent]:
         raise YamlSyntaxError from error
 
 
+class ScalarSpan(Struct, frozen=True):
+    """Where a scalar stands in a text: its line and column, counted from 1, and its slice, including any quotes."""
+
+    line: int
+    column: int
+    start: int
+    end: int
+
+
+def locate_scalars(text: str) -> Iterator[ScalarSpan]:
+    """Yield the span of each key and value of a valid text, in order. Empty values have none."""
+    from ruamel.yaml.events import ScalarEvent  # noqa: PLC0415
+    from ruamel.yaml.main import YAML  # noqa: PLC0415
+
+    for event in YAML(typ="safe", pure=True).parse(text):
+        start = event.start_mark
+        if isinstance(event, ScalarEvent) and (event.value or event.style):
+            yield ScalarSpan(start.line + 1, start.column + 1, start.index, event.end_mark.index)
+
+
 def _convert_events(source: Source, events: Iterable[Any]) -> Iterator[ParserEvent]:
     """Convert the events of either library to `ParserEvent`, and skip those that `_KINDS` does not list."""
     for event in events:
