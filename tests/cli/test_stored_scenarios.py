@@ -53,6 +53,7 @@ CASES = {
     "overrides": (STORY + CUT, "--set", "faults.cut.until=10 s", "--set", "consensus.model=pbft"),
     "text-in-override": (STORY, "--set", NEW_TEXT),
     "mapping-in-override": (STORY, f"--set=steps.sale.confidential={{to: [JP], text: {SECRET}}}"),
+    "text-in-change": (STORY + f"ask: {{owner: nova, but_for: [filing.confidential.text={SECRET * 20}]}}\n",),
     "extends": (EXTENDING + "seed: 3\n",),
     "import": (STORY + "holdings: {JP: register.csv}\n",),
     "comparison": (STORY + MODELS, "--trace", "all"),

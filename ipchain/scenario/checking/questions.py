@@ -19,6 +19,7 @@ from ipchain.scenario.completing.guarantees import list_built_in_guarantees
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import list_link_guarantees, split_by_ledger
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
+from ipchain.scenario.reading.redaction import redact_override
 from ipchain.scenario.sections.expectations import Always
 from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, REGISTRY_METRICS
@@ -59,7 +60,7 @@ def parse_questions(
             if invalid := _check_change(leaf.text, question, fitting_scenarios, reread):
                 report.add_invalid(invalid, leaf.position)
             else:
-                changes.append(leaf.text)
+                changes.append(redact_override(leaf.text))
         questions.append(replace(question, but_for=tuple(dict.fromkeys(changes))))
     return tuple(questions)
 

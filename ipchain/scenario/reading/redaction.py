@@ -15,8 +15,10 @@ from ipchain.identity.confidential import count_buckets
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.reading.repair import parse_with_repairs
+from ipchain.scenario.sections.assume import ASSUME
 from ipchain.scenario.yaml.parser import locate_scalars
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, parse_tree
+from ipchain.scenario.yaml.writing import quote_if_needed
 
 _WITHHELD: Final = "withheld"
 _KEYS_WITH_TEXT: Final = frozenset({"confidential", "deposit"})
@@ -41,16 +43,18 @@ def redact_file(content: bytes) -> bytes:
 
 
 def redact_override(override: str) -> str:
-    """Return an override `path=value` without confidential texts. Any other text is returned unchanged."""
-    if not any(key in override for key in _KEYS_WITH_TEXT):
-        return override
+    """Return an override or `but_for` change, `path=value`, without confidential texts. Any other text is unchanged."""
     path, _, value_text = override.partition("=")
     *parent_keys, key = path.strip().split(".")
+    # A change may omit the verb `deposit`. The only other key `text` is in the labels of an office's law.
+    sets_text = bool(parent_keys) and _is_text_key(key) and ASSUME.name not in parent_keys
+    if not sets_text and not any(name in override for name in _KEYS_WITH_TEXT):
+        return override
+
     value, _ = parse_tree(value_text, "override")
     if value is None:
         return override
-
-    if parent_keys and _is_text(parent_keys[-1], key) and isinstance(value, ScalarNode):
+    if sets_text and isinstance(value, ScalarNode):
         return f"{'.'.join(parent_keys)}.{_WITHHELD}={_format_length(value)}"
     if replacements := list(_find_texts(value, key)):
         return f"{path}={_replace_scalars(value, replacements)}"
@@ -63,8 +67,8 @@ def redact_argument(argument: str) -> str:
     return argument.removesuffix(override) + redact_override(override)
 
 
-def _is_text(parent_key: str, key: str) -> bool:
-    return parent_key in _KEYS_WITH_TEXT and bool(find_equivalent_keyword(key, ("text",)))
+def _is_text_key(key: str) -> bool:
+    return bool(find_equivalent_keyword(key, ("text",)))
 
 
 def _format_length(text: ScalarNode) -> str:
@@ -72,13 +76,17 @@ def _format_length(text: ScalarNode) -> str:
 
 
 def _find_texts(node: Node, node_key: str = "") -> Iterator[_Replacement]:
-    """Yield the replacements for the key and the value of each confidential text below the node."""
+    """Yield the replacements for each confidential text below the node, which is the value of `node_key`."""
     if isinstance(node, ListNode):
         for item in node.items:
-            yield from _find_texts(item)
+            yield from _find_texts(item, node_key)
+    elif isinstance(node, ScalarNode) and find_equivalent_keyword(node_key, ("but_for",)):
+        change = redact_override(node.text)
+        if change != node.text:
+            yield node, quote_if_needed(change, in_flow=True)
 
     for entry in node.entries if isinstance(node, MapNode) else ():
-        if _is_text(node_key, entry.key.text) and isinstance(entry.value, ScalarNode):
+        if node_key in _KEYS_WITH_TEXT and _is_text_key(entry.key.text) and isinstance(entry.value, ScalarNode):
             yield entry.key, _WITHHELD
             yield entry.value, _format_length(entry.value)
         else:
