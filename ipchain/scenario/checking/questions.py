@@ -20,6 +20,7 @@ from ipchain.scenario.modes.table import find_problems
 from ipchain.scenario.modes.uses import find_metric_use
 from ipchain.scenario.parts import list_link_guarantees, split_by_ledger
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
+from ipchain.scenario.reading.redaction import redact_override
 from ipchain.scenario.sections.expectations import Always
 from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
 from ipchain.scenario.sections.metric_words import ALL_METRICS, LINK_METRICS, REGISTRY_METRICS
@@ -60,7 +61,7 @@ def parse_questions(
             if invalid := _check_change(leaf.text, question, fitting_scenarios, reread):
                 report.add_invalid(invalid, leaf.position)
             else:
-                changes.append(leaf.text)
+                changes.append(redact_override(leaf.text))
         questions.append(replace(question, but_for=tuple(dict.fromkeys(changes))))
     return tuple(questions)
 

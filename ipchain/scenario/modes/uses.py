@@ -79,8 +79,13 @@ def find_compared_metric_uses(compare: ParsedMapping) -> Iterator[Use]:
 
 def find_metric_use(name: str, position: Position) -> Iterator[Use]:
     """Yield a use if this is a metric that needs continuous time."""
-    if name in ALL_METRICS and ALL_METRICS[name].needs_continuous_time:
+    if needs_continuous_time(name):
         yield Use("continuous-metric", position, name)
+
+
+def needs_continuous_time(metric: str) -> bool:
+    """Return whether this is the name of a metric that a run with dates cannot measure."""
+    return metric in ALL_METRICS and ALL_METRICS[metric].needs_continuous_time
 
 
 def find_full_trace_uses(top: ParsedMapping, scenario: Scenario) -> Iterator[Use]:
