@@ -52,8 +52,9 @@ def check_chinese(outputs):
         return
 
     english_sentences = [text for text in list_texts(outputs.summary) if ENGLISH_WORDS.search(text)]
-    for output in ("the terminal", "report.html"):
-        printed = " ".join(outputs.texts_by_output[output].split())
+    # `ipchain check` has no other language.
+    for output, content in (("the terminal", outputs.run.text), ("report.html", outputs.page)):
+        printed = " ".join(content.split())
         for text in english_sentences:
             if text in printed:
                 yield f"{output} has: {text}"

@@ -7,6 +7,7 @@ from typing import NamedTuple
 import file_rules
 import result_rules
 import timeline_rules
+from feature_pairs import DEFAULTS
 from msgspec.structs import replace
 from mutant import Plant, around, everywhere, put
 
@@ -23,6 +24,9 @@ from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
 from ipchain.trace import OfficeStopped
+
+BASE_FEATURES = DEFAULTS | {"protocol": "hub"}
+"""A bug's features replace these. The hub sends no heartbeats, so its runs are the cheapest."""
 
 
 class PlantedBug(NamedTuple):
@@ -105,16 +109,18 @@ PLANTED_BUGS = {
         {"protocol": "hotstuff", "members": "expel", "fault": "crash", "target": "leader", "question": "ranks_from"},
         put(Model, "strip_epoch", lambda _model, number: number),
     ),
-    "a placeholder is not filled": PlantedBug(file_rules.check_internal_values, {}, mistype_placeholder),
-    "a sentence has no translation": PlantedBug(file_rules.check_chinese, {}, drop_translation),
+    "a placeholder is not filled": PlantedBug(
+        file_rules.check_internal_values, {"protocol": "raft"}, mistype_placeholder
+    ),
+    "a sentence has no translation": PlantedBug(file_rules.check_chinese, {"protocol": "raft"}, drop_translation),
     "a comparison is answered in English": PlantedBug(
         file_rules.check_chinese,
-        {"compare": True, "language": "zh"},
+        {"compare": True, "language": "zh", "but_for": "step"},
         put(LocalizedText, "in_language", lambda text, _language: text.en),
     ),
     "a comparison drops but_for without a warning": PlantedBug(
         file_rules.check_ignored_keys,
-        {"compare": True, "but_for": "step"},
+        {"compare": True, "language": "zh", "but_for": "step"},
         wrap_function("get_cell", support_but_for_everywhere),
     ),
     "the resolved scenario lacks the fault that but_for names": PlantedBug(
@@ -156,7 +162,7 @@ PLANTED_BUGS = {
     ),
     "the first leader counts as a change": PlantedBug(
         timeline_rules.check_leader_changes,
-        {"fault": "crash", "target": "leader"},
+        {"protocol": "raft"},
         put(Leadership, "changed_at", property(lambda leadership: [tenure.since for tenure in leadership.tenures])),
     ),
     "a query gives the holder's old name": PlantedBug(
@@ -174,7 +180,7 @@ PLANTED_BUGS = {
     ),
     "a member that is down stalls the hub": PlantedBug(
         result_rules.check_stall,
-        {"protocol": "hub", "fault": "crash-for-good"},
+        {"fault": "crash-for-good"},
         put(stalls, "_are_only_faulty_offices_waiting", lambda *_: False),
     ),
     "the tolerance ignores weights": PlantedBug(

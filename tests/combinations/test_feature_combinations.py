@@ -4,13 +4,13 @@ from functools import cache
 
 import pytest
 from combination_judge import RULES, find_contradictions, judge_seed
-from feature_pairs import DEFAULTS, PAIRS, draw_combination, find_covered_pairs
-from planted_output_bugs import PLANTED_BUGS
+from feature_pairs import PAIRS, draw_combination, find_covered_pairs
+from planted_output_bugs import BASE_FEATURES, PLANTED_BUGS
 from run_outputs import RunOutputs
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(10)
+@pytest.mark.sampled_in_ci(15)
 @pytest.mark.parametrize("seed", range(100))
 def test_no_output_of_a_combination_contradicts_the_trace_or_another_output(seed, tmp_path):
     assert judge_seed(seed, tmp_path / "run") == []
@@ -22,7 +22,7 @@ def run_without_bug(tmp_path_factory):
 
     @cache
     def run(**features):
-        return RunOutputs(DEFAULTS | features, tmp_path_factory.mktemp("combination") / "run")
+        return RunOutputs(BASE_FEATURES | features, tmp_path_factory.mktemp("combination") / "run")
 
     return run
 
@@ -35,7 +35,7 @@ def test_a_rule_is_silent_without_its_planted_bug_and_finds_it(name, run_without
     assert find_contradictions(run_without_bug(**bug.features), [bug.rule]) == []
 
     bug.plant(monkeypatch)
-    contradictions = find_contradictions(RunOutputs(DEFAULTS | bug.features, tmp_path / "run"), [bug.rule])
+    contradictions = find_contradictions(RunOutputs(BASE_FEATURES | bug.features, tmp_path / "run"), [bug.rule])
 
     assert {rule for rule, _ in contradictions} == {bug.rule.__name__}
 
