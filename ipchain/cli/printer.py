@@ -30,6 +30,7 @@ from ipchain.report.terminal import (
     format_single_run,
 )
 from ipchain.scenario.reading.figures import format_duration
+from ipchain.sentences.catalogue import Language
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
 
@@ -70,6 +71,7 @@ class RunPrinter:
         self._header: Paragraph | None = None
         self._next_steps: list[Paragraph] = []
         self._is_live = False
+        self._language: Language | None = None
         self._previous_run: PrintableRun | None = None
 
     def prepare(self, plan: Plan, settings: RunSettings) -> None:
@@ -77,6 +79,7 @@ class RunPrinter:
         if self.output.quiet or not plan:
             return
         self._is_live = settings.transport != "simulated"
+        self._language = settings.language
         self.announce_duration(settings, sum(scenario.duration_us for _, scenario in plan))
         if self._is_single_run:
             run, scenario = plan[0]
@@ -113,10 +116,10 @@ class RunPrinter:
         if self.is_terminal:
             from ipchain.report.live.screen import show_on_screen  # noqa: PLC0415 - rich, which a pipe does not need
 
-            return show_on_screen(self.terminal, name)
+            return show_on_screen(self.terminal, name, self._language)
         from ipchain.report.live.lines import show_as_lines  # noqa: PLC0415 - a simulation does not need it
 
-        return show_as_lines(sys.stderr, name)
+        return show_as_lines(sys.stderr, name, self._language)
 
     def _open_simulated_display(self, name: str) -> AbstractContextManager[progress.OnProgress]:
         if self.is_terminal:

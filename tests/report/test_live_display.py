@@ -192,3 +192,16 @@ def test_an_error_in_the_display_is_not_lost():
 
     with pytest.raises(ZeroDivisionError), update_periodically(fail):
         has_run.wait()
+
+
+@pytest.mark.parametrize(
+    ("written", "requested", "expected"), [("zh", None, "zh"), ("zh", "en", "en"), ("en", "zh", "zh")]
+)
+def test_the_rows_are_in_the_requested_language_or_else_the_scenarios(tmp_path, written, requested, expected):
+    stream = io.StringIO()
+    with show_as_lines(stream, "running", requested) as display:
+        run(replace(write_scenario(tmp_path), language=written), observer=display.observer, measured=False)
+
+    first_row = display.observer.rows[0].text.in_language(expected)
+    assert first_row in stream.getvalue()
+    assert first_row in "\n".join(draw(display.observer, 200))

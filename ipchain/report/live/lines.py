@@ -10,7 +10,7 @@ from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.report.progress import RunDisplay, build_line_printer, describe_progress
-from ipchain.sentences.catalogue import ENGLISH
+from ipchain.sentences.catalogue import Language
 from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Section
 
@@ -21,9 +21,11 @@ MAX_ROWS: Final = 100
 
 
 @contextmanager
-def show_as_lines(stream: TextIO, name: str, *, max_rows: int = MAX_ROWS) -> Iterator[RunDisplay]:
+def show_as_lines(
+    stream: TextIO, name: str, language: Language | None = None, *, max_rows: int = MAX_ROWS
+) -> Iterator[RunDisplay]:
     """Print the first `max_rows` rows of the timeline as they happen, and say so if there are more."""
-    view = LiveView()
+    view = LiveView(language)
     terminal = TerminalRenderer(stream, colour=False)
     print_progress = build_line_printer(stream, name, describe_progress, first_us=SECOND)
 
@@ -35,7 +37,7 @@ def show_as_lines(stream: TextIO, name: str, *, max_rows: int = MAX_ROWS) -> Ite
 
         rows = view.rows[printed:max_rows]
         clock = view.recorder.scenario.clock
-        lines = [f"  {format_run_time(row.at_us, clock)}  {row.text.in_language(ENGLISH)}" for row in rows]
+        lines = [f"  {format_run_time(row.at_us, clock)}  {row.text.in_language(view.language)}" for row in rows]
         if printed <= max_rows < len(view.rows):
             lines.append("  " + say("live-rows-end"))
         terminal.print_blocks(map(Paragraph, lines))

@@ -16,6 +16,7 @@ from ipchain.report.live.ticker import update_periodically
 from ipchain.report.live.view import LiveView
 from ipchain.report.progress import RunDisplay, describe_progress
 from ipchain.report.timeline.layout import format_rows
+from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
@@ -27,9 +28,9 @@ _MIN_HEIGHT_WITH_GAPS: Final = 16
 
 
 @contextmanager
-def show_on_screen(terminal: TerminalRenderer, name: str) -> Iterator[RunDisplay]:
+def show_on_screen(terminal: TerminalRenderer, name: str, language: Language | None = None) -> Iterator[RunDisplay]:
     """Redraw the run in place. The display is gone afterwards, however the run ends."""
-    view = LiveView()
+    view = LiveView(language)
     console = Console(file=terminal.stream, force_terminal=True, color_system="auto" if terminal.colour else None)
     started_ns = time.monotonic_ns()
 
@@ -79,7 +80,7 @@ def _format_newest_rows(view: LiveView, width: int, height: int) -> list[Text]:
         return []
     blocks = [
         _wrap(block, width)
-        for block in format_rows(view.recorder.ledger_offices, rows, clock=view.recorder.scenario.clock)
+        for block in format_rows(view.recorder.ledger_offices, rows, view.language, view.recorder.scenario.clock)
     ]
     heading = [line for block in blocks[: -len(rows)] for line in block]
 

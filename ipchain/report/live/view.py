@@ -16,6 +16,7 @@ from ipchain.report.timeline.recorder import TimelineRecorder
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
+from ipchain.sentences.catalogue import Language, language_or_english
 from ipchain.sentences.clauses import as_sentence
 from ipchain.trace import Event
 
@@ -24,10 +25,11 @@ _QueuedEvent = tuple[Micros, Event, str]
 
 
 class LiveView:
-    """The observer of one run. It is empty until `has_begun`."""
+    """The observer of one run. It is empty until `has_begun`. A `language` takes precedence over the scenario's."""
 
-    def __init__(self) -> None:
+    def __init__(self, language: Language | None = None) -> None:
         self.has_begun = False
+        self._requested_language = language
         self.ledgers: dict[str, LedgerStatus] = {}
         self.rows: list[TimelineRow] = []
         self._inbox: deque[_QueuedEvent] = deque()
@@ -40,6 +42,7 @@ class LiveView:
         """Prepare for the run, and return the kinds of event to observe."""
         self.ledgers = {part.ledger: LedgerStatus(part, signatures) for part in split_by_ledger(scenario)}
         self.recorder = TimelineRecorder(scenario)
+        self.language = self._requested_language or language_or_english(scenario.language)
         as_sentence(say("waiting"))  # reads the language files now, while that delays no office
         self.progress = Progress(0, scenario.duration_us, 0, 0, is_live=True)
         self._held_progress = self._newest_progress = self.progress
