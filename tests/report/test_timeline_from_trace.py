@@ -284,3 +284,11 @@ def test_a_violation_names_the_epoch_instead_of_its_offset():
     for office in ("EM", "GB"):
         guarantee.observe(0, LeaderChosen(office, 1_000_000_002))
     assert "round 2 (epoch 1)," in guarantee.tally.first_violation.observed
+
+
+@pytest.mark.slow
+def test_a_weighted_quorum_is_given_in_votes_because_a_count_of_offices_would_mean_any_offices():
+    result = play(
+        consensus="{model: tendermint, voting_power: weights}", offices="{EM: {weight: 10}, GB: {}, JP: {}, US: {}}"
+    )
+    assert "offices with 9 of 13 votes" in timeline_of(result).introduction[0].en

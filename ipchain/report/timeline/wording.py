@@ -56,8 +56,11 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
     if scenario.consensus.model == "hub":
         rule = say("rule-hub")
     else:
-        key = "rule-weighted-quorum" if tolerance.is_weighted else "rule-quorum"
-        rule = say(key, protocol=get_protocol_name(scenario), quorum=tolerance.min_to_commit, members=validator_count)
+        protocol = get_protocol_name(scenario)
+        if tolerance.is_weighted:
+            rule = say("rule-weighted-quorum", protocol=protocol, quorum=tolerance.quorum, total=tolerance.total_power)
+        else:
+            rule = say("rule-quorum", protocol=protocol, quorum=tolerance.min_to_commit, members=validator_count)
         if validator_count < count:
             rule = say("of-validators", rule=rule)
         if ledger.has_changed_members:

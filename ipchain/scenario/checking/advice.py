@@ -161,7 +161,7 @@ def advise_on_comparison(top: ParsedMapping, report: ProblemReport) -> None:
         if isinstance(seeds, ParsedScalar):
             seed_count += len(seeds.value) if isinstance(seeds.value, range) else 1
     if seed_count < _MIN_SEEDS:
-        message = f"{seed_count} seeds are few for intervals"
+        message = "1 seed gives no intervals" if seed_count == 1 else f"{seed_count} seeds are few for intervals"
         report.add(
             "W605", compare.fields["seeds"].position, message, "", f"Write at least {_MIN_SEEDS}, such as '1-30'."
         )
