@@ -50,7 +50,7 @@ def test_the_third_draw_has_false_certificates_royalties_abroad_and_followed_dec
 
 @pytest.mark.slow
 def test_the_fourth_draw_also_has_false_timeout_certificates():
-    assert first_finding(BY_ID["F05"], range(313, 1000), draw=4) is not None
+    assert first_finding(BY_ID["F05"], range(1306, 2000), draw=4) is not None
 
 
 @pytest.mark.slow
