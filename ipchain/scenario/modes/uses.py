@@ -8,6 +8,7 @@ Found elsewhere, because they are gone or unknown at these two stages: `calendar
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Final
 
 from ipchain.names import Micros
@@ -17,6 +18,7 @@ from ipchain.scenario.model import DEFAULT_SEED, Scenario
 from ipchain.scenario.modes.table import SCENARIO_FEATURES, Use
 from ipchain.scenario.reading.dates import KEYS_SET_BY_DATES
 from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, iter_scalars
+from ipchain.scenario.sections.comparison import ComparisonPlan
 from ipchain.scenario.sections.costs import has_processor_costs
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS
 from ipchain.scenario.sections.metric_words import ALL_METRICS
@@ -79,12 +81,17 @@ def find_compared_metric_uses(compare: ParsedMapping) -> Iterator[Use]:
 
 def find_metric_use(name: str, position: Position) -> Iterator[Use]:
     """Yield a use if this is a metric that needs continuous time."""
-    if needs_continuous_time(name):
+    if _needs_continuous_time(name):
         yield Use("continuous-metric", position, name)
 
 
-def needs_continuous_time(metric: str) -> bool:
-    """Return whether this is the name of a metric that a run with dates cannot measure."""
+def drop_continuous_metrics(plan: ComparisonPlan) -> ComparisonPlan:
+    """Return the plan of a comparison with dates, without the default metrics that it cannot measure."""
+    metrics = tuple(compared for compared in plan.figures if not _needs_continuous_time(compared.metric))
+    return replace(plan, figures=metrics)
+
+
+def _needs_continuous_time(metric: str) -> bool:
     return metric in ALL_METRICS and ALL_METRICS[metric].needs_continuous_time
 
 
