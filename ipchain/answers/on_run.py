@@ -8,6 +8,8 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final
 
+from msgspec.structs import replace
+
 from ipchain.answers import (
     deadlines,
     deciding_facts,
@@ -67,6 +69,9 @@ from ipchain.sentences.sentence import Count, Sentence
 _FAILED_OUTCOMES: Final = frozenset({"refused", "invalid", "outdated"})
 _FEW_SAMPLES: Final = 20
 """A percentile of fewer samples is mostly one of the extremes, so its answer gives their number."""
+UNREFUSED_SUFFIX: Final = "-unrefused"
+"""Ends the key of a question on commit latency that says that refused requests, which give no sample, are left out."""
+
 _EXPLAINED_BY_DELAYS: Final = frozenset({"technical_pass_rate", "divergence", "staleness", "deadlines_met"})
 """The interoperability metrics that a fault or a late upgrade can explain."""
 
@@ -490,10 +495,11 @@ def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limi
 
     counts_all_requests = check.of is None and not check.except_hit_by
     if check.metric == "time_to_final" and counts_all_requests:
+        suffix = UNREFUSED_SUFFIX if _has_refused_requests(run, expectation, check) else ""
         if check.stat == "max":
-            return question_clause("slowest", share=0, **facts)
+            return question_clause(f"slowest{suffix}", share=0, **facts)
         if check.stat in PERCENTILES:
-            return question_clause("final-within", share=PERCENTILES[check.stat], **facts)
+            return question_clause(f"final-within{suffix}", share=PERCENTILES[check.stat], **facts)
 
     key = f"figure-{check.metric}"
     if key in question_clause and check.stat == ALL_METRICS[check.metric].default_stat and counts_all_requests:
@@ -503,6 +509,14 @@ def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limi
         metric_name = run.names.build_localized_text(partial(describe_limited_metric, check))
         return question_clause("figure", what=metric_name, **facts)
     return question_clause("figure", what=_name_metric(run, check), **facts)
+
+
+def _has_refused_requests(run: RunFacts, expectation: Expectation, check: Limit) -> bool:
+    """Return whether a request was refused at the office and in the period that the check covers."""
+    if not run.request_counts.refused:
+        return False
+    refusals = replace(expectation, check=replace(check, metric="refused_share", stat="mean"))
+    return bool(read_metric(run, refusals).value)
 
 
 def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Sentence | None:

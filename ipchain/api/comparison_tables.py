@@ -26,7 +26,7 @@ from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.experiment.comparisons.swept import find_plot_settings
 from ipchain.metrics.paired_difference import adjust_by_holm
 from ipchain.problems import InvalidValue
-from ipchain.report.comparison.build_summary import average_offered_load, sum_requests_of_runs, summarize_metrics
+from ipchain.report.comparison.build_summary import average_rate, sum_requests_of_runs, summarize_metrics
 from ipchain.report.comparison.summary import DifferenceTold, FigureInCell, FigureTold
 from ipchain.report.comparison.tables import add_swept_columns, append_columns
 from ipchain.report.request_counts import REQUEST_COLUMNS, list_request_values
@@ -258,7 +258,7 @@ def _list_median_values(metric: FigureTold, estimate: FigureInCell) -> tuple[Val
 
 def _list_qualifications(metric: FigureTold, estimate: FigureInCell, runs: Sequence[FinishedRun]) -> tuple[Value, ...]:
     marks = (bool(estimate.lower_bound_seeds), estimate.few_samples, estimate.undecided, metric.deadline_us)
-    return (*marks, average_offered_load(runs), *list_request_values(sum_requests_of_runs(runs)))
+    return (*marks, average_rate(runs, "offered_load"), *list_request_values(sum_requests_of_runs(runs)))
 
 
 def _list_difference_values(difference: DifferenceTold, unit: str, comparison: Comparison) -> tuple[Value, ...]:

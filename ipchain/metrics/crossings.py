@@ -6,10 +6,10 @@ A crossing is one of:
 - a certificate, at an office that did not issue it;
 - a motion, ballot or closing, at the office that submits it.
 
-A request is delivered when its own office executes or answers it; a designation when the designated office executes the
-extension. Delivery after more than 10 s fails the technical layer, whatever the outcome. An undelivered crossing
-younger than 10 s is left out. An answer to a designation that takes longer than the review time plus 10 s fails the
-organisational layer. The reason of a refusal decides its layer (`interop.layers`).
+A request, motion or ballot is delivered when its own office executes or answers it; a designation when the designated
+office executes the extension. Delivery after more than 10 s fails the technical layer, whatever the outcome. An
+undelivered crossing younger than 10 s is left out. An answer to a designation that takes longer than the review time
+plus 10 s fails the organisational layer. The reason of a refusal decides its layer (`interop.layers`).
 
 A designation of an office on another ledger travels as a packet (`metrics.packets`). It counts on both ledgers.
 
@@ -37,7 +37,7 @@ from ipchain.metrics.packets import PacketJourneys
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.names import Digest, Micros, OfficeId
 from ipchain.office.obligations import format_answer_reference
-from ipchain.rights.actions import VERBS, Answer, Extend, decode_action
+from ipchain.rights.actions import DEPOSIT_VERBS, VERBS, Answer, Extend, decode_action
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.standards import Standards
 from ipchain.scenario.model import Scenario
@@ -97,7 +97,8 @@ class _TraceIndex:
         """By office and reference: when that office executed its own entry."""
         self.steps: dict[str, tuple[Micros, StepDecided]] = {}
         self.extensions: dict[str, _Extension] = {}
-        self.motions: list[EntryExecuted] = []
+        self.motions: dict[str, tuple[Micros, EntryExecuted]] = {}
+        """By digest: when an office first executed its own motion, ballot or closing."""
         self.statuses: dict[tuple[str, OfficeId], tuple[str, str]] = {}
         """By right and register: the kind of the right, and its status there so far."""
         self.statuses_at_check: dict[str, Mapping[tuple[str, OfficeId], tuple[str, str]]] = {}
@@ -128,11 +129,17 @@ class _TraceIndex:
         if event.office != event.signer:
             return
         if event.verb in GOVERNANCE_VERBS:
-            self.motions.append(event)
-            return
-        self.executions.setdefault((event.signer, event.reference), (now, event))
-        if event.outcome in EFFECTIVE_OUTCOMES:
+            self.motions.setdefault(event.entry, (now, event))
+        elif event.outcome in EFFECTIVE_OUTCOMES:
             self.statuses[event.right, event.register] = (event.kind, event.status_after)
+        self.executions.setdefault((event.signer, event.reference), (now, event))
+
+    def is_refused_without_entry(self, request: Requested) -> bool:
+        """Return whether the step was refused before it reached the ledger, like a disclosure with a wrong code."""
+        if (request.office, request.request) in self.executions or request.request not in self.steps:
+            return False
+        _, decision = self.steps[request.request]
+        return decision.outcome == "refused"
 
 
 def list_crossings(
@@ -161,7 +168,9 @@ def list_crossings(
 
 def _list_requests(trace: _TraceIndex) -> Iterator[Crossing]:
     for (office, reference), request in trace.requests.items():
-        if request.verb in VERBS:
+        if request.verb in DEPOSIT_VERBS and trace.is_refused_without_entry(request):
+            continue
+        if request.verb in VERBS or request.verb in DEPOSIT_VERBS:
             execution = trace.executions.get((office, reference))
             answer = None if execution is None else (execution[0], execution[1].reason)
         elif request.verb in {"certify", "query"}:
@@ -345,10 +354,18 @@ class _Partners:
 
 
 def _list_motions(trace: _TraceIndex) -> Iterator[Crossing]:
-    for event in trace.motions:
-        reason = event.reason
-        stop: Stop = (get_layer(reason, ReasonFamily.GOVERNANCE, ReasonFamily.RIGHTS), reason) if reason else (None, "")
-        yield _build_crossing("motion", event.reference, event.verb, event.signer, event.signer, stop)
+    """List the motions, ballots and closings that their office executed, and then those that it never did."""
+    for executed_at, event in trace.motions.values():
+        request = trace.requests.get((event.signer, event.reference))
+        due_at = executed_at if request is None else request.due  # an office closes a vote without a request
+        answer = (executed_at, event.reason)
+        if stop := _judge_answer(answer, due_at, trace.end, ReasonFamily.GOVERNANCE, ReasonFamily.RIGHTS):
+            yield _build_crossing("motion", event.reference, event.verb, event.signer, event.signer, stop)
+
+    for (office, reference), request in trace.requests.items():
+        is_undelivered = request.verb in GOVERNANCE_VERBS and (office, reference) not in trace.executions
+        if is_undelivered and (stop := _judge_answer(None, request.due, trace.end)):
+            yield _build_crossing("motion", reference, request.verb, office, office, stop)
 
 
 def _build_crossing(

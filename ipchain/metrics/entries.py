@@ -182,18 +182,27 @@ def measure_overall_rate(entries: FinalEntries, sample_filter: SampleFilter) -> 
     return rate
 
 
-def build_offered_load_rule(folds: Folds) -> StatisticRule:
-    """Build the rule for the requests that are due per second, over the same time as the throughput."""
+def build_request_rate_rule(list_moments: Callable[[RequestTracker], list[Micros]], folds: Folds) -> StatisticRule:
+    """Build the rule for the requests per second at these moments, over the same time as the throughput."""
     requests = folds.get_or_create(RequestTracker)
     load_periods = list_load_periods(folds.scenario)
 
     def compute(stat: str, sample_filter: SampleFilter) -> ValueAndCount:
         if not load_periods:
             return None, 0
-        moments = sorted([request.due_at for request in requests])
-        return _compute_rate(stat, moments, _clip_to_load(load_periods, sample_filter))
+        return _compute_rate(stat, sorted(list_moments(requests)), _clip_to_load(load_periods, sample_filter))
 
     return compute
+
+
+def _list_due_times(requests: RequestTracker) -> list[Micros]:
+    return [request.due_at for request in requests]
+
+
+def _list_commit_times(requests: RequestTracker) -> list[Micros]:
+    return [
+        request.decided_at for request in requests if request.decided_at is not None and request.fate == "committed"
+    ]
 
 
 def _compute_rate(stat: str, moments: Sequence[Micros], spans: Sequence[Window]) -> ValueAndCount:
@@ -467,7 +476,8 @@ def bind_traffic_ratio(kind: type[FoldT], rule: Callable[[Traffic, FoldT, Sample
 
 RULES: Final[Mapping[str, RuleFactory]] = {
     "throughput": build_throughput_rule,
-    "offered_load": build_offered_load_rule,
+    "offered_load": partial(build_request_rate_rule, _list_due_times),
+    "committed_load": partial(build_request_rate_rule, _list_commit_times),
     "office_lag": bind_to_fold(FinalEntries, measure_office_lag),
     "final_entries": bind_to_fold(FinalEntries, count_final_entries),
     "messages_per_final": bind_traffic_ratio(FinalEntries, partial(measure_traffic_per_entry, weight=MESSAGES)),

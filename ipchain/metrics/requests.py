@@ -1,7 +1,7 @@
 """Request metrics: time to final, time to everywhere, time to the reply, availability and share refused.
 
 Latency counts from when a request was due, so a stalled office cannot hide its delay (no coordinated omission). Steps
-and load count alike. Certify, verify and query enter nothing and do not count.
+and load count alike. Requests that make no entry, such as queries, do not count.
 
 A request that is stuck at the end counts with its wait so far, as a lower bound (see `waits`). A step that is refused
 without an entry, such as a forgery under a revoked key, is decided at its refusal.

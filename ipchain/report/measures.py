@@ -132,18 +132,23 @@ def _describe_downtime(run: RunFacts, metrics: Mapping[str, Measurement]) -> Sen
     return say("no-downtime")
 
 
-def _describe_throughput(metrics: Mapping[str, Measurement]) -> Sentence | None:
-    """Give the throughput beside the offered load; None for a run without load."""
-    throughput, offered = (metrics[name].value if name in metrics else None for name in ("throughput", "offered_load"))
-    if throughput is None or offered is None:
+def _describe_load(metrics: Mapping[str, Measurement]) -> Sentence | None:
+    """Give the rates of committed and of offered requests, in one unit; None for a run without load."""
+    committed = metrics["committed_load"].value if "committed_load" in metrics else None
+    offered = metrics["offered_load"].value if "offered_load" in metrics else None
+    if committed is None or offered is None:
         return None
-    return say("throughput-of-offered", throughput=_describe_rate(throughput), offered=_describe_rate(offered))
+    unit = _choose_rate_unit(offered)
+    return say("committed-of-offered", committed=_describe_rate(committed, unit), offered=_describe_rate(offered, unit))
 
 
-def _describe_rate(per_second: Fraction) -> Sentence:
-    """Give a rate in the shortest unit of time in which it is at least a tenth."""
+def _choose_rate_unit(per_second: Fraction) -> str:
+    """Choose the shortest unit of time in which a rate is at least a tenth."""
     units = (unit for unit, length_us in _RATE_UNITS.items() if 10 * per_second * length_us >= SECOND)
-    unit = next(units, "s")
+    return next(units, "s")
+
+
+def _describe_rate(per_second: Fraction, unit: str) -> Sentence:
     return say(f"per-{unit}", count=format_measured_rate(float(per_second * _RATE_UNITS[unit] / SECOND)))
 
 
@@ -190,7 +195,7 @@ def _describe_consensus(run: RunFacts) -> Sentence:
     counts = describe_request_counts(run.request_counts)
     if run.clock.is_dated:
         return _join_metrics((counts, say("dated-latency"), leaders))
-    clauses = (_describe_latency(run, metrics), _describe_throughput(metrics), _describe_downtime(run, metrics))
+    clauses = (_describe_latency(run, metrics), _describe_load(metrics), _describe_downtime(run, metrics))
     line = _join_metrics((counts, *filter(None, clauses), leaders))
     if warm_up_us := run.scenario.warm_up_us:
         return say("after-warm-up", clause=line, length=round_duration(warm_up_us))

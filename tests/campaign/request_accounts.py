@@ -62,7 +62,13 @@ def draw_scenario(seed):
     if rng.random() < 0.3:
         scenario["parties"] = ["Ann"]
         filing = {"right": "nova", "kind": "trade-mark", "at_office": "JP", "owner": "Ann"}
-        scenario["steps"] = [{"at": "1 s", "register": filing}]
+        deposit = {"at_office": "JP", "by": "Ann", "to": ["JP", "GB"], "text": "A recipe"}
+        scenario["steps"] = [
+            {"at": "1 s", "register": filing},
+            {"id": "recipe", "at": "1 s", "deposit": deposit},
+            {"at": "4 s", "disclose": {"contents_of": "recipe", "at_office": "JP", "to": ["GB"]}},
+            {"at": "4 s", "query": {"right": "nova", "at_office": "JP"}},
+        ]
     return scenario
 
 
@@ -72,7 +78,7 @@ def count_from_trace(trace):
     entries = {}
     heights = Counter()
     for _, event in trace:
-        if isinstance(event, Requested):
+        if isinstance(event, Requested) and event.verb != "query":  # the only step here that makes no entry
             requests.append((event.office, event.request))
         elif isinstance(event, EntryExecuted | OfficeStarted):
             heights[event.office] = max(heights[event.office], event.height)

@@ -11,14 +11,18 @@ from feature_pairs import DEFAULTS
 from msgspec.structs import replace
 from mutant import Plant, around, everywhere, put
 
+from ipchain.answers import on_run
 from ipchain.cli.exit_codes import Exit
 from ipchain.consensus.model import Model
 from ipchain.experiment import relay_hits
 from ipchain.experiment.facts import stalls
+from ipchain.metrics import crossings
 from ipchain.metrics.leadership import Leadership
+from ipchain.report import measures
 from ipchain.report.timeline.recorder import TimelineRecorder
 from ipchain.rights.parts import RegisterPart
 from ipchain.scenario.completing.display_names import DisplayNames
+from ipchain.scenario_driver.clients import Clients
 from ipchain.sentences import models
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.localized import LocalizedText
@@ -93,6 +97,14 @@ def count_heads(name, tolerance):
 
 def overlook_delivery(judge, sent_at, _delivered_at, *arguments):
     return judge(sent_at, None, *arguments)
+
+
+def ignore_delay(judge):
+    return lambda answer, since, *arguments: judge(answer and (since, answer[1]), since, *arguments)
+
+
+def give_throughput_as_committed_load(describe):
+    return lambda metrics: describe({**metrics, "committed_load": metrics["throughput"]})
 
 
 def count_refusals_as_commits(count, *arguments):
@@ -190,6 +202,26 @@ PLANTED_BUGS = {
     ),
     "a designation counts as not delivered": PlantedBug(
         result_rules.check_pass_rate, {"shape": "two-ledgers"}, wrap_function("judge_exchange", overlook_delivery)
+    ),
+    "a late motion passes the technical layer": PlantedBug(
+        result_rules.check_late_delivery,
+        {"question": "decision", "fault": "crash-all"},
+        around(crossings, "_judge_answer", ignore_delay),
+    ),
+    "automatic answers count as committed requests": PlantedBug(
+        result_rules.check_load_rates,
+        {"load": True, "question": "confidential", "seed": 2},
+        around(measures, "_describe_load", give_throughput_as_committed_load),
+    ),
+    "a percentile is said to cover refused requests": PlantedBug(
+        result_rules.check_latency_population,
+        {"question": "metric"},
+        put(on_run, "_has_refused_requests", lambda *_: False),
+    ),
+    "the hand-out of a deposit is no request": PlantedBug(
+        result_rules.check_request_counts,
+        {"question": "confidential"},
+        put(Clients, "_find_request_verb", lambda _clients, step: step.verb),
     ),
     "silent relayers are said to have hit nothing": PlantedBug(
         result_rules.check_faults_without_effect,

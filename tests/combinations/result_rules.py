@@ -9,6 +9,11 @@ from wording import pattern
 
 REQUEST_FATES = ("committed", "refused", "pending", "lost")
 
+DELIVERY_LIMIT_US = 10_000_000
+EXCHANGE_VERBS = {"register", "assign", "deposit", "hand-out", "propose", "vote"}
+
+LOAD_RATES = re.compile(r"([\d.]+)/(\w+) of ([\d.]+)/(\w+) offered")
+
 TOLERATED_COUNT = re.compile(r"(?:tolerates|covers any) [1-9]")
 
 DISTURBING_FAULTS = {"lose", "duplicate", "reorder", "garble", "chaos", "byzantine"}
@@ -74,6 +79,38 @@ def check_pass_rate(outputs):
             yield f"the technical pass rate is {rate:.0%} without a fault"
 
 
+def check_late_delivery(outputs):
+    """A request, motion or ballot that its own office executed late, or never, lowers the technical pass rate."""
+    for ledger in outputs.ledgers:
+        if ledger.find_statistic("technical_pass_rate", "mean") != 1:
+            continue
+        entries = (entry for entry in ledger.select_events("EntryExecuted") if entry["office"] == entry["signer"])
+        executed_at = {(entry["signer"], entry["reference"]): entry["at"] for entry in reversed(list(entries))}
+        refused_steps = {step["step"] for step in ledger.select_events("StepDecided") if step["outcome"] == "refused"}
+        for request in ledger.select_events("Requested"):
+            if request["verb"] not in EXCHANGE_VERBS or request["request"] in refused_steps:
+                continue
+            until = executed_at.get((request["office"], request["request"]), ledger.summary["ended_at_us"])
+            if until - request["due"] > DELIVERY_LIMIT_US:
+                yield f"the technical pass rate is 100%, but {request['request']} waited {until - request['due']} us"
+
+
+def check_load_rates(outputs):
+    """The rate beside the offered load has its unit, and is no higher, since the load starts with the run."""
+    measures = " ".join(list_texts(outputs.summary["measures"]))
+    for rates in LOAD_RATES.finditer(measures):
+        committed, committed_unit, offered, offered_unit = rates.groups()
+        if committed_unit != offered_unit or float(committed) > float(offered):
+            yield f"unlike rates: {rates[0]}"
+
+
+def check_latency_population(outputs):
+    """If requests were refused, no answer says that a share of all requests was confirmed."""
+    if outputs.summary["requests"]["refused"]:
+        texts = list_texts(outputs.summary["answer"]["questions"])
+        yield from (f"requests were refused, but: {text}" for text in texts if "% of the requests were" in text)
+
+
 def list_commits(outputs):
     commits = (commit for ledger in outputs.ledgers for commit in ledger.select_events("BlockCommitted"))
     return [(commit["at"], commit["office"], commit["height"]) for commit in commits]
@@ -118,6 +155,8 @@ def check_request_counts(outputs):
         effective = {(entry["signer"], entry["reference"]) for entry in entries if entry["outcome"] != "refused"}
         if counts["committed"] > len(requests & effective):
             yield f"the trace has only {len(requests & effective)} committed requests: {counts}"
+        if counts["offered"] < len(requests & effective):
+            yield f"the trace has as many as {len(requests & effective)} committed requests: {counts}"
 
         phrase = pattern("measures.requests-committed", count=counts["committed"], offered=counts["offered"])
         if counts["offered"] and not phrase.search(measures):
@@ -150,6 +189,9 @@ RESULT_RULES = (
     check_stall,
     check_tolerance,
     check_pass_rate,
+    check_late_delivery,
+    check_load_rates,
+    check_latency_population,
     check_faults_without_effect,
     check_request_counts,
     check_protection,

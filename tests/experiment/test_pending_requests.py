@@ -2,6 +2,7 @@
 
 import csv
 import json
+import re
 
 import pytest
 from wording import pattern
@@ -137,7 +138,7 @@ compare: {axes: {consensus: [raft, pbft]}, seeds: 1, metrics: [throughput]}
     terminal, folder = run_command(file, capsys, monkeypatch)
     for output in (terminal, *((folder / name).read_text("utf-8") for name in ("report.html", "summary.md"))):
         assert "45 of 60 committed, 15 refused" in output
-        assert "of 12 offered" in output
+        assert re.search(r"\(requests: [789][.\d]* of 12 offered\)", output)
 
 
 def test_a_percentile_of_too_few_samples_says_so(file):

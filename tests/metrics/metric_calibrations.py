@@ -159,6 +159,8 @@ def format_refusals(valid_count, refused_count):
 SMALL_BLOCKS = ("consensus.block_size=2", "consensus.block_interval=250 ms")
 LIGHT_LOAD = (*SMALL_BLOCKS, format_load(3, until_s=9))
 OVERLOAD = (*SMALL_BLOCKS, format_load(12, until_s=9))
+EXTENSION = format_list("steps", format_filing(2), "{extend: {right: mark-2, at_office: JP, to: [EM, US, AU]}}")
+"""Two requests, and three automatic answers."""
 
 REQUESTS = (
     Calibration(
@@ -178,7 +180,7 @@ REQUESTS = (
     Calibration(
         "throughput",
         "mean",
-        Case(LIGHT_LOAD, 3),
+        Case((*LIGHT_LOAD, EXTENSION), 3 + Fraction(2 + 3, 8)),
         Case(OVERLOAD, 8),
         irrelevant_change=(LONGER_RUN,),
         # One entry in 8 s: the light load's last may be committed after its end, and the first block is half empty.
@@ -190,6 +192,14 @@ REQUESTS = (
         Case(OVERLOAD, 12),
         Case(LIGHT_LOAD, 3),
         irrelevant_change=("consensus.block_size=500", LONGER_RUN),
+    ),
+    Calibration(
+        "committed_load",
+        "mean",
+        Case((*LIGHT_LOAD, EXTENSION), 3 + Fraction(2, 8)),
+        Case(OVERLOAD, 8),
+        irrelevant_change=(LONGER_RUN,),
+        tolerance=Fraction(1, 8),  # as for the throughput
     ),
 )
 

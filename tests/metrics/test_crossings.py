@@ -65,6 +65,34 @@ def stops(found):
     return {(one.kind, one.request if one.kind != "designation" else one.receiver): one.reason for one in exchanges}
 
 
+MOTION = """\
+  - {id: motion, at: 5 s, propose: {at_office: EM, decision: suspend-office, office: AU}}
+  - {id: ballots, at: 20 s, vote: {proposal: motion, ballots: {EM: yes, GB: yes}}}
+"""
+DEPOSIT = """\
+  - {id: recipe, at: 5 s, deposit: {at_office: EM, by: aurora, to: [EM, GB], text: A recipe}}
+  - {id: show, at: 20 s, disclose: {contents_of: recipe, at_office: EM, to: [GB]}}
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("steps", "fault", "expected"),
+    [
+        (MOTION, "{at: 4 s, for: 13 s, partition: {isolate: EM}}", [("motion", "EM", DELIVERED_LATE)]),
+        (MOTION, "{at: 19 s, for: 13 s, partition: {isolate: GB}}", [("ballots", "GB", DELIVERED_LATE)]),
+        (MOTION, "{at: 19 s, crash: GB}", [("ballots", "GB", NOT_DELIVERED)]),
+        (MOTION, "{at: 19 s, for: 2 s, partition: {isolate: GB}}", []),
+        (DEPOSIT, "{at: 4 s, for: 13 s, partition: {isolate: EM}}", [("recipe", "EM", DELIVERED_LATE)]),
+        (DEPOSIT, "{at: 19 s, crash: [GB, AU]}", [("show", "EM", NOT_DELIVERED)]),
+    ],
+)
+def test_motions_ballots_and_deposits_must_be_delivered_in_time(steps, fault, expected):
+    crossings = measured(steps, duration="40 s", faults=f"faults: [{fault}]\n").find_crossings()
+    stopped = [(crossing.request, crossing.receiver, crossing.reason) for crossing in crossings if crossing.reason]
+    assert stopped == expected
+
+
 class TestWhatStopsRequests:
     def test_nothing_stops_a_sound_filing(self):
         found = measured(MARK)

@@ -66,10 +66,10 @@ def test_every_fault_that_cuts_an_office_off_between_requests_qualifies_the_down
     assert line.split("; ")[2] == (UNOBSERVED if is_outage else "no downtime")
 
 
-def test_the_consensus_line_of_a_load_has_its_throughput_beside_the_offered_load():
+def test_the_consensus_line_of_a_load_has_the_committed_beside_the_offered_load():
     load = "load: [{register: {kind: trade-mark}, rate: 4 / min, model: evenly-spaced}]"
     line = lines_of(IDLE.replace("3 s", "90 s") + load)["consensus"]
-    assert " (p95); throughput " in line
+    assert " (p95); committed " in line
     assert "/s of 0.267/s offered; " in line
 
 

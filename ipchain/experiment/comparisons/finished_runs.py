@@ -53,7 +53,8 @@ class Finding(Struct, frozen=True, kw_only=True):
 class Replied(Struct, frozen=True, kw_only=True):
     """One run's answer to one question. Runs are compared by `value`; `answer` states it in words.
 
-    The last two fields mark the value of a metric, like `lower_bounds` and `few_samples` of `FinishedRun`.
+    `is_lower_bound` and `few_samples` mark the value of a metric, like `lower_bounds` and `few_samples` of
+    `FinishedRun`. `narrowed_question` is the wording of `question` if the value leaves out refused requests.
     """
 
     kind: str
@@ -63,6 +64,7 @@ class Replied(Struct, frozen=True, kw_only=True):
     answer: LocalizedText
     is_lower_bound: bool = False
     few_samples: int = 0
+    narrowed_question: LocalizedText | None = None
 
 
 class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):

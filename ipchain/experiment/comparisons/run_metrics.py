@@ -25,7 +25,7 @@ from ipchain.scenario.sections.metric_words import ALL_METRICS, METRICS, YEARLY_
 from ipchain.trace.journal import build_dispatching_reader
 
 _THROUGHPUT: Final = "throughput.mean"
-_OFFERED_LOAD: Final = "offered_load.mean"
+_LOAD_RATES: Final = (_THROUGHPUT, "offered_load.mean", "committed_load.mean")
 
 
 def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us: Micros) -> dict[str, MetricReading]:
@@ -47,7 +47,7 @@ def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us:
     for name in {name for ledger in ledgers for name in ledger}:
         metric = ALL_METRICS[name.partition(".")[0]]
         readings[name] = choose_worst_reading(metric, [ledger[name] for ledger in ledgers if name in ledger])
-    readings |= _select_offered_load(ledgers)
+    readings |= _select_load_rates(ledgers)
     if not result.scenario.whole.ledgers:  # one shared ledger has no window
         no_delay = MetricReading(Fraction(0), 0)
         readings |= {figure.name: no_delay for figure in requested if figure.metric in PROPAGATION_RULES}
@@ -56,13 +56,13 @@ def collect_metrics(result: Result, requested: tuple[Compared, ...], warm_up_us:
     return {name: readings[name] for name in sorted(readings) if readings[name].value is not None}
 
 
-def _select_offered_load(ledgers: Sequence[Mapping[str, MetricReading]]) -> dict[str, MetricReading]:
-    """Select the offered load of the ledger with the lowest throughput, because reports print the two together."""
-    loaded_ledgers = [ledger for ledger in ledgers if {_THROUGHPUT, _OFFERED_LOAD} <= ledger.keys()]
+def _select_load_rates(ledgers: Sequence[Mapping[str, MetricReading]]) -> dict[str, MetricReading]:
+    """Select the rates of the ledger with the lowest throughput, because reports print them together."""
+    loaded_ledgers = [ledger for ledger in ledgers if set(_LOAD_RATES) <= ledger.keys()]
     if not loaded_ledgers:
         return {}
     slowest_ledger = min(loaded_ledgers, key=itemgetter(_THROUGHPUT))
-    return {name: slowest_ledger[name] for name in (_THROUGHPUT, _OFFERED_LOAD)}
+    return {name: slowest_ledger[name] for name in _LOAD_RATES}
 
 
 def count_few_samples(readings: Mapping[str, MetricReading]) -> dict[str, int]:

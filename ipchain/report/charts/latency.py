@@ -146,8 +146,12 @@ def _summarise_distribution(latency: LatencyData, words: Localizer) -> str:
     overall = latency.spreads[0]
     if overall.p50_us is None or overall.p95_us is None:
         return words.say("charts.latency_nothing")
+    if latency.refused:
+        requests = words.say("charts.latency_unrefused", count=overall.samples)
+    else:
+        requests = phrases.format_request_count(words, overall.samples)
     facts = {
-        "requests": phrases.format_request_count(words, overall.samples),
+        "requests": requests,
         "half": _format_statistic(overall, "p50", words),
         "nearly_all": _format_statistic(overall, "p95", words),
     }

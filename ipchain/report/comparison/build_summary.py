@@ -243,10 +243,11 @@ def _summarize_question(comparison: Comparison, replies: list[tuple[FinishedRun,
         zero_replies = [(run, zero_reply) for run in comparison.runs if not comparison.cells[run.cell].ledgers]
         replies = zero_replies + replies
 
+    narrowed_questions = (reply.narrowed_question for _, reply in replies if reply.narrowed_question)
     question = QuestionTold(
         kind=first_reply.kind,
         slots=first_reply.slots,
-        question=first_reply.question,
+        question=next(narrowed_questions, first_reply.question),
         unit=ALL_METRICS[first_reply.slots["name"]].stored_unit if is_about_metric else "",
         replies=_merge_equal_replies(replies),
     )
@@ -302,10 +303,11 @@ def _summarize_cell(comparison: Comparison, name: str, cell: Scenario) -> CellTo
         omits_opening_election=any(run.omits_opening_election for run in runs),
         pending_requests=_average_pending_requests(runs),
         requests=sum_requests_of_runs(runs),
-        offered_load=average_offered_load(runs),
+        offered_load=average_rate(runs, "offered_load"),
         stuck_runs=sum("time_to_final.max" in run.lower_bounds for run in runs),
         refused_load=summarize_refused_load(runs),
         held_back_load=summarize_held_back_load(runs),
+        committed_load=average_rate(runs, "committed_load"),
     )
 
 
@@ -315,9 +317,9 @@ def sum_requests_of_runs(runs: Sequence[FinishedRun]) -> RequestCounts | None:
     return sum_request_counts(accounts) if runs and len(accounts) == len(runs) else None
 
 
-def average_offered_load(runs: Sequence[FinishedRun]) -> float | None:
-    """Average the requests per second that these runs were offered. None if they had no load."""
-    rates = (run.figure("offered_load.mean") for run in runs)
+def average_rate(runs: Sequence[FinishedRun], metric: str) -> float | None:
+    """Average a rate of requests per second over these runs. None if they had no load."""
+    rates = (run.figure(f"{metric}.mean") for run in runs)
     mean_rate = mean([rate for rate in rates if rate is not None])
     return None if mean_rate is None else float(mean_rate)
 

@@ -75,11 +75,15 @@ def add_offered_load(
 
 
 def append_offered_load(text: str, cell: CellTold, words: Localizer, metric: str, stat: str) -> str:
-    """Append the cell's offered load to the text of its mean throughput. Leave any other text as it is."""
-    if (metric, stat) != ("throughput", "mean") or cell.offered_load is None:
+    """Append the cell's committed and offered load to the text of its mean throughput. Leave any other text as it is.
+
+    The throughput itself is no share of the offered load, because it also counts entries that nobody requested.
+    """
+    if (metric, stat) != ("throughput", "mean") or cell.offered_load is None or cell.committed_load is None:
         return text
-    offered = format_localized_amount(cell.offered_load, "entries/s", words)
-    return words.say("compared.with-offered", value=text, offered=offered)
+    committed = format_localized_amount(cell.committed_load, "requests/s", words)
+    offered = format_localized_amount(cell.offered_load, "requests/s", words)
+    return words.say("compared.with-offered", value=text, committed=committed, offered=offered)
 
 
 def append_undecided(text: str, estimate: FigureInCell, words: Localizer) -> str:

@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
+from ipchain.answers.on_run import UNREFUSED_SUFFIX
 from ipchain.answers.replies import localize_reply, reply_to
 from ipchain.experiment.comparisons.finished_runs import Replied
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -56,6 +57,10 @@ def build_short_reply(run: RunFacts, question: Question) -> Replied:
         is_lower_bound=reply.is_lower_bound,
         few_samples=reply.few_samples,
     )
+    if reply.question.key.endswith(UNREFUSED_SUFFIX):  # runs with and without refusals answer the same question
+        general = question_clause(reply.question.key.removesuffix(UNREFUSED_SUFFIX), **reply.question.arguments)
+        general_record = localize_reply(question, replace(reply, question=general))
+        short_reply = replace(short_reply, question=general_record.question, narrowed_question=record.question)
     return _ask_about_busiest_office(short_reply)
 
 

@@ -109,6 +109,7 @@ class CellTold(Struct, frozen=True, kw_only=True):
     stuck_runs: Annotated[int, Meta(description="runs whose pending requests were not merely in flight")] = 0
     refused_load: Annotated[RefusedLoad | None, Meta(description="mean over the runs; null below 5 %")] = None
     held_back_load: CellHeldBackLoad | None = None
+    committed_load: Annotated[float | None, Meta(description="requests per second, mean; null without load")] = None
 
 
 class CheckInCell(Struct, frozen=True, kw_only=True):

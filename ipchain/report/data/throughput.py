@@ -47,7 +47,7 @@ class ThroughputData(Struct, frozen=True, kw_only=True):
 
     `most_waiting` is the exact peak of the backlog, independent of the slots. `inside` and `outside` count the requests
     that became final after the warm-up, during and outside faults; each is paired with the length of that time.
-    `per_second` and `offered_per_second` are the metrics `throughput` and `offered_load`, where they were measured.
+    `per_second` and `offered_per_second` are the metrics `committed_load` and `offered_load`, if they were measured.
     """
 
     ended_us: Micros
@@ -108,7 +108,7 @@ def gather_throughput(run: RunFacts) -> ThroughputData:
         inside=_count_in_windows(final_times, list_windows_during_faults(bands, warm_up_us, end_us)),
         outside=_count_in_windows(final_times, list_windows_outside_faults(bands, warm_up_us, end_us)),
         bands=bands,
-        per_second=_to_float(rates.get("throughput")),
+        per_second=_to_float(rates.get("committed_load")),
         offered_per_second=_to_float(rates.get("offered_load")),
     )
 

@@ -351,6 +351,10 @@ METRICS: Final = _build_catalogue(
         "offered_load", "requests due per second while the load runs", "per second", ("mean", "min", "max"),
         counted_noun="requests/s", no_sample_sentence_key="no-load",
     ),
+    Metric(
+        "committed_load", "requests committed per second while the load runs", "per second", ("mean", "min", "max"),
+        counted_noun="requests/s", no_sample_sentence_key="no-load", more_is_better=True,
+    ),
 )  # fmt: skip
 """The metrics of one ledger, in the order in which tables show them. Add a new one at the end."""
 
@@ -412,7 +416,7 @@ def translate_definition(name: str, stored_definition: str, deadline_us: Micros 
 
 
 METRICS_OVERRIDABLE_BY_PLUGINS: Final = frozenset(
-    {"motions_adopted", "downtime", "offered_load", *(metric.name for metric in _INTEROPERABILITY)}
+    {"motions_adopted", "downtime", "offered_load", "committed_load", *(metric.name for metric in _INTEROPERABILITY)}
 )
 """The built-in metrics that are newer than plugins. A plugin may already use such a name, so it takes precedence."""
 

@@ -284,7 +284,7 @@ STEP_VERBS: Final = {verb.key.name: verb for verb in _VERBS}
 """The declaration of every verb, by name."""
 
 VERBS_WITHOUT_ENTRY: Final = frozenset(name for name, verb in STEP_VERBS.items() if verb.is_off_ledger)
-"""The verbs whose requests leave no entry on the ledger."""
+"""The verbs of the requests that leave no entry on the ledger. `Requested` says when a step has another verb."""
 
 OUTCOMES_BY_VERB: Final[Mapping[str, tuple[str, ...]]] = {
     name: verb.outcomes for name, verb in STEP_VERBS.items() if not verb.key.is_unavailable

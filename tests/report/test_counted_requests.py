@@ -1,0 +1,91 @@
+"""Counts, rates and percentiles of requests cover the requests that their words name."""
+
+import json
+
+import pytest
+
+import ipchain
+from ipchain.cli.app import main
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.runner import run
+from ipchain.report.measures import describe_measures
+
+pytestmark = pytest.mark.slow
+
+BASE = {"offices": ["EM", "GB", "JP", "US"], "parties": ["Ann"], "consensus": "hub", "duration": "20 s"}
+FILING = {
+    "id": "filing",
+    "at": "1 s",
+    "register": {"right": "nova", "kind": "trade-mark", "at_office": "JP", "owner": "Ann"},
+}
+EARLY_RENEWAL = {"id": "renewal", "at": "5 s", "renew": {"right": "nova", "at_office": "JP"}}
+DEPOSIT = {"id": "recipe", "at": "1 s", "deposit": {"at_office": "JP", "by": "Ann", "to": ["JP", "GB"], "text": "Salt"}}
+
+
+def describe_consensus(**keys):
+    return describe_measures(RunFacts(run(ipchain.load(BASE | keys).value)))[0].text.en
+
+
+def build_load(rate):
+    return [{"register": {"kind": "trade-mark"}, "rate": rate, "at_offices": ["EM"], "model": "evenly-spaced"}]
+
+
+def test_automatic_answers_are_no_share_of_the_offered_load():
+    extension = {"extend": {"right": "nova", "at_office": "JP", "to": ["US", "GB"]}}
+    keys = {"steps": [FILING, extension], "load": [build_load("12 / min")[0] | {"until": "18 s"}]}
+    result = ipchain.run(ipchain.load(BASE | keys))
+
+    assert result.request_counts.committed == result.request_counts.offered == 5
+    assert result.metrics["throughput"].mean == pytest.approx(7 / 18)
+    assert "; committed 0.278/s of 0.278/s offered; " in describe_consensus(**keys)
+    assert "they committed 0.2778 per second, of 0.2778 offered" in result.report("en", reader="researcher").html
+
+
+def test_the_committed_and_the_offered_load_have_one_unit():
+    line = describe_consensus(load=build_load("12 / min"), faults=[{"at": "4 s", "crash": ["GB", "JP", "US", "EM"]}])
+    assert "; committed 0.05/s of 0.2/s offered; " in line
+
+
+def test_the_disclosure_of_a_deposit_is_a_request():
+    disclosure = {"at": "5 s", "disclose": {"contents_of": "recipe", "at_office": "JP", "to": ["GB"]}}
+    result = ipchain.run(ipchain.load(BASE | {"steps": [DEPOSIT, disclosure]}))
+
+    assert result.request_counts.committed == result.request_counts.offered == 2
+    assert result.metrics["time_to_final"].samples == 2
+
+
+def test_the_disclosure_of_a_confidential_text_is_no_request():
+    filing = FILING | {"register": FILING["register"] | {"confidential": {"text": "Salt", "to": ["JP"]}}}
+    disclosure = {"at": "5 s", "disclose": {"contents_of": "filing", "at_office": "JP", "to": ["GB"]}}
+    assert describe_consensus(steps=[filing, disclosure]).startswith("1 of 1 committed; ")
+
+
+def test_a_commit_latency_says_that_it_leaves_out_refused_requests():
+    steps = [
+        FILING,
+        EARLY_RENEWAL,
+        {"at": "5 s", "register": FILING["register"] | {"right": "luna", "at_office": "GB"}},
+    ]
+    result = ipchain.run(ipchain.load(BASE | {"steps": steps}))
+
+    percentile = result.ask("metric", "time_to_final").answer
+    assert percentile.en.startswith("Of the requests that were not refused, 95 % were confirmed within ")
+    assert percentile.zh.startswith("未被拒绝的请求中")
+    assert "that was not refused" in result.ask("metric", "time_to_final", stat="max").answer.en
+    assert result.ask("metric", "time_to_final", at_office="GB").answer.en.startswith("95 % of the requests at UKIPO")
+    assert "Of 2 requests that were not refused, half" in result.report("en", reader="researcher").html
+
+
+def test_a_comparison_asks_one_question_although_only_some_runs_have_refusals(tmp_path, capsys):
+    steps = {"filing": [FILING], "refusal": [FILING, EARLY_RENEWAL]}
+    comparison = {"variants": {"steps": steps}, "compare": {"axes": {"steps": list(steps)}, "seeds": 1}}
+    file = tmp_path / "refusals.ipchain.json"
+    file.write_text(
+        json.dumps({"ipchain": 1, "title": "Refusals", **BASE, **comparison, "ask": {"metric": "time_to_final"}}),
+        "utf-8",
+    )
+    main(["run", str(file), "--jobs", "1", "--runs", str(tmp_path / "runs")])
+
+    terminal = " ".join(capsys.readouterr().out.split())
+    assert terminal.count("Of the requests that were not refused, within what time were 95 % confirmed?") == 1
+    assert "% of the requests confirmed" not in terminal
