@@ -94,12 +94,11 @@ def _list_placeholders(key: str) -> set[str]:
 def _find_refused_entry(run: RunFacts, step: Step, code: str) -> _RefusedEntry | None:
     """Find the step's own entry, if that was refused for this reason. None if the replay does not reproduce the run."""
     ledger = run.find_ledger(step)
-    legal_state = ledger.legal_state
-    if not legal_state.is_known:
+    if not ledger.legal_state.is_known:
         return None
     for entry, receipt in ledger.get_step_receipts(step.right, step.id):
         if entry.reason == code:
-            return _RefusedEntry(receipt, legal_state.list_changes_before(step.right, entry))
+            return _RefusedEntry(receipt, ledger.ledger_legal_state.list_changes_before(step.right, entry))
     return None
 
 
@@ -197,7 +196,7 @@ def _classify_lack_of_title(run: RunFacts, step: Step, entry: _RefusedEntry) -> 
     """Yield "share" if the party owns too little, or "former" if it has undisputedly assigned the right."""
     party = _find_acting_party(step)
     changes = entry.earlier_changes
-    last_as_owner = run.find_ledger(step).legal_state.find_last_ownership(step.right, party, len(changes))
+    last_as_owner = run.find_ledger(step).ledger_legal_state.find_last_ownership(step.right, party, len(changes))
     if last_as_owner is None:
         return
     if share := changes[-1].after.title.share_of(party):
