@@ -1,6 +1,7 @@
 """Holders have the names that the register shows, and a right has one name in every output."""
 
 import html
+import json
 import re
 
 import pytest
@@ -8,7 +9,13 @@ from test_statements import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
 
 import ipchain
 from ipchain.answers.compose import build_draft
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.runner import run
+from ipchain.report.data.run import collect_run_data
+from ipchain.report.data.title_places import list_title_locations
+from ipchain.report.page.render import render_run_page
 from ipchain.report.timeline.build import build_timeline
+from ipchain.scenario.loader import parse
 
 pytestmark = pytest.mark.slow
 
@@ -66,6 +73,45 @@ def test_a_stale_answer_says_that_the_name_had_changed():
     rows = run_rows(*steps, faults=faults, consensus={"model": "hub", "first_leader": "DE"})
     assert "the owner is Ann;" in rows["at-gb"]
     assert f"in fact the owner was {NEW_NAME}" in rows["at-gb"]
+
+
+def run_with_metrics(*steps, **settings):
+    scenario = {"ipchain": 1, "title": "A change of name", "offices": ["DE", "JP", "GB"], "duration": "20 s"}
+    parties = {"ann": {"name": "Ann"}, "bob": {"name": "Bob"}}
+    scenario, problems = parse(json.dumps(scenario | {"parties": parties, "steps": steps} | settings), "names")
+    assert scenario, problems
+    return run(scenario)
+
+
+def collect_data(*steps, **settings):
+    return collect_run_data(run_with_metrics(*steps, **settings))
+
+
+def test_the_page_gives_a_licensee_its_recorded_name():
+    licence = {"license": {"right": "nova", "at_office": "DE", "from": "bob", "to": "ann", "territory": ["DE"]}}
+    page = render_run_page(collect_data(FILING, RENAMING, ASSIGNMENT, licence), "en").decode()
+    assert f"<dd>{NEW_NAME}</dd>" in re.sub(r"</?(span|bdi)[^>]*>", "", page)
+
+
+def test_a_bar_ends_with_the_name_in_the_copy_of_its_office():
+    data = collect_data(
+        FILING,
+        RENAMING | {"at": "6 s"},
+        ask={"owner": "nova"},
+        faults=[{"at": "5 s", "partition": {"isolate": "GB"}}],
+        consensus={"model": "hub", "first_leader": "DE"},
+    )
+    labels = re.findall(r'<span class="says">(.*?)</span>', render_run_page(data, "en").decode())
+    assert labels == [NEW_NAME, NEW_NAME, "Ann"]
+
+
+def test_the_last_location_of_a_title_has_the_recorded_name():
+    ledgers = {"west": {"offices": ["DE", "GB"], "consensus": "hub"}, "east": {"offices": ["JP"], "consensus": "hub"}}
+    links = [{"id": "bridge", "between": ["west", "east"]}]
+    result = run_with_metrics(FILING, RENAMING, ledgers=ledgers, links=links)
+    ((_, locations),) = list_title_locations(RunFacts(result))
+    *_, description = locations[-1]
+    assert NEW_NAME in description.localize().en
 
 
 IMPORTED = """\

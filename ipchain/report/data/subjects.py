@@ -13,20 +13,22 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from ipchain.answers.effects import name_verdict
+from ipchain.answers.holder_names import name_holder
+from ipchain.answers.owners import describe_owners
 from ipchain.answers.replies import reply_to
 from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.experiment.facts.split import LedgerFork
 from ipchain.names import OfficeId
 from ipchain.report.data.story import map_steps_to_rights
 from ipchain.report.data.title_places import list_title_locations
-from ipchain.report.data.tracks import DatedTime, TrackBuilder, TrackSubject
+from ipchain.report.data.tracks import DatedTime, TrackBuilder, TrackSubject, find_last_owners
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Recognise, Step, Vote
 from ipchain.sentences import clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
-from ipchain.trace import KeyChanged
+from ipchain.trace import EntryExecuted, KeyChanged
 
 Style = Literal["on", "past", "wait", "doubt", "off", "stop"]
 _StripChange = tuple[DatedTime, Style, LocalizedText]
@@ -63,6 +65,7 @@ class QuestionOverlay(Struct, frozen=True, kw_only=True):
     office: Annotated[str, Meta(description="the one that is asked; empty: none")] = ""
     limit: Annotated[tuple[date, LocalizedText] | None, Meta(description="a day that decides")] = None
     strips: tuple[ExtraBar, ...] = ()
+    owner_names: Annotated[dict[str, LocalizedText], Meta(description="by office, only after a change of name")] = {}
 
 
 def format_short_day(day: date, first_day: date) -> Sentence:
@@ -125,7 +128,25 @@ class SubjectChooser:
 
         is_about_one_right = subject.kind in {"owner", "status", "effect"} and not question.deal and self._rights
         title = self._run.names.right(self._rights[0]).localize() if is_about_one_right else None
+        if asking.names_owner:
+            asking = replace(asking, owner_names=self._name_renamed_owners(subject))
         return subject, replace(asking, title=title, office=office, strips=tuple(strips[:_MAX_STRIPS]))
+
+    def _name_renamed_owners(self, subject: TrackSubject) -> dict[str, LocalizedText]:
+        """Name the last owners in each office's copy, with the changes of name that this copy has."""
+        run = self._run_as_of
+        right = run.legal_state.rights.get(self._rights[0])
+        if right is None or not right.name_changes:
+            return {}
+
+        executed = {(event.office, event.reference) for _, event in run.list_events(EntryExecuted)}
+        names = {}
+        for office, track in subject.tracks.items():
+            changes = tuple(change for change in right.name_changes if (office, change.reference) in executed)
+            owners = find_last_owners(track, self._question.as_of or date.max)
+            if changes and owners:
+                names[office] = describe_owners(run, owners, replace(right, name_changes=changes), office).localize()
+        return names
 
     def _choose_subject(self, step: Step | None) -> tuple[TrackSubject, QuestionOverlay]:
         """Choose the subject. A split overrides any question; one about no right shows leaders and waiting requests."""
@@ -207,7 +228,9 @@ class SubjectChooser:
                 if isinstance(owners, str):
                     owner_names = clauses.question_clause(owners)
                 else:
-                    owner_names = clauses.join_with_and(map(run.names.party, owners))
+                    owner_names = clauses.join_with_and(
+                        name_holder(run, party, run.legal_state.rights[right], office) for party in owners
+                    )
                 text = say("in-law", owners=owner_names).localize()
                 answers[office] = OfficeAnswer(text, owner_is_unverified(run, office, right))
         return QuestionOverlay(column=say("owner").localize(), answers=answers, names_owner=True)

@@ -1,14 +1,17 @@
 """Follows the title to each right through a run with several ledgers: on one ledger, in transit, doubled or lost."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Literal
 
 from msgspec import Struct, field
 
+from ipchain.answers.holder_names import name_holder
 from ipchain.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
 from ipchain.rights.acts import get_act_kind
+from ipchain.rights.view import Owners
 from ipchain.sentences.clauses import answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EntryExecuted, OnLedger, PacketSent, PacketSettled, PacketTaken
@@ -22,7 +25,7 @@ TitleLocation = tuple[Micros, Tone, tuple[str, ...], Sentence]
 class _Title(Struct):
     """The current owners and location of one title."""
 
-    owners: Sentence
+    owners: Owners
     ledgers: list[str] = field(default_factory=list)
     packets_in_transit: set[str] = field(default_factory=set)
     """The packets in transit that carry the title."""
@@ -45,7 +48,7 @@ class _Title(Struct):
             self.pending_packet_by_ledger.pop(ledger, None)
             self.ledgers.append(ledger)
 
-    def describe_location(self, at_us: Micros) -> TitleLocation:
+    def describe_location(self, at_us: Micros, name_party: Callable[[str], Sentence]) -> TitleLocation:
         ledgers = tuple(self.ledgers)
         if len(ledgers) + len(self.packets_in_transit) > 1:
             locations = (
@@ -54,7 +57,8 @@ class _Title(Struct):
             )
             return at_us, "doubled", ledgers, answer_clause("mark-two-titles", places=join_with_and(locations))
         if ledgers:
-            return at_us, "title", ledgers, answer_clause("mark-title", ledger=ledgers[0], owners=self.owners)
+            owners = join_with_and(name_party(party) for party, _, _ in self.owners)
+            return at_us, "title", ledgers, answer_clause("mark-title", ledger=ledgers[0], owners=owners)
         if self.packets_in_transit:
             return at_us, "on-its-way", (), answer_clause("mark-on-its-way")
         return at_us, "doubled", (), answer_clause("mark-lost")
@@ -71,9 +75,8 @@ def list_title_locations(run: RunFacts) -> Iterator[tuple[str, list[TitleLocatio
             and get_act_kind(event.verb).moves_title
             and event.outcome in EFFECTIVE_OUTCOMES
         ):
-            owners = join_with_and(run.names.party(party) for party, _, _ in event.owners)
-            title = titles.setdefault(event.right, _Title(owners, [record.ledger]))
-            title.owners = owners
+            title = titles.setdefault(event.right, _Title(event.owners, [record.ledger]))
+            title.owners = event.owners
         elif isinstance(event, PacketSent | PacketTaken | PacketSettled):
             if event.kind != "title" or event.right not in titles:
                 continue
@@ -83,7 +86,12 @@ def list_title_locations(run: RunFacts) -> Iterator[tuple[str, list[TitleLocatio
             continue
 
         history = histories.setdefault(event.right, [])
-        location = title.describe_location(at_us)
+        location = title.describe_location(at_us, run.names.party)
         if not history or history[-1][1:] != location[1:]:  # compare all but the time
             history.append(location)
-    yield from histories.items()
+
+    for right_id, history in histories.items():
+        # The last period shows the present owners, so it has the names that are now on record.
+        name_party = partial(name_holder, run, right=run.legal_state.rights.get(right_id))
+        *earlier_locations, (since_us, *_) = history
+        yield right_id, [*earlier_locations, titles[right_id].describe_location(since_us, name_party)]

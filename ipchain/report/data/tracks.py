@@ -351,6 +351,11 @@ class TrackBuilder:
         return _group_by_office(changes)
 
 
+def find_last_owners(track: Track, last_day: date) -> Owners:
+    """Find the last owners that a track shows up to this day. Empty if it shows none."""
+    return next((change.owners for change in reversed(track) if change.owners and change.when[0] <= last_day), ())
+
+
 def _add_owners(states: Track, owners: Track) -> Iterator[TrackChange]:
     """Merge a track of states with a track of owners. An office that was behind shows the first owners it received."""
     for when in sorted({change.when for change in (*states, *owners)}):

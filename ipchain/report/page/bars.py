@@ -15,7 +15,7 @@ from ipchain.report.charts.office_map import MAX_OFFICES_ON_SMALL_MAP, MAX_OFFIC
 from ipchain.report.charts.svg import estimate_text_width
 from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.subjects import ExtraBar
-from ipchain.report.data.tracks import DatedTime, Track, TrackChange, TrackSubject, find_change_at
+from ipchain.report.data.tracks import DatedTime, Track, TrackChange, TrackSubject, find_change_at, find_last_owners
 from ipchain.report.page.bar_axis import DESKTOP_WIDTH, SAME_MOMENT_US, build_axis, find_deadline, list_ticks
 from ipchain.report.page.scenes import OfficeAppearance, SceneDescriber
 from ipchain.sentences.visible_text import escape_controls
@@ -218,7 +218,7 @@ def _describe_answer(office: str, track: Track, scenes: SceneDescriber) -> str:
         return say("lacks", count=missing_entries) if missing_entries else say("has-all")
 
     phrases = []
-    owners = _name_last_owners(track, scenes) if scenes.asking.names_owner else ""
+    owners = _name_last_owners(office, track, scenes) if scenes.asking.names_owner else ""
     if owners:
         phrases.append(owners)
     answer = scenes.asking.answers.get(office)
@@ -227,11 +227,13 @@ def _describe_answer(office: str, track: Track, scenes: SceneDescriber) -> str:
     return say("language.semicolon").join(phrases)
 
 
-def _name_last_owners(track: Track, scenes: SceneDescriber) -> str:
+def _name_last_owners(office: str, track: Track, scenes: SceneDescriber) -> str:
     """Name the last owners in an office's replica, as of the day that is asked about. Empty if it shows none."""
+    if recorded_names := scenes.asking.owner_names.get(office):
+        return recorded_names.in_language(scenes.say.language)
     last_day = date.max if scenes.asking.limit is None else scenes.asking.limit[0]
-    owner_history = [change.owners for change in track if change.owners and change.when[0] <= last_day]
-    return scenes.say.format_owners(owner_history[-1]) if owner_history else ""
+    owners = find_last_owners(track, last_day)
+    return scenes.say.format_owners(owners) if owners else ""
 
 
 def _build_bar(

@@ -22,11 +22,11 @@ def replace_ids_with_names(legal: LegalData, run: RunData, say: SectionLocalizer
         return tuple(map(name_step, step_ids))
 
     # Coexisting marks have the same words, so only their owners tell them apart.
-    owners_by_right = {right.id: right.owners for right in run.rights.lives}
+    owners_by_right = {right.id: say.format_present_owners(right) for right in run.rights.lives if right.owners}
 
     def name_by_owner(right_id: str) -> str:
         owners = owners_by_right.get(right_id)
-        return say("legal.owned-by", owners=say.format_owners(owners)) if owners else right_id
+        return say("legal.owned-by", owners=owners) if owners else right_id
 
     coexisting = tuple(
         replace(pair, earlier=name_by_owner(pair.earlier), later=name_by_owner(pair.later)) for pair in legal.coexisting

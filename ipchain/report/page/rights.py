@@ -67,7 +67,7 @@ def _summarise_owners(rights: Sequence[Life], omitted_count: int, say: SectionLo
     for right in rights[:2]:
         name = right.words or right.id
         if right.owners:
-            sentence = say("owned", name=name, owners=_format_owners(right, say))
+            sentence = say("owned", name=name, owners=say.format_present_owners(right))
         else:
             sentence = say("not-entered", name=name)
         if sentence not in sentences:
@@ -78,8 +78,9 @@ def _summarise_owners(rights: Sequence[Life], omitted_count: int, say: SectionLo
     return say.sentences(*sentences)
 
 
-def _format_owners(right: Life, say: SectionLocalizer) -> str:
-    return right.owner_names.in_language(say.language) if right.owner_names else say.format_owners(right.owners)
+def _format_licensees(right: Life, say: SectionLocalizer) -> str:
+    recorded_names = [name.in_language(say.language) for name in right.licensee_names]
+    return say.join_list(recorded_names or map(say.get_party_name, right.licensees))
 
 
 def _list_facts(right: Life, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
@@ -90,8 +91,8 @@ def _list_facts(right: Life, say: SectionLocalizer) -> Iterator[tuple[str, str]]
     for office, number in right.numbers:
         yield say("fact-number", office=say.get_office_name(office)), number
     if right.owners:
-        yield say("fact-owner"), _format_owners(right, say)
-        yield say("fact-licensees"), say.join_list(map(say.get_party_name, right.licensees)) or say("nobody")
+        yield say("fact-owner"), say.format_present_owners(right)
+        yield say("fact-licensees"), _format_licensees(right, say) or say("nobody")
 
     for state in dict.fromkeys(register.at_end for register in right.registers):
         offices = say.offices(register.office for register in right.registers if register.at_end == state)

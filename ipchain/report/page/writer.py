@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar
 
 from ipchain.report.data.head import RunHeader, ScenarioNames
+from ipchain.report.data.rights import Life
 from ipchain.report.document.blocks import Content, StyledText, Table
 from ipchain.report.page.words import Localizer
 from ipchain.run_clock import CONTINUOUS
@@ -77,6 +78,10 @@ class SectionLocalizer(Localizer):
         return self.join_list(
             f"{self.get_party_name(owner)} {numerator}/{denominator}" for owner, numerator, denominator in shares
         )
+
+    def format_present_owners(self, right: Life) -> str:
+        """Name the owners of a right at the end of the run, by the names that are then on record."""
+        return right.owner_names.in_language(self.language) if right.owner_names else self.format_owners(right.owners)
 
     def translate_status(self, code: str) -> str:
         """Translate the state of a right. An unknown or empty state is returned unchanged."""
