@@ -1,6 +1,6 @@
 """Finds the time limits that steps had to meet, and words the remarks on time limits and expired terms."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Final
 
@@ -10,6 +10,7 @@ from ipchain.answers.states import list_territorial_parts
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.metrics.requests import EFFECTIVE_OUTCOMES
+from ipchain.names import OfficeId
 from ipchain.rights import periods
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.law import build_office_law
@@ -20,6 +21,7 @@ from ipchain.rights.status import find_status
 from ipchain.scenario.sections.steps import Challenge, License, Step
 from ipchain.sentences.clauses import answer_clause, format_date, join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence
+from ipchain.trace import EffectShown
 
 _STATES_AFTER_TERM: Final = frozenset({State.IN_GRACE, State.EXPIRED})
 _SUCCESSFUL_OUTCOMES: Final = frozenset({*EFFECTIVE_OUTCOMES, "accepted", "partly"})
@@ -125,16 +127,39 @@ def explain_dating_rule(run: RunFacts, step: Step) -> Iterator[Sentence]:
 
 def describe_applications_awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
     """Point out the applications that are licensed for a royalty, and stay pending until a step decides them."""
-    licensed_rights = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
-    for right_id in dict.fromkeys(licensed_rights):
-        for part in list_territorial_parts(run, right_id):
-            if (
-                part.phase is Phase.PENDING
-                and part.opposable_until is None
-                and run.all_profiles[part.office].legal.knows(run.legal_state.rights[right_id].kind)
-            ):
-                office = run.names.office(part.office)
-                yield answer_clause("awaits-grant", right=run.names.right(right_id), office=office)
+    for right_id in _list_rights_with_royalty(run):
+        for office in _list_offices_awaiting_grant(run, right_id):
+            yield answer_clause("awaits-grant", right=run.names.right(right_id), office=run.names.office(office))
+
+
+def describe_dealing_in_application(run: RunFacts, rows: Sequence[EffectShown]) -> Iterator[Sentence]:
+    """Say where an effective dealing concerns an application that awaits its grant, unless a remark says so."""
+    remarked_rights = _list_rights_with_royalty(run)
+    offices_by_right: dict[str, list[OfficeId]] = {}
+    for row in rows:
+        if row.has_effect != "yes" or row.right in remarked_rights:
+            continue
+        if row.office in _list_offices_awaiting_grant(run, row.right):
+            offices_by_right.setdefault(row.right, []).append(row.office)
+
+    for right_id, offices in offices_by_right.items():
+        yield answer_clause("still-application", right=run.names.right(right_id), offices=run.names.offices(offices))
+
+
+def _list_rights_with_royalty(run: RunFacts) -> list[str]:
+    rights = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
+    return list(dict.fromkeys(rights))
+
+
+def _list_offices_awaiting_grant(run: RunFacts, right_id: str) -> list[OfficeId]:
+    """List the offices at which the right stays an application until a step decides it."""
+    return [
+        part.office
+        for part in list_territorial_parts(run, right_id)
+        if part.phase is Phase.PENDING
+        and part.opposable_until is None
+        and run.all_profiles[part.office].legal.knows(run.legal_state.rights[right_id].kind)
+    ]
 
 
 def describe_expired_terms(run: RunFacts) -> Iterator[Sentence]:

@@ -61,7 +61,8 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     """Choose the positions of the grounds that are shown first.
 
     A refused rival dealing is among them for an owner. So are a licence's recordal by another step, whether a
-    licence or pledge binds a later assignee, and a date of receipt that met a time limit.
+    licence or pledge binds a later assignee, a date of receipt that met a time limit, and that the right is still
+    an application.
     """
     positions = [
         position
@@ -75,8 +76,9 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     positions += islice(pointers, _MAX_MAIN_GROUNDS)
     on_assignees = (position for position, ground in enumerate(reply.grounds) if list_assignee_clauses((ground,)))
     positions += islice(on_assignees, _MAX_MAIN_GROUNDS)
-    on_receipts = (position for position, ground in enumerate(reply.grounds) if ground.key == "dated-by-receipt")
-    positions += islice(on_receipts, 1)
+    for key in ("dated-by-receipt", "still-application"):
+        matches = (position for position, ground in enumerate(reply.grounds) if ground.key == key)
+        positions += islice(matches, 1)
     return tuple(sorted(set(positions)))
 
 

@@ -833,6 +833,7 @@ def answer_legal_effect(run: RunFacts, question: Question) -> QuestionReply:
     validity: dict[str, str] = {effect.office: effect.validity for effect in office_effects if effect.validity}
     missing_facts = merge_missing_facts(*(effect.missing_facts for effect in office_effects))
     grounds += tuple(explain_missing_facts(run, _list_unexplained_facts(office_effects)))
+    grounds += tuple(deadlines.describe_dealing_in_application(run, office_effects))
     return QuestionReply(question_text, value, answer, grounds, step_ids, validity, missing_facts)
 
 

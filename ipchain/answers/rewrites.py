@@ -114,7 +114,8 @@ def answer_noticed(run: RunFacts, question: Question) -> QuestionReply:
     grounds = (*descriptions, _describe_witness_coverage(ledger, own_block, rollback_us))
     step_ids = tuple(dict.fromkeys((step.id, *(detection.step_id for detection in detections))))
     if not detections and rollback_us is None:
-        return QuestionReply(question_text, "stands", question_clause("noticed-stands"), grounds, step_ids)
+        key = "noticed-stands-in-part" if ledger.ledger_history.is_removed_anywhere(own_block) else "noticed-stands"
+        return QuestionReply(question_text, "stands", question_clause(key), grounds, step_ids)
     if not detections:
         return QuestionReply(question_text, "no", question_clause("noticed-no"), grounds, step_ids)
 

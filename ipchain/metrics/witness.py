@@ -67,6 +67,8 @@ class LedgerHistory:
         """The offices that report at their next start that their store has lost records."""
         self._silently_dropped_blocks: dict[OfficeId, set[str]] = {}
         """By office, the blocks that it lost in a restart without reporting the loss."""
+        self._dropped_blocks: dict[OfficeId, set[str]] = {}
+        """By office, the blocks that it lost in any restart, even if it has fetched them again."""
         self._running_offices: set[OfficeId] = set()
         self._witnessed_chain: list[str] = []
         """The witness's chain of blocks, oldest first. The last is its fingerprint."""
@@ -115,6 +117,13 @@ class LedgerHistory:
             if self.rolled_back_at.get(head, until) >= until:
                 yield time_us, event
 
+    def is_removed_anywhere(self, block: str) -> bool:
+        """Return whether an office that once had the block lacks it now."""
+        return any(
+            block in dropped and block not in self._collect_blocks([self._heads[office]])
+            for office, dropped in self._dropped_blocks.items()
+        )
+
     def _set_head(self, office: OfficeId, head: str) -> None:
         self._heads[office] = head
         while self.rolled_back_at.pop(head, None) is not None:
@@ -127,6 +136,7 @@ class LedgerHistory:
             self._silently_dropped_blocks.pop(office, None)
         if previous_head != head:
             dropped = self._collect_blocks([previous_head]) - self._collect_blocks([head])
+            self._dropped_blocks.setdefault(office, set()).update(dropped)
             lost = dropped - self._collect_blocks(self._heads.values())
             self.rolled_back_at |= {block: self._last_stop_at for block in self.blocks if block in lost}
             if office not in self._offices_reporting_loss:

@@ -9,6 +9,7 @@ import pytest
 import ipchain
 from ipchain.answers.compose import build_draft
 from ipchain.answers.replies import reply_to
+from ipchain.answers.statements import state_counterfactual
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -241,3 +242,20 @@ def test_a_mistake_has_a_place_and_a_remedy(keys, code):
 def test_real_offices_refuse_it():
     with pytest.raises(UsageError, match="witness"):
         build_consortium("network", read()[0], {})
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("faults", "key"),
+    [
+        ([], "noticed-stands"),
+        ([disk("JP")], "noticed-stands"),
+        ([{"at": "30 s", "crash": "AU"}, disk("EM"), disk("JP"), disk("US")], "noticed-stands-in-part"),
+    ],
+    ids=["untouched", "fetched again", "left in one copy"],
+)
+def test_an_answer_speaks_of_single_offices_only_if_one_has_lost_the_entry(faults, key):
+    reply = reply_to(played(faults=faults, witness=None), Question("noticed", of="sale"))
+
+    assert (reply.value, reply.answer.key) == ("stands", key)
+    assert state_counterfactual(reply).key == f"would-{key}"
