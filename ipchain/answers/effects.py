@@ -25,10 +25,11 @@ from ipchain.answers.unverified import effect_is_unverified
 from ipchain.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
-from ipchain.rights.calendar import add_term, day_before
+from ipchain.rights.calendar import add_term, find_last_day
 from ipchain.rights.dealing_law import UNRECORDABLE_BINDS, find_rule
 from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing, is_effective_though_unrecordable
 from ipchain.rights.legal_profile import Term
+from ipchain.rights.settling import find_last_protected_day
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Assign, License, Step
 from ipchain.scenario.yaml.values import parse_legal_term
@@ -51,6 +52,16 @@ _REASONS: Final = Section("law-effects")
 
 _MAX_NAMED_OFFICES: Final = 3
 """A larger group of offices is counted instead of named in a step's line, and cited only if it has one source."""
+
+_ROUTES_OF_RECORDAL: Final = frozenset({"own", "shared"})
+"""The routes by which an entry is the office's own recordal."""
+
+_KEY_BY_OPEN_REASON: Final = {
+    "time-to-record-runs": "line-time-to-record-runs",
+    "time-not-stated": "line-third-parties-unknown",
+    "head-licence-unknown": "line-third-parties-unknown",
+}
+"""The lines for the reasons that leave open only the effect against third parties."""
 
 _Rows = Sequence[EffectShown]
 
@@ -311,9 +322,7 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
             if step.id not in run.crossed_steps:
                 yield legal_clause("line-contested", why=legal_clause(reason_code))
         elif state == "ended":
-            key = "line-right-ended" if reason_code in {"ended-with-right", "ended-with-goods"} else "line-act-ended"
-            last_day = day_before(day or run.end_date)
-            yield _describe_at(run, key, group, day=format_date(last_day))
+            yield from _describe_end(run, group, day or run.end_date)
         elif step.verb == "extend":
             continue
         elif state == "in-effect" and not is_entered:
@@ -321,6 +330,28 @@ def describe_unexpected_effects(run: RunFacts, step: Step) -> Iterator[Sentence]
             yield _describe_at(run, key, group)
         elif state != "in-effect" and is_entered:
             yield _describe_missing_effect(run, group, len(rows))
+
+
+def _describe_end(run: RunFacts, rows: _Rows, ended_on: date) -> Iterator[Sentence]:
+    """Say that an act has ended at these offices: with its last day where it has one, else with the day of its end."""
+    key = "line-right-ended" if rows[0].reason in {"ended-with-right", "ended-with-goods"} else "line-act-ended"
+    rows_by_last_day: dict[date | None, list[EffectShown]] = {}
+    for row in rows:
+        rows_by_last_day.setdefault(_find_last_day_of_effect(run, row, ended_on), []).append(row)
+
+    for last_day, group in rows_by_last_day.items():
+        yield _describe_at(run, key if last_day else f"{key}-from", group, day=format_date(last_day or ended_on))
+
+
+def _find_last_day_of_effect(run: RunFacts, row: EffectShown, ended_on: date) -> date | None:
+    """Find the day before an act's end, if a designation was then protected, or a dealing on this office's record."""
+    if row.verb == "extend":
+        right = run.legal_state.rights.get(row.right)
+        part = right.find_part(row.office, run.end_date) if right else None
+        return find_last_protected_day(part, ended_on) if part else None
+    if not row.entered_on or row.route not in _ROUTES_OF_RECORDAL:
+        return None
+    return find_last_day(date.fromisoformat(max(row.contract_on, row.entered_on)), ended_on)
 
 
 def split_conflicts(run: RunFacts, rows: _Rows) -> tuple[list[str], list[str]]:
@@ -369,7 +400,7 @@ def describe_validity_without_recordal(run: RunFacts, step: Step) -> Sentence | 
         return None
     rows = run.legal_effects.get(step.id, ())
     unrecorded_rows = [
-        row for row in rows if name_verdict(row) == "without-recordal" and row.route not in {"own", "shared"}
+        row for row in rows if name_verdict(row) == "without-recordal" and row.route not in _ROUTES_OF_RECORDAL
     ]
     return _describe_verdict(run, "line-without-recordal", unrecorded_rows, len(rows)) if unrecorded_rows else None
 
@@ -378,7 +409,7 @@ def _describe_missing_effect(run: RunFacts, rows: _Rows, total_offices: int) -> 
     """Say which effect an entered act lacks at these offices, or that this is not known."""
     is_specific = rows[0].validity or all(name_verdict_with_rank(run, row) == "outranked" for row in rows)
     key = f"line-{name_verdict_with_rank(run, rows[0])}" if is_specific else f"line-effect-{rows[0].has_effect}"
-    return _describe_verdict(run, key, rows, total_offices)
+    return _describe_verdict(run, _KEY_BY_OPEN_REASON.get(rows[0].reason, key), rows, total_offices)
 
 
 def _describe_verdict(run: RunFacts, key: str, rows: _Rows, total_offices: int) -> Sentence:
@@ -389,13 +420,13 @@ def _describe_verdict(run: RunFacts, key: str, rows: _Rows, total_offices: int) 
 
 
 def _group_by_standing(run: RunFacts, rows: _Rows) -> dict[tuple[Standing, str, date | None], list[EffectShown]]:
-    """Group the rows by standing, date and validity. Ended and contested acts are grouped by reason instead."""
+    """Group the rows by standing, date and validity, or by reason where the line depends on that instead."""
     groups: dict[tuple[Standing, str, date | None], list[EffectShown]] = {}
     for row in sorted(rows, key=lambda row: (row.has_effect == "unknown", row.validity != "not-passed", row.since)):
         state = classify_effect(row)
         shows_reason = state == "ended" or (state == "contested" and row.reason in FLAWS)
         validity = "with-notice" if binds_those_with_notice(run, row) else row.validity
-        reason_code = row.reason if shows_reason else validity
+        reason_code = row.reason if shows_reason else _KEY_BY_OPEN_REASON.get(row.reason, validity)
         iso_day = dict(row.facts).get("on") if state == "ended" else None
         day = date.fromisoformat(iso_day) if iso_day else None
         groups.setdefault((state, reason_code, day), []).append(row)

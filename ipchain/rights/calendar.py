@@ -63,6 +63,11 @@ def day_before(day: date) -> date:
     return day if day == date.min else day - _ONE_DAY
 
 
+def find_last_day(first_day: date, ended_on: date) -> date | None:
+    """Return the last day of what began on `first_day` and has no effect from `ended_on`. None if it lasted no day."""
+    return day_before(ended_on) if first_day < ended_on else None
+
+
 def to_last_day(over_on: date | None) -> date | None:
     """Convert the stored end of a period, the first day on which it is over, to its last day. None stays None."""
     return None if over_on is None else day_before(over_on)

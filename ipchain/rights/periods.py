@@ -19,7 +19,7 @@ from ipchain.rights.legal_profile import Kind, OppositionMode, Term
 from ipchain.rights.lifecycle import State
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
-from ipchain.rights.settling import find_first_protected_day
+from ipchain.rights.settling import find_first_protected_day, find_last_protected_day
 
 PRIORITY_PERIODS: Final[Mapping[tuple[Kind, Kind], Term]] = {
     (Kind.PATENT, Kind.PATENT): Term(months=12),
@@ -153,9 +153,7 @@ def cite_end_of_part(right: Right, part: RegisterPart, law: OfficeLaw) -> Ground
     """Build the grounds for the end of a part, with its last day of protection if it ever had any."""
     kind = right.kind
     cause, ended_on = right.find_ending(part)
-    is_void_from_outset = ended_on is not None and ended_on <= part.filed_on
-    was_protected = not (part.has_ended_as_application or is_void_from_outset)
-    last_day = day_before(ended_on) if ended_on and was_protected else None
+    last_day = find_last_protected_day(part, ended_on) if ended_on else None
     if cause is clauses.LAPSE and part.lapse is not None:
         path = f"registers.KIND.duties.{part.lapse.duty}"
         return law.build_grounds(cause, kind, f"{path}.due", f"{path}.grace", f"{path}.counts_from", last_day=last_day)

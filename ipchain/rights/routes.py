@@ -23,7 +23,7 @@ from msgspec.structs import replace
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.rights import clauses, periods, priority
 from ipchain.rights.actions import Extend, Homes, Register
-from ipchain.rights.calendar import LAST_DAY, add_term, day_after, day_before
+from ipchain.rights.calendar import LAST_DAY, add_term, day_after, day_before, find_last_day
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -400,7 +400,9 @@ def _find_end_grounds(international: InternationalRegistration, right: Right, ca
     cessation = right.find_cessation(case.today)
     if cessation is not None and cessation.since < over_on:
         cause = clauses.SURRENDER if right.find_renunciation() else clauses.DEPENDENCY
-        return case.law.build_grounds(cause, right.kind, last_day=day_before(cessation.since))
+        return case.law.build_grounds(
+            cause, right.kind, last_day=find_last_day(international.term_from, cessation.since)
+        )
 
     period = case.law.build_grounds(clauses.INTERNATIONAL_TERM, right.kind, last_day=day_before(over_on))
     return period if case.today >= over_on else None

@@ -11,6 +11,7 @@ from datetime import date
 from msgspec import Struct
 
 from ipchain.names import OfficeId, RightId
+from ipchain.rights.calendar import find_last_day
 from ipchain.rights.legal_profile import Confidence, Kind, OppositionMode
 from ipchain.rights.lifecycle import OPPOSED_STATES, PHASE, Phase, State
 from ipchain.rights.parts import RegisterPart
@@ -53,6 +54,14 @@ class LifeCycleView(Struct, frozen=True):
 def find_first_protected_day(part: RegisterPart) -> date | None:
     """Return the first day on which the part was protected, or None if it never was."""
     return next((stay.since for stay in part.status_history if PHASE[stay.state] is Phase.PROTECTED), None)
+
+
+def find_last_protected_day(part: RegisterPart, ended_on: date) -> date | None:
+    """Return the day before the part's end, or None if it was not protected on that day."""
+    if part.has_ended_as_application:
+        return None
+    # An imported part may have no history before its end.
+    return find_last_day(find_first_protected_day(part) or part.filed_on, ended_on)
 
 
 def find_settlement_date(part: RegisterPart, mode: OppositionMode, on: date) -> date | None:

@@ -42,6 +42,7 @@ EFFECT_BY_VERDICT = {
     **dict.fromkeys(("no-effect", "between-parties", "not-passed", "not-created", "ended", "effect-no"), "no"),
     **dict.fromkeys(("outranked", "with-notice", "lost-for-lack-of-notice"), "no"),
     **dict.fromkeys(("contested", "unknown", "effect-unknown"), "unknown"),
+    **dict.fromkeys(("third-parties-unknown", "time-to-record-runs"), "unknown"),
 }
 """Whether an act is effective against third parties, by the word in an answer's value or in a sentence's key."""
 
@@ -319,6 +320,9 @@ def read_step_line(statements, run, step, line):
             if clause.key in {"line-right-ended", "line-act-ended"}:
                 statements.add("step line", ("effect", step.id, office), "no")
                 statements.add("step line", ("end of effect", step.id, office), day + ONE_DAY)
+            elif clause.key in {"line-right-ended-from", "line-act-ended-from"}:
+                statements.add("step line", ("effect", step.id, office), "no")
+                statements.add("step line", ("end of effect", step.id, office), day)
             elif clause.key == "line-recognised":
                 statements.add("step line", ("effect", step.id, office), "yes")
                 statements.add("step line", ("start of effect", step.id, office), day)
