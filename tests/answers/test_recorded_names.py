@@ -102,7 +102,7 @@ def test_a_bar_ends_with_the_name_in_the_copy_of_its_office():
         consensus={"model": "hub", "first_leader": "DE"},
     )
     labels = re.findall(r'<span class="says">(.*?)</span>', render_run_page(data, "en").decode())
-    assert labels == [NEW_NAME, NEW_NAME, "Ann"]
+    assert labels == ["Owner", NEW_NAME, NEW_NAME, "Ann"]
 
 
 def test_the_last_location_of_a_title_has_the_recorded_name():
