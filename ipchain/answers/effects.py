@@ -29,6 +29,7 @@ from ipchain.rights.calendar import add_term, find_last_day
 from ipchain.rights.dealing_law import UNRECORDABLE_BINDS, find_rule
 from ipchain.rights.legal_effect import FLAWS, Standing, classify_standing, is_effective_though_unrecordable
 from ipchain.rights.legal_profile import Term
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.settling import find_last_protected_day
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Assign, License, Step
@@ -93,7 +94,13 @@ def name_verdict_with_rank(run: RunFacts, row: EffectShown) -> str:
 
 
 def name_headline_verdict(run: RunFacts, row: EffectShown) -> str:
-    """Name the verdict for an answer, which unlike a step's line says if a rival prevailed for lack of notice."""
+    """Name the verdict for an answer, which says more than a step's line.
+
+    It says if a rival prevailed for lack of notice, and if a designation ended before it gave any protection.
+    """
+    if row.verb == "extend" and classify_effect(row) == "ended":
+        part = _find_part(run, row)
+        return "never-protected" if part and part.has_ended_as_application else "ended"
     return "lost-for-lack-of-notice" if has_lost_for_lack_of_notice(run, row) else name_verdict_with_rank(run, row)
 
 
@@ -346,12 +353,16 @@ def _describe_end(run: RunFacts, rows: _Rows, ended_on: date) -> Iterator[Senten
 def _find_last_day_of_effect(run: RunFacts, row: EffectShown, ended_on: date) -> date | None:
     """Find the day before an act's end, if a designation was then protected, or a dealing on this office's record."""
     if row.verb == "extend":
-        right = run.legal_state.rights.get(row.right)
-        part = right.find_part(row.office, run.end_date) if right else None
+        part = _find_part(run, row)
         return find_last_protected_day(part, ended_on) if part else None
     if not row.entered_on or row.route not in _ROUTES_OF_RECORDAL:
         return None
     return find_last_day(date.fromisoformat(max(row.contract_on, row.entered_on)), ended_on)
+
+
+def _find_part(run: RunFacts, row: EffectShown) -> RegisterPart | None:
+    right = run.legal_state.rights.get(row.right)
+    return right.find_part(row.office, run.end_date) if right else None
 
 
 def split_conflicts(run: RunFacts, rows: _Rows) -> tuple[list[str], list[str]]:

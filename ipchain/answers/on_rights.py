@@ -916,7 +916,7 @@ def _describe_effects_by_office(
 ) -> Sentence:
     """List the offices, grouped by which effect the act has there."""
     limited_verdicts = ("outranked", "with-notice", "lost-for-lack-of-notice", "between-parties")
-    negative_verdicts = ("not-passed", "not-created", "no-effect", "ended")
+    negative_verdicts = ("not-passed", "not-created", "no-effect", "never-protected", "ended")
     verdicts = ("in-effect", "without-recordal", *limited_verdicts, *negative_verdicts, "contested", "unknown")
     names_by_verdict: dict[str, list[Sentence]] = {verdict: [] for verdict in verdicts}
     for effect in office_effects:

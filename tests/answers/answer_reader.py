@@ -31,7 +31,7 @@ WORDS = {
     "open": ("not (yet|by the end)", "尚未|到运行结束时还没有"),
     "in-effect": ("yes", "是"),
     "no-effect": ("no(:|$)", "否(：|$)"),
-    "ended": ("no, not since|never", "否，自|从未"),
+    "ended": ("no, not since|no: it ended on|never", "否，自|否：在获得保护之前|从未"),
     "contested": (".*contested", ".*争议"),
     "nothing": ("nothing", "没有欠款|本次运行没有记录"),
     "stands": ("there is nothing to detect", "没有可发现之事"),
@@ -48,7 +48,7 @@ WORDS = {
 WHERE = {
     "in-effect": ("at {}(, where it needs no recordal)?$", "在{}(，无须登记即有效)?$"),
     "no-effect": ("not at {}(, where .*)?$", "在{}不可以"),
-    "ended": ("no longer at {}$", "在{}已不再"),
+    "ended": ("(no longer|never) at {}$", "在{}(已不再|从未)"),
     "contested": ("contested at {}$", "在{}存在争议"),
     "unknown": ("not known at {}$", "在{}未知"),
 }

@@ -40,7 +40,7 @@ PHASE_BY_ANSWER = {"yes": "protected", "if-renewed": "protected", "not-yet": "pe
 EFFECT_BY_VERDICT = {
     **dict.fromkeys(("in-effect", "without-recordal", "effect-yes"), "yes"),
     **dict.fromkeys(("no-effect", "between-parties", "not-passed", "not-created", "ended", "effect-no"), "no"),
-    **dict.fromkeys(("outranked", "with-notice", "lost-for-lack-of-notice"), "no"),
+    **dict.fromkeys(("outranked", "with-notice", "lost-for-lack-of-notice", "never-protected"), "no"),
     **dict.fromkeys(("contested", "unknown", "effect-unknown"), "unknown"),
     **dict.fromkeys(("third-parties-unknown", "time-to-record-runs"), "unknown"),
 }

@@ -39,6 +39,15 @@ def test_an_act_without_effect_on_the_day_before_its_end_has_no_last_day(steps, 
     assert "最后一日" not in line.zh
 
 
+@pytest.mark.parametrize("slots", [{"of": "extend"}, {"of": "extend", "at_office": "US"}])
+def test_an_answer_does_not_suggest_that_a_designation_that_ended_was_ever_protected(slots):
+    facts = run_steps(FILING, DESIGNATION, LATER, act("surrender", "DE"), offices=["DE", "US"])
+    reply = ask(facts, legal_effect=slots)
+    assert reply.value == {"US": "ended"}
+    assert "was never a basis of protection" in reply.answer.en
+    assert "从未" in reply.answer.zh
+
+
 def test_an_assignment_has_no_last_day_where_it_was_never_recorded():
     steps = (act("extend", "DE", to=["JP"]), {"jump": "2 years"}, ASSIGNMENT, LATER, act("surrender", "DE"))
     facts = run_steps(FILING, *steps)
@@ -51,8 +60,8 @@ def test_a_pledge_that_had_effect_keeps_its_last_day():
 
 
 def test_an_international_registration_that_ceased_on_its_first_day_has_no_last_day():
-    steps = (DESIGNATION, act("surrender", "DE"), act("extend", "DE", to=["JP"]) | {"id": "again"})
-    reply = ask(run_steps(FILING, *steps, offices=["DE", "US", "JP"]), outcome="again")
+    steps = (DESIGNATION, act("surrender", "DE"), act("renew", "IB"))
+    reply = ask(run_steps(FILING, *steps, offices=["DE", "US", "IB"]), outcome="renew")
     assert not any("1 March 2026" in text.en for text in (reply.answer, *reply.because))
 
 
