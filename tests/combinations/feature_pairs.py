@@ -59,7 +59,7 @@ EXCLUSIONS = {
         "fault": ("relay",),
         "but_for": ("protocol", "central"),
     },
-    ("but_for", "central"): {"shape": ("two-ledgers",), "fault": ("relay",)},
+    ("but_for", "central"): {"shape": ("two-ledgers",), "fault": ("relay",), "members": ("admit",)},
     ("fault", "none"): {"but_for": ("fault",), "second_fault": OPTIONAL_FACTORS["second_fault"][1:]},
     ("transport", "memory"): {
         "fault": ("crash-when", "busy", "garble", "disk-corrupt", "equivocate", "silent", "key-lost"),
